@@ -158,10 +158,16 @@ record EarlierTrials(Path directory, RunHeader header, long end, int clusters, i
                 ? 0
                 : (header.insideTrials() * header.wall() + later.insideTrials() * (later.wall() - end)) / later.wall();
         return new RunHeader(later.format(), later.id(), later.startedAt(), later.command(), later.seed(),
-                later.backend(), later.backendReason(), later.backendFacts(), header.worlds(),
+                later.backend(), later.backendReason(), later.backendFacts(), worlds(later),
                 systems(later), List.copyOf(cells.values()), later.objectives(),
                 later.machine(), later.versions(), later.status(), later.exitCode(), later.wall(), inside, runs,
                 later.harnessFailures(), later.backendDescription(), later.settings());
+    }
+
+    /** The exposure shapes no trial, so the later one applies to all. */
+    private List<RunHeader.WorldRecord> worlds(RunHeader later) {
+        return header.worlds().stream().map(old -> later.worlds().stream().filter(now -> now.name().equals(old.name()))
+                .findFirst().map(now -> old.exposedTo(now.disturbances(), now.failures())).orElse(old)).toList();
     }
 
     private List<SystemRecord> systems(RunHeader later) {

@@ -18,6 +18,8 @@ import dev.longhaul.results.report.page.TerminalText;
 import dev.longhaul.results.report.page.Words;
 import dev.longhaul.results.report.recovery.KernelAdvice;
 import dev.longhaul.results.report.recovery.RecoveryText;
+import dev.longhaul.results.report.tolerance.ToleranceSection;
+import dev.longhaul.results.report.tolerance.ToleranceText;
 import java.nio.charset.Charset;
 import java.util.ArrayList;
 import java.util.List;
@@ -48,7 +50,8 @@ final class FigureTables {
         }
         // The names of systems leave no room for read downtime, which then has a table of its own.
         List<Figure> shown = Figures.columns(all, Figures.SERVICE_RECOVERY, Figures.REDUNDANCY_RECOVERY,
-                Figures.CATCH_UP).stream().filter(one -> !namesSystems() || !Figures.READ_DOWNTIME.contains(one))
+                Figures.CATCH_UP, Figures.TOLERANCE, Figures.EXPECTED_ELECTIONS, Figures.EXPECTED_DOWNTIME).stream()
+                .filter(one -> !namesSystems() || !Figures.READ_DOWNTIME.contains(one))
                 .toList();
         boolean simulated = all.stream().anyMatch(row -> shown.stream().map(row::get).anyMatch(FigureValue::simulated));
         // Two-line headings keep the columns narrow.
@@ -105,6 +108,16 @@ final class FigureTables {
         return (rows.size() == 1 ? "" : TerminalText.table(rows, TerminalText.WIDTH))
                 + Stream.concat(notes.filter(note -> !note.isEmpty()).map(TerminalText::paragraph), kernelAdvice())
                         .map(note -> note + System.lineSeparator()).collect(Collectors.joining());
+    }
+
+    /** The tolerances, the forecasts, and what they mean for the recommendation. */
+    String tolerance() {
+        List<List<String>> rows = new ToleranceSection(facts).rows();
+        return rows.isEmpty()
+                ? ""
+                : TerminalText.table(rows, TerminalText.WIDTH) + new ToleranceText(facts).summary().stream()
+                        .map(line -> TerminalText.paragraph(line) + System.lineSeparator())
+                        .collect(Collectors.joining());
     }
 
     /** Catch-ups, node replacements and restores. */

@@ -35,7 +35,9 @@ record Passes(List<TrialQueue> queues, TimeBudget budget, ClusterLimit limit, Lo
         // The estimates omit TCP's backoff, which can double the length of a long partition's trial.
         if (!budget.covers(clock.getAsLong(), 2 * required(references, Long.MAX_VALUE))) {
             references.forEach(queue -> log.skip(queue,
-                    type -> type.stage() == Stage.OPERATION || type.stage() == Stage.RECOVERY, Skip.NO_TIME));
+                    type -> type.stage() == Stage.OPERATION || type.stage() == Stage.RECOVERY
+                            || type.stage() == Stage.TOLERANCE,
+                    Skip.NO_TIME));
         }
         new Scheduler(references, budget, limit.withoutExtra(), clock, log).run(worker);
     }

@@ -65,7 +65,7 @@ public final class Summary {
                 ? ""
                 : figures.main() + missingLeaders(analysis) + failedWrites(analysis);
         List<ScenarioFigures> scenarios = ScenarioFigures.of(analysis);
-        return Stream.of(main, figures.downtime(), figures.recovery(), figures.dataSize(),
+        return Stream.of(main, figures.downtime(), figures.tolerance(), figures.recovery(), figures.dataSize(),
                 ScenarioFigures.onlySchedules(analysis) ? "" : figures.projects(),
                 schedules(analysis.run().header(), Schedules.of(analysis)),
                 table(ScenarioTables.faults(analysis.run(), scenarios)), ServedTable.restarts(analysis.run()),

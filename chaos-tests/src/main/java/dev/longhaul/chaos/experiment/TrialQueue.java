@@ -27,9 +27,8 @@ import java.util.stream.Stream;
 
 /**
  * The trials that one configuration has yet to run. Several clusters can take trials from one queue at once.
- *
- * <p>The order is cold start, faults in rotation, steady state, operations, schedules, write latency and recovery.
- * A write latency trial moves up when a fault has produced a new leader, which saves moving the leader there later.
+ * The order is cold start, faults in rotation, steady state, operations, schedules, write latency, recovery and
+ * tolerance. A write latency trial moves up when a fault has produced a new leader, which saves moving it there later.
  */
 final class TrialQueue {
     /** The built-in node runs its asymmetric partitions after this many rounds of failovers; products run them last. */
@@ -135,7 +134,7 @@ final class TrialQueue {
         return pending(Stage.START).findAny().isPresent();
     }
 
-    /** Takes the next operation or long partition that fits the allowance. */
+    /** Takes the next operation, long partition or tolerance search that fits the allowance. */
     synchronized Optional<Entry> pollLong(Allowance time) {
         return nextLong(time).map(lane -> take(lane, index(lane), OptionalInt.empty()));
     }
@@ -145,8 +144,8 @@ final class TrialQueue {
     }
 
     private Optional<Lane> nextLong(Allowance time) {
-        return Stream.concat(pending(Stage.OPERATION), pending(Stage.RECOVERY)).filter(lane -> fits(lane, time))
-                .findFirst();
+        return Stream.of(Stage.OPERATION, Stage.RECOVERY, Stage.TOLERANCE).flatMap(this::pending)
+                .filter(lane -> fits(lane, time)).findFirst();
     }
 
     /** Returns where the leader should move before the next trial; empty if it may stay, or if time is short. */
@@ -175,8 +174,8 @@ final class TrialQueue {
             pending(Stage.WRITE_LATENCY).forEach(order::add);
         }
         nextFault(leader).ifPresent(order::add);
-        Stream.of(Stage.STEADY_STATE, Stage.OPERATION, Stage.SCHEDULE, Stage.WRITE_LATENCY, Stage.RECOVERY)
-                .forEach(stage -> pending(stage).forEach(order::add));
+        Stream.of(Stage.STEADY_STATE, Stage.OPERATION, Stage.SCHEDULE, Stage.WRITE_LATENCY, Stage.RECOVERY,
+                Stage.TOLERANCE).forEach(stage -> pending(stage).forEach(order::add));
         return order.stream().filter(lane -> fits(lane, time)).findFirst();
     }
 
@@ -215,6 +214,7 @@ final class TrialQueue {
         int quota = switch (lane.type.stage()) {
             case START, FAILOVER, STEADY_STATE, WRITE_LATENCY, RECOVERY -> 1;
             case ASYMMETRIC -> 0;
+            case TOLERANCE -> lane.planned;
             case OPERATION -> REQUIRED;
             case SCHEDULE -> plan.rounds().isNamed(0) || failoverTypes() == 0 ? 1 : 0;
         };

@@ -215,7 +215,7 @@ final class TrialRunner {
         Streams streams = random.named(type.kind() + "-" + started++);
         long deadline = switch (type.stage()) {
             case STEADY_STATE -> time.spareEnd();
-            case RECOVERY -> time.hardEnd();
+            case RECOVERY, TOLERANCE -> time.hardEnd();
             default -> Math.max(time.shareEnd(), time.spareEnd());
         };
         Turn turn = slot.turn();
@@ -230,7 +230,8 @@ final class TrialRunner {
                 cluster.deferSteady();
             }
             result = type.create(new TrialType.Request(trials, name, entry.index(), cluster.now(), deadline,
-                    slot.granted(), recorder.lastUp(), revocation, entry.schedule(), turn)).run(cluster, streams);
+                    slot.granted(), recorder.lastUp(), revocation, entry.schedule(), turn, recorder))
+                    .run(cluster, streams);
             confirmLeaderDetection(type, result);
         } catch (RuntimeException | Error failure) {
             queue.putBack(entry);
@@ -285,7 +286,7 @@ final class TrialRunner {
             cluster.compareLeaders();
             sawFailover = !endedWithoutLeader(result);
             recorder.release();
-        } else if (!sawFailover && type.stage() == Stage.RECOVERY) {
+        } else if (!sawFailover && (type.stage() == Stage.RECOVERY || type.stage() == Stage.TOLERANCE)) {
             // A short partition may end without a failover, so every such trial is checked.
             cluster.compareLeaders();
             recorder.release();

@@ -7,18 +7,21 @@ import dev.longhaul.chaos.scenario.Plan.CellPlan;
 import dev.longhaul.chaos.scenario.Plan.WorldPlan;
 import dev.longhaul.chaos.twin.Extent;
 import dev.longhaul.chaos.twin.MeasuredPlaces;
+import dev.longhaul.chaos.twin.SimulatedTolerance;
 import dev.longhaul.chaos.twin.Twin;
 import dev.longhaul.chaos.twin.Workers;
 import dev.longhaul.raft.ElectionTimer;
 import dev.longhaul.regions.World;
 import dev.longhaul.results.measure.SimulatedCells;
 import dev.longhaul.results.record.DelayChange;
+import dev.longhaul.results.record.Measurement;
 import dev.longhaul.results.record.RunReader;
 import dev.longhaul.results.record.RunWriter;
 import dev.longhaul.results.record.SimulatedCell;
 import dev.longhaul.results.record.TrialKind;
 import dev.longhaul.results.record.TwinRecord;
 import dev.longhaul.results.report.page.Words;
+import dev.longhaul.results.tolerance.Tolerance;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
@@ -70,7 +73,7 @@ final class Twins {
     }
 
     /** @param place where it was simulated */
-    private record Result(SimulatedCell cell, Measured place, long wall) {}
+    private record Result(SimulatedCell cell, Measured place, List<Tolerance> tolerances, long wall) {}
 
     /**
      * Over links and on disks as they were measured in the run; where it was simulated, too, as asked.
@@ -114,8 +117,12 @@ final class Twins {
         SimulatedCell result = cell.system().own()
                 ? Twin.measure(world, place, cell.cell(), extent(cell, quiet, failovers).timedBy(timer), rotation, seed)
                 : Twin.measure(world, place, cell, extent(cell, 0, failovers), seed);
+        List<Tolerance> tolerances = cell.disturbances().stream()
+                .map(kind -> SimulatedTolerance.measure(world, place, cell.cell(), timer,
+                        cell.in(world).clients(), kind, seed))
+                .toList();
         simulated.incrementAndGet();
-        return new Result(result, place, System.nanoTime() - begun);
+        return new Result(result, place, tolerances, System.nanoTime() - begun);
     }
 
     /** Of what the real trials of the cell do, more: clients that work reset the timers of followers as theirs do. */
@@ -130,6 +137,9 @@ final class Twins {
                 measured.wall());
         measured.place().links().forEach((link, delay) -> writer.accept(new DelayChange(now, twin.cluster(), "",
                 link.from().index(), link.to().index(), delay, DelayChange.MEASURED)));
+        measured.tolerances().stream().flatMap(tolerance -> tolerance.injections().stream())
+                .forEach(one -> writer.accept(new Measurement.Injection(now, twin.cluster(), "", one.length(),
+                        one.disturbance(), one.size(), one.election(), one.inferred(), one.downtime())));
         writer.accept(twin);
         console.detail(told(twin));
         measured.cell().violations()

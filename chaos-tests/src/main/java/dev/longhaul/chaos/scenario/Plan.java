@@ -9,6 +9,7 @@ import dev.longhaul.chaos.schedule.ScheduleChoice;
 import dev.longhaul.chaos.workload.Workload;
 import dev.longhaul.regions.World;
 import dev.longhaul.results.record.Cell;
+import dev.longhaul.results.record.DisturbanceKind;
 import dev.longhaul.results.record.FillRecord;
 import dev.longhaul.results.record.RunHeader.LeftOut;
 import dev.longhaul.results.record.SkipCause;
@@ -22,6 +23,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.apiguardian.api.API;
 
 /**
  * The table of a run: for each world its cells in order, and how often each kind of trial is to run in each.
@@ -77,6 +79,12 @@ public record Plan(List<WorldPlan> worlds) {
         /** How often {@code kind} is to run. */
         public int count(TrialKind kind) {
             return trials.getOrDefault(kind, 0);
+        }
+
+        /** Returns the disturbances whose tolerance it measures. */
+        @API(status = API.Status.INTERNAL)
+        public List<DisturbanceKind> disturbances() {
+            return count(TrialKind.TOLERANCE) == 0 ? List.of() : DisturbanceChoices.chosen(settings);
         }
 
         /** Returns the types of a stage that have planned trials. */
@@ -235,6 +243,7 @@ public record Plan(List<WorldPlan> worlds) {
                 }
             }
         }
+        never.addAll(DisturbanceChoices.skipped(configuration));
         Rounds rounds = rounds(configuration, timeouts, never);
         if (!rounds.none()) {
             counts.put(ScheduleTrial.TYPE.kind(), rounds.planned());
@@ -243,7 +252,8 @@ public record Plan(List<WorldPlan> worlds) {
                 system.own() ? config.protection() : "all", system.timersOf());
         return new CellPlan(cell, system, counts, rounds, config.get(Settings.LOAD), config.workload(), never,
                 ApplicationChoices.of(system.fill().map(fill -> config.values().with(Settings.FILL, List.of(fill)))
-                        .orElse(config.values()), system));
+                        .orElse(config.values()), system)
+                        .with(Settings.DISTURBANCES, DisturbanceChoices.of(configuration)));
     }
 
     /** Returns the schedules that the system can run, and adds the other schedules to {@code never}. */

@@ -9,6 +9,7 @@ import dev.longhaul.chaos.runtime.NodeRuntimes;
 import dev.longhaul.chaos.schedule.ScheduleChoice;
 import dev.longhaul.chaos.system.DescribedSystem;
 import dev.longhaul.regions.World;
+import dev.longhaul.results.record.DisturbanceKind;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -28,7 +29,10 @@ final class ProxyChoice {
     static ImageNames of(SettingValues values, String backend, List<SystemChoice> systems, List<World> worlds,
             List<ScheduleChoice> schedules) {
         Optional<LinkServer> preferred = preferred(values, systems);
-        Optional<String> lacking = lacking(Capability.of(preferred.orElse(LinkServer.TOXIPROXY)), worlds, schedules);
+        Set<Capability> has = Capability.of(preferred.orElse(LinkServer.TOXIPROXY));
+        Optional<String> lacking = lacking(has, worlds, schedules).or(() -> Optional.of("-Ddisturbances=loss")
+                .filter(any -> DisturbanceChoices.chosen(values).contains(DisturbanceKind.LOSS)
+                        && !has.contains(Capability.PACKET_LOSS)));
         boolean faultsNeedPackets = lacking(Capability.of(LinkServer.LONGHAUL), worlds, schedules).isPresent();
         if (values.has(Settings.LINKS)) {
             if (!NodeRuntimes.canRunImages(backend)) {

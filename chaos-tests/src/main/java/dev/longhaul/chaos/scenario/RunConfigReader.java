@@ -64,6 +64,7 @@ final class RunConfigReader {
         }
         Maintenance.imply(values);
         ApplicationChoices.imply(values);
+        DisturbanceChoices.implyBudget(values);
         values.enter(command);
         if (command == Mode.DECISION && values.has(Settings.OPTIONS)) {
             values.enter(Mode.DEPLOYMENTS);
@@ -75,6 +76,7 @@ final class RunConfigReader {
         if (values.has(Settings.PARTITIONS) && !values.get(Settings.SUITES).contains(Suite.RECOVERY)) {
             values.set(Settings.SUITES, values.text(Settings.SUITES) + "," + Suite.RECOVERY.text());
         }
+        DisturbanceChoices.implySuite(values);
         values.find(Settings.INSTALLATION).ifPresentOrElse(this::readExistingCluster, this::readNewCluster);
         EarlierSettings.takeClientDefaults(values);
         return config(defaultSeed(freshSeed), rounds());

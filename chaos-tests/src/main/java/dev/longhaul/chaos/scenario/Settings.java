@@ -23,6 +23,7 @@ import dev.longhaul.chaos.workload.Workload;
 import dev.longhaul.regions.World;
 import dev.longhaul.results.decision.Documented;
 import dev.longhaul.results.record.Cell;
+import dev.longhaul.results.record.DisturbanceKind;
 import dev.longhaul.results.record.FillRecord;
 import dev.longhaul.results.record.Shard;
 import dev.longhaul.results.report.finding.FindingList.Baseline;
@@ -173,6 +174,7 @@ public final class Settings {
             .defaultIn(DECISION, "30s").refusedIn(CHAOS, NOT_IN_CHAOS).ignoredIn(SCENARIO)
             .help("How long each network partition lasts in the [recovery tests](#suites), from 1s to 1h. Setting this "
                     + "property turns those tests on."));
+    public static final Setting<List<DisturbanceKind>> DISTURBANCES = add(POOLED, DisturbanceChoices.setting(TRIAL));
     public static final Setting<Long> BUDGET = add(POOLED, Setting.of(TRIAL, "budget", "TIME", Parsers::duration)
             .byDefault("290s").defaultIn(DECISION, "18m").defaultIn(Mode.WITH_PRODUCTS, "10m")
             .defaultIn(Mode.COMPOSE, Setting.UNSET)

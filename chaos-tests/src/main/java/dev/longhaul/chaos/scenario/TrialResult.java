@@ -76,6 +76,12 @@ public record TrialResult(long begun, Phases phases, Outcome outcome, boolean va
                 reusable && intact, measured, cause);
     }
 
+    /** Returns this result without a recovery time, for a trial whose faults differ too much to share one. */
+    TrialResult withoutRecovery() {
+        return new TrialResult(begun, phases, outcome, valid, reason, leader, before, after, traffic, effects,
+                Optional.empty(), reusable, transfer, cause);
+    }
+
     /** The faults as the run directory keeps them: those that took effect. */
     public List<FaultRecord> faults(Cluster cluster, String name) {
         List<FaultRecord> faults = new ArrayList<>();

@@ -205,27 +205,36 @@ final class TrialSteps implements SchedulePlayer.Hands {
                 return false;
             }
         }
-        boolean writes = cluster.faultsAreCheap() || workload.mix().writes();
-        if (trials.clients() == Clients.WORKING) {
-            probes.start(new Probes.Plan(trials.probeRate(), workload.opTimeout(), writes));
-        }
-        if (!writes) {
-            recovery.forbidWrites();
-        }
-        if (!warm(workload)) {
+        if (!warmForDisturbances(workload)) {
             return false;
-        }
-        if (!trials.isBuiltIn() && cluster.takeUnsettled()) {
-            recovery.settleNewCluster(clients).ifPresent(outcome::reason);
         }
         long lead = cluster.now() + trials.probeLead();
         if (trials.watches()) {
             probes.keepWatching(trials);
         }
-        if (probes.isRunning() && writes) {
+        if (probes.isRunning() && mayWrite(workload)) {
             cluster.advanceTo(Math.max(cluster.now(), lead));
         }
         return true;
+    }
+
+    /** Like {@link #warmForFaults}, without the application and without the watch after the heal. */
+    boolean warmForDisturbances(Workload workload) {
+        if (trials.clients() == Clients.WORKING) {
+            probes.start(new Probes.Plan(trials.probeRate(), workload.opTimeout(), mayWrite(workload)));
+        }
+        if (!mayWrite(workload)) {
+            recovery.forbidWrites();
+        }
+        boolean ready = warm(workload);
+        if (ready && !trials.isBuiltIn() && cluster.takeUnsettled()) {
+            recovery.settleNewCluster(clients).ifPresent(outcome::reason);
+        }
+        return ready;
+    }
+
+    private boolean mayWrite(Workload workload) {
+        return cluster.faultsAreCheap() || workload.mix().writes();
     }
 
     /** Holds the injected fault until the probes keep succeeding, and returns whether writes did by the deadline. */

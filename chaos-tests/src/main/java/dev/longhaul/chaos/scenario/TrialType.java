@@ -1,5 +1,6 @@
 package dev.longhaul.chaos.scenario;
 
+import dev.longhaul.chaos.cluster.RunSink;
 import dev.longhaul.chaos.schedule.Schedule;
 import dev.longhaul.chaos.system.Snapshots;
 import dev.longhaul.regions.NodeRole;
@@ -46,8 +47,10 @@ public record TrialType(TrialKind kind, Stage stage, Set<Suite> suites, Optional
         OPERATION,
         /** Fault schedules, which {@link Rounds} counts. */
         SCHEDULE,
-        /** Long partitions. They run last, and each has its own length. */
-        RECOVERY
+        /** Long partitions. Each has its own length. */
+        RECOVERY,
+        /** Searches with many brief disturbances. They run last. */
+        TOLERANCE
     }
 
     /** A precondition of a trial type. {@link Plan} reports the first one that a configuration does not meet. */
@@ -127,13 +130,15 @@ public record TrialType(TrialKind kind, Stage stage, Set<Suite> suites, Optional
      * @param lastUp when the cluster's last node first answered
      * @param revocation the revocation objective in nanoseconds
      * @param schedule the schedule to play, in {@link Stage#SCHEDULE} only
+     * @param sink takes the measurements that a trial makes itself
      */
     public record Request(Trials trials, String name, int index, long now, long deadline, long opened, long lastUp,
-            long revocation, Optional<Schedule> schedule, HostReservation host) {
+            long revocation, Optional<Schedule> schedule, HostReservation host, RunSink sink) {
         /** A request for a cluster that has no neighbors. */
         public Request(Trials trials, String name, int index, long now, long deadline, long opened, long lastUp,
                 long revocation, Optional<Schedule> schedule) {
-            this(trials, name, index, now, deadline, opened, lastUp, revocation, schedule, HostReservation.NONE);
+            this(trials, name, index, now, deadline, opened, lastUp, revocation, schedule, HostReservation.NONE,
+                    line -> {});
         }
     }
 

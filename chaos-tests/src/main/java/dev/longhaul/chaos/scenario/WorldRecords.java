@@ -1,13 +1,16 @@
 package dev.longhaul.chaos.scenario;
 
+import dev.longhaul.regions.Exposure;
 import dev.longhaul.regions.LinkId;
 import dev.longhaul.regions.LinkModel;
 import dev.longhaul.regions.NodeRole;
 import dev.longhaul.regions.World;
+import dev.longhaul.results.record.ExposureRecord;
 import dev.longhaul.results.record.PacketRecord;
 import dev.longhaul.results.record.RunHeader.ClientLinkRecord;
 import dev.longhaul.results.record.RunHeader.LinkRecord;
 import dev.longhaul.results.record.RunHeader.WorldRecord;
+import dev.longhaul.results.record.TrialKind;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -25,7 +28,23 @@ public final class WorldRecords {
                 .toList();
         return new WorldRecord(world.name(), world.title(), world.nodes(), world.clients(), links, clients,
                 world.sources(), world.nodesWith(NodeRole.NON_VOTER), world.nodesWith(NodeRole.WITNESS),
-                packets(world));
+                packets(world), world.exposure().disturbances().stream().map(WorldRecords::series).toList(),
+                world.exposure().failures().stream().map(WorldRecords::rate).toList());
+    }
+
+    private static ExposureRecord.Series series(Exposure.Series series) {
+        return new ExposureRecord.Series(ExposureRecord.Kind.valueOf(series.kind().name()), series.sites(),
+                series.bins().stream().map(bin -> new ExposureRecord.Bin(bin.shortest(), bin.longest(), bin.count()))
+                        .toList(),
+                series.period(), series.measured(), series.source());
+    }
+
+    private static ExposureRecord.FailureRate rate(Exposure.FailureRate rate) {
+        return new ExposureRecord.FailureRate(switch (rate.kind()) {
+            case LEADER_KILL -> TrialKind.KILL;
+            case LEADER_PARTITION -> TrialKind.CUT_OFF;
+            case REGION_LOSS -> TrialKind.REGION_LOSS;
+        }, rate.perYear(), rate.measured(), rate.source());
     }
 
     /** Both directions have the same effects, so each pair of sites is recorded once. */

@@ -32,11 +32,12 @@ public final class StackChart {
         legend(frame, id, parts);
         frame.axisX(x, 5);
         double y = frame.top + GAP / 2;
+        boolean thick = groups.stream().allMatch(group -> group.rows.size() == 1);
         for (Group group : groups) {
             double height = Math.max(2, group.rows.size()) * BAR;
             frame.front.text(frame.left - 8, y + height / 2 + 4, "end", "s", group.label);
             for (int i = 0; i < group.rows.size(); i++) {
-                row(frame, x, group.rows.get(i), y + i * BAR, id);
+                row(frame, x, group.rows.get(i), y + i * BAR, thick ? height : BAR, id);
             }
             if (group.rows.isEmpty()) {
                 frame.front.text(frame.left + 6, y + height / 2 + 4, "start", "s m", "not measured");
@@ -47,12 +48,12 @@ public final class StackChart {
         return frame.close(id, title, alternative);
     }
 
-    private static void row(ChartFrame frame, Axis x, Row row, double y, String id) {
+    private static void row(ChartFrame frame, Axis x, Row row, double y, double height, String id) {
         double sum = 0;
         for (int p = 0; p < row.parts.length; p++) {
             double from = frame.x(x.at(sum));
             sum += row.parts[p];
-            frame.front.rect(from, y, frame.x(x.at(sum)) - from, BAR - 1.5, fill(p, id));
+            frame.front.rect(from, y, frame.x(x.at(sum)) - from, height - 1.5, fill(p, id));
         }
         if (row.censored) {
             double end = frame.x(x.at(sum));

@@ -12,6 +12,7 @@ import dev.longhaul.results.measure.SplitBrain;
 import dev.longhaul.results.record.Cell;
 import dev.longhaul.results.record.Run;
 import dev.longhaul.results.record.TrialKind;
+import dev.longhaul.results.tolerance.Forecast;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
@@ -66,6 +67,16 @@ public record Assessment(Choice choice, FigureSet figures, Goals goals, Confiden
      */
     public TrialKind rankedFault() {
         return FAULTS.stream().max(Comparator.comparingLong(fault -> median(ranked(fault)))).orElseThrow();
+    }
+
+    /** Returns whether the expected yearly downtime can rank these configurations. */
+    public static boolean haveForecasts(List<Assessment> all) {
+        return all.size() > 1 && Forecast.comparable(all.stream().map(one -> one.figures.forecast()).toList());
+    }
+
+    /** Returns the expected nanoseconds of downtime a year, which needs a forecast. */
+    public double yearlyDowntime() {
+        return figures.forecast().orElseThrow().downtime().value();
     }
 
     /** Returns the write downtime after {@link #rankedFault()}. */

@@ -10,9 +10,12 @@ import dev.longhaul.results.evaluation.CriterionResult.Limit;
 import dev.longhaul.results.evaluation.CriterionResult.Outcome;
 import dev.longhaul.results.figure.FigureSet;
 import dev.longhaul.results.measure.Analysis;
+import dev.longhaul.results.measure.Interval;
 import dev.longhaul.results.measure.Proportion;
 import dev.longhaul.results.measure.Sample;
 import dev.longhaul.results.measure.TrialResult;
+import dev.longhaul.results.measure.Verdict;
+import dev.longhaul.results.measure.Verdict.Finding;
 import dev.longhaul.results.measure.summary.Estimate;
 import dev.longhaul.results.measure.summary.ScenarioFigures;
 import dev.longhaul.results.record.Cell;
@@ -20,6 +23,7 @@ import dev.longhaul.results.record.RunHeader;
 import dev.longhaul.results.record.TrialKind;
 import dev.longhaul.results.record.TrialRecord;
 import dev.longhaul.results.timeline.Cause;
+import dev.longhaul.results.tolerance.Forecast;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -77,11 +81,41 @@ final class Criteria {
                 tuning(measured, objective, choice).ifPresent(results::add);
             }
         }
+        figures.forecast().ifPresent(forecast -> results.replaceAll(
+                result -> result.criterion() == Criterion.SPURIOUS_ELECTIONS
+                        ? withForecast(result, forecast)
+                        : result));
         Proportion tested = choice.cell().targets().coverage();
         results.replaceAll(result -> scenario ? result : covered(result, tested));
         // An outage without a known cause keeps a pass provisional.
         return new Evaluation(choice.cell(), results,
                 (!tuning || measured.thorough()) && figures.disruptions().outages(Cause.Type.UNKNOWN).isEmpty());
+    }
+
+    /**
+     * Adds the elections of the topology's disturbances to those of the steady state. A few real minutes without an
+     * election bound nothing, so the exposure replaces them.
+     */
+    private static CriterionResult withForecast(CriterionResult result, Forecast forecast) {
+        Optional<Finding> steady = result.finding().filter(one -> one.value() > 0 || one.simulated());
+        Estimate daily = forecast.elections(Forecast.DAY);
+        Interval base = steady.map(Finding::interval).orElse(new Interval(0, 0));
+        // Two upper bounds are rarely reached at once, so their margins add as independent errors do.
+        double value = daily.value() + steady.map(Finding::value).orElse(0.0);
+        Interval sum = new Interval(daily.low() + (result.missed() ? base.low() : 0), value
+                + Math.hypot(daily.high() - daily.value(), base.high() - steady.map(Finding::value).orElse(0.0)));
+        double limit = result.limit().value();
+        Verdict.Status status = sum.low() > limit
+                ? Verdict.Status.MISSED
+                : sum.high() <= limit && forecast.missingTolerances().isEmpty()
+                        ? Verdict.Status.MET
+                        : Verdict.Status.NOT_MEASURED;
+        boolean simulated = daily.low() > limit
+                ? forecast.simulated()
+                : forecast.simulated() || steady.filter(Finding::simulated).isPresent();
+        return CriterionResult.of(new Finding(Verdict.Metric.SPURIOUS_PER_DAY, status, value, false, sum, limit,
+                daily.n(), "expected from the exposure" + (simulated ? ", " + Finding.SIMULATED : "")))
+                .with(result.limit());
     }
 
     /** An objective must hold for every target, and an untested one may be the worst. */

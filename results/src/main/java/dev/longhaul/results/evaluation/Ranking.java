@@ -11,22 +11,21 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import org.apiguardian.api.API;
 
 /**
  * The products of one topology, including deployments that place their own nodes.
  *
- * @param products those that pass come first, by rising write downtime; each fill is ranked by itself
+ * @param products those that pass come first, by rising write downtime, which is the yearly total if the topology has
+ *            an exposure; each fill is ranked by itself
  * @param references the built-in node, which is shown for comparison and not ranked
  */
 @API(status = API.Status.INTERNAL)
 public record Ranking(String topology, List<Assessment> products, List<Assessment> references) {
     private static final List<Status> NOT_PASSING = List.of(Status.FRAGILE, Status.CONTROL, Status.UNKNOWN,
             Status.MISSES_OBJECTIVE, Status.FAIL, Status.UNSAFE);
-    private static final Comparator<Assessment> ORDER = Comparator
-            .comparing((Assessment one) -> NOT_PASSING.indexOf(one.status()))
-            .thenComparingLong(one -> one.rankedDowntime().median().map(Quantile::value).orElse(Long.MAX_VALUE));
 
     public Ranking {
         products = List.copyOf(products);
@@ -44,8 +43,14 @@ public record Ranking(String topology, List<Assessment> products, List<Assessmen
     /** Returns the ranking of one topology. A run that compares only Raft and Paxos ranks those two. */
     private static Ranking of(String topology, List<Assessment> unranked) {
         List<String> groups = unranked.stream().map(Ranking::conditions).toList();
+        Predicate<Assessment> candidate = one -> one.passes() && !one.cell().yardstick();
+        boolean yearly = Assessment.haveForecasts(unranked.stream().filter(candidate).toList());
         List<Assessment> all = unranked.stream()
-                .sorted(Comparator.comparing((Assessment one) -> groups.indexOf(conditions(one))).thenComparing(ORDER))
+                .sorted(Comparator.comparing((Assessment one) -> groups.indexOf(conditions(one)))
+                        .thenComparing(one -> NOT_PASSING.indexOf(one.status()))
+                        .thenComparingDouble(one -> yearly && candidate.test(one)
+                                ? one.yearlyDowntime()
+                                : one.rankedDowntime().median().map(Quantile::value).orElse(Long.MAX_VALUE)))
                 .toList();
         List<Assessment> builtIn = all.stream().filter(one -> one.cell().yardstick()).toList();
         boolean protocols = builtIn.size() == all.size()
@@ -76,9 +81,17 @@ public record Ranking(String topology, List<Assessment> products, List<Assessmen
         return products.stream().filter(Assessment::passes).toList();
     }
 
+    /** Returns whether the topology's exposure decides the order of the passing products. */
+    public boolean byYearlyDowntime() {
+        return Assessment.haveForecasts(passing());
+    }
+
     /** Returns the fastest product that passes with each fill, and those that the trials cannot tell from it. */
     public List<Assessment> best() {
         List<Assessment> passing = passing();
+        if (byYearlyDowntime()) {
+            return passing.stream().filter(one -> one == fastest(passing, conditions(one))).toList();
+        }
         return passing.stream()
                 .filter(one -> !clearlyShorter(fastest(passing, conditions(one)).rankedDowntime(),
                         one.rankedDowntime()))

@@ -74,6 +74,11 @@ public final class RunEvaluation {
 
     /** Returns the best timeouts among some configurations of a topology. Those that miss no objective come first. */
     public Optional<Cell> best(String topology, Predicate<Cell> candidate) {
+        List<Assessment> passing = assessments().stream().filter(one -> one.cell().world().equals(topology)
+                && one.passes() && candidate.test(one.cell())).toList();
+        if (Assessment.haveForecasts(passing)) {
+            return passing.stream().min(Comparator.comparingDouble(Assessment::yearlyDowntime)).map(Assessment::cell);
+        }
         return Stream.<Predicate<Evaluation>>of(one -> one.deciding().isEmpty(),
                 one -> one.kind().usable() && one.objectives().stream().noneMatch(RunEvaluation::unmet),
                 one -> one.kind().usable())

@@ -36,7 +36,13 @@ public record Figure(String key, String label, String definition, Statistic stat
         /** Which share of the items that were checked. */
         PROPORTION(Unit.SHARE),
         /** The highest rate that was sustained. */
-        RATE(Unit.PER_SECOND);
+        RATE(Unit.PER_SECOND),
+        /** The length at which something starts to happen. */
+        THRESHOLD(Unit.NANOSECONDS),
+        /** A predicted number of events. */
+        EXPECTED_COUNT(Unit.COUNT),
+        /** A predicted total of time. */
+        EXPECTED_TIME(Unit.NANOSECONDS);
 
         private final Unit unit;
 
@@ -67,7 +73,7 @@ public record Figure(String key, String label, String definition, Statistic stat
         return statistic.unit;
     }
 
-    /** Returns the figure's number. Only a median has an interval, because requests are not independent. */
+    /** Returns the figure's number. A count or a share has no interval, because requests are not independent. */
     public Estimate estimate(FigureValue value) {
         if (!value.measured()) {
             return Estimate.NONE;
@@ -75,6 +81,7 @@ public record Figure(String key, String label, String definition, Statistic stat
         return switch (statistic) {
             case MEDIAN -> Estimate.of(value.times().median());
             case MAXIMUM, RATE -> plain(value.times().longest(), value, value.total());
+            case THRESHOLD, EXPECTED_COUNT, EXPECTED_TIME -> value.derived();
             case TOTAL -> plain(value.count(), value, value.total());
             case EVENTS -> plain(value.count(), value, value.count());
             case PROPORTION -> plain((double) value.count() / value.total(), value, value.total());

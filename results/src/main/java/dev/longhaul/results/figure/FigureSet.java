@@ -29,9 +29,12 @@ import dev.longhaul.results.measure.WriteLatency;
 import dev.longhaul.results.measure.summary.RunTotals;
 import dev.longhaul.results.measure.summary.ScenarioFigures;
 import dev.longhaul.results.record.Cell;
+import dev.longhaul.results.record.DisturbanceKind;
 import dev.longhaul.results.record.SystemTrait;
 import dev.longhaul.results.record.TrialKind;
 import dev.longhaul.results.record.TrialRecord;
+import dev.longhaul.results.tolerance.Forecast;
+import dev.longhaul.results.tolerance.Tolerances;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
@@ -67,6 +70,8 @@ public final class FigureSet {
     private final List<TransferTimes> transfers;
     private final ApplicationFigures application;
     private Disruptions disruptions;
+    private Tolerances tolerances;
+    private Optional<Forecast> forecast;
     private List<ProcedureRun> procedures;
 
     /**
@@ -144,6 +149,29 @@ public final class FigureSet {
             disruptions = analysis.map(run -> Disruptions.of(run.run(), result.cell())).orElse(Disruptions.NONE);
         }
         return disruptions;
+    }
+
+    public Tolerances tolerances() {
+        if (tolerances == null) {
+            tolerances = analysis.map(run -> Tolerances.of(run.run(), result.cell())).orElse(Tolerances.NONE);
+        }
+        return tolerances;
+    }
+
+    FigureValue toleratedSilence() {
+        return tolerances().get(DisturbanceKind.SILENCE).map(one -> FigureValue.of(one.estimate(), one.simulated()
+                && !tolerances().real().contains(one)).with(one.inferred() ? "inferred from downtime" : ""))
+                .orElse(FigureValue.NONE);
+    }
+
+    /** Returns what the configuration can expect from its topology's exposure. */
+    public Optional<Forecast> forecast() {
+        if (forecast == null) {
+            forecast = analysis.stream().flatMap(run -> run.run().header().worlds().stream())
+                    .filter(topology -> topology.name().equals(result.cell().world())).findFirst()
+                    .flatMap(topology -> Forecast.of(topology, tolerances().reported(), this::writeDowntime));
+        }
+        return forecast;
     }
 
     /** Returns how far the probes vouch for {@link #lostWrites()}. */

@@ -1,5 +1,6 @@
 package dev.longhaul.results.figure;
 
+import dev.longhaul.results.measure.summary.Estimate;
 import dev.longhaul.results.measure.Rate;
 import dev.longhaul.results.measure.Sample;
 import org.apiguardian.api.API;
@@ -12,10 +13,19 @@ import org.apiguardian.api.API;
  * @param total the trials or items that were checked; for events, the nanoseconds observed
  * @param note narrows the scope, as "worst target: db" does; without a value, why the figure does not apply
  * @param simulated whether the value comes from the simulation that follows the trials
+ * @param derived the number of a threshold or a forecast
  */
 @API(status = API.Status.INTERNAL)
-public record FigureValue(Sample times, long count, long total, String note, boolean simulated) {
+public record FigureValue(Sample times, long count, long total, String note, boolean simulated, Estimate derived) {
     static final FigureValue NONE = counted(0, 0);
+
+    FigureValue(Sample times, long count, long total, String note, boolean simulated) {
+        this(times, count, total, note, simulated, Estimate.NONE);
+    }
+
+    static FigureValue of(Estimate derived, boolean simulated) {
+        return new FigureValue(Sample.EMPTY, 0, derived.n(), "", simulated, derived);
+    }
 
     static FigureValue of(Sample times) {
         return of(times, times.n());
@@ -35,7 +45,7 @@ public record FigureValue(Sample times, long count, long total, String note, boo
     }
 
     FigureValue with(String text) {
-        return new FigureValue(times, count, total, text, simulated);
+        return new FigureValue(times, count, total, text, simulated, derived);
     }
 
     public boolean measured() {

@@ -6,6 +6,7 @@ import dev.longhaul.results.measure.RecoveryTimes.Stage;
 import dev.longhaul.results.record.TrialKind;
 import dev.longhaul.results.timeline.Cause;
 import dev.longhaul.results.timeline.SlowPeriod;
+import dev.longhaul.results.tolerance.Forecast;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -121,6 +122,21 @@ public final class Figures {
             Scope.ALL, set -> set.disruptions().ofProbes(set.disruptions().outages(Cause.Type.UNKNOWN).stream()
                     .limit(1).map(outage -> outage.length().upperBound()))));
 
+    public static final Figure TOLERANCE = beside(WRITE_DOWNTIME, new Figure("tolerance", "Tolerance",
+            "length at which a silence of the leader's links starts to cause elections", Statistic.THRESHOLD,
+            Scope.of("leader silence"), FigureSet::toleratedSilence));
+    public static final Figure EXPECTED_ELECTIONS = headline(new Figure("expected-elections", "Expected elections",
+            "spurious elections a month that the topology's disturbances would cause", Statistic.EXPECTED_COUNT,
+            Scope.of("a month"), set -> set.forecast()
+                    .map(one -> FigureValue.of(one.elections(Forecast.MONTH), one.simulated()))
+                    .orElse(FigureValue.NONE)));
+    public static final Figure EXPECTED_DOWNTIME = headline(new Figure("expected-downtime", "Expected downtime",
+            "write downtime a year that the topology's disturbances and failures would cause", Statistic.EXPECTED_TIME,
+            Scope.of("a year"), set -> set.forecast().filter(Forecast::hasDowntime)
+                    .map(one -> FigureValue.of(one.downtime(), one.simulated())
+                            .with(one.isBalanced() ? "" : "without real failures"))
+                    .orElse(FigureValue.NONE)));
+
     private Figures() {
     }
 
@@ -169,6 +185,12 @@ public final class Figures {
 
     private static Figure headline(Figure figure) {
         HEADLINE.add(figure);
+        return detail(figure);
+    }
+
+    /** Adds a headline figure whose column follows those of some others. */
+    private static Figure beside(List<Figure> others, Figure figure) {
+        HEADLINE.add(HEADLINE.indexOf(others.get(others.size() - 1)) + 1, figure);
         return detail(figure);
     }
 

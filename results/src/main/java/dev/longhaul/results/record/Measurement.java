@@ -5,7 +5,7 @@ import com.fasterxml.jackson.annotation.JsonTypeInfo;
 import org.apiguardian.api.API;
 
 /**
- * A summary of an application's requests, which are too many to record one by one. {@code t} is when the measurement
+ * A summary of an application's requests, or the result of one disturbance. {@code t} is when the measurement
  * began. All other times are durations in nanoseconds, and rates are requests per second of all regions together.
  */
 @API(status = API.Status.INTERNAL)
@@ -13,7 +13,8 @@ import org.apiguardian.api.API;
 @JsonSubTypes({@JsonSubTypes.Type(value = Measurement.Latency.class, name = "latency"),
         @JsonSubTypes.Type(value = Measurement.LoadStep.class, name = "load_step"),
         @JsonSubTypes.Type(value = Measurement.Expiry.class, name = "expiry"),
-        @JsonSubTypes.Type(value = Measurement.Impact.class, name = "impact")})
+        @JsonSubTypes.Type(value = Measurement.Impact.class, name = "impact"),
+        @JsonSubTypes.Type(value = Measurement.Injection.class, name = "injection")})
 public sealed interface Measurement extends RunLine {
 
     /** The name of the load that has all operations of the mix. */
@@ -107,4 +108,15 @@ public sealed interface Measurement extends RunLine {
     record Impact(long t, String cluster, String trial, String client, boolean isolated, long rate, String policy,
             long requests, long failed, long hung, long retries, Period retryBudget, long retriesNeeded, Period backlog,
             Leases leases, Period watchSilence, long storm, boolean limited) implements Measurement {}
+
+    /**
+     * One disturbance of a tolerance search. The simulation that follows a run has no trial name.
+     *
+     * @param length until the cluster had settled again
+     * @param size how long the disturbance was in effect, or the loss in parts per million
+     * @param inferred whether the leader was not visible, so that only the downtime can show an election
+     * @param downtime the longest write downtime of a connected region; -1 without probes
+     */
+    record Injection(long t, String cluster, String trial, long length, DisturbanceKind disturbance, long size,
+            boolean election, boolean inferred, long downtime) implements Measurement {}
 }

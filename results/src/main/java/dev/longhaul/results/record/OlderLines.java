@@ -125,9 +125,9 @@ final class OlderLines {
         return OlderBackends.describe(header.path("backend").asText(), facts);
     }
 
-    /** A topology's roles and packet effects are written only where it has some. */
+    /** A topology's roles, packet effects and exposure are written only where it has some. */
     private static void optionalLists(JsonNode world) {
-        for (String key : List.of("non_voters", "witnesses", "packets")) {
+        for (String key : List.of("non_voters", "witnesses", "packets", "disturbances", "failures")) {
             if (world instanceof ObjectNode older && !older.has(key)) {
                 older.putArray(key);
             }

@@ -210,13 +210,25 @@ public record RunHeader(int format, String id, String startedAt, String command,
      * @param nonVoters ids of the nodes that count toward no quorum
      * @param witnesses ids of the nodes that vote, but serve no clients
      * @param packets the pairs of sites whose links have burst loss, duplication, reordering or an MTU
+     * @param disturbances how often the sites are disturbed
+     * @param failures how often the leader fails
      */
     public record WorldRecord(String name, String title, List<String> nodes, List<String> clients,
             List<LinkRecord> links,
             List<ClientLinkRecord> clientLinks, Map<String, String> sources,
             @JsonInclude(JsonInclude.Include.NON_EMPTY) List<Integer> nonVoters,
             @JsonInclude(JsonInclude.Include.NON_EMPTY) List<Integer> witnesses,
-            @JsonInclude(JsonInclude.Include.NON_EMPTY) List<PacketRecord> packets) {
+            @JsonInclude(JsonInclude.Include.NON_EMPTY) List<PacketRecord> packets,
+            @JsonInclude(JsonInclude.Include.NON_EMPTY) List<ExposureRecord.Series> disturbances,
+            @JsonInclude(JsonInclude.Include.NON_EMPTY) List<ExposureRecord.FailureRate> failures) {
+        /** A topology without exposure. */
+        public WorldRecord(String name, String title, List<String> nodes, List<String> clients, List<LinkRecord> links,
+                List<ClientLinkRecord> clientLinks, Map<String, String> sources, List<Integer> nonVoters,
+                List<Integer> witnesses, List<PacketRecord> packets) {
+            this(name, title, nodes, clients, links, clientLinks, sources, nonVoters, witnesses, packets, List.of(),
+                    List.of());
+        }
+
         /** A topology that does not need packet links. */
         public WorldRecord(String name, String title, List<String> nodes, List<String> clients, List<LinkRecord> links,
                 List<ClientLinkRecord> clientLinks, Map<String, String> sources, List<Integer> nonVoters,
@@ -228,6 +240,13 @@ public record RunHeader(int format, String id, String startedAt, String command,
         public WorldRecord(String name, String title, List<String> nodes, List<String> clients, List<LinkRecord> links,
                 List<ClientLinkRecord> clientLinks, Map<String, String> sources) {
             this(name, title, nodes, clients, links, clientLinks, sources, List.of(), List.of());
+        }
+
+        /** Returns this topology with another exposure. */
+        @API(status = API.Status.INTERNAL)
+        public WorldRecord exposedTo(List<ExposureRecord.Series> series, List<ExposureRecord.FailureRate> rates) {
+            return new WorldRecord(name, title, nodes, clients, links, clientLinks, sources, nonVoters, witnesses,
+                    packets, series, rates);
         }
 
         /** Whether a node counts toward a quorum. */

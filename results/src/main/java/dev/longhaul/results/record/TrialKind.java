@@ -47,7 +47,9 @@ public enum TrialKind {
     /** Each named operation runs alone at a low rate. */
     OPERATIONS("operation latency"),
     /** The load rises in steps until the cluster cannot sustain it. */
-    THROUGHPUT("throughput");
+    THROUGHPUT("throughput"),
+    /** Brief disturbances of several sizes show at which size elections start. */
+    TOLERANCE("tolerance");
 
     private final String label;
 

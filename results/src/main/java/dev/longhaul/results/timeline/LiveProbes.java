@@ -58,6 +58,12 @@ public final class LiveProbes {
                 && !region.hangs && open(region).findAny().isEmpty()).count();
     }
 
+    /** Returns the number of regions whose latest probe succeeded. */
+    public long lastSucceeded() {
+        return regions.stream().filter(region -> !region.answered.get(region.answered.size() - 1).failed()
+                && !region.hangs).count();
+    }
+
     /** Returns whether enough probes of all regions together have succeeded since the last failure. */
     public boolean confirmed() {
         List<List<Operation>> known = regions.stream().map(Region::answered).toList();

@@ -211,6 +211,12 @@ public final class Timeline {
         return Collections.unmodifiableList(outages);
     }
 
+    /** Returns the longest write downtime of a connected region that ended after an instant, or that has not ended. */
+    public long longestSince(long time) {
+        return outages.stream().filter(one -> one.writes() && !one.is(Cause.Type.ISOLATION) && one.span().to() > time)
+                .mapToLong(one -> one.length().least()).max().orElse(0);
+    }
+
     /** Returns at least the outages that overlap a period. */
     List<Outage> outagesAround(long from, long to) {
         return InOrder.between(outages, outage -> outage.span().from(), from - longest, to);

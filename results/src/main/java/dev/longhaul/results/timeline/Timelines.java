@@ -10,15 +10,16 @@ import dev.longhaul.results.record.Run;
 import dev.longhaul.results.record.RunEvent;
 import dev.longhaul.results.record.RunHeader;
 import dev.longhaul.results.record.RunLine;
+import dev.longhaul.results.record.TrialKind;
 import dev.longhaul.results.record.TrialRecord;
 import java.lang.ref.SoftReference;
 import java.util.AbstractList;
-import java.util.RandomAccess;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.RandomAccess;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
@@ -110,10 +111,13 @@ public final class Timelines {
     /** An aborted trial has no record of its faults, so its outages would seem to have no cause. */
     private static List<Probe> recorded(List<Probe> probes, List<TrialRecord> trials) {
         Set<String> names = trials.stream().map(TrialRecord::trial).collect(Collectors.toSet());
+        // The brief outages of a tolerance search are its own result, and would merge into one partial outage here.
+        Set<String> searches = trials.stream().filter(trial -> trial.kind() == TrialKind.TOLERANCE)
+                .map(TrialRecord::trial).collect(Collectors.toSet());
         long end = trials.stream().mapToLong(trial -> trial.phases().end()).max().orElseThrow();
         long aborted = probes.stream().filter(probe -> !probe.trial().isEmpty() && !names.contains(probe.trial())
                 && probe.t() >= end).mapToLong(Probe::t).min().orElse(Long.MAX_VALUE);
-        return probes.stream().filter(probe -> probe.t() < aborted
+        return probes.stream().filter(probe -> probe.t() < aborted && !searches.contains(probe.trial())
                 && (probe.trial().isEmpty() || names.contains(probe.trial()))).toList();
     }
 

@@ -1,5 +1,6 @@
 package dev.longhaul.results.measure.summary;
 
+import dev.longhaul.results.record.TrialKind;
 import dev.longhaul.results.measure.Analysis;
 import dev.longhaul.results.measure.Sample;
 import dev.longhaul.results.measure.Span;
@@ -50,7 +51,7 @@ public record DiskFigures(TrialRecord trial, FaultRecord fault, Optional<Integer
     /** A shorter gap may be a slow write, or a busy host. */
     private static final long SILENCE = 3_000_000_000L;
 
-    /** Returns the disk faults of the valid trials, in the order of the run. */
+    /** Returns the disk faults of the valid trials, without tolerance searches, in the order of the run. */
     public static List<DiskFigures> of(Analysis analysis) {
         Run run = analysis.run();
         Map<String, List<FaultRecord>> faults = run.faults().stream()
@@ -65,6 +66,7 @@ public record DiskFigures(TrialRecord trial, FaultRecord fault, Optional<Integer
                 .sorted(Comparator.comparingLong(RunEvent::t)).collect(Collectors.groupingBy(RunEvent::cluster));
         Map<String, List<FaultRecord>> all = run.faults().stream().collect(Collectors.groupingBy(FaultRecord::cluster));
         return analysis.trials().stream().map(TrialResult::trial).filter(TrialRecord::valid)
+                .filter(trial -> trial.kind() != TrialKind.TOLERANCE)
                 .flatMap(trial -> faults.getOrDefault(trial.trial(), List.of()).stream()
                         .map(fault -> of(trial, fault, all.get(fault.cluster()),
                                 events.getOrDefault(fault.cluster(), List.of()), timelines.of(trial))))

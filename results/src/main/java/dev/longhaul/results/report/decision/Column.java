@@ -11,6 +11,7 @@ import dev.longhaul.results.report.page.FigureText;
 import dev.longhaul.results.report.page.Value;
 import dev.longhaul.results.report.page.Words;
 import dev.longhaul.results.report.recovery.RecoveryText;
+import dev.longhaul.results.report.tolerance.ToleranceSection;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Function;
@@ -44,7 +45,8 @@ record Column(String key, String head, String section, Function<Product, Answer>
     private static final Figure[] COVERED = {Figures.writeDowntime(TrialKind.KILL), Figures.READ_DOWNTIME.get(0),
             Figures.SERVICE_RECOVERY,
             Figures.REDUNDANCY_RECOVERY, Figures.WRITE_LATENCY, Figures.LOST_WRITES, Figures.SPLIT_BRAIN,
-            Figures.CATCH_UP, Figures.TIME_TO_LEADER, Figures.SPURIOUS_ELECTIONS};
+            Figures.CATCH_UP, Figures.TIME_TO_LEADER, Figures.SPURIOUS_ELECTIONS, Figures.TOLERANCE,
+            Figures.EXPECTED_ELECTIONS, Figures.EXPECTED_DOWNTIME};
 
     private static Column of(Question question, String section, Function<Product, Answer> answer) {
         return new Column(question.key(), question.head(), section, answer);
@@ -55,6 +57,13 @@ record Column(String key, String head, String section, Function<Product, Answer>
         List<Column> columns = new ArrayList<>(DETAILED);
         columns.removeIf(column -> column == SINGLE_POINTS && facts.analysis.cells().stream()
                 .allMatch(one -> one.targets().faults().isEmpty()));
+        columns.addAll(columns.indexOf(RECOVERY), Stream
+                .of(Figures.TOLERANCE, Figures.EXPECTED_ELECTIONS, Figures.EXPECTED_DOWNTIME)
+                .filter(figure -> facts.analysis.cells().stream()
+                        .anyMatch(one -> facts.figures(one.cell()).get(figure).measured()))
+                .map(figure -> new Column(figure.key(), FigureText.name(figure, facts.header()), ToleranceSection.ID,
+                        product -> product.plain(figure)))
+                .toList());
         Figures.columns(facts.analysis.cells().stream().map(one -> facts.figures(one.cell())).toList(), COVERED)
                 .forEach(figure -> columns.add(new Column(figure.key(), FigureText.name(figure, facts.header()),
                         figure.scope().fault().isPresent() ? "downtime" : "cost", product -> product.plain(figure))));

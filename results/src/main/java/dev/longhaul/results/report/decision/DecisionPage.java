@@ -22,6 +22,7 @@ import dev.longhaul.results.report.page.Value;
 import dev.longhaul.results.report.procedure.ProcedureText;
 import dev.longhaul.results.report.recovery.RecoverySection;
 import dev.longhaul.results.report.size.DataSizeSection;
+import dev.longhaul.results.report.tolerance.ToleranceSection;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -93,6 +94,7 @@ public final class DecisionPage {
                         + "downtime, not to the median.");
         new Differences(facts, products).write(downtime);
         LeaderRegions.write(downtime, facts, products, references);
+        new ToleranceSection(facts).addTo(page);
         recovery(page.section("recovery", "Recovery"));
         new DataSizeSection(facts).write(page.section(DataSizeSection.ID, DataSizeSection.TITLE));
         new ApplicationSection(facts).addTo(page);

@@ -15,6 +15,7 @@ import dev.longhaul.results.report.page.Words;
 import dev.longhaul.results.report.recovery.RecoveryText;
 import dev.longhaul.results.report.recovery.SlowRecovery;
 import dev.longhaul.results.report.size.DataSizeText;
+import dev.longhaul.results.report.tolerance.ToleranceText;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
@@ -27,15 +28,17 @@ public final class DecisionTitle {
     private static final int MOST_NAMES = 3;
 
     private final RunHeader run;
+    private final ToleranceText tolerance;
 
-    private DecisionTitle(RunHeader run) {
-        this.run = run;
+    private DecisionTitle(Facts facts) {
+        run = facts.header();
+        tolerance = new ToleranceText(facts);
     }
 
     /** Returns which product to choose and why, in one line. */
     public static String of(Facts facts) {
         if (ScenarioFigures.onlySchedules(facts.analysis)) {
-            DecisionTitle title = new DecisionTitle(facts.header());
+            DecisionTitle title = new DecisionTitle(facts);
             List<Assessment> all = facts.evaluation().assessments();
             List<Assessment> passing = all.stream().filter(Assessment::passes).toList();
             return passing.isEmpty() ? title.none(all) : title.names(passing) + met(passing) + " in this scenario";
@@ -56,7 +59,7 @@ public final class DecisionTitle {
     }
 
     private static String ranked(Facts facts) {
-        DecisionTitle title = new DecisionTitle(facts.header());
+        DecisionTitle title = new DecisionTitle(facts);
         List<Ranking> rankings = facts.evaluation().rankings().stream().map(Ranking::current).toList();
         return SlowRecovery.append(rankings.size() == 1 ? title.of(rankings.get(0)) : title.of(rankings), facts,
                 rankings.stream().flatMap(ranking -> ranking.best().stream()).map(one -> one.choice().cell().cell()))
@@ -80,6 +83,10 @@ public final class DecisionTitle {
         }
         String passed = names(passing) + met(passing);
         Assessment first = best.get(0);
+        if (ranking.byYearlyDowntime()) {
+            return (ranking.byCategory(run).size() > 1 ? "For " : "Use ") + name(first) + ": "
+                    + tolerance.yearly(passing) + ". " + (passing.size() > 2 ? passed : "Both" + met(passing));
+        }
         if (passing.size() > 1 && ranking.byCategory(run).size() > 1) {
             return "Write downtime is " + downtime(first) + " for " + name(first) + " and "
                     + downtime(passing.get(1), first) + " for " + name(passing.get(1))

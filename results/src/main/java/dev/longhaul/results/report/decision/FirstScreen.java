@@ -27,6 +27,7 @@ import dev.longhaul.results.report.page.Words;
 import dev.longhaul.results.report.procedure.ProcedureText;
 import dev.longhaul.results.report.recovery.KernelAdvice;
 import dev.longhaul.results.report.recovery.RecoveryText;
+import dev.longhaul.results.report.tolerance.ToleranceText;
 import java.util.ArrayList;
 import java.util.IntSummaryStatistics;
 import java.util.LinkedHashSet;
@@ -74,9 +75,7 @@ final class FirstScreen {
                     .stream()).toList());
         }
         new ProcedureText(facts).summarize(top, false);
-        new Differences(facts, products).ofBest().filter(any -> products.size() <= MOST_WITH_DIFFERENCE)
-                .ifPresent(top::text);
-        new KernelAdvice(facts).findings().forEach(top::text);
+        reasons(top);
         DowntimeChart.of(facts, "write-downtime", products).ifPresent(top::chart);
         List<Column> columns = new ArrayList<>();
         Set<String> unmeasured = new LinkedHashSet<>();
@@ -109,6 +108,14 @@ final class FirstScreen {
                                 : "The sections below also quote documentation for "
                                         + Words.count(documented.size(), "unmeasured product.", "unmeasured products."))
                 .filter(note -> !note.isEmpty()).collect(Collectors.joining(" ")));
+    }
+
+    private void reasons(Section top) {
+        ToleranceText tolerance = new ToleranceText(facts);
+        new Differences(facts, products).ofBest()
+                .filter(any -> products.size() <= MOST_WITH_DIFFERENCE && !tolerance.isForecast()).ifPresent(top::text);
+        tolerance.summary().forEach(top::text);
+        new KernelAdvice(facts).findings().forEach(top::text);
     }
 
     /** Explains why the fastest product is not recommended over all others. */

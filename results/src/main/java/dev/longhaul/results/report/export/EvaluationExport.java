@@ -36,7 +36,8 @@ final class EvaluationExport {
             // As in the other columns, a lower bound is left out, so that nobody takes it for the value.
             row.add(!value.measured() || estimate.beyond() ? "" : switch (figure.unit()) {
                 case NANOSECONDS -> SummaryCsv.milliseconds(estimate.value());
-                case COUNT -> Long.toString(value.count());
+                case COUNT ->
+                    value.derived().measured() ? SummaryCsv.number(estimate.value()) : Long.toString(value.count());
                 case SHARE, PER_SECOND -> SummaryCsv.number(estimate.value());
             });
             row.add(figure.statistic() == Figure.Statistic.EVENTS
@@ -59,6 +60,7 @@ final class EvaluationExport {
         FigureSet values = facts.figures(configuration.cell());
         Figures.all().stream().filter(figure -> values.get(figure).measured())
                 .forEach(figure -> figure(figures.putObject(figure.key()), figure, values.get(figure)));
+        ToleranceExport.addTo(node, values);
     }
 
     private static void figure(ObjectNode node, Figure figure, FigureValue value) {

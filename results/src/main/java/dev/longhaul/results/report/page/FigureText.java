@@ -8,11 +8,15 @@ import dev.longhaul.results.figure.FigureValue;
 import dev.longhaul.results.figure.Figures;
 import dev.longhaul.results.measure.summary.Estimate;
 import dev.longhaul.results.record.RunHeader;
+import java.util.function.DoubleFunction;
+import java.util.regex.Pattern;
 import org.apiguardian.api.API;
 
 /** Formats any registered figure for pages and the console. */
 @API(status = API.Status.INTERNAL)
 public final class FigureText {
+    private static final double SMALLEST_EXPECTED = 0.01;
+
     private FigureText() {
     }
 
@@ -38,6 +42,12 @@ public final class FigureText {
     /** Returns a measured value alone: "1.62 s", "over 10 s", "none", "3" or "12%". */
     public static String value(Figure figure, FigureValue value) {
         Estimate estimate = figure.estimate(value);
+        if (figure.statistic() == Figure.Statistic.THRESHOLD) {
+            return threshold(estimate, Numbers::duration);
+        }
+        if (figure.statistic() == Figure.Statistic.EXPECTED_COUNT) {
+            return expected(estimate.value());
+        }
         return switch (figure.unit()) {
             case NANOSECONDS -> figure.statistic() == Figure.Statistic.MAXIMUM && estimate.value() == 0
                     ? "none"
@@ -48,10 +58,36 @@ public final class FigureText {
         };
     }
 
+    /** Returns the interval of a threshold: "310–380 ms", "over 2 s" or "under 10 ms". */
+    public static String threshold(Estimate estimate, DoubleFunction<String> size) {
+        if (estimate.beyond()) {
+            return estimate.low() == 0 ? "erratic" : "over " + size.apply(estimate.low());
+        }
+        return estimate.low() == 0 ? "under " + size.apply(estimate.high()) : range(estimate, size);
+    }
+
+    /** Returns an interval, with a unit that both ends share only once. */
+    public static String range(Estimate estimate, DoubleFunction<String> format) {
+        String low = format.apply(estimate.low());
+        if (!Double.isFinite(estimate.high())) {
+            return "over " + low;
+        }
+        String high = format.apply(estimate.high());
+        String unit = high.replaceFirst("^[\\d.,]+", "");
+        return low.equals(high) ? low : low.replaceFirst("^([\\d.,]+)" + Pattern.quote(unit) + "$", "$1") + "–" + high;
+    }
+
+    /** Returns a predicted count. */
+    public static String expected(double count) {
+        return count > 0 && count < SMALLEST_EXPECTED ? "under " + SMALLEST_EXPECTED : Numbers.significant(count);
+    }
+
     /** Returns what a value rests on: "n = 9", "of 1,200" or "in 4 d, simulated". */
     public static String basis(Figure figure, FigureValue value) {
         return switch (figure.statistic()) {
-            case MEDIAN, RATE -> "n = " + Numbers.count(value.total());
+            case EXPECTED_COUNT -> range(value.derived(), FigureText::expected);
+            case EXPECTED_TIME -> range(value.derived(), Numbers::duration);
+            case MEDIAN, RATE, THRESHOLD -> "n = " + Numbers.count(value.total());
             case MAXIMUM -> value.times().longest() == 0 ? "" : "longest";
             case TOTAL, PROPORTION -> "of " + Numbers.count(value.total());
             case EVENTS -> "in " + Numbers.duration(value.total());
@@ -81,12 +117,13 @@ public final class FigureText {
         if (!value.measured() || sameTerm(figure, figures)) {
             return value.measured() ? "same term" : "-";
         }
-        return value(figure, value).replace("over ", ">") + switch (figure.statistic()) {
-            case MEDIAN -> " n=" + value.total();
+        return (value(figure, value).replace("over ", ">") + switch (figure.statistic()) {
+            case EXPECTED_COUNT, EXPECTED_TIME -> " (" + basis(figure, value).replace(", simulated", "") + ")";
+            case MEDIAN, THRESHOLD -> " n=" + value.total();
             case TOTAL -> "/" + Numbers.count(value.total());
             case EVENTS -> " in " + Numbers.duration(value.total());
             case MAXIMUM, PROPORTION, RATE -> "";
-        } + (value.simulated() ? "*" : "");
+        } + (value.simulated() ? "*" : "")).replace('–', '-');
     }
 
     /** Two leaders in one term are a safety violation, whose duration does not matter. */

@@ -17,6 +17,7 @@ import dev.longhaul.results.report.page.Value;
 import dev.longhaul.results.report.page.Words;
 import dev.longhaul.results.report.recovery.RecoveryText;
 import dev.longhaul.results.report.size.DataSizeSection;
+import dev.longhaul.results.report.tolerance.ToleranceSection;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -68,6 +69,9 @@ final class CostTable {
     }
 
     private static String section(Figure figure) {
+        if (List.of(Figures.TOLERANCE, Figures.EXPECTED_ELECTIONS, Figures.EXPECTED_DOWNTIME).contains(figure)) {
+            return ToleranceSection.ID;
+        }
         return SECTIONS.getOrDefault(figure,
                 Figures.WRITE_DOWNTIME.contains(figure) || Figures.READ_DOWNTIME.contains(figure)
                         ? "downtime"

@@ -17,6 +17,7 @@ import dev.longhaul.results.report.procedure.ProcedureText;
 import dev.longhaul.results.report.recovery.RecoveryText;
 import dev.longhaul.results.report.recovery.SlowRecovery;
 import dev.longhaul.results.report.size.DataSizeText;
+import dev.longhaul.results.report.tolerance.ToleranceText;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
@@ -130,6 +131,9 @@ public final class Headline {
         if (best.size() < facts.worlds().size()
                 || best.stream().map(result -> Setting.of(result.cell())).distinct().count() != 1) {
             return "";
+        }
+        if (new ToleranceText(facts).isForecast()) {
+            return "Of the settings that meet the objectives, this one has the least expected downtime a year.";
         }
         List<String> decisive = facts.worlds().stream().filter(topology -> others(facts, topology).findAny().isPresent()
                 && others(facts, topology).allMatch(facts::rejected)).toList();

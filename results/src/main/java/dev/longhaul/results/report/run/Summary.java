@@ -19,6 +19,7 @@ import dev.longhaul.results.report.page.Words;
 import dev.longhaul.results.report.recovery.KernelAdvice;
 import dev.longhaul.results.report.recovery.RecoveryText;
 import dev.longhaul.results.report.section.ServiceSummary;
+import dev.longhaul.results.report.tolerance.ToleranceText;
 import java.util.Comparator;
 import java.util.List;
 import java.util.stream.Stream;
@@ -46,6 +47,7 @@ final class Summary {
             costs(top);
             verdicts(top);
         }
+        new ToleranceText(facts).summary().forEach(top::text);
         new KernelAdvice(facts).findings().forEach(top::text);
         top.strip(SafetySummary.checks(facts));
         if (!top.isEmpty() && facts.analysis.cells().stream().anyMatch(result -> !result.trials().isEmpty())) {

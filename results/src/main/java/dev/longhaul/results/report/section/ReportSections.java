@@ -8,6 +8,7 @@ import dev.longhaul.results.report.page.Section;
 import dev.longhaul.results.report.procedure.ProcedureText;
 import dev.longhaul.results.report.recovery.RecoverySection;
 import dev.longhaul.results.report.size.DataSizeSection;
+import dev.longhaul.results.report.tolerance.ToleranceSection;
 import org.apiguardian.api.API;
 
 /** Adds the sections of a run's report that follow its first screen. A section without data is left out. */
@@ -34,6 +35,7 @@ public final class ReportSections {
         new ProcedureText(facts).addTo(page);
         new LatencySection(run).write(page.section("latency", "Write latency"));
         new ElectionsSection(run).write(page.section("elections", "Elections"));
+        new ToleranceSection(facts).addTo(page);
         new SplitBrainSection(run).write(page.section("split-brain", "Split-brain"));
         Section safety = page.section("safety", "Safety");
         new SafetySection(all, false).write(safety);

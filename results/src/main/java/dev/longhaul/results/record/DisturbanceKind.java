@@ -1,0 +1,35 @@
+package dev.longhaul.results.record;
+
+import java.util.Locale;
+import org.apiguardian.api.API;
+
+/** A brief disturbance that a healthy cluster should ride out. Its size is a length, or for loss a share. */
+@API(status = API.Status.INTERNAL)
+public enum DisturbanceKind {
+    /** No packet passes any link of the leader. */
+    SILENCE("leader silence"),
+    PAUSE("leader pause"),
+    DISK_STALL("leader disk stall"),
+    /** No packet passes any link of one follower. */
+    FOLLOWER_SILENCE("follower silence"),
+    /** The leader's links lose packets in each direction. */
+    LOSS("packet loss");
+
+    /** The size of a total loss. Sizes are whole numbers, so a share is stored in parts per million. */
+    public static final long ALL_PACKETS = 1_000_000;
+
+    private final String label;
+
+    DisturbanceKind(String label) {
+        this.label = label;
+    }
+
+    public String label() {
+        return label;
+    }
+
+    /** Returns the name in {@code -Ddisturbances}. */
+    public String word() {
+        return name().toLowerCase(Locale.ROOT).replace('_', '-');
+    }
+}

@@ -1,0 +1,183 @@
+package dev.longhaul.results.report.tolerance;
+
+import dev.longhaul.results.chart.Numbers;
+import dev.longhaul.results.evaluation.Assessment;
+import dev.longhaul.results.evaluation.Criterion;
+import dev.longhaul.results.evaluation.CriterionResult;
+import dev.longhaul.results.evaluation.Status;
+import dev.longhaul.results.record.Cell;
+import dev.longhaul.results.record.DisturbanceKind;
+import dev.longhaul.results.record.TrialKind;
+import dev.longhaul.results.report.page.ChoiceNames;
+import dev.longhaul.results.report.page.Facts;
+import dev.longhaul.results.report.page.FigureText;
+import dev.longhaul.results.report.page.Words;
+import dev.longhaul.results.tolerance.BreakEven;
+import dev.longhaul.results.tolerance.Forecast;
+import dev.longhaul.results.tolerance.Tolerance;
+import java.math.BigDecimal;
+import java.math.MathContext;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.OptionalDouble;
+import java.util.function.Function;
+import java.util.stream.Stream;
+import org.apiguardian.api.API;
+
+/** What tolerances and forecasts mean for a run's recommendation, for the pages and the console. */
+@API(status = API.Status.INTERNAL)
+public final class ToleranceText {
+    private static final double SECOND = 1e9;
+
+    private final Facts facts;
+    private final ChoiceNames names;
+
+    /** A recommended configuration, and the others that a user could choose instead. */
+    private record Contest(String topology, Assessment winner, List<Assessment> rivals) {}
+
+    public ToleranceText(Facts facts) {
+        this.facts = facts;
+        names = new ChoiceNames(facts.header());
+    }
+
+    /** Returns the interval of a tolerance, such as "310–380 ms" or "12–15%". */
+    public static String interval(Tolerance tolerance) {
+        return FigureText.threshold(tolerance.estimate(), size -> size(tolerance.kind(), size));
+    }
+
+    static String size(DisturbanceKind kind, double size) {
+        return kind == DisturbanceKind.LOSS
+                ? Numbers.percent(size / DisturbanceKind.ALL_PACKETS)
+                : Numbers.duration(size);
+    }
+
+    /** Returns the sentences for a first screen. Of several topologies, only the last has its break-even point. */
+    public List<String> summary() {
+        List<String> trades = trades();
+        return Stream.concat(trades.stream().skip(Math.max(0, trades.size() - 1)), doubts().stream()).toList();
+    }
+
+    /** Returns the break-even point of each recommendation that trades downtime for tolerance without a forecast. */
+    public List<String> trades() {
+        return contests().stream().filter(contest -> !isForecast(contest))
+                .flatMap(contest -> contest.rivals.stream().flatMap(rival -> Stream
+                        .of(trade(contest, contest.winner, rival), trade(contest, rival, contest.winner)))
+                        .flatMap(Optional::stream).limit(1))
+                .toList();
+    }
+
+    private Optional<String> trade(Contest contest, Assessment faster, Assessment slower) {
+        TrialKind fault = faster.rankedFault();
+        return silence(faster).flatMap(own -> silence(slower).flatMap(other -> BreakEven.of(own,
+                faster.figures().writeDowntime(fault), other, slower.figures().writeDowntime(fault))))
+                .map(even -> place(contest, name(faster) + " is better than " + name(slower)) + (even.added() > 0
+                        ? " unless silences of " + rough(even.from() / SECOND) + " to " + rough(even.to() / SECOND)
+                                + " seconds are over " + rough(even.ratio())
+                                + " times as frequent as leader failures."
+                        : " in downtime: its extra elections took no longer than waiting for a silence to end."));
+    }
+
+    private static String rough(double number) {
+        return Numbers.significant(new BigDecimal(number).round(new MathContext(2)).doubleValue());
+    }
+
+    private static Optional<Tolerance> silence(Assessment one) {
+        return one.figures().tolerances().get(DisturbanceKind.SILENCE);
+    }
+
+    /** Returns what the forecasts leave out, and how much longer to record. */
+    public List<String> doubts() {
+        Stream<String> missing = facts.featured().stream().map(one -> facts.figures(one.cell()).forecast())
+                .flatMap(Optional::stream).flatMap(ToleranceText::missing).distinct();
+        Stream<String> objectives = facts.featured().stream().flatMap(one -> objective(one.cell()).stream());
+        Stream<String> choices = contests().stream().filter(ToleranceText::isForecast)
+                .flatMap(contest -> choice(contest).stream());
+        return Stream.of(missing, objectives, choices).flatMap(Function.identity()).toList();
+    }
+
+    private static Stream<String> missing(Forecast forecast) {
+        List<String> causes = Stream.concat(forecast.missingTolerances().stream().map(DisturbanceKind::label),
+                forecast.missingFailures().stream().map(TrialKind::label)).toList();
+        return Stream.of(causes.isEmpty()
+                ? ""
+                : "The forecast leaves out " + Words.list(causes) + ", which this run did not measure.",
+                forecast.hasFailureRates()
+                        ? ""
+                        : "The topology has no 'failures' key, so the forecast does not decide the recommendation.")
+                .filter(text -> !text.isEmpty());
+    }
+
+    private Optional<String> objective(Cell cell) {
+        return facts.evaluation().of(cell).result(Criterion.SPURIOUS_ELECTIONS).filter(CriterionResult::open)
+                .flatMap(result -> facts.figures(cell).forecast().flatMap(forecast -> longer(forecast,
+                        forecast.recordingToDecide(result.limit().value()),
+                        "decide the limit on spurious elections for " + names.of(cell))));
+    }
+
+    private Optional<String> choice(Contest contest) {
+        Forecast own = contest.winner.figures().forecast().orElseThrow();
+        Function<Assessment, OptionalDouble> needed = rival -> own
+                .recordingToBeat(rival.figures().forecast().orElseThrow());
+        return contest.rivals.stream().filter(Assessment::passes)
+                .max(Comparator.comparingDouble(rival -> needed.apply(rival).orElse(0))).flatMap(rival -> longer(own,
+                        needed.apply(rival), "confirm that " + name(contest.winner) + " beats " + name(rival)));
+    }
+
+    private static Optional<String> longer(Forecast forecast, OptionalDouble more, String goal) {
+        return more.stream().mapToObj(nanos -> "The recording (" + Numbers.duration(forecast.recorded())
+                + ") is too short to " + goal + ". " + (Double.isFinite(nanos)
+                        ? "At the rates so far, record for another " + Numbers.about(nanos) + "."
+                        : "At the rates so far, no practical recording would."))
+                .findFirst();
+    }
+
+    /** Returns the expected yearly downtime of a product and its closest rival, if that has ranked them. */
+    public String yearly(List<Assessment> ranked) {
+        return "expected write downtime is " + Numbers.duration(ranked.get(0).yearlyDowntime()) + " a year ("
+                + (ranked.size() > 2 ? "next is " : "") + name(ranked.get(1)) + ": "
+                + Numbers.duration(ranked.get(1).yearlyDowntime()) + ")";
+    }
+
+    /** Returns whether the expected yearly downtime has decided every recommendation. */
+    public boolean isForecast() {
+        return !contests().isEmpty() && contests().stream().allMatch(ToleranceText::isForecast);
+    }
+
+    private static boolean isForecast(Contest contest) {
+        return Assessment.haveForecasts(
+                Stream.concat(Stream.of(contest.winner), contest.rivals.stream()).filter(Assessment::passes).toList());
+    }
+
+    private List<Contest> contests() {
+        if (facts.comparesTimeouts()) {
+            return facts.worlds().stream().flatMap(topology -> facts.recommended(topology).stream()
+                    .map(best -> contest(topology, facts.evaluation().assessment(best.cell()), facts.usual(topology)
+                            .stream().map(one -> facts.evaluation().assessment(one.cell())).toList())))
+                    .toList();
+        }
+        return facts.evaluation().rankings().stream()
+                .flatMap(ranking -> ranking.current().byCategory(facts.header()).values().stream())
+                .flatMap(same -> same.best().stream().limit(1)
+                        .map(best -> contest(same.topology(), best, same.products())))
+                .toList();
+    }
+
+    /** The rival with the most similar downtime comes first. */
+    private static Contest contest(String topology, Assessment winner, List<Assessment> all) {
+        return new Contest(topology, winner, all.stream()
+                .filter(one -> one != winner && (one.passes() || one.status() == Status.FRAGILE)
+                        && !one.rankedDowntime().isEmpty())
+                .sorted(Comparator.comparingDouble(
+                        one -> Math.abs(one.rankedDowntime().mean() - winner.rankedDowntime().mean())))
+                .toList());
+    }
+
+    private String place(Contest contest, String clause) {
+        return facts.evaluation().rankings().size() > 1 ? "In " + contest.topology + ", " + clause : clause;
+    }
+
+    String name(Assessment one) {
+        return facts.comparesTimeouts() && facts.systems().size() == 1 ? facts.text(one.cell()) : names.of(one.cell());
+    }
+}

@@ -1,0 +1,64 @@
+package dev.longhaul.results.tolerance;
+
+import dev.longhaul.results.record.DisturbanceKind;
+import dev.longhaul.results.record.ExposureRecord;
+import dev.longhaul.results.record.ExposureRecord.Series;
+import dev.longhaul.results.record.RunHeader.WorldRecord;
+import java.util.EnumSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import org.apiguardian.api.API;
+
+/** Tells what a disturbance of some sites means for a leader, which depends on where the leader and its quorum are. */
+@API(status = API.Status.INTERNAL)
+public record Effects(WorldRecord topology) {
+    /** Returns the site of each node that can lead. */
+    List<String> leaderSites() {
+        return IntStream.range(0, topology.nodes().size()).filter(topology::mayLead).mapToObj(topology.nodes()::get)
+                .toList();
+    }
+
+    /** Returns the tolerances that a forecast for this topology needs. */
+    public Set<DisturbanceKind> needed() {
+        return topology.disturbances().stream()
+                .filter(series -> series.bins().stream().anyMatch(bin -> bin.count() > 0))
+                .flatMap(series -> leaderSites().stream().flatMap(site -> of(series, site).stream()))
+                .collect(Collectors.toCollection(() -> EnumSet.noneOf(DisturbanceKind.class)));
+    }
+
+    /** Returns the disturbance that a leader in one site experiences. A paused follower counts as a silent one. */
+    Optional<DisturbanceKind> of(Series series, String leader) {
+        boolean hit = series.sites().contains(leader);
+        Predicate<String> others = site -> !site.equals(leader) && series.sites().contains(site);
+        return switch (series.kind()) {
+            case DISK_STALL -> Optional.of(DisturbanceKind.DISK_STALL).filter(any -> hit);
+            case PAUSE -> hit ? Optional.of(DisturbanceKind.PAUSE) : losing(others);
+            case LINK_SILENCE -> hit ? losing(others) : Optional.empty();
+            // With all nodes in one site, a silence can only mean the links between them.
+            case SILENCE -> hit
+                    ? losing(site -> !site.equals(leader)).or(() -> Optional.of(DisturbanceKind.SILENCE))
+                    : losing(others);
+        };
+    }
+
+    /** Returns whether no quorum can form until such a disturbance ends, so that an election does not help. */
+    boolean blocksQuorum(Series series) {
+        long hit = voters(series.sites()::contains);
+        return series.kind() != ExposureRecord.Kind.LINK_SILENCE && voters(site -> true) - hit < topology.quorum();
+    }
+
+    private Optional<DisturbanceKind> losing(Predicate<String> sites) {
+        long lost = voters(sites);
+        return Optional.of(voters(site -> true) - lost < topology.quorum()
+                ? DisturbanceKind.SILENCE
+                : DisturbanceKind.FOLLOWER_SILENCE).filter(any -> lost > 0);
+    }
+
+    private long voters(Predicate<String> sites) {
+        return topology.votingNodes().stream().map(topology.nodes()::get).filter(sites).count();
+    }
+}

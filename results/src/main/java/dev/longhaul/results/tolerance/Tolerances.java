@@ -1,0 +1,88 @@
+package dev.longhaul.results.tolerance;
+
+import dev.longhaul.results.measure.Span;
+import dev.longhaul.results.record.Cell;
+import dev.longhaul.results.record.DisturbanceKind;
+import dev.longhaul.results.record.Measurement.Injection;
+import dev.longhaul.results.record.Run;
+import dev.longhaul.results.record.RunEvent;
+import dev.longhaul.results.record.RunEvent.Stall;
+import dev.longhaul.results.record.TrialKind;
+import dev.longhaul.results.record.TrialRecord;
+import dev.longhaul.results.record.TwinRecord;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.apiguardian.api.API;
+
+/**
+ * The tolerances of one configuration.
+ *
+ * @param real from the trials, without injections that a stall of the host may have distorted
+ * @param simulated from the simulation that follows the trials
+ */
+@API(status = API.Status.INTERNAL)
+public record Tolerances(List<Tolerance> real, List<Tolerance> simulated) {
+    public static final Tolerances NONE = new Tolerances(List.of(), List.of());
+    /** A stall distorts an injection if it lasts for more than this share of the disturbance. */
+    private static final double MAX_STALL = 0.25;
+
+    public static Tolerances of(Run run, Cell cell) {
+        Map<String, TrialRecord> trials = run.trials().stream()
+                .filter(one -> one.kind() == TrialKind.TOLERANCE && one.cell().equals(cell))
+                .collect(Collectors.toMap(TrialRecord::trial, one -> one, (first, again) -> first));
+        List<String> twins = run.twins().stream().filter(one -> one.cell().equals(cell)).map(TwinRecord::cluster)
+                .toList();
+        List<Injection> all = run.measurements().stream().filter(Injection.class::isInstance)
+                .map(Injection.class::cast).toList();
+        List<Stall> stalls = trials.isEmpty()
+                ? List.of()
+                : run.events().stream().filter(Stall.class::isInstance).map(Stall.class::cast).toList();
+        return new Tolerances(
+                byKind(all.stream().filter(one -> trials.containsKey(one.trial()) && !isDistorted(one, stalls)),
+                        run.header().backendDescription().simulated()),
+                byKind(all.stream().filter(one -> twins.contains(one.cluster())), true));
+    }
+
+    private static List<Tolerance> byKind(Stream<Injection> injections, boolean simulated) {
+        return injections.collect(Collectors.groupingBy(Injection::disturbance, TreeMap::new, Collectors.toList()))
+                .entrySet().stream().map(kind -> new Tolerance(kind.getKey(), kind.getValue(), simulated)).toList();
+    }
+
+    /** A node reports an injected pause or disk stall as a stall of its own. */
+    private static boolean isDistorted(Injection injection, List<Stall> stalls) {
+        Span span = new Span(injection.t(), injection.t() + injection.length());
+        DisturbanceKind kind = injection.disturbance();
+        boolean ofNode = kind == DisturbanceKind.PAUSE || kind == DisturbanceKind.DISK_STALL;
+        double limit = MAX_STALL * (kind == DisturbanceKind.LOSS ? injection.length() : injection.size());
+        return stalls.stream().anyMatch(stall -> stall.cluster().equals(injection.cluster())
+                && (stall.node() == RunEvent.NO_NODE || !ofNode)
+                && span.overlap(new Span(stall.t(), stall.t() + stall.length())) > limit);
+    }
+
+    /** Returns the tolerance to report. The simulation has more injections, but real ones must not contradict it. */
+    public Optional<Tolerance> get(DisturbanceKind kind) {
+        Optional<Tolerance> measured = find(real, kind);
+        return find(simulated, kind).filter(one -> measured.stream().allMatch(other -> other.confirms(one)))
+                .or(() -> measured);
+    }
+
+    /** Returns the tolerance to report for each kind that has one. */
+    public List<Tolerance> reported() {
+        return Stream.of(DisturbanceKind.values()).flatMap(kind -> get(kind).stream()).toList();
+    }
+
+    /** Returns the number of real injections that confirm a reported simulation. */
+    public int confirmations(Tolerance reported) {
+        return simulated.contains(reported)
+                ? find(real, reported.kind()).map(one -> one.injections().size()).orElse(0)
+                : 0;
+    }
+
+    private static Optional<Tolerance> find(List<Tolerance> all, DisturbanceKind kind) {
+        return all.stream().filter(one -> one.kind() == kind).findFirst();
+    }
+}
