@@ -12,7 +12,7 @@ local:
 # Links use whole milliseconds, so jitter below 0.5 ms has no effect.
 jitter:
   share: 0.011
-  source: "1 h of pings over 380 GCP region pairs, 2020: median mdev/avg 0.44 % of the round trip, as two uniform one-way draws"
+  source: "1 h of pings over 380 GCP region pairs, 2019: median mdev/avg 0.44 % of the round trip, as two uniform one-way draws"
 
 # Slow random drift of the RTT. 'spread' is the standard deviation of ln(RTT). The RTT changes at most every 30 s.
 drift:
@@ -21,10 +21,9 @@ drift:
   memory: 12 h
   source: "spread: median of ln(p90/p50)/1.28 over 1056 AWS region pairs, 1 year (cloudping.co, 2025-07); step and memory assumed"
 
-# Latency spikes on each directed link. The rate is an assumption: it has not been fitted to measured traces.
-# Election frequency is roughly proportional to this rate.
+# Latency spikes on each directed link. Small added delays are far more frequent than large ones.
 episodes:
   perHour: 1
-  duration: 10 s
-  factor: [1.2, 4]
-  source: assumed
+  duration: 1 s
+  added: 2ms-500ms
+  source: "fitted to the peaks in 276 pair-hours of pings between GCP and AWS regions (fantoch, 2019 and 2020)"

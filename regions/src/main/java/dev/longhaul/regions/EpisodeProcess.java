@@ -8,7 +8,7 @@ final class EpisodeProcess {
 
     private static final double HOUR = 3600e9;
 
-    private record Running(long end, double factor) {}
+    private record Running(long end, double factor, double added) {}
 
     private final Episodes law;
     private final SplitMix random;
@@ -41,9 +41,8 @@ final class EpisodeProcess {
             return false;
         }
         long length = Math.max(1, (long) random.exponential(law.meanNanos()));
-        double ratio = law.mostFactor() / law.leastFactor();
-        double factor = law.leastFactor() * StrictMath.pow(ratio, random.uniform());
-        running.add(new Running(now + length, factor));
+        double size = random.uniform();
+        running.add(new Running(now + length, law.factor(size), law.added(size)));
         nextBegin = after(now);
         return true;
     }
@@ -55,5 +54,14 @@ final class EpisodeProcess {
             factor = Math.max(factor, episode.factor);
         }
         return factor;
+    }
+
+    /** The nanoseconds that are added to the delay now. */
+    double added() {
+        double added = 0;
+        for (Running episode : running) {
+            added = Math.max(added, episode.added);
+        }
+        return added;
     }
 }

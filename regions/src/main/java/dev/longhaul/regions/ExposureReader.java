@@ -19,7 +19,7 @@ final class ExposureReader {
     static final String FAILURES = "failures";
 
     private static final long DAY = Duration.ofDays(1).toNanos();
-    private static final long YEAR = 365 * DAY;
+    private static final long YEAR = 1461 * DAY / 4;
     private static final long MILLI = 1_000_000;
     private static final int MOST_ENTRIES = 1000;
     private static final long MOST_COUNT = 1_000_000_000;

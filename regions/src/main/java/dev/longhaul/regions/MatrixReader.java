@@ -57,7 +57,7 @@ final class MatrixReader {
                 || (runs.isEmpty() ? !file.found().text().contains(" rtt: ") : !runs.get(0).origin.isEmpty())) {
             return false;
         }
-        boolean header = matrix.version() == ReaderVersion.CURRENT && file.found().text().lines().limit(HEADER_LINES)
+        boolean header = matrix.version().readsCurrentLogs() && file.found().text().lines().limit(HEADER_LINES)
                 .filter(line -> !line.startsWith(ToolOutput.MTR_CSV))
                 .anyMatch(line -> new TableRow(0, List.of(line.split("[,;\t|]"))).isHeaderOfPairs());
         if (file.option("from").isPresent() && !header) {

@@ -81,14 +81,14 @@ final class PairProcess {
         double drifted = StrictMath.exp(logDrift);
         double factorThere = episodesThere.factor();
         double factorBack = episodesBack.factor();
-        double wantedThere = baseThere * drifted * factorThere;
-        double wantedBack = baseBack * drifted * factorBack;
+        double wantedThere = baseThere * drifted * factorThere + episodesThere.added();
+        double wantedBack = baseBack * drifted * factorBack + episodesBack.added();
         long whole = PairSplit.whole(wantedThere, wantedBack, overhead);
         PairSplit quiet = PairSplit.of(baseThere * drifted, baseBack * drifted, overhead);
-        if (factorThere == 1) {
+        if (factorThere == 1 && episodesThere.added() == 0) {
             return new PairSplit(quiet.there(), whole - quiet.there());
         }
-        if (factorBack == 1) {
+        if (factorBack == 1 && episodesBack.added() == 0) {
             return new PairSplit(whole - quiet.back(), quiet.back());
         }
         return PairSplit.of(wantedThere, wantedBack, overhead);

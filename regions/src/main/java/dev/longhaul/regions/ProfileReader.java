@@ -77,8 +77,11 @@ final class ProfileReader {
             sources.put("episodes", OFF);
             return Episodes.NONE;
         }
-        Fields episodes = fields.fields("episodes", "perHour", "duration", "factor", "source");
+        Fields episodes = fields.fields("episodes", "perHour", "duration", "factor", "added", "source");
         sources.put("episodes", episodes.text("source"));
+        if (episodes.has("added")) {
+            return addedDelays(episodes);
+        }
         List<Double> factor = new ArrayList<>(episodes.numbers("factor", 2, 1, 100));
         if (factor.get(0) > factor.get(1)) {
             throw episodes.error("factor",
@@ -86,5 +89,14 @@ final class ProfileReader {
         }
         return new Episodes(episodes.number("perHour", 0, 3600), episodes.duration("duration", SECOND, 24 * HOUR),
                 factor.get(0), factor.get(1));
+    }
+
+    private static Episodes addedDelays(Fields episodes) {
+        if (episodes.has("factor")) {
+            throw episodes.error("added", "a spike either adds a delay or multiplies it. Remove 'added' or 'factor'.");
+        }
+        List<Long> added = episodes.span("added", SECOND / 1000, 60 * SECOND);
+        return new Episodes(episodes.number("perHour", 0, 3600), episodes.duration("duration", SECOND, 24 * HOUR), 1, 1,
+                added.get(0), added.get(1));
     }
 }

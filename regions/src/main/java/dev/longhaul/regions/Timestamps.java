@@ -44,7 +44,7 @@ final class Timestamps {
 
     private Timestamps(boolean dayFirst, ReaderVersion version) {
         this.dayFirst = dayFirst;
-        this.isoOnly = version != ReaderVersion.CURRENT;
+        this.isoOnly = !version.readsCurrentLogs();
     }
 
     /**

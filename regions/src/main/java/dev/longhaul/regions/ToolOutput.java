@@ -242,7 +242,7 @@ final class ToolOutput {
     }
 
     private void mtrCsvHeader() {
-        mtrColumns = version == ReaderVersion.CURRENT ? List.of(text.split("[,;]")) : List.of();
+        mtrColumns = version.readsCurrentLogs() ? List.of(text.split("[,;]")) : List.of();
         lastHop = null;
     }
 

@@ -119,9 +119,11 @@ public record World(String name, String title, List<String> nodes, List<String> 
     }
 
     static World load(String text, Optional<Path> folder, ReaderVersion version) {
-        return CloudSites.isList(text)
-                ? CloudSites.topology(text)
-                : ProfileReader.read(ProfileFiles.profile(text, folder), version);
+        if (CloudSites.isList(text)) {
+            return version.builtIn(CloudSites.topology(text));
+        }
+        World world = ProfileReader.read(ProfileFiles.profile(text, folder), version);
+        return ProfileFiles.BUILT_IN.contains(text) ? version.builtIn(world) : world;
     }
 
     /** Whether Longhaul ships this topology. A user's file may have the same name and other contents. */

@@ -116,8 +116,9 @@ class DelayScheduleTest {
     }
 
     @Test
-    void aSingleZoneNeverChanges() {
-        assertEquals(List.of(), new DelaySchedule(World.load("single-zone"), 1).changesUntil(48 * HOUR));
+    void aSingleZoneChangesOnlyInSpikes() {
+        assertEquals(List.of(), new DelaySchedule(World.load("single-zone"), 1).changesUntil(48 * HOUR).stream()
+                .filter(change -> change.cause() == Cause.DRIFT).toList());
     }
 
     @Test

@@ -58,7 +58,7 @@ class ExposureReaderTest {
                 new Series(Kind.SILENCE, List.of("a"), List.of(new Bin(300 * MILLI, 1500 * MILLI, 2)), DAY, false,
                         "assumed"),
                 new Series(Kind.LINK_SILENCE, List.of("a", "c"), List.of(new Bin(5 * SECOND, 5 * SECOND, 0.5)),
-                        365 * DAY, false, "a guess"),
+                        1461 * DAY / 4, false, "a guess"),
                 new Series(Kind.DISK_STALL, List.of("a", "b"), List.of(), 3 * DAY, true, "logs"),
                 new Series(Kind.PAUSE, List.of("a"), pauses, 30 * DAY, true, "monitoring"),
                 new Series(Kind.PAUSE, List.of("b"), pauses, 30 * DAY, true, "monitoring"),

@@ -160,7 +160,7 @@ final class FamilyText {
                 + Numbers.duration(median.low()) + " to " + Numbers.duration(median.high())
                 + " (95% prediction interval). Expect 0 to "
                 + Numbers.significant(DAYS_PER_MONTH * figures.elections().dailyInterval().high())
-                + " spurious elections per month (95% CI).";
+                + " spurious elections per month (95% CI). " + Words.SIMULATED_RATES;
     }
 
     private String name(Choice choice) {

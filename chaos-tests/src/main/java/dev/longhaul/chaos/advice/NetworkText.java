@@ -45,6 +45,9 @@ record NetworkText(World world) {
         if (assumed > 0) {
             return assumed == sources.size() ? ASSUMED : "partly " + ASSUMED;
         }
+        if (!sources.isEmpty() && sources.stream().allMatch(source -> source.startsWith("fitted"))) {
+            return "fitted to public pings";
+        }
         boolean shipped = world.builtIn() || CloudSites.supplied(world);
         return shipped || sources.stream().anyMatch(source -> source.startsWith(MEASURED)) ? MEASURED : "as given";
     }

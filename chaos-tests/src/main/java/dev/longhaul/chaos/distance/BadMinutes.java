@@ -28,6 +28,8 @@ final class BadMinutes {
     private static final long MINUTE = 60 * SECOND;
     private static final double HOUR = 3600.0 * SECOND;
     private static final double WHOLE = 100;
+    /** A stress test, with spikes that are far longer and larger than the built-in ones. */
+    private static final Episodes CONGESTION = new Episodes(1, 10 * SECOND, 1.2, 4);
 
     private final World world;
     private final Cell cell;
@@ -70,9 +72,9 @@ final class BadMinutes {
         return new Fault.OnLinks(Which.AROUND, Target.LEADER, new Trouble.PacketLoss(percent / WHOLE));
     }
 
-    /** The same world with its slow episodes more often; those that overlap count once. */
+    /** The same world with congested links for a share of the time; episodes that overlap count once. */
     private World slow(int percent) {
-        Episodes usual = world.episodes();
+        Episodes usual = CONGESTION;
         double perHour = -Math.log1p(-percent / WHOLE) * HOUR / usual.meanNanos();
         return new World(world.name(), world.title(), world.nodes(), world.clients(), world.oneWay(),
                 world.jitterShare(), world.drift(),

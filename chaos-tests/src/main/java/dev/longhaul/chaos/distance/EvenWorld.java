@@ -57,8 +57,8 @@ final class EvenWorld {
                 "drift: {spread: " + number(drift.spread()) + ", step: " + seconds(drift.stepNanos()) + ", memory: "
                         + seconds(drift.memoryNanos()) + ", source: " + quoted(sources.get("drift")) + "}",
                 "episodes: {perHour: " + number(slow.perHour()) + ", duration: " + seconds(slow.meanNanos())
-                        + ", factor: [" + number(slow.leastFactor()) + ", " + number(slow.mostFactor())
-                        + "], source: " + quoted(sources.get("episodes")) + "}",
+                        + ", added: " + seconds(slow.leastAdded()) + " - " + seconds(slow.mostAdded())
+                        + ", source: " + quoted(sources.get("episodes")) + "}",
                 "");
     }
 

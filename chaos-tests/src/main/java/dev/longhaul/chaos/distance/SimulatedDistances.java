@@ -24,6 +24,7 @@ import dev.longhaul.results.record.SweepHeader;
 import dev.longhaul.results.record.Timeouts;
 import dev.longhaul.results.record.TrialKind;
 import dev.longhaul.results.report.RoundTripPage;
+import dev.longhaul.results.report.page.Words;
 import java.io.IOException;
 import java.io.PrintStream;
 import java.nio.file.Path;
@@ -102,6 +103,7 @@ public final class SimulatedDistances {
         try (SweepDirectory kept = SweepDirectory.open(directory, header)) {
             measure(tasks, kept);
         }
+        out.println(Words.SIMULATED_RATES);
     }
 
     private void measure(List<Task> tasks, SweepDirectory kept) throws IOException, InterruptedException {

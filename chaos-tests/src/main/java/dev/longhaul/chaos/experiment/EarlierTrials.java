@@ -206,6 +206,12 @@ record EarlierTrials(Path directory, RunHeader header, long end, int clusters, i
             warnings.add("Warning: run " + header.id() + " recorded no settings. From its command line and the defaults"
                     + " of older releases, Longhaul assumes " + flags(assumed, assumed, assumed.names()) + ".");
         }
+        if (later.worlds().stream().anyMatch(world -> header.worlds().stream().anyMatch(old -> old.name()
+                .equals(world.name())
+                && world.links().stream().anyMatch(link -> SameKind.hadFactorSpikes(old, link))))) {
+            warnings.add("Warning: run " + header.id() + " had longer and larger latency spikes than this run. To keep"
+                    + " their election rates apart, remove -Dadd.");
+        }
         TrialSettings now = TrialSettings.of(later);
         for (SystemRecord system : variants(later).values()) {
             TrialSettings before = new TrialSettings(system.trialSettings());

@@ -17,8 +17,9 @@ import java.util.stream.Collectors;
 /** Describes each input of a topology's exposure in one sentence, with its basis. */
 final class ExposureText {
     private static final long DAY = Duration.ofDays(1).toNanos();
-    private static final Map<Long, String> PERIODS = Map.of(DAY / 24, "hour", DAY, "day", 365 * DAY / 12, "month",
-            365 * DAY, "year");
+    private static final long YEAR = 1461 * DAY / 4;
+    private static final Map<Long, String> PERIODS = Map.of(DAY / 24, "hour", DAY, "day", YEAR / 12, "month", YEAR,
+            "year");
 
     private ExposureText() {
     }

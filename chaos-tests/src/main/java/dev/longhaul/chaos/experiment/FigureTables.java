@@ -54,13 +54,17 @@ final class FigureTables {
                 .filter(one -> !namesSystems() || !Figures.READ_DOWNTIME.contains(one))
                 .toList();
         boolean simulated = all.stream().anyMatch(row -> shown.stream().map(row::get).anyMatch(FigureValue::simulated));
+        boolean rates = shown.contains(Figures.SPURIOUS_ELECTIONS) && (facts.backend().simulated()
+                || all.stream().anyMatch(row -> row.get(Figures.SPURIOUS_ELECTIONS).simulated()));
         // Two-line headings keep the columns narrow.
         List<Column> columns = Stream.concat(
                 shown.stream().map(figure -> column(figure.label().replaceFirst("( |(?<=-))(?=\\w+$)", "\n"), figure)),
                 Stream.of(new Column("Verdict", row -> verdict(facts.status(row.result()))))).toList();
         return table("Configuration\n(timeouts in ms)", columns)
                 + Stream.concat(shown.stream().map(figure -> FigureText.definition(figure, facts.header()))
-                        .map(TerminalText::paragraph), Stream.of(simulated ? "* Simulated." : ""))
+                        .map(TerminalText::paragraph),
+                        Stream.of(simulated ? "* Simulated." : "",
+                                rates ? TerminalText.paragraph(Words.SIMULATED_RATES) : ""))
                         .filter(note -> !note.isEmpty()).map(note -> note + System.lineSeparator())
                         .collect(Collectors.joining());
     }

@@ -82,13 +82,20 @@ final class SameKind {
                     + " and clients in " + String.join(", ", old.clients())
                     + ". Restore that topology, or remove -Dadd.");
         }
-        Stream<String> links = now.links().stream().filter(link -> !old.links().contains(link))
+        Stream<String> links = now.links().stream()
+                .filter(link -> !old.links().contains(link) && !hadFactorSpikes(old, link))
                 .map(link -> "the link from node " + link.from() + " to " + link.to() + delay(old, link));
         Stream<String> clients = now.clientLinks().stream().filter(link -> !old.clientLinks().contains(link))
                 .map(ClientLinkRecord::client).map(client -> "the latency of the clients in " + client);
         return Stream.concat(links, clients).findFirst()
                 .map(what -> "in topology " + now.name() + ", " + what
                         + " has changed since the earlier run. Restore that topology, or remove -Dadd.");
+    }
+
+    /** Whether a link differs from its earlier record only by the built-in spikes of earlier releases. */
+    static boolean hadFactorSpikes(WorldRecord old, LinkRecord now) {
+        return now.episodeAdded() > 0 && old.links().contains(
+                new LinkRecord(now.from(), now.to(), now.delay(), now.jitter(), 1, 10_000_000_000L, 4, now.loss()));
     }
 
     private static String delay(WorldRecord old, LinkRecord now) {

@@ -71,6 +71,6 @@ public final class WorldRecords {
         return new LinkRecord(link.from().index(), link.to().index(), model.baseNanos(),
                 model.jitterMillis() * 1_000_000L,
                 model.episodes().perHour(), model.episodes().meanNanos(), model.episodes().mostFactor(),
-                world.loss(link));
+                world.loss(link), model.episodes().mostAdded());
     }
 }

@@ -5,6 +5,7 @@ import dev.longhaul.chaos.schedule.ScheduleChoice;
 import dev.longhaul.chaos.twin.Extent;
 import dev.longhaul.chaos.twin.NamedSchedule;
 import dev.longhaul.chaos.twin.Twin;
+import dev.longhaul.regions.ReaderVersion;
 import dev.longhaul.regions.World;
 import dev.longhaul.results.record.Cell;
 import dev.longhaul.results.record.Timeouts;
@@ -63,7 +64,9 @@ final class Fingerprint {
     }
 
     private static String digest() {
-        String reference = Twin.measure(World.load(WORLD), new Cell(WORLD, TIMEOUTS, "all"), EXTENT, 1).toString();
+        // The reference must not follow the built-in topologies, or their changes would discard all stored sweeps.
+        World world = ReaderVersion.FACTOR_SPIKES.load(WORLD, Path.of(WORLD));
+        String reference = Twin.measure(world, new Cell(WORLD, TIMEOUTS, "all"), EXTENT, 1).toString();
         return SweepPlan.digest(reference).substring(0, DIGITS);
     }
 }

@@ -2,7 +2,6 @@ package dev.longhaul.chaos.sweep;
 
 import dev.longhaul.regions.ProfileException;
 import dev.longhaul.regions.ReaderVersion;
-import dev.longhaul.regions.World;
 import dev.longhaul.results.record.SweepDirectory;
 import java.io.IOException;
 import java.nio.channels.FileChannel;
@@ -30,7 +29,7 @@ public final class StoredSweeps {
      * @param folder gives the directory of a plan
      */
     public static SweepPlan resumed(SweepPlan plan, Function<SweepPlan, Path> folder) throws IOException {
-        if (plan.worlds().stream().allMatch(World::builtIn) || isStored(plan, folder.apply(plan))) {
+        if (isStored(plan, folder.apply(plan))) {
             return plan;
         }
         for (ReaderVersion version : EnumSet.complementOf(EnumSet.of(ReaderVersion.CURRENT))) {

@@ -9,6 +9,7 @@ import dev.longhaul.results.record.SweepDirectory;
 import dev.longhaul.results.record.SweepHeader;
 import dev.longhaul.results.record.SweepRecord;
 import dev.longhaul.results.report.SweepReport;
+import dev.longhaul.results.report.page.Words;
 import java.io.IOException;
 import java.io.PrintStream;
 import java.nio.file.Path;
@@ -77,6 +78,9 @@ public final class SweepRun {
             progress.say("Longhaul sweep: " + plan.title() + ", " + counted(plan.cells().size(), "configuration") + ", "
                     + (there.isEmpty() ? "" : there.size() + " already finished, ") + runner.text()
                     + ", seed " + plan.seed());
+            if (plan.extent().quiet() > 0) {
+                progress.say(Words.SIMULATED_RATES);
+            }
             // the longest first, so that no thread is left alone with one at the end
             left.sort(Comparator.comparingDouble(progress::cost).reversed());
             runner.run(plan, left, cell -> {

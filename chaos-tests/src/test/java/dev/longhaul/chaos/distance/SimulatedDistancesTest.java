@@ -43,7 +43,8 @@ class SimulatedDistancesTest {
         assertEquals(List.of("8ms", "300ms"), cells.stream().map(cell -> cell.cell().world()).toList());
         assertEquals(0, cells.get(0).quiet().elections());
         assertTrue(cells.get(1).quiet().leaderless() > cells.get(1).quiet().nanos() / 2, told);
-        assertEquals(2, told.lines().count(), told);
+        assertEquals(3, told.lines().count(), told);
+        assertTrue(told.contains("but not pauses, disk stalls or outages"), told);
         String page = Files.readString(RoundTripPage.write(directory));
         assertTrue(page.contains("cannot keep a leader at 300\u00a0ms RTT"), page);
         assertTrue(page.contains("This page has no trials on real nodes"), page);

@@ -73,7 +73,7 @@ final class OlderLines {
             older.path(SYSTEMS).forEach(OlderLines::system);
             older.path(EARLIER_RUNS).forEach(OlderLines::earlierRun);
             for (JsonNode world : older.path("worlds")) {
-                world.path("links").forEach(link -> noLoss(link, "loss"));
+                world.path("links").forEach(link -> noLoss(link, "loss", "episode_added"));
                 world.path("client_links").forEach(link -> noLoss(link, "loss_there", "loss_back"));
             }
             older.path("worlds").forEach(OlderLines::optionalLists);

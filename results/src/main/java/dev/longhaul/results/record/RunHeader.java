@@ -279,7 +279,14 @@ public record RunHeader(int format, String id, String startedAt, String command,
 
     /** A directed link: nominal one-way delay, jitter and slow episodes (rate per hour, mean length, largest factor), and share of packets lost. Times in ns. */
     public record LinkRecord(int from, int to, long delay, long jitter, double episodesPerHour, long episodeLength,
-            double episodeFactor, @JsonInclude(JsonInclude.Include.NON_DEFAULT) double loss) {
+            double episodeFactor, @JsonInclude(JsonInclude.Include.NON_DEFAULT) double loss,
+            @JsonInclude(JsonInclude.Include.NON_DEFAULT) long episodeAdded) {
+        /** A link whose spikes multiply its delay. */
+        public LinkRecord(int from, int to, long delay, long jitter, double episodesPerHour, long episodeLength,
+                double episodeFactor, double loss) {
+            this(from, to, delay, jitter, episodesPerHour, episodeLength, episodeFactor, loss, 0);
+        }
+
         /** A link without packet loss. */
         public LinkRecord(int from, int to, long delay, long jitter, double episodesPerHour, long episodeLength,
                 double episodeFactor) {

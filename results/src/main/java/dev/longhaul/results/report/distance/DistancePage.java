@@ -127,14 +127,14 @@ public final class DistancePage {
                         + "election. Results from real nodes include all of the product’s own delays.",
                 "An OpenBao or Vault leader that loses its quorum steps down after half the minimum election timeout. "
                         + "The simulation follows the same rule.",
-                "When no fault is injected, elections are caused by latency spikes. The frequency of latency spikes is "
-                        + "assumed, not measured, so your network may give different results.",
+                Words.SIMULATED_RATES,
                 "A lost packet blocks its connection until TCP retransmits it. The first retransmission comes within "
                         + "one RTT plus 0.2 s. TCP’s retransmission delay doubles each time the same packet is lost "
                         + "again.",
                 "In the packet-loss trials, nodes send only heartbeats. A busy cluster would recover from a lost "
                         + "packet sooner, because TCP detects loss faster when more packets follow.",
-                "A latency spike raises a link to 1.2 to 4 times its usual latency, for 10 s on average.",
+                "In the latency-spike trials, a spike raises a link to 1.2 to 4 times its usual latency, for 10 s on "
+                        + "average. That is far more than public measurements show.",
                 "Each packet-loss or latency-spike trial lasts one minute. Losses or spikes on one of the leader’s "
                         + "links are independent of those on its other links.")
                 .map(Prose::of).toList());

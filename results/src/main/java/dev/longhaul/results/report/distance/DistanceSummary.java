@@ -53,7 +53,7 @@ final class DistanceSummary {
             return;
         }
         String source = real ? " (real nodes)" : " (simulated)";
-        top.heading("What triggers an election (simulated)").grid(stability());
+        top.heading("What triggers an election (simulated)").grid(stability()).note(Words.SIMULATED_RATES);
         top.heading("Write downtime after a leader kill" + source).grid(byRtt(RttFigures::downtime));
         top.heading("Write latency from outside the leader’s region" + source).grid(byRtt(RttFigures::remoteWrites));
         top.note("Times are medians of n measurements. The simulation uses each product’s election timers but omits "

@@ -27,6 +27,10 @@ public final class Words {
     /** Precedes write latencies that were measured with leaders in different regions. */
     public static final String LEADERS_DIFFER = "not comparable: leader regions differ";
 
+    /** Stands beside every simulated election rate, because a zero says nothing about the missing causes. */
+    public static final String SIMULATED_RATES = "Simulated election rates cover independent link spikes and packet "
+            + "loss, but not pauses, disk stalls or outages.";
+
     /** An error below this share of its figure is not shown. */
     private static final double NEGLIGIBLE = 0.01;
     private static final double MILLISECOND = 1e6;

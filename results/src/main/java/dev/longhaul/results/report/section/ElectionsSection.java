@@ -14,6 +14,7 @@ import dev.longhaul.results.record.TrialKind;
 import dev.longhaul.results.report.page.Grid;
 import dev.longhaul.results.report.page.Section;
 import dev.longhaul.results.report.page.Value;
+import dev.longhaul.results.report.page.Words;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -30,6 +31,9 @@ record ElectionsSection(Configurations run) {
                     + "latency spike can trigger a spurious election by delaying heartbeats beyond the election "
                     + "timeout.");
             section.grid(grid(observed));
+            if (run.facts().backend().simulated() || !run.facts().twins().isEmpty()) {
+                section.note(Words.SIMULATED_RATES);
+            }
         } else if (!table.rows().isEmpty()) {
             section.text("The run observed too little steady state to estimate how often spurious elections occur.");
         }

@@ -32,7 +32,8 @@ record SimulationSection(Configurations run) {
         }
         chart().ifPresent(section::chart);
         section.text("The simulation runs the built-in node’s code over modeled links and disks, so it can run enough "
-                + "trials to find rare events that a few real trials would miss. " + comparisons());
+                + "trials to find rare events that a few real trials would miss. " + Words.SIMULATED_RATES + " "
+                + comparisons());
         List<String> distrusted = simulated.stream().filter(one -> simulation(one).disagrees())
                 .map(one -> run.name(one.cell())).toList();
         if (!distrusted.isEmpty()) {

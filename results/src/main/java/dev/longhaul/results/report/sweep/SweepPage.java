@@ -53,7 +53,8 @@ public final class SweepPage {
                 "The faults in this section do not always depose the leader, so the heat maps show how often each "
                         + "fault triggered an election.",
                 Metric.ELECTION_TRIGGERED, Metric.MEDIAN_LEADERLESS, Metric.P99_LEADERLESS);
-        maps("elections", "Elections", "In steady state, the cluster runs without injected faults.",
+        maps("elections", "Elections", Words.SIMULATED_RATES,
+
                 Metric.ELECTIONS_PER_DAY, Metric.LEADERLESS_PER_YEAR);
         maps("latency", "Write latency", "Write latency depends on the regions of the client and the leader. Each "
                 + "combination of client region and leader region has its own median latency. The heat map shows the "
