@@ -10,14 +10,23 @@ import org.apiguardian.api.API;
  *
  * @param disturbances independent series, whose rates add up
  * @param failures at most one rate of each kind
+ * @param recorded single disturbances from recordings, in order of time, for a replay. The series already count them.
+ * @param unlisted how many shorter disturbances the recordings have besides those
  */
 @API(status = API.Status.INTERNAL)
-public record Exposure(List<Series> disturbances, List<FailureRate> failures) implements Serializable {
+public record Exposure(List<Series> disturbances, List<FailureRate> failures,
+        List<Event> recorded, long unlisted) implements Serializable {
     public static final Exposure NONE = new Exposure(List.of(), List.of());
 
     public Exposure {
         disturbances = List.copyOf(disturbances);
         failures = List.copyOf(failures);
+        recorded = List.copyOf(recorded);
+    }
+
+    /** An exposure without recordings. */
+    public Exposure(List<Series> disturbances, List<FailureRate> failures) {
+        this(disturbances, failures, List.of(), 0);
     }
 
     /** What a disturbance does. */
@@ -62,6 +71,18 @@ public record Exposure(List<Series> disturbances, List<FailureRate> failures) im
      * @param longest {@link Long#MAX_VALUE} if only a lower bound is known
      */
     public record Bin(long shortest, long longest, double count) implements Serializable {}
+
+    /** One disturbance. Only differences between starts have a meaning. */
+    public record Event(Kind kind, List<String> sites, long start, long shortest,
+            long longest) implements Serializable {
+        public Event {
+            sites = List.copyOf(sites);
+        }
+
+        public long end() {
+            return start + longest;
+        }
+    }
 
     /** How often a failure hits whichever node is the leader. */
     public record FailureRate(Failure kind, double perYear, boolean measured, String source) implements Serializable {}

@@ -53,7 +53,8 @@ final class ExposureReader {
             ExposureReader reader = new ExposureReader(profile, world);
             file.list(DISTURBANCES, 0, MOST_ENTRIES, KEYS).forEach(entry -> all.addAll(reader.series(entry)));
         }
-        return world.withExposure(new Exposure(all, file.has(FAILURES) ? failures(file) : List.of()));
+        return world.withExposure(new Exposure(all, file.has(FAILURES) ? failures(file) : List.of(),
+                world.exposure().recorded(), world.exposure().unlisted()));
     }
 
     private static List<FailureRate> failures(Fields file) {

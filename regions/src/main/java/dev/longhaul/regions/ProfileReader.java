@@ -11,7 +11,7 @@ final class ProfileReader {
     private static final List<String> KEYS = List.of("title", "nodes", NodeRoles.NON_VOTERS, NodeRoles.WITNESSES,
             "clients", "matrix", "roundTrips", "oneWay",
             "local", "jitter", "drift", "episodes", LossReader.KEY, PacketsReader.KEY, ExposureReader.DISTURBANCES,
-            ExposureReader.FAILURES, "source");
+            ExposureReader.FAILURES, Recordings.KEY, "source");
     private static final long SECOND = 1_000_000_000L;
     private static final long HOUR = 3600 * SECOND;
     private static final String OFF = "off: not in the profile";
@@ -38,7 +38,8 @@ final class ProfileReader {
         List<String> clients = fields.has("clients")
                 ? fields.texts("clients", 0, World.MOST_SITES)
                 : NodeRoles.defaultClients(nodes, roles);
-        RoundTrips roundTrips = new RoundTrips(profile, fields, nodes, clients, sources, version);
+        Recordings recordings = new Recordings(profile, fields, nodes, clients);
+        RoundTrips roundTrips = new RoundTrips(profile, fields, nodes, clients, sources, version, recordings);
         Map<RegionPair, Long> oneWay = roundTrips.oneWay();
         Estimates measured = roundTrips.estimates();
         double jitter = measured.hasLogs() && !fields.has("jitter") ? measured.jitter() : jitter();
@@ -46,9 +47,10 @@ final class ProfileReader {
         Episodes episodes = measured.hasLogs() && !fields.has("episodes") ? measured.episodes() : episodes();
         Map<RegionPair, Double> loss = measured.loss();
         List<Outages> outages = measured.outages();
+        Exposure exposure = recordings.exposure(measured.exposure());
         roundTrips.reportWarnings();
         return new World(profile.name(), title, nodes, clients, oneWay, jitter, drift, episodes, sources, roles, loss,
-                Map.of(), outages, measured.exposure());
+                Map.of(), outages, exposure);
     }
 
     private double jitter() {

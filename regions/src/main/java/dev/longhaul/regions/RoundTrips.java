@@ -11,12 +11,14 @@ import java.util.Set;
 
 /**
  * The delays of a profile, looked up in this order: {@code local} for two sites in one region, {@code oneWay},
- * {@code roundTrips}, {@code matrix}. A round trip is split in two halves.
+ * {@code roundTrips}, {@code recordings}, {@code matrix}. A round trip is split in two halves.
  */
 final class RoundTrips {
 
     private static final double MOST_MILLIS = Matrix.MOST_MILLIS;
     private static final int MOST_LISTED = 10;
+    /** A recording has no RTT within its site. */
+    private static final double ASSUMED_LOCAL_MILLIS = 0.5;
 
     private final ProfileFiles.Found profile;
     private final Fields fields;
@@ -24,6 +26,7 @@ final class RoundTrips {
     private final Map<RegionPair, Double> oneWay;
     private final Map<RegionPair, Double> roundTrips;
     private final Matrix matrix;
+    private final Recordings recordings;
     private final ReaderVersion version;
     private final Set<String> warnings = new LinkedHashSet<>();
     private final List<String> nodes;
@@ -31,7 +34,8 @@ final class RoundTrips {
     private final Set<String> sites = new LinkedHashSet<>();
 
     RoundTrips(ProfileFiles.Found profile, Fields fields, List<String> nodes, List<String> clients,
-            Map<String, String> sources, ReaderVersion version) {
+            Map<String, String> sources, ReaderVersion version, Recordings recordings) {
+        this.recordings = recordings;
         this.version = version;
         this.profile = profile;
         this.fields = fields;
@@ -103,6 +107,7 @@ final class RoundTrips {
 
     /** Prints the warnings, and adds them to the sources so that reports show them too. */
     void reportWarnings() {
+        warnings.addAll(recordings.warnings());
         if (matrix != null) {
             warnings.addAll(matrix.warnings());
         }
@@ -154,6 +159,10 @@ final class RoundTrips {
     }
 
     private double local(Double local, RegionPair pair) {
+        if (local == null && fields.has(Recordings.KEY)) {
+            sources.put("local", "assumed: " + ASSUMED_LOCAL_MILLIS + " ms, because the topology has no 'local'");
+            return ASSUMED_LOCAL_MILLIS / 2;
+        }
         if (local == null) {
             String region = pair.from();
             boolean one = nodes.stream().filter(region::equals).count() == 1;
@@ -202,6 +211,10 @@ final class RoundTrips {
         if (roundTrips.containsKey(pair) || roundTrips.containsKey(back)) {
             return roundTrips.getOrDefault(pair, roundTrips.get(back)) / 2;
         }
+        if (recordings.roundTrips().containsKey(pair)) {
+            sources.put(Recordings.KEY, "measured: median RTT of each pair in " + recordings.files());
+            return recordings.roundTrips().get(pair) / 2;
+        }
         for (String region : List.of(pair.from(), pair.to())) {
             if (!inlineRegions().contains(region) && matrix != null) {
                 known(matrix, fields, key, region);
@@ -218,6 +231,10 @@ final class RoundTrips {
 
     private ProfileException missing(RegionPair pair, String key) {
         String message = "no RTT between " + pair.from() + " and " + pair.to();
+        if (fields.has(Recordings.KEY) && matrix == null) {
+            return fields.error(Recordings.KEY, message + " in " + recordings.files() + ". Check the site names,"
+                    + " and that their recorders reach each other. Or add the pair under 'roundTrips'.");
+        }
         return Optional.ofNullable(matrix)
                 .flatMap(read -> read.samples(pair.from(), pair.to()).or(() -> read.samples(pair.to(), pair.from())))
                 .map(failed -> new ProfileException(failed.file(), failed.line(), message + ": every ping failed."
@@ -229,7 +246,7 @@ final class RoundTrips {
 
     private Set<String> inlineRegions() {
         Set<String> regions = new LinkedHashSet<>();
-        for (Map<RegionPair, Double> given : List.of(oneWay, roundTrips)) {
+        for (Map<RegionPair, Double> given : List.of(oneWay, roundTrips, recordings.roundTrips())) {
             given.keySet().forEach(pair -> regions.addAll(List.of(pair.from(), pair.to())));
         }
         return regions;

@@ -99,6 +99,21 @@ public final class TextFile {
         }
     }
 
+    /**
+     * Opens a file that a program wrote, for a reader that needs its exact bytes.
+     *
+     * @throws BadFile if the file cannot be read
+     */
+    @API(status = API.Status.INTERNAL)
+    public static InputStream open(Path file) {
+        try {
+            LISTENER.get().accept(file);
+            return Files.newInputStream(file);
+        } catch (IOException e) {
+            throw unreadable(file, e);
+        }
+    }
+
     private static BadFile unreadable(Path file, IOException cause) {
         return new BadFile(file + (cause instanceof AccessDeniedException
                 ? ": permission denied. Make the file readable, for example with chmod a+r."

@@ -16,7 +16,7 @@ final class HelpText {
     private static final List<List<String>> TASKS = List.of(
             List.of("Test a cluster", "run", "decision", "chaos"),
             List.of("Try a cluster by hand", "up", "fault", "exec"),
-            List.of("Choose timeouts and regions", "advise", "distance", "sweep"),
+            List.of("Choose timeouts and regions", "record", "advise", "distance", "sweep"),
             List.of("Examine results", "report", "merge", "compare", "protocols", "play", "recheck", "check"),
             List.of("Prepare a run", "doctor", "init", "regions", "systems", "steps"),
             List.of("Validate Longhaul itself", "fuzz", "replay", "agree", "published"));

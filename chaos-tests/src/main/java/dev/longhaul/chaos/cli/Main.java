@@ -30,7 +30,7 @@ import picocli.CommandLine.TypeConversionException;
                         CompareCommand.class, ProtocolsCommand.class, PlayCommand.class,
                         AgreeCommand.class, CheckCommand.class, AdviseCommand.class, DistanceCommand.class,
                         DoctorCommand.class, RegionsCommand.class, SystemsCommand.class, StepsCommand.class,
-                        InitCommand.class,
+                        InitCommand.class, RecordCommand.class,
                         FuzzCommand.class, ReplayCommand.class, SweepCommand.class, PublishedCommand.class,
                         UpCommand.class, FaultCommand.class, ExecCommand.class,
                         HelpCommand.class}, synopsisSubcommandLabel = "COMMAND")

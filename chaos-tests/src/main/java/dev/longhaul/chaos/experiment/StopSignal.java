@@ -1,5 +1,8 @@
 package dev.longhaul.chaos.experiment;
 
+import java.util.concurrent.Callable;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.IntSupplier;
 import org.apiguardian.api.API;
@@ -9,6 +12,7 @@ import org.apiguardian.api.API;
 public final class StopSignal {
     /** Runs in progress. Each prints its own line, which names its directory. */
     static final AtomicInteger RUNS = new AtomicInteger();
+    private static final int GRACE_SECONDS = 10;
 
     private StopSignal() {
     }
@@ -29,6 +33,24 @@ public final class StopSignal {
             return command.getAsInt();
         } finally {
             ShutdownHook.remove(hook);
+        }
+    }
+
+    /** Runs work that answers a signal itself: the process calls {@code stop}, and ends once the work has returned. */
+    public static <T> T answered(Runnable stop, Callable<T> work) throws Exception {
+        CompletableFuture<Void> done = new CompletableFuture<>();
+        Thread hook = new Thread(() -> {
+            stop.run();
+            done.completeOnTimeout(null, GRACE_SECONDS, TimeUnit.SECONDS).join();
+        }, "longhaul-interrupted");
+        RUNS.incrementAndGet();
+        Runtime.getRuntime().addShutdownHook(hook);
+        try {
+            return work.call();
+        } finally {
+            done.complete(null);
+            ShutdownHook.remove(hook);
+            RUNS.decrementAndGet();
         }
     }
 }

@@ -1,6 +1,7 @@
 package dev.longhaul.chaos.scenario;
 
 import dev.longhaul.chaos.fault.FaultKind;
+import dev.longhaul.chaos.schedule.RecordedSchedule;
 import dev.longhaul.chaos.schedule.Scenario;
 import dev.longhaul.chaos.schedule.ScheduleChoice;
 import dev.longhaul.chaos.schedule.ScheduleReader;
@@ -78,6 +79,10 @@ record FaultChoices(SettingValues values, List<World> worlds, List<SystemChoice>
             // A random schedule draws its own workload only if the user chose none.
             return modeled(word, new ScheduleChoice.Drawn(!values.has(Settings.WORKLOAD)));
         }
+        if (right.equals(RecordedSchedule.WORD)) {
+            worlds.forEach(FaultChoices::announceReplay);
+            return Stream.of(new ScheduleChoice.Recorded());
+        }
         if (right.equals(EACH)) {
             Set<FaultKind> each = ProxyChoice.eachFault(values, backend, systems);
             return ScheduleChoice.words().stream().map(ScheduleChoice.Named::new)
@@ -100,6 +105,28 @@ record FaultChoices(SettingValues values, List<World> worlds, List<SystemChoice>
         return Stream.of(choice);
     }
 
+    private static void announceReplay(World world) {
+        RecordedSchedule replay = new RecordedSchedule(world);
+        if (replay.isEmpty()) {
+            throw new BadChoice(PROPERTY, RecordedSchedule.WORD, world.exposure().recorded().isEmpty()
+                    ? "topology " + world.name() + " has no recorded disturbance. Use -Dregions with a file that lists"
+                            + " the output of 'longhaul record' under 'recordings', or record for longer."
+                    : "there is nothing to replay. " + replay.summary() + " Record for longer.");
+        }
+        System.err.println(replay.summary());
+    }
+
+    /** A replay takes as long as its recordings need, and by default is all that the run does. */
+    static void imply(SettingValues values) {
+        List<String> words = values.get(Settings.FAULTS);
+        if (words.stream().anyMatch(RecordedSchedule.WORD::equalsIgnoreCase)) {
+            values.defaultTo(Settings.BUDGET, Setting.UNSET);
+            if (words.size() == 1) {
+                values.defaultTo(Settings.SUITES, Suite.SAFETY.text());
+            }
+        }
+    }
+
     /** A product may never sync, and an engine may forbid tracing, so {@code each} spares the disks of products. */
     static Optional<String> unwanted(SettingValues values, ScheduleChoice choice) {
         return choice instanceof ScheduleChoice.Named named && named.kind().nature().hits() == FaultNature.Hits.DISK
@@ -118,6 +145,7 @@ record FaultChoices(SettingValues values, List<World> worlds, List<SystemChoice>
         List<String> words = new ArrayList<>(KINDS.keySet());
         words.add(EACH);
         words.add(ScheduleChoice.RANDOM);
+        words.add(RecordedSchedule.WORD);
         ScheduleChoice.words().stream().filter(word -> !KINDS.containsKey(word.replace('_', '-'))).forEach(words::add);
         return words;
     }

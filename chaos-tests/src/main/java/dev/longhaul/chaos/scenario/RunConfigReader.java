@@ -65,6 +65,7 @@ final class RunConfigReader {
         Maintenance.imply(values);
         ApplicationChoices.imply(values);
         DisturbanceChoices.implyBudget(values);
+        FaultChoices.imply(values);
         values.enter(command);
         if (command == Mode.DECISION && values.has(Settings.OPTIONS)) {
             values.enter(Mode.DEPLOYMENTS);

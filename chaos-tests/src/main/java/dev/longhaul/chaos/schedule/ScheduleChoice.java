@@ -10,6 +10,7 @@ import dev.longhaul.results.record.Timeouts;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import org.apiguardian.api.API;
 
 /** What a person asked for in place of a schedule: a file's, a fault's name, or one of chance. */
 public sealed interface ScheduleChoice {
@@ -87,6 +88,20 @@ public sealed interface ScheduleChoice {
                     .map(world -> "the fault '" + word + "' needs at least " + least
                             + (world.hasRoles() ? " voting" : "") + " nodes, but topology " + world.name() + " has "
                             + world.votingNodes().size());
+        }
+    }
+
+    /** The disturbances in each topology's recordings. */
+    @API(status = API.Status.INTERNAL)
+    record Recorded() implements ScheduleChoice {
+        @Override
+        public Schedule schedule(World world, Timeouts timeouts, Streams random, String backend) {
+            return new RecordedSchedule(world).schedule(timeouts);
+        }
+
+        @Override
+        public boolean isFor(World world) {
+            return !new RecordedSchedule(world).isEmpty();
         }
     }
 
