@@ -67,7 +67,8 @@ final class Silences {
         List<String> sites = nodeSites.stream()
                 .filter(site -> gapsByLink.keySet().stream().anyMatch(link -> link.contains(site))).toList();
         Map<Place, List<Gap>> places = new LinkedHashMap<>();
-        if (sites.size() > 2 || sites.size() == nodeSites.size() && sites.size() == 2) {
+        boolean star = sites.stream().anyMatch(site -> gapsByLink.keySet().stream().allMatch(l -> l.contains(site)));
+        if (nodeSites.size() == 2 || !star) {
             places.put(new Place(Kind.SILENCE, sites), take(List.copyOf(gapsByLink.keySet())));
         }
         if (nodeSites.size() > 2) {

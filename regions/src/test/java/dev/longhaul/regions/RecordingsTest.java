@@ -135,6 +135,14 @@ class RecordingsTest {
     }
 
     @Test
+    void oneFileCannotShowATotalOutage() throws IOException {
+        silence(10_000, 1000, "ab", "ac");
+        World world = load("nodes: [a, b, c]\nrecordings: [a.rec]\nroundTrips: {b: {c: 40}}\nsource: assumed");
+        assertEquals(List.of("SILENCE a 950-1000"), events(world));
+        assertHas(world.sources().get(World.WARNINGS), "no recording covers the link between b and c");
+    }
+
+    @Test
     void silencesCountOnlyWhileAllRecordersRan() throws IOException {
         files.replaceAll((site, text) -> site.equals("c")
                 ? text.replace("1000000", "400000")

@@ -46,6 +46,7 @@ public final class Recorder {
     private long now;
     private long nextTick;
     private long summarized;
+    private long resumed;
 
     /** The recorder of another site. */
     public record Peer(String site, InetSocketAddress address) {}
@@ -88,6 +89,10 @@ public final class Recorder {
             if (answers && !up) {
                 disk.print(peer.site() + " is connected.");
             } else if (!answers && up) {
+                if (now - resumed < SECOND) {
+                    // This host's own pause may be the reason.
+                    return;
+                }
                 disk.print(peer.site() + " has stopped answering.");
             } else if (!answers && watch.rtt() == 0 && now > SUMMARY_INTERVAL) {
                 warn(peer.site() + " has not answered yet. Start its recorder, and allow TCP in both directions.");
@@ -160,9 +165,10 @@ public final class Recorder {
         long before = now;
         now = System.nanoTime() - origin;
         long late = now - Math.max(before, nextTick);
-        // The first second's delays come from loading classes.
         if (late >= Heartbeat.PAUSE) {
             paused += late;
+            resumed = now;
+            // Short delays in the first second come from loading classes.
             if (before > SECOND || late > SECOND) {
                 disk.write(clock.disturbance(RecordingLine.Type.PAUSE, before, late, now - before, ""));
             }

@@ -6,14 +6,21 @@ import static dev.longhaul.chaos.recorder.RecordedCluster.SITES;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.longhaul.chaos.cluster.place.RunFolder;
+import dev.longhaul.chaos.experiment.Experiment;
 import dev.longhaul.chaos.random.Streams;
+import dev.longhaul.chaos.scenario.RunConfig;
 import dev.longhaul.chaos.scenario.RunProperties;
-import dev.longhaul.chaos.system.SystemFiles;
 import dev.longhaul.regions.Exposure.Event;
 import dev.longhaul.regions.Exposure.Kind;
 import dev.longhaul.regions.RegionPair;
 import dev.longhaul.regions.World;
+import dev.longhaul.results.figure.FigureSet;
+import dev.longhaul.results.measure.Analysis;
+import dev.longhaul.results.measure.Interval;
+import dev.longhaul.results.record.DisturbanceKind;
 import dev.longhaul.results.record.Timeouts;
+import dev.longhaul.results.tolerance.Forecast;
+import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -65,11 +72,13 @@ class RecordingAcceptance {
             return name().toLowerCase(Locale.ROOT);
         }
 
+        RunConfig run(String topology) {
+            return new RunProperties(Map.of("systems", system(), "timeouts", this == ETCD ? "default" : "1000-2000",
+                    "regions", topology, "suites", "ElectionFrequency", "budget", "10m")).run(SEED);
+        }
+
         Timeouts timeouts() {
-            return this == ETCD
-                    ? SystemFiles.load(system()).timing().orElseThrow().usual()
-                    : new RunProperties(Map.of("systems", system(), "timeouts", "1000-2000")).run(1).systems().get(0)
-                            .timeouts().get(0);
+            return run("us-eu-ap").systems().get(0).timeouts().get(0);
         }
 
         Path directory() {
@@ -109,6 +118,24 @@ class RecordingAcceptance {
             Files.write(directory.resolve("injected.txt"), injected.stream().map(Event::toString).toList());
             compare(injected, World.load(cluster.topology("whole").toString()));
         }
+    }
+
+    @Order(2)
+    @ParameterizedTest
+    @MethodSource("products")
+    void theForecastOfTheFirstHalfContainsTheElectionsOfTheSecond(Product product) throws IOException {
+        Path directory = product.directory();
+        String[] second = Files.readString(directory.resolve(SECOND_HALF)).split(" ");
+        double elections = Double.parseDouble(second[0]);
+        long length = Long.parseLong(second[1]);
+        Analysis analysis = new Experiment(product.run(directory.resolve("first-half/first-half.yaml").toString()),
+                System.out).run(directory.resolve("runs")).analysis();
+        Forecast forecast = FigureSet.of(analysis).values().iterator().next().forecast().orElseThrow();
+        Interval predicted = forecast.count(length);
+        System.out.printf("%s: %s elections expected, count in %s, %.0f logged; tolerances missing: %s%n",
+                product.system(), forecast.elections(length), predicted, elections, forecast.missingTolerances());
+        assertThat(forecast.missingTolerances()).doesNotContain(DisturbanceKind.SILENCE, DisturbanceKind.PAUSE);
+        assertThat(elections).isBetween(predicted.low(), predicted.high());
     }
 
     private static void disturb(RecordedCluster cluster, Product product, RandomGenerator random, List<Event> log) {
