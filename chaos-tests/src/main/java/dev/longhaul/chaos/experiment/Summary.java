@@ -67,7 +67,7 @@ public final class Summary {
         List<ScenarioFigures> scenarios = ScenarioFigures.of(analysis);
         return Stream.of(main, figures.downtime(), figures.tolerance(), figures.recovery(), figures.dataSize(),
                 ScenarioFigures.onlySchedules(analysis) ? "" : figures.projects(),
-                schedules(analysis.run().header(), Schedules.of(analysis)),
+                schedules(analysis.run().header(), Schedules.of(analysis), scenarios),
                 table(ScenarioTables.faults(analysis.run(), scenarios)), ServedTable.restarts(analysis.run()),
                 table(ServedTable.of(analysis.run())),
                 table(ScenarioTables.clientRegions(analysis.run(), scenarios)), procedures(procedures),
@@ -179,19 +179,25 @@ public final class Summary {
                 .collect(Collectors.joining());
     }
 
-    private static String schedules(RunHeader header, List<Schedules> schedules) {
+    private static String schedules(RunHeader header, List<Schedules> schedules, List<ScenarioFigures> trials) {
         if (schedules.isEmpty()) {
             return "";
         }
         List<List<String>> rows = new ArrayList<>();
         rows.add(List.of("Fault schedules", "Run", "Unsafe", "Invalid", "Never ready", "No recovery",
-                "Time without a leader"));
+                "Time without\na leader", "Elections", "Total write\ndowntime"));
         for (Schedules played : schedules) {
+            List<ScenarioFigures> valid = trials.stream().filter(
+                    one -> one.trial().trial().valid() && one.trial().trial().cell().equals(played.cell())).toList();
+            boolean hidden = header.has(played.cell(), SystemTrait.HIDDEN_ELECTIONS);
+            long total = valid.stream().mapToLong(ScenarioFigures::totalDowntime).sum();
             rows.add(List.of(header.label(played.cell()), Long.toString(played.unsafe().n()), hits(played.unsafe()),
                     hits(played.invalid()), hits(played.unready()), hits(played.unrecovered()),
-                    header.has(played.cell(), SystemTrait.HIDDEN_ELECTIONS)
+                    hidden ? "-" : Numbers.percent(played.leaderless()),
+                    header.leaderless(played.cell()) || valid.isEmpty()
                             ? "-"
-                            : Numbers.percent(played.leaderless())));
+                            : Numbers.count(valid.stream().mapToLong(ScenarioFigures::elections).sum()),
+                    total == 0 ? "-" : Numbers.duration(total)));
         }
         return table(rows);
     }

@@ -1,5 +1,6 @@
 package dev.longhaul.chaos.scenario;
 
+import java.util.concurrent.atomic.AtomicBoolean;
 import dev.longhaul.chaos.cluster.Cluster;
 import dev.longhaul.chaos.cluster.ClusterView;
 import dev.longhaul.chaos.cluster.Service;
@@ -98,10 +99,20 @@ final class Disturber {
             healthy = false;
             return Optional.empty();
         }
-        boolean[] replaced = {false};
-        Predicate<ClusterView> election = view -> replaced[0] |= blind.isEmpty() && replaces(view, before);
-        long begun = steps.faults().effects().get(number).inEffect();
-        long end = begun + length(kind, size, trials);
+        return observe(kind, size, number, before, blind.isPresent());
+    }
+
+    /** Holds a fault that has just taken effect, heals it, and waits until the cluster has settled. */
+    private Optional<Injection> observe(DisturbanceKind kind, long size, int number, ClusterView before,
+            boolean blind) {
+        AtomicBoolean replaced = new AtomicBoolean();
+        Predicate<ClusterView> election = view -> {
+            replaced.compareAndSet(false, !blind && replaces(view, before));
+            return replaced.get();
+        };
+        Effect applied = steps.faults().effects().get(number);
+        long begun = applied.inEffect();
+        long end = begun + Math.max(0, length(kind, size, trials) - inFlight(applied));
         if (cluster.await(end, election) && kind != DisturbanceKind.LOSS) {
             cluster.advanceTo(end);
         }
@@ -109,17 +120,24 @@ final class Disturber {
         Effect effect = steps.faults().effects().get(number);
         long backoff = awaitBackoff(effect);
         healthy = effect.healed() > 0 && steps.awaitRecovery() && settle(effect.healBegun(), election);
-        long length = effect.healBegun() - begun;
+        long length = effect.healBegun() - begun + inFlight(effect);
         long downtime = downtime(effect);
         boolean prolonged = before.isLeaderless() && downtime > length + backoff + USUAL_EXCESS + 2 * interval();
         Injection seen = new Injection(begun, cluster.id(), trial, cluster.now() - begun, kind,
-                kind == DisturbanceKind.LOSS ? size : length, replaced[0] || prolonged, blind.isPresent(), downtime);
+                kind == DisturbanceKind.LOSS ? size : length, replaced.get() || prolonged, blind, downtime);
         if (healthy && seen.election()) {
             cluster.advanceTo(cluster.now() + trials.rest());
         }
         calm = cluster.now();
         // A cluster that has not recovered tolerated nothing, whether or not it elected a leader.
         return Optional.of(seen).filter(one -> effect.tookEffect() && (healthy || one.election()));
+    }
+
+    /** The router also drops the packets in flight, so a silence is longer than its partition by a one-way delay. */
+    private long inFlight(Effect effect) {
+        return cluster.dropsPackets() && effect.fault() instanceof Fault.CutOff
+                ? cluster.world().commitBound(effect.nodes().get(0)) / 2
+                : 0;
     }
 
     /** Returns how long connections still waited for a retransmission after the heal, up to the fault's length. */

@@ -123,7 +123,7 @@ public record ToleranceTrial(Trials trials, String name, DisturbanceKind kind, i
         ThresholdSearch search = search(kind, trials);
         List<Injection> seen = new ArrayList<>();
         for (int tries = 0; seen.size() < injections && tries < 2 * injections && disturber.isHealthy(); tries++) {
-            OptionalLong size = search.next(new Tolerance(kind, seen, false), random);
+            OptionalLong size = search.next(new Tolerance(kind, seen, false));
             long end = cluster.now() + (cluster.now() - begun) / Math.max(1, tries);
             if (size.isEmpty() || tries >= MIN_INJECTIONS && end - begun > limit
                     || end + 2 * Disturber.length(kind, size.getAsLong(), trials) > deadline) {

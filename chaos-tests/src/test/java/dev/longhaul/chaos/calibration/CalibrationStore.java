@@ -111,6 +111,12 @@ final class CalibrationStore {
         }
     }
 
+    /** Stops all requests for a time, or until the heal if the length is 0. */
+    synchronized void stop(long length) {
+        faultAt = length == 0 ? clock.getAsLong() : faultAt;
+        outages.add(new Window(clock.getAsLong(), length == 0 ? OPEN : clock.getAsLong() + length));
+    }
+
     synchronized void heal() {
         reach(Program.Anchor.HEAL);
         staleUntil = Long.MIN_VALUE;

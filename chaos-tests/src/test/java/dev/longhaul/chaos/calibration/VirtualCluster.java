@@ -10,6 +10,7 @@ import dev.longhaul.chaos.cluster.aim.Roles;
 import dev.longhaul.chaos.fault.Effect;
 import dev.longhaul.chaos.fault.Fault;
 import dev.longhaul.chaos.fault.FaultKind;
+import dev.longhaul.chaos.fault.Trouble;
 import dev.longhaul.chaos.random.Streams;
 import dev.longhaul.chaos.workload.ClientGroup;
 import dev.longhaul.chaos.workload.CpuTicks;
@@ -64,6 +65,8 @@ final class VirtualCluster implements Cluster {
     private ClusterView aimedAt;
     private String trial = "";
     private int leader;
+    private Optional<PlantedThreshold> threshold = Optional.empty();
+    private int heals;
     private long term;
 
     VirtualCluster(VirtualCase spec, RunSink sink, Consumer<String> truth) {
@@ -85,6 +88,9 @@ final class VirtualCluster implements Cluster {
     public Effect apply(Fault fault) {
         aimedAt = view;
         List<Integer> hit = roles.aim(fault, view).nodes();
+        if (threshold.isPresent()) {
+            return disturb(fault, hit, threshold.get());
+        }
         store.fault();
         if (!(fault instanceof Fault.Kill)) {
             isolated = hit.stream().map(world.nodes()::get).collect(Collectors.toCollection(HashSet::new));
@@ -94,6 +100,31 @@ final class VirtualCluster implements Cluster {
             hit.forEach(node -> publish(new RunEvent.Down(now(), id(), trial, node)));
         }
         clock.schedule(ELECTION, () -> replaceLeader(except(hit)));
+        return new Effect(fault, hit, now(), now(), now(), 0, 0, "planted");
+    }
+
+    /** From now on, a fault stops the store only if it hits the leader, and elects only beyond a threshold. */
+    void plant(PlantedThreshold planted) {
+        threshold = Optional.of(planted);
+    }
+
+    private Effect disturb(Fault fault, List<Integer> hit, PlantedThreshold planted) {
+        boolean ofLeader = hit.contains(leader);
+        int before = heals;
+        boolean loss = fault instanceof Fault.OnLinks;
+        if (ofLeader && !loss) {
+            store.stop(0);
+        }
+        long size = planted.draw();
+        boolean elects = !loss
+                || ((Trouble.PacketLoss) ((Fault.OnLinks) fault).trouble()).share() * 1_000_000 >= size;
+        clock.schedule(loss ? Plant.SECOND : size, () -> {
+            if (heals == before && elects && ofLeader != planted.ofFollowers()) {
+                store.stop(planted.failover());
+                elect(except(List.of(leader)));
+                except(List.of(leader)).forEach(this::follow);
+            }
+        });
         return new Effect(fault, hit, now(), now(), now(), 0, 0, "planted");
     }
 
@@ -131,6 +162,7 @@ final class VirtualCluster implements Cluster {
             return effect;
         }
         long begun = now();
+        heals++;
         store.heal();
         isolated = Set.of();
         advanceTo(begun + RESTART);

@@ -159,6 +159,15 @@ public final class Downtime {
                 .max(Comparator.comparingLong(region -> region.downtime().longest()));
     }
 
+    /** Returns the sum of one region's outages while it was connected, or 0 without probes. */
+    public long total(String client, boolean writes) {
+        return outages().stream()
+                .filter(outage -> outage.client().equals(client) && outage.writes() == writes
+                        && !outage.is(Type.ISOLATION))
+                .map(outage -> measure(outage, requests(client, writes))).filter(wait -> !wait.untold())
+                .mapToLong(Wait::least).sum();
+    }
+
     /** Returns the longest wait that an operator step caused in any region. */
     public Wait of(ManualStep step, boolean writes) {
         return outages().stream()

@@ -1,12 +1,13 @@
 package dev.longhaul.results.tolerance;
 
-import dev.longhaul.results.measure.summary.Estimate;
-import java.util.function.DoubleUnaryOperator;
 import dev.longhaul.results.measure.Sample;
+import dev.longhaul.results.measure.summary.Estimate;
 import dev.longhaul.results.record.DisturbanceKind;
 import dev.longhaul.results.record.Measurement.Injection;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Optional;
+import java.util.function.DoubleUnaryOperator;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
 import org.apiguardian.api.API;
@@ -14,33 +15,58 @@ import org.apiguardian.api.API;
 /**
  * The size at which one kind of disturbance starts to cause elections. The phase of the timers matters, so there can
  * be a range in which only some disturbances do.
- *
- * @param injections by rising size
- * @param simulated whether they ran in the simulation
  */
 @API(status = API.Status.INTERNAL)
-public record Tolerance(DisturbanceKind kind, List<Injection> injections, boolean simulated) {
-    /** The {@link #high()} of a search whose largest disturbance caused no election. */
+public final class Tolerance {
+    /** The {@link #high()} of a search in which no disturbance caused an election. */
     public static final long UNKNOWN = Long.MAX_VALUE;
     /** A real injection may lie this far on the wrong side of a simulated threshold, and still confirm it. */
     private static final double AGREEMENT = 1.25;
     /** Without an election, a shorter wait is latency and no outage. */
     private static final long LEAST_OUTAGE = 1_000_000_000;
+    /** The chance of an election at the lower end of the interval, and of none at the upper end. */
+    private static final double TAIL = 0.05;
 
-    public Tolerance {
-        injections = injections.stream().sorted(Comparator.comparingLong(Injection::size)).toList();
+    private final DisturbanceKind kind;
+    private final List<Injection> injections;
+    private final boolean simulated;
+    /** Empty unless both outcomes occurred. */
+    private final Optional<ThresholdFit> fit;
+
+    public Tolerance(DisturbanceKind kind, List<Injection> injections, boolean simulated) {
+        this.kind = kind;
+        this.injections = injections.stream().sorted(Comparator.comparingLong(Injection::size)).toList();
+        this.simulated = simulated;
+        fit = Optional.of(this.injections).filter(all -> all.stream().map(Injection::election).distinct().count() > 1)
+                .map(ThresholdFit::new);
     }
 
-    /** Returns the largest tested size up to which no disturbance caused an election, or 0. */
+    public DisturbanceKind kind() {
+        return kind;
+    }
+
+    /** Returns the injections by rising size. */
+    public List<Injection> injections() {
+        return injections;
+    }
+
+    public boolean simulated() {
+        return simulated;
+    }
+
+    /** Returns the size at which an election has a chance; empty unless both outcomes occurred. */
+    public Optional<Long> size(double chance) {
+        return fit.map(curve -> curve.size(chance));
+    }
+
+    /** Returns the size below which an election is unlikely; 0 if every injection caused one. */
     public long low() {
-        long first = sizes(true).min().orElse(UNKNOWN);
-        return sizes(false).filter(size -> size < first).max().orElse(0);
+        return size(TAIL).orElseGet(() -> sizes(false).max().orElse(0));
     }
 
-    /** Returns the smallest tested size from which every disturbance caused an election. */
+    /** Returns the size above which an election is almost certain. */
     public long high() {
-        long last = sizes(false).max().orElse(0);
-        return sizes(true).filter(size -> size > last).min().orElse(UNKNOWN);
+        return size(1 - TAIL).orElseGet(() -> sizes(true).min().orElse(UNKNOWN));
     }
 
     /** Returns the sizes of the injections with or without an election. */
@@ -52,9 +78,9 @@ public record Tolerance(DisturbanceKind kind, List<Injection> injections, boolea
         return injections.stream().filter(one -> one.election() == election);
     }
 
-    /** Returns the middle of the interval, or its lower end if it has no upper one. */
+    /** Returns the size at which half of the disturbances cause an election, or else the only known bound. */
     public long threshold() {
-        return high() == UNKNOWN ? low() : (low() + high()) / 2;
+        return size(0.5).orElseGet(() -> high() == UNKNOWN ? low() : high());
     }
 
     /** Returns the threshold with its interval. */
@@ -68,9 +94,9 @@ public record Tolerance(DisturbanceKind kind, List<Injection> injections, boolea
         return injections.stream().anyMatch(Injection::inferred);
     }
 
-    /** Returns whether both ends of the interval lie beyond those of another, whose upper end is known. */
+    /** Returns whether this threshold lies above the whole interval of another, and the other's below this one. */
     public boolean exceeds(Tolerance other) {
-        return other.high() != UNKNOWN && low() > other.low() && high() > other.high() && low() > other.threshold();
+        return threshold() > other.high() && low() > other.threshold();
     }
 
     /** Returns whether none of these injections contradicts another tolerance. */
@@ -79,13 +105,13 @@ public record Tolerance(DisturbanceKind kind, List<Injection> injections, boolea
                 && sizes(false).allMatch(size -> size < AGREEMENT * other.high());
     }
 
-    /** Returns the chance of an election for each size. It rises evenly within the interval. */
+    /** Returns the chance of an election for each size. Outside the interval, the fit has too little evidence. */
     DoubleUnaryOperator chance() {
         long low = low();
         long high = high();
-        double beyond = (double) sizes(true).count()
-                / Math.max(1, injections.stream().filter(one -> one.size() > low).count());
-        return size -> size <= low ? 0 : high == UNKNOWN ? beyond : Math.min(1, (size - low) / (high - low));
+        return size -> size <= low || high == UNKNOWN
+                ? 0
+                : size >= high ? 1 : fit.map(curve -> curve.chance(size)).orElse(size / high);
     }
 
     /** Returns the write downtimes of the injections with or without an election. */

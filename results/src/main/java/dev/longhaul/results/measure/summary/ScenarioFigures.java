@@ -33,6 +33,8 @@ import org.apiguardian.api.API;
  */
 @API(status = API.Status.INTERNAL)
 public record ScenarioFigures(TrialResult trial, List<Region> regions, long elections) {
+    private static final double NOTICEABLE = 1.05;
+
     /**
      * The writes or the reads of one region: its probes, or its workload in a trial without probes.
      *
@@ -41,9 +43,15 @@ public record ScenarioFigures(TrialResult trial, List<Region> regions, long elec
      * @param failed the requests that got an error or no answer
      * @param partial the failed requests during the downtime, unless all of them failed
      * @param downAtEnd whether an outage lasted until the schedule ended
+     * @param total the sum of all outages while connected; 0 without probes
      */
     public record Requests(Sample downtime, Sample isolated, Proportion failed, Optional<Proportion> partial,
-            boolean downAtEnd) {}
+            boolean downAtEnd, long total) {
+        /** Returns whether further outages add noticeably to the longest one. */
+        public boolean repeated() {
+            return total > NOTICEABLE * downtime.longest();
+        }
+    }
 
     /**
      * One client region.
@@ -107,7 +115,7 @@ public record ScenarioFigures(TrialResult trial, List<Region> regions, long elec
                 region.flatMap(Downtime.Region::isolated).map(Wait::sample).orElse(Sample.EMPTY),
                 Proportion.of(due.stream().filter(Operation::failed).count(), due.size()),
                 region.flatMap(Downtime.Region::worst).flatMap(Outage::partial),
-                region.filter(one -> one.stopped() > 0).isPresent());
+                region.filter(one -> one.stopped() > 0).isPresent(), downtime.total(client, writes));
     }
 
     /** Returns the first unsafe trial, or else the valid trial with the longest downtime. */
@@ -128,6 +136,11 @@ public record ScenarioFigures(TrialResult trial, List<Region> regions, long elec
     /** Returns the longest write or read downtime of any region, as a sample of at most one. */
     public Sample downtime(boolean writes) {
         return worst(writes).map(region -> region.requests(writes).downtime()).orElse(Sample.EMPTY);
+    }
+
+    /** Returns the greatest total write downtime of any region, in nanoseconds. */
+    public long totalDowntime() {
+        return regions.stream().mapToLong(region -> region.writes.total).max().orElse(0);
     }
 
     /** Returns the longest downtime of any region in nanoseconds, or 0 if there is none. */

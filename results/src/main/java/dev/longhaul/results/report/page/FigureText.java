@@ -61,7 +61,7 @@ public final class FigureText {
     /** Returns the interval of a threshold: "310–380 ms", "over 2 s" or "under 10 ms". */
     public static String threshold(Estimate estimate, DoubleFunction<String> size) {
         if (estimate.beyond()) {
-            return estimate.low() == 0 ? "erratic" : "over " + size.apply(estimate.low());
+            return "over " + size.apply(estimate.low());
         }
         return estimate.low() == 0 ? "under " + size.apply(estimate.high()) : range(estimate, size);
     }

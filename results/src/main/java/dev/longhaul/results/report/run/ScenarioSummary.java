@@ -64,6 +64,9 @@ final class ScenarioSummary {
         return "Longest " + (writes ? "write" : "read") + " downtime " + Words.longest(shown.downtime(writes))
                 + worst.requests(writes).partial().map(failed -> " (" + ProbeText.partial(failed) + ")").orElse("")
                 + (shown.regions().size() > 1 ? ", in " + worst.name() : "")
+                + (shown.regions().stream().anyMatch(region -> region.writes().repeated())
+                        ? "; total " + Numbers.duration(shown.totalDowntime())
+                        : "")
                 + (writes && shown.worst(false).isPresent()
                         ? "; read downtime " + ProbeText.downtime(shown.downtime(false))
                         : "");

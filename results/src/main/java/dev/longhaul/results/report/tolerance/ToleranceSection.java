@@ -62,9 +62,9 @@ public final class ToleranceSection {
             return;
         }
         Section section = page.section(ID, "Tolerance and election frequency");
-        section.text("A brief disturbance can make a cluster replace a healthy leader. Each interval runs from the"
-                + " largest size up to which no disturbance caused an election, to the smallest size from which all"
-                + " did. Within it, the phase of the timers decides.");
+        section.text("A brief disturbance can make a cluster replace a healthy leader. In each interval, the chance"
+                + " of an election rises from 5% to 95%. Its width comes from the phase of the timers, and from the"
+                + " number of injections.");
         section.grid(grid());
         text.trades().forEach(section::text);
         Map<String, List<Assessment>> topologies = measured.stream().collect(Collectors.groupingBy(

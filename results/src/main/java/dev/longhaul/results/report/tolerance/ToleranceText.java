@@ -112,7 +112,7 @@ public final class ToleranceText {
         return facts.evaluation().of(cell).result(Criterion.SPURIOUS_ELECTIONS).filter(CriterionResult::open)
                 .flatMap(result -> facts.figures(cell).forecast().flatMap(forecast -> longer(forecast,
                         forecast.recordingToDecide(result.limit().value()),
-                        "decide the limit on spurious elections for " + names.of(cell))));
+                        "decide the limit on spurious elections for " + name(facts.evaluation().assessment(cell)))));
     }
 
     private Optional<String> choice(Contest contest) {
@@ -127,7 +127,8 @@ public final class ToleranceText {
     private static Optional<String> longer(Forecast forecast, OptionalDouble more, String goal) {
         return more.stream().mapToObj(nanos -> "The recording (" + Numbers.duration(forecast.recorded())
                 + ") is too short to " + goal + ". " + (Double.isFinite(nanos)
-                        ? "At the rates so far, record for another " + Numbers.about(nanos) + "."
+                        ? "At the rates so far, record for another "
+                                + Words.count((long) Math.ceil(nanos / Forecast.DAY), "day", "days") + "."
                         : "At the rates so far, no practical recording would."))
                 .findFirst();
     }

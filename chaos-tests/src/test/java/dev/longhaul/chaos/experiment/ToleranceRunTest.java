@@ -1,0 +1,142 @@
+package dev.longhaul.chaos.experiment;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.assertj.core.api.Assertions.within;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import dev.longhaul.chaos.experiment.Experiment.Finished;
+import dev.longhaul.chaos.scenario.BadChoice;
+import dev.longhaul.chaos.scenario.Plan;
+import dev.longhaul.chaos.scenario.RunProperties;
+import dev.longhaul.results.measure.Analysis;
+import dev.longhaul.results.record.DisturbanceKind;
+import dev.longhaul.results.record.RunReader;
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.io.PrintStream;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Whole simulated runs, from a topology's exposure to the recommendation. */
+class ToleranceRunTest {
+    private static final String TOPOLOGY = """
+            title: Three sites
+            nodes: [a, b, c]
+            roundTrips: {a: {b: 10, c: 12}, b: {c: 14}}
+            local: {roundTrip: 0.3, source: assumed}
+            source: assumed
+            """;
+    private static final String FAILURES = "failures: {leaderKill: 12, source: assumed}\n";
+
+    @TempDir
+    private Path folder;
+    private final ByteArrayOutputStream console = new ByteArrayOutputStream();
+
+    private Finished run(String exposure, String... more) throws IOException {
+        Map<String, String> properties = new HashMap<>(Map.of("cluster", "simulated", "regions",
+                Files.writeString(folder.resolve("sites.yaml"), TOPOLOGY + exposure).toString(), "timeouts",
+                "400-600/50,1500-2000/100", "suites", "ElectionFrequency,TimeToLeader", "faults", "kill", "trials", "6",
+                "client.rate", "1", "probe.rate", "5"));
+        Stream.of(more).map(one -> one.split("=")).forEach(one -> properties.put(one[0], one[1]));
+        console.reset();
+        return new Experiment(new RunProperties(properties).run(1),
+                new PrintStream(console, true, StandardCharsets.UTF_8)).run(folder.resolve("runs"));
+    }
+
+    private static String ending(Finished finished) throws IOException {
+        return Summary.ending(Analysis.of(RunReader.read(finished.directory())), finished.report())
+                .replaceAll("\\s+", " ");
+    }
+
+    private static String silences(String rate) {
+        return "disturbances: [{kind: silence, length: 600ms-900ms, " + rate + "}]\n";
+    }
+
+    @Test
+    void withoutExposureTheReportHasABreakEvenPointAndNoRate() throws IOException {
+        Finished finished = run("");
+
+        String sentence = "400-600/50 ms is better than 1500-2000/100 ms unless silences of 0.[34]\\d* to 1.[45]"
+                + " seconds are over [\\d.]+ times as frequent as leader failures";
+        assertThat(ending(finished)).containsPattern(sentence).doesNotContain("Expected");
+        assertThat(Files.readString(finished.directory().resolve("report.md"))).containsPattern(sentence)
+                .contains("Tolerance").doesNotContain("Expected");
+    }
+
+    @Tag("long")
+    @Test
+    void theExposureDecidesTheRecommendation() throws IOException {
+        assertThat(ending(run(silences("perYear: 1") + FAILURES))).contains("Result: Use 400-600/50 ms");
+
+        Finished noisy = run(silences("perMonth: 20") + FAILURES);
+
+        assertThat(ending(noisy)).contains("Result: Use 1500-2000/100 ms").doesNotContain("unless silences");
+        JsonNode fast = new ObjectMapper().readTree(noisy.directory().resolve("metrics.json").toFile()).at("/cells/0");
+        assertThat(fast.at("/figures/expected-elections/value").asDouble()).isCloseTo(20, within(0.1));
+        assertThat(fast.at("/forecast/missing")).isEmpty();
+        assertThat(Files.readString(noisy.report())).contains("Expected write downtime a year in sites",
+                "False alarms");
+    }
+
+    @Tag("long")
+    @Test
+    void theObjectiveCountsTheExpectedElections() throws IOException {
+        Finished finished = run(silences("perDay: 5"), "objective.spuriousPerDay=1");
+
+        assertThat(ending(finished)).contains("missed (simulated) in sites 400-600/50: spurious elections: 5 per day",
+                "Spurious elections <= 1 per day: met", "Result: Use 1500-2000/100 ms", "no 'failures' key");
+    }
+
+    @Tag("long")
+    @Test
+    void aShortRecordingSaysHowMuchLongerToRecord() throws IOException {
+        Finished finished = run("disturbances: [{kind: silence, length: 50ms, count: 3, in: 1d, source: our own}]\n"
+                + FAILURES);
+
+        assertThat(ending(finished)).contains("The recording (24 h) is too short to decide the limit",
+                "record for another 3 days", "too short to confirm that 400-600/50 ms beats 1500-2000/100 ms");
+    }
+
+    @Test
+    void imitatedTimersMeasureNoDiskStall() {
+        Plan.CellPlan plan = Plan.of(new RunProperties(Map.of("cluster", "simulated", "systems", "openbao", "regions",
+                "three-az", "disturbances", "silence,disk-stall")).run(1)).cells().get(0);
+
+        assertThat(plan.disturbances()).containsExactly(DisturbanceKind.SILENCE);
+        assertThat(plan.never()).anyMatch(skipped -> skipped.why().contains("-Dcluster=containers"));
+    }
+
+    @Test
+    void anExistingClusterIsRefused() {
+        assertThatThrownBy(() -> new RunProperties(Map.of("existing-cluster", "ours.yaml", "disturbances", "silence"))
+                .run(1)).isInstanceOf(BadChoice.class).hasMessageContaining("never runs on an existing cluster");
+    }
+
+    @Test
+    void aScenarioCountsItsElectionsAndTotalsItsDowntime() throws IOException {
+        Path file = Files.writeString(folder.resolve("silences.yaml"), """
+                title: Three silences
+                topology: three-az
+                timeouts: 400-600/50
+                length: 20s
+                schedule:
+                  - {at: 2s, fault: partition, target: leader, for: 1s}
+                  - {at: 8s, fault: partition, target: leader, for: 1s}
+                  - {at: 14s, fault: partition, target: leader, for: 1s}
+                """);
+        Finished finished = new Experiment(new RunProperties(Map.of("cluster", "simulated")).scenario(file, 1),
+                new PrintStream(console, true, StandardCharsets.UTF_8)).run(folder.resolve("runs"));
+
+        assertThat(ending(finished))
+                .containsPattern("Longest write downtime \\d+ ms.*; total 1\\.\\d+ s.*; 3 elections");
+    }
+}
