@@ -84,7 +84,11 @@ public final class RunEvaluation {
                 one -> one.kind().usable())
                 .flatMap(tier -> SimulatedCells.recommended(topology, evaluations().filter(tier)
                         .filter(one -> candidate.test(one.cell())).map(Evaluation::configuration).toList()).stream())
-                .findFirst();
+                .findFirst()
+                // A product can pass with fewer trials than the tuning criteria need.
+                .or(() -> passing.stream().filter(one -> !one.rankedDowntime().isEmpty())
+                        .min(Comparator.comparingLong(one -> one.rankedDowntime().median().orElseThrow().value()))
+                        .map(Assessment::cell));
     }
 
     /** Returns the objectives that the user set or enforced and that are not met, the missed ones first. */

@@ -52,12 +52,16 @@ public record Tolerances(List<Tolerance> real, List<Tolerance> simulated) {
                 .entrySet().stream().map(kind -> new Tolerance(kind.getKey(), kind.getValue(), simulated)).toList();
     }
 
-    /** A node reports an injected pause or disk stall as a stall of its own. */
+    /**
+     * Judges the time in which the outcome is decided, because an election takes longer and would meet more stalls. A
+     * node reports an injected pause or disk stall as a stall of its own.
+     */
     private static boolean isDistorted(Injection injection, List<Stall> stalls) {
-        Span span = new Span(injection.t(), injection.t() + injection.length());
         DisturbanceKind kind = injection.disturbance();
+        long length = kind == DisturbanceKind.LOSS ? injection.length() : injection.size();
+        Span span = new Span(injection.t(), injection.t() + Math.min(injection.length(), 2 * length));
         boolean ofNode = kind == DisturbanceKind.PAUSE || kind == DisturbanceKind.DISK_STALL;
-        double limit = MAX_STALL * (kind == DisturbanceKind.LOSS ? injection.length() : injection.size());
+        double limit = MAX_STALL * length;
         return stalls.stream().anyMatch(stall -> stall.cluster().equals(injection.cluster())
                 && (stall.node() == RunEvent.NO_NODE || !ofNode)
                 && span.overlap(new Span(stall.t(), stall.t() + stall.length())) > limit);

@@ -5,6 +5,7 @@ import dev.longhaul.results.evaluation.Assessment;
 import dev.longhaul.results.evaluation.Criterion;
 import dev.longhaul.results.evaluation.CriterionResult;
 import dev.longhaul.results.evaluation.Status;
+import dev.longhaul.results.measure.CellResult;
 import dev.longhaul.results.record.Cell;
 import dev.longhaul.results.record.DisturbanceKind;
 import dev.longhaul.results.record.TrialKind;
@@ -179,6 +180,12 @@ public final class ToleranceText {
     }
 
     String name(Assessment one) {
-        return facts.comparesTimeouts() && facts.systems().size() == 1 ? facts.text(one.cell()) : names.of(one.cell());
+        Cell cell = one.cell();
+        if (facts.comparesTimeouts() && facts.systems().size() == 1) {
+            return facts.text(cell);
+        }
+        boolean tuned = facts.analysis.cells().stream().map(CellResult::cell)
+                .anyMatch(other -> other.system().equals(cell.system()) && !other.timeouts().equals(cell.timeouts()));
+        return names.of(cell) + (tuned && names.of(cell).equals(names.system(cell)) ? " at default timeouts" : "");
     }
 }
