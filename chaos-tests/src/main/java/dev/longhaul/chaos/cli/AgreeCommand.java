@@ -41,6 +41,7 @@ import picocli.CommandLine.Option;
 final class AgreeCommand implements Callable<Integer>, Flags.TakesProperties {
     private static final String BACKEND = "cluster";
     /** Defaults that every proxy, and a run without one, can serve. */
+    private static final Map<String, String> NO_TOLERANCE = Map.of("disturbances", "none");
     private static final Map<String, String> DIRECT = Map.of("regions", "single-zone", "suites", "TimeToLeader",
             "faults", "kill", "twin", "off");
     private static final String TRIALS = "trials";
@@ -156,12 +157,12 @@ final class AgreeCommand implements Callable<Integer>, Flags.TakesProperties {
     }
 
     private RunConfig selection(String backend, long seed) {
-        RunConfig selection = properties.run(Map.of(), Map.of(BACKEND, backend), seed);
+        RunConfig selection = properties.run(NO_TOLERANCE, Map.of(BACKEND, backend), seed);
         boolean quiet = selection.suites().equals(Set.of(Suite.ELECTION_FREQUENCY));
         if (backend.equals(Backend.SIMULATED) && selection.trials().isPresent() && !quiet) {
             // they take next to no time, and chance among them would count against the others
             int more = Math.min(Settings.MAX_TRIALS, MORE_SIMULATED * selection.trials().getAsInt());
-            return properties.run(Map.of(), Map.of(BACKEND, backend, TRIALS, Integer.toString(more)), seed);
+            return properties.run(NO_TOLERANCE, Map.of(BACKEND, backend, TRIALS, Integer.toString(more)), seed);
         }
         return selection;
     }

@@ -192,6 +192,7 @@ public record DistancePlan(List<Long> distances, List<Long> measured, List<Syste
                 .collect(Collectors.joining(",")));
         run.put("faults", "kill");
         run.put("suites", "TimeToLeader,WriteLatency,ElectionFrequency");
+        run.put("disturbances", "none");
         run.put("twin", "off");
         if (!Host.isLinux()) {
             // a fallback to the simulation would pass for a measurement
