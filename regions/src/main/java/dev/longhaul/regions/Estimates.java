@@ -143,18 +143,14 @@ final class Estimates {
         return Episodes.NONE;
     }
 
-    List<Outages> outages() {
-        OutageGroups found = new OutageGroups(shortOutages ? losses : Map.of());
-        if (!found.groups().isEmpty()) {
-            sources.put("outages", found.source());
-        }
-        return found.groups();
-    }
-
     /** The silences that the logs show. */
     Exposure exposure() {
         Map<RegionPair, Losses> split = shortOutages ? losses : Map.of();
-        return new Exposure(PingExposure.of(new OutageGroups(split), split, nodes), List.of());
+        OutageGroups found = new OutageGroups(split);
+        if (!found.groups().isEmpty()) {
+            sources.put("outages", found.source());
+        }
+        return new Exposure(PingExposure.of(found, split, nodes), List.of());
     }
 
     /** The loss of each direction. A ping is lost if either direction loses it, so both get an equal part. */

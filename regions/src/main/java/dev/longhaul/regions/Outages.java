@@ -1,9 +1,7 @@
 package dev.longhaul.regions;
 
-import java.io.Serializable;
 import java.util.List;
 import java.util.stream.Collectors;
-import org.apiguardian.api.API;
 
 /**
  * The outages in a topology's measurements that hit the same links at once.
@@ -11,21 +9,20 @@ import org.apiguardian.api.API;
  * @param links each link once; both of its directions count as down
  * @param lengths in nanoseconds, shortest first
  */
-@API(status = API.Status.INTERNAL)
-public record Outages(List<RegionPair> links, List<Long> lengths) implements Serializable {
-    public Outages {
+record Outages(List<RegionPair> links, List<Long> lengths) {
+    Outages {
         links = List.copyOf(links);
         lengths = lengths.stream().sorted().toList();
     }
 
     /** For example "between a and b, and between a and c". */
-    public String place() {
+    private String place() {
         return links.stream().map(link -> "between " + link.from() + " and " + link.to())
                 .collect(Collectors.joining(", and "));
     }
 
     /** For example "3 outages of 4 s between a and b". */
-    public String text() {
+    String text() {
         String shortest = Estimates.span(lengths.get(0) / 1e9);
         String longest = Estimates.span(longest() / 1e9);
         return lengths.size() + (lengths.size() == 1 ? " outage of " : " outages of ")
@@ -33,7 +30,7 @@ public record Outages(List<RegionPair> links, List<Long> lengths) implements Ser
     }
 
     /** In nanoseconds. */
-    public long longest() {
+    private long longest() {
         return lengths.get(lengths.size() - 1);
     }
 }

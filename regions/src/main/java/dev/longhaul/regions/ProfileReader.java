@@ -46,11 +46,10 @@ final class ProfileReader {
         Drift drift = drift();
         Episodes episodes = measured.hasLogs() && !fields.has("episodes") ? measured.episodes() : episodes();
         Map<RegionPair, Double> loss = measured.loss();
-        List<Outages> outages = measured.outages();
         Exposure exposure = recordings.exposure(measured.exposure());
         roundTrips.reportWarnings();
         return new World(profile.name(), title, nodes, clients, oneWay, jitter, drift, episodes, sources, roles, loss,
-                Map.of(), outages, exposure);
+                Map.of(), exposure);
     }
 
     private double jitter() {

@@ -28,13 +28,12 @@ import org.apiguardian.api.API;
  * @param roles role of each node, by node id
  * @param loss share of the packets, 0 to below 1, that are lost from one region to another; other pairs lose none
  * @param packets what the links from one region to another do to single packets; other pairs do nothing
- * @param outages the outages in the measurements; only the timeout advice simulates them
  * @param exposure how often the sites are disturbed, and how often the leader fails
  */
 public record World(String name, String title, List<String> nodes, List<String> clients, Map<RegionPair, Long> oneWay,
         double jitterShare, Drift drift, Episodes episodes, Map<String, String> sources, List<NodeRole> roles,
         Map<RegionPair, Double> loss, Map<RegionPair, PacketEffects> packets,
-        List<Outages> outages, Exposure exposure) implements Serializable {
+        Exposure exposure) implements Serializable {
 
     static final int MOST_SITES = 101;
     /** The key in {@link #sources} of the warnings about doubtful measurements. */
@@ -47,7 +46,6 @@ public record World(String name, String title, List<String> nodes, List<String> 
         oneWay = Collections.unmodifiableMap(new LinkedHashMap<>(oneWay));
         sources = Collections.unmodifiableMap(new LinkedHashMap<>(sources));
         roles = List.copyOf(roles);
-        outages = List.copyOf(outages);
         loss = Collections.unmodifiableMap(new LinkedHashMap<>(loss));
         packets = Collections.unmodifiableMap(new LinkedHashMap<>(packets));
         if (nodes.isEmpty() || nodes.size() > MOST_SITES || clients.size() > MOST_SITES) {
@@ -75,17 +73,9 @@ public record World(String name, String title, List<String> nodes, List<String> 
     /** A topology without exposure. */
     public World(String name, String title, List<String> nodes, List<String> clients, Map<RegionPair, Long> oneWay,
             double jitterShare, Drift drift, Episodes episodes, Map<String, String> sources, List<NodeRole> roles,
-            Map<RegionPair, Double> loss, Map<RegionPair, PacketEffects> packets, List<Outages> outages) {
-        this(name, title, nodes, clients, oneWay, jitterShare, drift, episodes, sources, roles, loss, packets, outages,
-                Exposure.NONE);
-    }
-
-    /** A topology without outages. */
-    public World(String name, String title, List<String> nodes, List<String> clients, Map<RegionPair, Long> oneWay,
-            double jitterShare, Drift drift, Episodes episodes, Map<String, String> sources, List<NodeRole> roles,
             Map<RegionPair, Double> loss, Map<RegionPair, PacketEffects> packets) {
         this(name, title, nodes, clients, oneWay, jitterShare, drift, episodes, sources, roles, loss, packets,
-                List.of());
+                Exposure.NONE);
     }
 
     /** A topology that does not need packet links. */
@@ -150,7 +140,7 @@ public record World(String name, String title, List<String> nodes, List<String> 
         List<NodeRole> allRoles = new ArrayList<>(roles);
         allRoles.addAll(Collections.nCopies(regions.size(), NodeRole.VOTER));
         return new World(name, title, all, clients, delays, jitterShare, drift, episodes, sources, allRoles, loss,
-                packets, outages, exposure);
+                packets, exposure);
     }
 
     /**
@@ -165,19 +155,19 @@ public record World(String name, String title, List<String> nodes, List<String> 
         Map<RegionPair, Long> delays = new LinkedHashMap<>(oneWay);
         sites.forEach(region -> delays.putIfAbsent(new RegionPair(region, region), 0L));
         return new World(name + "/" + as, title, sites, clients, delays, jitterShare, drift, episodes, sources,
-                Collections.nCopies(sites.size(), NodeRole.VOTER), loss, packets, outages, exposure);
+                Collections.nCopies(sites.size(), NodeRole.VOTER), loss, packets, exposure);
     }
 
     /** This topology with other roles, one for each node. */
     public World withRoles(List<NodeRole> newRoles) {
         return new World(name, title, nodes, clients, oneWay, jitterShare, drift, episodes, sources, newRoles, loss,
-                packets, outages, exposure);
+                packets, exposure);
     }
 
     /** This topology with other packet loss between its regions. */
     public World withLoss(Map<RegionPair, Double> newLoss) {
         return new World(name, title, nodes, clients, oneWay, jitterShare, drift, episodes, sources, roles, newLoss,
-                packets, outages, exposure);
+                packets, exposure);
     }
 
     /** This topology without its packet loss, if all of that comes from tables or logs; otherwise empty. */
@@ -189,20 +179,20 @@ public record World(String name, String title, List<String> nodes, List<String> 
         Map<String, String> origins = new LinkedHashMap<>(sources);
         origins.put(LossReader.KEY, "off: ignored, because " + reason + "; " + sources.get(LossReader.KEY));
         return Optional.of(new World(name, title, nodes, clients, oneWay, jitterShare, drift, episodes, origins, roles,
-                Map.of(), packets, outages, exposure));
+                Map.of(), packets, exposure));
     }
 
     /** This topology with other effects on single packets. */
     public World withPackets(Map<RegionPair, PacketEffects> newPackets) {
         return new World(name, title, nodes, clients, oneWay, jitterShare, drift, episodes, sources, roles, loss,
-                newPackets, outages, exposure);
+                newPackets, exposure);
     }
 
     /** This topology with another exposure. */
     @API(status = API.Status.INTERNAL)
     public World withExposure(Exposure newExposure) {
         return new World(name, title, nodes, clients, oneWay, jitterShare, drift, episodes, sources, roles, loss,
-                packets, outages, newExposure);
+                packets, newExposure);
     }
 
     /** The ids of the nodes that count toward a quorum: voters and witnesses. */
@@ -348,6 +338,7 @@ public record World(String name, String title, List<String> nodes, List<String> 
     public String toString() {
         Map<String, String> origins = new LinkedHashMap<>(sources);
         origins.remove(WARNINGS);
+        origins.computeIfPresent("outages", (key, text) -> text.replace(OutageGroups.USE, OutageGroups.RELEASED_USE));
         return "World[name=" + name + ", title=" + title + ", nodes=" + nodes + ", clients=" + clients + ", oneWay="
                 + oneWay + ", jitterShare=" + jitterShare + ", drift=" + drift + ", episodes=" + episodes
                 + ", sources=" + origins + (hasRoles() ? ", roles=" + roles : "")

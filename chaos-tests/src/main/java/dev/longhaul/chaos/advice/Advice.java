@@ -41,6 +41,6 @@ public final class Advice {
         }
         TimeoutAdvice timeouts = TimeoutAdvice.of(world, seed, aggressive);
         timeouts.lines().forEach(console);
-        return AdvicePage.of(survival, timeouts, seed);
+        return AdvicePage.of(survival, timeouts, seed, topology);
     }
 }

@@ -18,7 +18,7 @@ final class AdvicePage {
     private AdvicePage() {
     }
 
-    static Document of(Survival survival, TimeoutAdvice timeouts, long seed) {
+    static Document of(Survival survival, TimeoutAdvice timeouts, long seed, List<String> topology) {
         World world = survival.world();
         SurvivalText text = new SurvivalText(survival);
         Document page = new Document(
@@ -38,6 +38,9 @@ final class AdvicePage {
         text.method().forEach(method::text);
         method.text("Topology: " + world.title() + ". Seed: " + seed + ".").heading("Sources of the network model")
                 .facts(world.sources());
+        if (!world.exposure().isEmpty()) {
+            method.details("", "The topology and its exposure, as read").code(String.join("\n", topology));
+        }
         return page;
     }
 

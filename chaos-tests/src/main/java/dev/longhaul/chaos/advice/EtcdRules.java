@@ -17,6 +17,8 @@ final class EtcdRules implements ProductFamily {
     private static final long AGGRESSIVE_RTTS_PER_TIMEOUT = 5;
     /** Election timeouts in heartbeats. etcd refuses to start with fewer than 5. */
     private static final long[] HEARTBEATS = {RTTS_PER_TIMEOUT, 15, 20, 30, 50, 100};
+    /** Up to this count, half the heartbeat is tried too. The guide allows half an RTT, and beyond it adds little. */
+    private static final long MOST_TO_HALVE = 20;
     private static final long HEARTBEAT_STEP = 10_000_000;
 
     private final Timing timing = SystemFiles.load("etcd").timing().orElseThrow();
@@ -44,7 +46,10 @@ final class EtcdRules implements ProductFamily {
                 .filter(choice -> aggressive && electionTimeout(choice) >= AGGRESSIVE_RTTS_PER_TIMEOUT * rtt
                         && electionTimeout(choice) < RTTS_PER_TIMEOUT * heartbeat);
         return Stream.concat(shorter, LongStream.of(HEARTBEATS).filter(count -> count * heartbeat <= timing.longest())
-                .mapToObj(count -> choice(heartbeat, count))).toList();
+                .boxed().flatMap(count -> count > MOST_TO_HALVE
+                        ? Stream.of(choice(heartbeat, count))
+                        : Stream.of(choice(heartbeat, count), choice(heartbeat / 2, 2 * count))))
+                .toList();
     }
 
     /** The RTT, rounded up. The guide gives no reason to go below the default on a fast network. */
@@ -67,6 +72,12 @@ final class EtcdRules implements ProductFamily {
     @Override
     public String label(Choice choice) {
         return choice.words();
+    }
+
+    @Override
+    public String shortLabel(Choice choice) {
+        return "timeout " + Numbers.duration(electionTimeout(choice)) + ", heartbeat "
+                + Numbers.duration(choice.timeouts().heartbeat());
     }
 
     @Override

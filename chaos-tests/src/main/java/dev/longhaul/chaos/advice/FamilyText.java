@@ -85,14 +85,11 @@ final class FamilyText {
         advice.withoutLoss().ifPresent(result -> warnings.add("The problem is packet loss, not the setting: without "
                 + "the loss, " + name(result.choice()) + " passes, with a median time to leader of " + median(result)
                 + ". Fix the links first."));
-        if (advice.raised()) {
-            warnings.add("Fix the outages first. A longer timeout avoids their elections, but slows every failover, "
-                    + "and a quick failover can restore writes before the outage ends.");
+        if (isRaised()) {
+            warnings.add("Fix the disturbances first. A longer timeout avoids their elections, but slows every "
+                    + "failover, and a quick failover can restore writes before an outage ends.");
         }
-        if (!advice.outages().isEmpty()) {
-            warnings.add("The ping logs have outages that outlast the recommended setting's timeouts. "
-                    + String.join(" ", advice.outages()) + " Expect failovers until the links are fixed.");
-        }
+        warnings.addAll(new OutlookText(advice).warnings());
         List<String> limits = family.exceededLimits(advice.rtt());
         if (!limits.isEmpty()) {
             warnings.add("An RTT of " + Numbers.duration(advice.rtt()) + " is higher than at least one of these "
@@ -102,13 +99,21 @@ final class FamilyText {
         return warnings;
     }
 
+    /** Whether disturbances rule out the vendor's setting, and no failure rates say what a longer timeout costs. */
+    private boolean isRaised() {
+        return !advice.byDowntime() && advice.recommended().filter(result -> advice.outlook(advice.vendor())
+                .electionsPerDay() > advice.outlook(result).electionsPerDay() + FamilyAdvice.MOST_PER_DAY).isPresent();
+    }
+
     String recommendation() {
         if (advice.recommended().isEmpty()) {
             return "No setting passes the checks in this topology.";
         }
         Choice choice = advice.recommended().get().choice();
-        boolean temporary = advice.withoutLoss().isPresent() || advice.raised();
-        return "Recommended" + (temporary ? " until the links are fixed: " : ": ")
+        String until = advice.withoutLoss().isPresent()
+                ? " until the links are fixed"
+                : isRaised() ? " until the disturbances are fixed" : "";
+        return "Recommended" + until + ": "
                 + (choice.equals(family.defaultChoice()) ? "keep " : "") + name(choice) + ".";
     }
 
@@ -121,6 +126,7 @@ final class FamilyText {
     List<String> consequences() {
         List<String> texts = new ArrayList<>();
         advice.recommended().ifPresent(result -> {
+            texts.addAll(new OutlookText(advice).consequences());
             comparison(result).ifPresent(texts::add);
             stalls(result.choice()).ifPresent(texts::add);
             texts.add(expectation(result.figures()));
@@ -158,9 +164,9 @@ final class FamilyText {
         Interval median = Prediction.median(figures.timeToLeader(), TRIED);
         return "If you kill your cluster's leader " + TRIED + " times, expect a median time to leader of "
                 + Numbers.duration(median.low()) + " to " + Numbers.duration(median.high())
-                + " (95% prediction interval). Expect 0 to "
+                + " (95% prediction interval). Latency spikes and packet loss alone cause 0 to "
                 + Numbers.significant(DAYS_PER_MONTH * figures.elections().dailyInterval().high())
-                + " spurious elections per month (95% CI). " + Words.SIMULATED_RATES;
+                + " spurious elections per month (95% CI).";
     }
 
     private String name(Choice choice) {

@@ -1,7 +1,6 @@
 package dev.longhaul.chaos.advice;
 
 import dev.longhaul.regions.CloudSites;
-import dev.longhaul.regions.Outages;
 import dev.longhaul.regions.RegionPair;
 import dev.longhaul.regions.World;
 import dev.longhaul.results.chart.Numbers;
@@ -9,7 +8,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Says what the network model of a topology contains, because all advice rests on it. */
@@ -27,10 +25,9 @@ record NetworkText(World world) {
                 + part("latency spikes", "episodes", world.episodes().perHour() > 0) + ", "
                 + part(worstLink().map(link -> "packet loss of up to " + pingLoss(link)).orElse("packet loss"), "loss",
                         worstLink().isPresent())
-                + "." + (world.outages().isEmpty()
+                + "." + (world.exposure().disturbances().isEmpty()
                         ? ""
-                        : world.outages().stream().map(Outages::text)
-                                .collect(Collectors.joining("; ", " The ping logs also show ", ".")));
+                        : " Only the timeout advice counts the topology's disturbances.");
     }
 
     private String part(String name, String key, boolean present) {

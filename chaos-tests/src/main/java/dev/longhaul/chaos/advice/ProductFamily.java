@@ -38,6 +38,11 @@ interface ProductFamily {
     /** A setting in a table or a sentence. */
     String label(Choice choice);
 
+    /** The same where there is little room. */
+    default String shortLabel(Choice choice) {
+        return label(choice);
+    }
+
     /** The vendor's rule, in sentences. */
     String rule(long rtt);
 

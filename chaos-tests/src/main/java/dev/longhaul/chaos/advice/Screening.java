@@ -9,7 +9,6 @@ import dev.longhaul.chaos.schedule.ScheduleChoice;
 import dev.longhaul.chaos.twin.Extent;
 import dev.longhaul.chaos.twin.NamedSchedule;
 import dev.longhaul.chaos.twin.Twin;
-import dev.longhaul.regions.Outages;
 import dev.longhaul.regions.World;
 import dev.longhaul.results.chart.Numbers;
 import dev.longhaul.results.measure.Disturbance;
@@ -28,7 +27,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.stream.Stream;
 
 /**
  * Finds the setting of a product that replaces a lost leader soonest in a world, of those that hold: soonest for all but one in a hundred, since short
@@ -39,6 +37,10 @@ public final class Screening {
     private static final long MOST_WATCHED = 30 * 24 * 3600 * SECOND;
     private static final int PAUSED = 100;
     private static final int WRITTEN = 60;
+    /** Enough for a mean downtime within a few percent. */
+    private static final int FAILOVERS = 300;
+    /** The kills of a cluster of seven nodes. */
+    private static final int THOROUGH = 500;
     /** One spurious election fails a setting. These many end the steady state early, and still give a rough rate. */
     private static final int MOST_ELECTIONS = 10;
     /** Share of the losses of a region's leader after which nobody may be able to write until it is back. */
@@ -49,7 +51,7 @@ public final class Screening {
     private final long seed;
     private final Effort search;
     private final Effort check;
-    private final List<Outages> required;
+    private final Outlooks outlooks;
     private final Map<Choice, Result> screened = new ConcurrentHashMap<>();
     private final Map<Choice, Result> confirmed = new ConcurrentHashMap<>();
 
@@ -74,11 +76,11 @@ public final class Screening {
     }
 
     Screening(World world, long seed, Effort search, Effort check) {
-        this(world, seed, search, check, List.of());
+        this(world, seed, search, check, new Outlooks(world, seed, Math.min(FAILOVERS, search.kills())));
     }
 
-    private Screening(World world, long seed, Effort search, Effort check, List<Outages> required) {
-        this.required = required;
+    private Screening(World world, long seed, Effort search, Effort check, Outlooks outlooks) {
+        this.outlooks = outlooks;
         this.world = world;
         this.seed = seed;
         this.search = search;
@@ -115,6 +117,11 @@ public final class Screening {
     record Result(Choice choice, Checked figures, boolean confirmation, Optional<String> failure) {
         boolean passes() {
             return failure.isEmpty();
+        }
+
+        /** This result with the failure of one more check, unless it has already failed. */
+        Result orFailing(Optional<String> other) {
+            return new Result(choice, figures, confirmation, failure.or(() -> other));
         }
     }
 
@@ -156,31 +163,19 @@ public final class Screening {
         return remembered(confirmed, choice, true);
     }
 
-    /** This screening with one more check: the recurring outages that the longest of these settings survives. */
-    Screening withOutages(List<Choice> shortestFirst) {
-        List<Outages> outages = new OutageReplay(world, seed).required(shortestFirst.get(shortestFirst.size() - 1));
-        return outages.isEmpty() ? this : new Screening(world, seed, search, check, outages);
+    Outlooks outlooks() {
+        return outlooks;
     }
 
-    /** One sentence for each group of outages whose longest one triggers elections at this setting. */
-    private Stream<String> elections(Choice choice, List<Outages> outages) {
-        return outages.stream().flatMap(group -> new OutageReplay(world, seed).election(choice, group).stream());
-    }
-
-    /** Why a setting fails the check that {@link #withOutages} adds; empty if it passes. */
-    Optional<String> outageFailure(Choice choice) {
-        return elections(choice, required).findFirst();
-    }
-
-    /** The elections that any of the topology's outages trigger at this setting. */
-    List<String> elections(Choice choice) {
-        return elections(choice, world.outages()).toList();
+    /** Whether there is time to simulate the tolerance of settings that no check or forecast needs. */
+    boolean isThorough() {
+        return search.kills() >= THOROUGH;
     }
 
     /** Repeats a simulation without packet loss; empty if the topology has none. */
     Optional<Result> withoutLoss(Result result) {
         return lossy(world)
-                ? Optional.of(new Screening(world.withLoss(Map.of()), seed, search, check, required)
+                ? Optional.of(new Screening(world.withLoss(Map.of()), seed, search, check, outlooks)
                         .simulate(result.choice(), result.confirmation()))
                 : Optional.empty();
     }
@@ -206,8 +201,7 @@ public final class Screening {
         Checked figures = new Checked(lost(cell), SimulatedCells.result(cell, Map.of()).quiet().spurious(),
                 paused(cell));
         return new Result(choice, figures, confirmation,
-                failure(figures).or(() -> outageFailure(choice))
-                        .or(() -> confirmation ? Optional.empty() : unserved(choice)));
+                failure(figures).or(() -> confirmation ? Optional.empty() : unserved(choice)));
     }
 
     private static Optional<String> failure(Checked figures) {

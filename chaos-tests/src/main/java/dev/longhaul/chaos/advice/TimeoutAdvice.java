@@ -77,10 +77,13 @@ record TimeoutAdvice(World world, List<FamilyAdvice> families) {
                 + " pause. The longest RTT between voting nodes is " + Numbers.duration(rtt(world)) + "."));
         world.nodeLinks().stream().max(Comparator.comparingDouble(this::pingLoss)).filter(link -> pingLoss(link) > 0)
                 .ifPresent(link -> texts.add(loss(link)));
-        if (!world.outages().isEmpty()) {
-            texts.add("The leader must also survive the typical short outage in the ping logs, if such outages recur "
-                    + "and any setting survives them. Writes still stall while the leader is isolated.");
+        boolean exposed = !world.exposure().disturbances().isEmpty();
+        if (exposed) {
+            texts.add("A setting also fails if the topology's disturbances cause over one election a day more than "
+                    + "with the most tolerant setting.");
         }
+        texts.add("Spurious elections are those of steady state. " + Words.SIMULATED_RATES);
+        texts.add(OutlookText.legend(exposed));
         List<String> missing = Stream.of(world.jitterShare() == 0 ? "jitter" : "",
                 world.episodes().perHour() == 0 ? "latency spikes" : "").filter(name -> !name.isEmpty()).toList();
         if (!missing.isEmpty()) {
@@ -109,6 +112,10 @@ record TimeoutAdvice(World world, List<FamilyAdvice> families) {
             lines.add("");
             wrap(lines, 1, text.heading());
             table(text.rows()).lines().forEach(line -> wrap(lines, 2, line));
+            lines.add("");
+            TerminalText.table(new OutlookText(family).table(), TerminalText.WIDTH - 2 * INDENT.length()).lines()
+                    .forEach(line -> wrap(lines, 2, line));
+            lines.add("");
             Stream.concat(text.findings().stream(), text.warnings().stream()).forEach(line -> wrap(lines, 2, line));
             lines.add("");
             wrap(lines, 2, text.recommendation());
@@ -140,7 +147,7 @@ record TimeoutAdvice(World world, List<FamilyAdvice> families) {
         introduction().forEach(section::text);
         for (FamilyAdvice family : families) {
             FamilyText text = new FamilyText(family);
-            section.heading(text.heading()).grid(grid(text.rows()));
+            section.heading(text.heading()).grid(grid(text.rows())).grid(grid(new OutlookText(family)));
             text.findings().forEach(section::text);
             text.warnings().forEach(warning -> section.warning(Prose.of(warning)));
             section.text(new Prose().strong(text.recommendation()));
@@ -156,6 +163,16 @@ record TimeoutAdvice(World world, List<FamilyAdvice> families) {
         rows.forEach(row -> grid.row(List.of(Value.of(row.name()).note(row.setting()).highlight(row.recommended()),
                 Value.median(row.timeToLeader()).note(row.p99()), Value.of(row.elections()),
                 Value.of(row.status().label()).status(row.status()))));
+        return grid;
+    }
+
+    private static Grid grid(OutlookText outlooks) {
+        List<List<String>> rows = outlooks.table();
+        Grid grid = new Grid(rows.get(0).stream().map(Value::of).toList()).compact();
+        for (int i = 1; i < rows.size(); i++) {
+            grid.row(Stream.concat(Stream.of(Value.of(rows.get(i).get(0)).highlight(outlooks.isRecommended(i - 1))),
+                    rows.get(i).stream().skip(1).map(Value::of)).toList());
+        }
         return grid;
     }
 }

@@ -1,11 +1,17 @@
 package dev.longhaul.chaos.advice;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.within;
 
+import dev.longhaul.chaos.advice.Outlooks.Outlook;
+import dev.longhaul.chaos.advice.Screening.Effort;
+import dev.longhaul.chaos.advice.TunedProduct.Choice;
 import dev.longhaul.regions.World;
+import dev.longhaul.results.tolerance.Forecast;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -13,40 +19,80 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
+/** The advice counts the disturbances of a topology, and invents none. */
 class OutageAdviceTest {
+    private static final Effort LITTLE = new Effort(40, 2000);
+    private static final String SITES = "nodes: [a, b, c]\nroundTrips: {c: {a: 21, b: 17}, a: {b: 20}}\n";
+    private static final String FAILURES = "failures: {leaderKill: 4, source: assumed}\n";
+
     @TempDir
     Path folder;
 
-    /** The advice if a loses its links to these sites for some seconds, three times in half an hour. */
-    private String advice(int seconds, String... sites) throws IOException {
+    private static FamilyAdvice advice(World world, ProductFamily family) {
+        return FamilyAdvice.of(family, new Screening(world, 1, LITTLE, LITTLE), 21_000_000, false);
+    }
+
+    private static String text(World world, ProductFamily family) {
+        List<String> lines = new TimeoutAdvice(world, List.of(advice(world, family))).lines();
+        assertThat(lines).allMatch(line -> line.length() <= 120);
+        return String.join(" ", lines).replaceAll(" +", " ");
+    }
+
+    private World silent(String rate) {
+        return Topologies.load(folder, SITES + FAILURES + "disturbances: [{kind: silence, length: 800ms, " + rate
+                + "}, {kind: disk_stall, length: 2s, perDay: 1}]");
+    }
+
+    /** A lease of 500 ms ends in each silence of the leader's site, and one of 1 s in none. */
+    @Test
+    void theForecastFollowsTheLeaderLease() {
+        Outlooks outlooks = new Outlooks(silent("perMonth: 6"), 1, 40);
+        List<Choice> multipliers = TunedProduct.openBao().choices();
+        Outlook fast = outlooks.of(multipliers.get(0));
+        Outlook slow = outlooks.of(multipliers.get(1));
+
+        assertThat(fast.silence().threshold() / 1e6).isCloseTo(500, within(60.0));
+        assertThat(fast.forecast().orElseThrow().elections(Forecast.MONTH).value()).isCloseTo(6, within(0.01));
+        assertThat(slow.forecast().orElseThrow().elections(Forecast.MONTH).value()).isZero();
+        assertThat(slow.forecast().orElseThrow().failures()).isCloseTo(4 * slow.downtime().mean(), within(1e6));
+    }
+
+    @Tag("long")
+    @Test
+    void theExposureDecidesTheRecommendation() {
+        assertThat(text(silent("perMonth: 6"), new HashicorpRules())).contains("Recommended: multiplier 2.",
+                "Elections a month", "the least of the settings that pass", "leaves out the topology's disk stalls");
+        assertThat(advice(silent("perYear: 0.1"), new HashicorpRules()).recommended().orElseThrow().choice().words())
+                .isEqualTo("performance_multiplier = 1");
+    }
+
+    /** The site a loses its links to these sites for some seconds, three times in half an hour. */
+    private World pinged(int seconds, String... sites) throws IOException {
         String pings = IntStream.range(0, 1800).mapToObj(i -> (i + 300) % 600 < seconds ? " -" : " 21.0")
                 .collect(Collectors.joining());
         Files.write(folder.resolve("log"), Stream.of(sites).map(site -> site + " :" + pings).toList());
-        World world = Topologies.load(folder, """
-                nodes: [a, b, c]
-                matrix: {file: log, from: a, interval: 1s}
-                roundTrips: {c: {a: 21, b: 17}}
-                """);
-        return String.join(" ", TimeoutAdviceTest.advice(world, false).lines()).replaceAll(" +", " ");
+        return Topologies.load(folder, SITES + "matrix: {file: log, from: a, interval: 1s}\n");
     }
 
+    @Tag("extended")
     @Test
     void theRecommendedSettingSurvivesRecurringShortOutages() throws IOException {
-        assertThat(advice(4, "b", "c")).contains("With the leader in a, an outage of 4 s", "in 20 of 20 trials",
-                "until the links are fixed: --heartbeat-interval=100 --election-timeout=5000")
-                .doesNotContain("performance_multiplier = 1 ", "Expect failovers");
+        assertThat(text(pinged(3, "b", "c"), new EtcdRules())).contains("disturbances would cause 48 elections per day",
+                "until the disturbances are fixed: --heartbeat-interval=100 --election-timeout=5000", "Add 'failures'")
+                .doesNotContain("outlast every setting");
     }
 
-    @Tag("long")
+    @Tag("extended")
     @Test
     void outagesThatNoSettingSurvivesGetAWarning() throws IOException {
-        assertThat(advice(60, "b", "c")).contains("Recommended: keep the default", "Expect failovers");
+        assertThat(text(pinged(60, "b", "c"), new EtcdRules())).contains("Recommended: keep the default",
+                "Expect 48 failovers per day");
     }
 
-    @Tag("long")
+    @Tag("extended")
     @Test
     void aLeaderThatKeepsItsQuorumNeedsNoLongerTimeout() throws IOException {
-        assertThat(advice(4, "b")).contains("Recommended: keep the default", "Recommended: the vendor's setting")
-                .doesNotContain("triggered an election");
+        assertThat(text(pinged(4, "b"), new HashicorpRules())).contains("Recommended: the vendor's setting")
+                .doesNotContain("would cause");
     }
 }

@@ -44,7 +44,7 @@ class SurvivalTest {
     }
 
     private static Document page(Survival survival) {
-        return AdvicePage.of(survival, new TimeoutAdvice(survival.world(), List.of()), 1);
+        return AdvicePage.of(survival, new TimeoutAdvice(survival.world(), List.of()), 1, List.of());
     }
 
     @Test

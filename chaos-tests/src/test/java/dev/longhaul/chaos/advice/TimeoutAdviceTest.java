@@ -61,7 +61,11 @@ class TimeoutAdviceTest {
                 "Source: https://etcd.io/", "Default multiplier 5 ", "Vendor multiplier 1 ",
                 "vendors supports. Vault's", "storage \"raft\" {", "performance_multiplier = 1 }",
                 "performance { raft_multiplier = 1 }", "below the default (1 s instead of 5 s)", "Disk stalls");
-        assertFalse(text(advice).contains("Consul requires") || text(advice).contains("packet loss"));
+        assertInOrder(text(advice), "cannot say how often", "timeout 1 s, heartbeat 100 ms ",
+
+                "Multiplier 1 is better than the default unless silences of 0.5 to 2.5");
+        assertFalse(text(advice).contains("a year"));
+        assertFalse(text(advice).contains("Consul requires") || text(advice).contains("includes packet loss"));
         Document page = new Document("", "");
         advice.addTo(page.section("timeouts", "Timeouts"));
         assertInOrder(page.html(), "--election-timeout=1000", "keep the default", "multiplier 5",
@@ -144,6 +148,6 @@ class TimeoutAdviceTest {
 
         String text = text(new TimeoutAdvice(world, List.of(advice)));
         assertInOrder(text, "The default fails.", "vendors supports", "No setting passes");
-        assertFalse(text.contains("multiplier 10") || text.contains("_multiplier") || text.contains("packet"), text);
+        assertFalse(text.contains("_multiplier") || text.contains("problem is packet"), text);
     }
 }

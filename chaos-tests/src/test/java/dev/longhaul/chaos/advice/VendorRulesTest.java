@@ -37,6 +37,7 @@ class VendorRulesTest {
         List<Choice> usual = ETCD.candidates(rtt, false);
 
         assertEquals(ETCD.vendorChoice(rtt), usual.get(0));
+        assertEquals(usual.get(0).timeouts().heartbeat() / 2, usual.get(1).timeouts().heartbeat());
         usual.forEach(choice -> assertTrue(ETCD.departure(choice, rtt).isEmpty(), choice::words));
         for (Choice choice : ETCD.candidates(rtt, true)) {
             long timeout = ETCD.electionTimeout(choice);

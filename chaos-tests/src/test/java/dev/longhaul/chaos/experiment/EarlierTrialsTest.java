@@ -122,6 +122,15 @@ class EarlierTrialsTest {
     }
 
     @Test
+    void aRunWithTheEarlierBuiltInSpikesIsAddedToWithAWarning() throws IOException {
+        header(header -> header.at("/worlds/0/links").forEach(link -> ((ObjectNode) link)
+                .put("episode_length", 10_000_000_000L).put("episode_factor", 4.0).remove("episode_added")));
+
+        assertEquals(4, RunReader.trials(run("add", first.toString())).size());
+        assertTrue(console.toString().contains("longer and larger latency spikes"), console::toString);
+    }
+
+    @Test
     void anotherVersionAndAnotherDistanceAreNamedWithBothValues() throws IOException {
         header(run -> ((ObjectNode) run.path("systems").path(0)).put("version", "0.0.1"));
         String version = assertThrows(BadChoice.class, () -> run("add", first.toString())).getMessage();
