@@ -28,7 +28,7 @@ import picocli.CommandLine.Option;
 /** {@code longhaul advise}: which failures a topology survives, what to change, and which timeouts to set. */
 @Command(name = "advise", mixinStandardHelpOptions = true, description = {
         "Shows which site and link losses a topology survives, and recommends a layout and timeouts.",
-        "The command uses only simulation, and takes about a minute."}, footer = {
+        "The command uses only simulation, and takes a minute or two."}, footer = {
                 "  longhaul advise --regions us-eu-ap",
                 "  longhaul advise --regions my-topology.yaml",
                 "  longhaul advise --sites aws:eu-central-1,gcp:europe-west4,azure:northeurope"})

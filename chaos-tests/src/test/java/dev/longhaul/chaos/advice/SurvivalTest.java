@@ -81,7 +81,7 @@ class SurvivalTest {
         World sites = CloudSites.topology("aws:us-east-1,aws:eu-west-1,aws:eu-west-1");
 
         assertThat(new NetworkText(sites).summary())
-                .startsWith("Network model: RTTs (measured), jitter (measured), latency spikes (assumed)");
+                .startsWith("Network model: RTTs (measured), jitter (measured), latency spikes (fitted to public");
     }
 
     @Test
