@@ -64,8 +64,8 @@ final class Disturber {
                 : size;
     }
 
-    /** Returns whether the cluster can take another disturbance. */
-    boolean isHealthy() {
+    /** Returns whether another disturbance can follow. */
+    boolean canContinue() {
         return healthy;
     }
 
@@ -73,6 +73,10 @@ final class Disturber {
     Optional<Injection> inject(DisturbanceKind kind, long size) {
         if (leader(cluster.view()).isPresent() || !cluster.view().isLeaderless()) {
             return injectOnce(kind, size, Optional.empty());
+        }
+        if (kind == DisturbanceKind.FOLLOWER_SILENCE) {
+            steps.outcome().reason("no follower was silenced, because the leader is not known");
+            healthy = false;
         }
         Optional<Injection> worst = Optional.empty();
         for (int node = 0; node < cluster.world().nodes().size() && healthy; node++) {

@@ -122,7 +122,7 @@ public record ToleranceTrial(Trials trials, String name, DisturbanceKind kind, i
         Disturber disturber = new Disturber(cluster, trials, steps, name, random);
         ThresholdSearch search = search(kind, trials);
         List<Injection> seen = new ArrayList<>();
-        for (int tries = 0; seen.size() < injections && tries < 2 * injections && disturber.isHealthy(); tries++) {
+        for (int tries = 0; seen.size() < injections && tries < 2 * injections && disturber.canContinue(); tries++) {
             OptionalLong size = search.next(new Tolerance(kind, seen, false));
             long end = cluster.now() + (cluster.now() - begun) / Math.max(1, tries);
             if (size.isEmpty() || tries >= MIN_INJECTIONS && end - begun > limit
