@@ -47,6 +47,8 @@ class ToleranceAcceptance {
     private static final Recording NOISY = new Recording("noisy", 7, List.of(500, 700, 900));
     private static final Recording CALM = new Recording("calm", 365, List.of(700));
 
+    private long seed;
+
     @Test
     void theExposureDecidesAndReplaysConfirmIt() throws IOException {
         Containers.system("openbao");
@@ -54,8 +56,9 @@ class ToleranceAcceptance {
         for (Assessment one : new RunEvaluation(measured.analysis()).assessments()) {
             Tolerance found = one.figures().tolerances().get(DisturbanceKind.SILENCE).orElseThrow();
             long lease = one.cell().timeouts().min() / 2;
-            // The RTT and TCP's backoff prolong the gap between replies, but by no more than the silence itself.
-            assertThat(found.threshold()).as(one.cell().label()).isBetween(lease / 2, lease);
+            // The RTT and TCP's backoff prolong the gap between replies, but by no more than the silence itself. The
+            // leader checks its lease with some delay.
+            assertThat(found.threshold()).as(one.cell().label()).isBetween(lease / 2, 5 * lease / 4);
         }
         Finished added = run(CALM, "suites", "ElectionFrequency", "disturbances", "none", "add",
                 measured.directory().toString());
@@ -71,7 +74,7 @@ class ToleranceAcceptance {
     }
 
     /** Returns the setting with the least yearly downtime, from the replay and the measured kills. */
-    private static Cell replay(Recording recording, Finished forecast) throws IOException {
+    private Cell replay(Recording recording, Finished forecast) throws IOException {
         Map<Cell, Double> yearly = new HashMap<>();
         for (ScenarioFigures replay : ScenarioFigures
                 .of(run(recording, "suites", "Safety", "faults", "recorded").analysis())) {
@@ -89,15 +92,13 @@ class ToleranceAcceptance {
         return Collections.min(yearly.entrySet(), Map.Entry.comparingByValue()).getKey();
     }
 
-    private static Finished run(Recording recording, String... more) throws IOException {
+    private Finished run(Recording recording, String... more) throws IOException {
         Map<String, String> properties = new HashMap<>(Map.of("systems", "openbao", "timeouts", "1000-2000,default",
                 "regions", topology(recording).toString(), "client.rate", "2", "concurrency", "2"));
         for (int at = 0; at < more.length; at += 2) {
             properties.put(more[at], more[at + 1]);
         }
-        Finished finished = new Experiment(new RunProperties(properties).run(1), System.out).run(FOLDER);
-        System.out.println(Summary.ending(finished.analysis(), finished.report()));
-        return finished;
+        return new Experiment(new RunProperties(properties).run(++seed), System.out).run(FOLDER);
     }
 
     private static Path topology(Recording recording) throws IOException {

@@ -1,8 +1,9 @@
 package dev.longhaul.results.tolerance;
 
 import dev.longhaul.results.measure.Sample;
-import dev.longhaul.results.record.ExposureRecord.Bin;
 import java.util.Optional;
+import java.util.function.DoubleUnaryOperator;
+import java.util.stream.IntStream;
 import org.apiguardian.api.API;
 
 /**
@@ -15,6 +16,8 @@ import org.apiguardian.api.API;
  */
 @API(status = API.Status.INTERNAL)
 public record BreakEven(long from, long to, double saved, double added) {
+    private static final int STEPS = 32;
+
     /** Returns the trade, unless one configuration is better in both respects. */
     public static Optional<BreakEven> of(Tolerance faster, Sample fasterDowntime, Tolerance slower,
             Sample slowerDowntime) {
@@ -22,12 +25,12 @@ public record BreakEven(long from, long to, double saved, double added) {
         if (fasterDowntime.isEmpty() || saved <= 0 || !slower.exceeds(faster) || faster.downtime(true).isEmpty()) {
             return Optional.empty();
         }
-        Bin between = new Bin(faster.threshold(), slower.threshold(), 1);
-        double tolerated = new Cost(new Tolerance(slower.kind(),
-                slower.injections().stream().filter(one -> !one.election()).toList(), false))
-                .of(between, false, false, Cost.Bound.BEST).downtime();
-        return Optional.of(new BreakEven(between.shortest(), between.longest(), saved,
-                faster.downtime(true).mean() - tolerated));
+        long from = faster.threshold();
+        long to = slower.threshold();
+        DoubleUnaryOperator tolerated = slower.toleratedDowntime();
+        double waited = IntStream.range(0, STEPS)
+                .mapToDouble(step -> tolerated.applyAsDouble(from + (to - from) * (step + 0.5) / STEPS)).sum() / STEPS;
+        return Optional.of(new BreakEven(from, to, saved, faster.downtime(true).mean() - waited));
     }
 
     /** Returns how many such silences may occur for each leader failure; infinite if they cost nothing more. */

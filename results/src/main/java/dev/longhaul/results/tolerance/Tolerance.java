@@ -30,11 +30,23 @@ public final class Tolerance {
     private final DisturbanceKind kind;
     private final List<Injection> injections;
     private final boolean simulated;
+    /** The injections that show what a tolerated disturbance costs. */
+    private final List<Injection> tolerated;
     /** Empty unless both outcomes occurred. */
     private final Optional<ThresholdFit> fit;
 
     public Tolerance(DisturbanceKind kind, List<Injection> injections, boolean simulated) {
+        this(kind, injections, simulated, injections);
+    }
+
+    /**
+     * @param related the injections of all settings of the system. Without an election, the timeouts do not affect the
+     *            downtime, so one common estimate keeps its noise out of their comparison.
+     */
+    Tolerance(DisturbanceKind kind, List<Injection> injections, boolean simulated, List<Injection> related) {
         this.kind = kind;
+        tolerated = related.stream().filter(one -> one.disturbance() == kind && !one.election() && one.downtime() >= 0)
+                .toList();
         this.injections = injections.stream().sorted(Comparator.comparingLong(Injection::size)).toList();
         this.simulated = simulated;
         fit = Optional.of(this.injections).filter(all -> all.stream().map(Injection::election).distinct().count() > 1)
@@ -121,8 +133,8 @@ public final class Tolerance {
 
     /** Returns the downtime of a tolerated disturbance for each length. TCP's backoff makes it grow in proportion. */
     DoubleUnaryOperator toleratedDowntime() {
-        double lengths = with(false).filter(one -> one.downtime() >= 0).mapToLong(Injection::size).sum();
-        double ratio = lengths == 0 ? 1 : downtime(false).sum() / lengths;
+        double lengths = tolerated.stream().mapToLong(Injection::size).sum();
+        double ratio = lengths == 0 ? 1 : tolerated.stream().mapToLong(Injection::downtime).sum() / lengths;
         return length -> ratio * length < LEAST_OUTAGE ? 0 : ratio * length;
     }
 }

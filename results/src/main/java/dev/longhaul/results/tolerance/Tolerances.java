@@ -7,13 +7,13 @@ import dev.longhaul.results.record.Measurement.Injection;
 import dev.longhaul.results.record.Run;
 import dev.longhaul.results.record.RunEvent;
 import dev.longhaul.results.record.RunEvent.Stall;
-import dev.longhaul.results.record.TrialKind;
 import dev.longhaul.results.record.TrialRecord;
 import dev.longhaul.results.record.TwinRecord;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.apiguardian.api.API;
@@ -31,25 +31,35 @@ public record Tolerances(List<Tolerance> real, List<Tolerance> simulated) {
     private static final double MAX_STALL = 0.25;
 
     public static Tolerances of(Run run, Cell cell) {
-        Map<String, TrialRecord> trials = run.trials().stream()
-                .filter(one -> one.kind() == TrialKind.TOLERANCE && one.cell().equals(cell))
-                .collect(Collectors.toMap(TrialRecord::trial, one -> one, (first, again) -> first));
-        List<String> twins = run.twins().stream().filter(one -> one.cell().equals(cell)).map(TwinRecord::cluster)
-                .toList();
+        Predicate<Cell> related = other -> other.world().equals(cell.world()) && other.system().equals(cell.system());
         List<Injection> all = run.measurements().stream().filter(Injection.class::isInstance)
                 .map(Injection.class::cast).toList();
-        List<Stall> stalls = trials.isEmpty()
+        List<Stall> stalls = all.isEmpty()
                 ? List.of()
                 : run.events().stream().filter(Stall.class::isInstance).map(Stall.class::cast).toList();
+        List<Injection> undistorted = all.stream().filter(one -> !isDistorted(one, stalls)).toList();
         return new Tolerances(
-                byKind(all.stream().filter(one -> trials.containsKey(one.trial()) && !isDistorted(one, stalls)),
+                byKind(ofTrials(run, undistorted, cell::equals), ofTrials(run, undistorted, related),
                         run.header().backendDescription().simulated()),
-                byKind(all.stream().filter(one -> twins.contains(one.cluster())), true));
+                byKind(ofSimulations(run, all, cell::equals), ofSimulations(run, all, related), true));
     }
 
-    private static List<Tolerance> byKind(Stream<Injection> injections, boolean simulated) {
-        return injections.collect(Collectors.groupingBy(Injection::disturbance, TreeMap::new, Collectors.toList()))
-                .entrySet().stream().map(kind -> new Tolerance(kind.getKey(), kind.getValue(), simulated)).toList();
+    private static List<Injection> ofTrials(Run run, List<Injection> all, Predicate<Cell> cells) {
+        Set<String> trials = run.trials().stream().filter(one -> cells.test(one.cell())).map(TrialRecord::trial)
+                .collect(Collectors.toSet());
+        return all.stream().filter(one -> trials.contains(one.trial())).toList();
+    }
+
+    private static List<Injection> ofSimulations(Run run, List<Injection> all, Predicate<Cell> cells) {
+        Set<String> clusters = run.twins().stream().filter(one -> cells.test(one.cell())).map(TwinRecord::cluster)
+                .collect(Collectors.toSet());
+        return all.stream().filter(one -> clusters.contains(one.cluster())).toList();
+    }
+
+    private static List<Tolerance> byKind(List<Injection> own, List<Injection> related, boolean simulated) {
+        return own.stream().collect(Collectors.groupingBy(Injection::disturbance, TreeMap::new, Collectors.toList()))
+                .entrySet().stream().map(kind -> new Tolerance(kind.getKey(), kind.getValue(), simulated, related))
+                .toList();
     }
 
     /**

@@ -84,7 +84,7 @@ public final class DecisionTitle {
         String passed = names(passing) + met(passing);
         Assessment first = best.get(0);
         if (ranking.byYearlyDowntime()) {
-            return (ranking.byCategory(run).size() > 1 ? "For " : "Use ") + name(first) + ": "
+            return (ranking.byCategory(run).size() > 1 ? "For " : "Use ") + tolerance.name(first) + ": "
                     + tolerance.yearly(passing) + ". " + (passing.size() > 2 ? passed : "Both" + met(passing));
         }
         if (passing.size() > 1 && ranking.byCategory(run).size() > 1) {

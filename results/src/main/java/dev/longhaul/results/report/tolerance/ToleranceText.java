@@ -179,7 +179,8 @@ public final class ToleranceText {
         return facts.evaluation().rankings().size() > 1 ? "In " + contest.topology + ", " + clause : clause;
     }
 
-    String name(Assessment one) {
+    /** Returns a configuration's name, with its timeouts if the run compares them. */
+    public String name(Assessment one) {
         Cell cell = one.cell();
         if (facts.comparesTimeouts() && facts.systems().size() == 1) {
             return facts.text(cell);
