@@ -10,19 +10,15 @@ import dev.longhaul.results.report.page.Words;
 import dev.longhaul.results.report.tolerance.ToleranceText;
 import dev.longhaul.results.tolerance.BreakEven;
 import dev.longhaul.results.tolerance.Forecast;
-import java.math.BigDecimal;
-import java.math.MathContext;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.OptionalDouble;
 import java.util.function.DoubleFunction;
 import java.util.stream.Stream;
 
 /** The wording of one product family's tolerances and forecasts. */
 record OutlookText(FamilyAdvice advice) {
     private static final String NONE = "-";
-    private static final double SECOND = 1e9;
 
     /** Explains the table once, for all families. */
     static String legend(boolean exposed) {
@@ -109,34 +105,17 @@ record OutlookText(FamilyAdvice advice) {
         Outlook byDefault = advice.outlook(advice.byDefault());
         if (advice.byDowntime() && !best.choice().equals(byDefault.choice()) && byDefault.isBalanced()
                 && advice.byDefault().passes()) {
-            longer(forecast, forecast.recordingToBeat(byDefault.forecast().orElseThrow()),
+            ToleranceText.longer(forecast, forecast.recordingToBeat(byDefault.forecast().orElseThrow()),
                     "confirm that this setting beats the default").ifPresent(texts::add);
         }
-        longer(forecast, forecast.recordingToDecide(FamilyAdvice.MOST_PER_DAY),
+        ToleranceText.longer(forecast, forecast.recordingToDecide(FamilyAdvice.MOST_PER_DAY),
                 "show whether this setting has under one election a day").ifPresent(texts::add);
         return texts;
     }
 
     private Optional<String> trade(Outlook faster, Outlook slower) {
         return BreakEven.of(faster.silence(), faster.downtime(), slower.silence(), slower.downtime())
-                .map(even -> Words.sentence(name(faster)) + " is better than " + name(slower)
-                        + (even.added() > 0
-                                ? " unless silences of " + rough(even.from() / SECOND) + " to "
-                                        + rough(even.to() / SECOND) + " seconds are over " + rough(even.ratio())
-                                        + " times as frequent as leader failures."
-                                : " in downtime: its extra elections take no longer than waiting out a silence."));
-    }
-
-    private static String rough(double number) {
-        return Numbers.significant(new BigDecimal(number).round(new MathContext(2)).doubleValue());
-    }
-
-    private static Optional<String> longer(Forecast forecast, OptionalDouble more, String goal) {
-        return more.stream().mapToObj(nanos -> "The measurements (" + Numbers.duration(forecast.recorded())
-                + ") are too short to " + goal + ". At the rates so far, " + (Double.isFinite(nanos)
-                        ? "record for another " + Numbers.about(nanos) + "."
-                        : "no practical recording would."))
-                .findFirst();
+                .map(even -> ToleranceText.trade(Words.sentence(name(faster)), name(slower), even));
     }
 
     private String name(Outlook outlook) {

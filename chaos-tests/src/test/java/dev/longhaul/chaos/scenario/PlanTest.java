@@ -42,7 +42,8 @@ class PlanTest {
     @Test
     void aSuiteLeftOutTakesItsTrialsAlong() {
         List<CellPlan> cells = cells(Map.of("regions", "three-az", "suites", "ElectionFrequency"));
-        assertTrue(cells.stream().allMatch(cell -> cell.trials().equals(Map.of(TrialKind.QUIET, 1))), cells.toString());
+        assertTrue(cells.stream().allMatch(cell -> cell.trials().equals(Map.of(TrialKind.QUIET, 1, TrialKind.TOLERANCE, 1))),
+ cells.toString());
     }
 
     @Test
@@ -55,7 +56,7 @@ class PlanTest {
     @Test
     void whereOnlyQuietOperationIsWatchedItIsWatchedSoOften() {
         CellPlan cell = cells(Map.of("regions", "three-az", "suites", "ElectionFrequency", "trials", "16")).get(0);
-        assertEquals(Map.of(TrialKind.QUIET, 16), cell.trials());
+        assertEquals(Map.of(TrialKind.QUIET, 16, TrialKind.TOLERANCE, 1), cell.trials());
     }
 
     @Test

@@ -72,11 +72,15 @@ public final class ToleranceText {
         TrialKind fault = faster.rankedFault();
         return silence(faster).flatMap(own -> silence(slower).flatMap(other -> BreakEven.of(own,
                 faster.figures().writeDowntime(fault), other, slower.figures().writeDowntime(fault))))
-                .map(even -> place(contest, name(faster) + " is better than " + name(slower)) + (even.added() > 0
-                        ? " unless silences of " + rough(even.from() / SECOND) + " to " + rough(even.to() / SECOND)
-                                + " seconds are over " + rough(even.ratio())
-                                + " times as frequent as leader failures."
-                        : " in downtime: its extra elections took no longer than waiting for a silence to end."));
+                .map(even -> place(contest, trade(name(faster), name(slower), even)));
+    }
+
+    /** Returns the sentence that states a break-even point. */
+    public static String trade(String faster, String slower, BreakEven even) {
+        return faster + " is better than " + slower + (even.added() > 0
+                ? " unless silences of " + rough(even.from() / SECOND) + " to " + rough(even.to() / SECOND)
+                        + " seconds are over " + rough(even.ratio()) + " times as frequent as leader failures."
+                : " in downtime: its extra elections take no longer than waiting out a silence.");
     }
 
     private static String rough(double number) {
@@ -125,7 +129,8 @@ public final class ToleranceText {
                         needed.apply(rival), "confirm that " + name(contest.winner) + " beats " + name(rival)));
     }
 
-    private static Optional<String> longer(Forecast forecast, OptionalDouble more, String goal) {
+    /** Returns how much longer to record for a goal, unless {@code more} is empty. */
+    public static Optional<String> longer(Forecast forecast, OptionalDouble more, String goal) {
         return more.stream().mapToObj(nanos -> "The recording (" + Numbers.duration(forecast.recorded())
                 + ") is too short to " + goal + ". " + (Double.isFinite(nanos)
                         ? "At the rates so far, record for another "
