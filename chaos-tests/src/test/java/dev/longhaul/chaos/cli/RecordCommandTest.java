@@ -54,12 +54,12 @@ class RecordCommandTest {
         Path file = folder.resolve("a.rec");
         Process killed = start(file, "Starting");
         try {
-            Thread.sleep(200);
-            Programs.signal("STOP", killed.pid());
-            Thread.sleep(1200);
-            Programs.signal("CONT", killed.pid());
+            // On a busy host, the first signal can come before the recorder's timer runs.
             while (!Files.readString(file).contains("pause ")) {
-                Thread.sleep(20);
+                Programs.signal("STOP", killed.pid());
+                Thread.sleep(1200);
+                Programs.signal("CONT", killed.pid());
+                Thread.sleep(500);
             }
         } finally {
             killed.destroyForcibly().waitFor();

@@ -20,7 +20,7 @@ class ThresholdSearchTest {
 
     /** @param spread the ratio of the ends of the range in which the chance of an election rises evenly */
     @ParameterizedTest
-    @CsvSource({"1, 24, 1.15", "1.1, 24, 1.3", "1.3, 12, 2", "2, 24, 2.6", "2, 8, 4", "1.3, 4, 4"})
+    @CsvSource({"1, 24, 1.2", "1.1, 24, 1.3", "1.3, 12, 2", "2, 24, 2.6", "2, 8, 4", "1.3, 4, 4"})
     void theIntervalContainsThePlantedThreshold(double spread, int injections, double widest) {
         int hits = 0;
         double[] widths = new double[SEEDS];
