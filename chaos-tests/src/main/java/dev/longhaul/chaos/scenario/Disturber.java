@@ -54,7 +54,10 @@ final class Disturber {
         long begun = cluster.now();
         cluster.runningProbes().ifPresent(probes -> cluster.advanceTo(begun + BASELINE_PROBES * interval()));
         baseline = probes(begun).filter(probe -> probe.end() != Probes.OPEN).toList();
+        calm = begun;
+        healthy = settle(begun, view -> false);
         calm = cluster.now();
+        steps.faults().allowUnnoticed();
     }
 
     /** Returns how long a disturbance lasts. */
@@ -123,7 +126,8 @@ final class Disturber {
         steps.heal(number);
         Effect effect = steps.faults().effects().get(number);
         long backoff = awaitBackoff(effect);
-        healthy = effect.healed() > 0 && steps.awaitRecovery() && settle(effect.healBegun(), election);
+        healthy = (effect.healed() > 0 || !effect.tookEffect()) && steps.awaitRecovery()
+                && settle(effect.healBegun(), election);
         long length = effect.healBegun() - begun + inFlight(effect);
         long downtime = downtime(effect);
         boolean prolonged = before.isLeaderless() && downtime > length + backoff + USUAL_EXCESS + 2 * interval();
@@ -200,8 +204,8 @@ final class Disturber {
         while (cluster.now() - steady < hold
                 || probes(calm).anyMatch(one -> one.end() == Probes.OPEN && one.t() < healed)) {
             if (cluster.now() >= deadline) {
-                steps.outcome().collapsed("the cluster did not settle within " + TrialSteps.seconds(trials.faultLimit())
-                        + " of a disturbance");
+                steps.outcome().collapsed(
+                        "the cluster did not serve steadily within " + TrialSteps.seconds(trials.faultLimit()));
                 return false;
             }
             cluster.await(cluster.now() + Math.max(POLL, interval() / 2), view -> {

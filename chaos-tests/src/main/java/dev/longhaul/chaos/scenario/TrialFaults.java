@@ -17,6 +17,7 @@ final class TrialFaults {
     private final RecoveryWatch recovery;
     private final ApplicationWatch application;
     private final List<Effect> effects = new ArrayList<>();
+    private boolean mayGoUnnoticed;
 
     TrialFaults(Cluster cluster, TrialOutcome outcome, RecoveryWatch recovery, ApplicationWatch application) {
         this.cluster = cluster;
@@ -68,11 +69,16 @@ final class TrialFaults {
         }
     }
 
+    /** Keeps the trial valid if a disk fault meets no call, because the trial repeats such a fault. */
+    void allowUnnoticed() {
+        mayGoUnnoticed = true;
+    }
+
     /** Only the heal of a disk fault shows whether the product has met it. */
     private void healNow(int number) {
         Effect ended = cluster.heal(effects.get(number));
         effects.set(number, ended);
-        if (!ended.tookEffect()) {
+        if (!ended.tookEffect() && !mayGoUnnoticed) {
             outcome.invalid(TrialCause.FAULT_FAILED,
                     ended.fault().kind().text() + " did not take effect: " + ended.proof());
         }

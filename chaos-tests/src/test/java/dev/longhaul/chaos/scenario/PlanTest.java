@@ -42,8 +42,10 @@ class PlanTest {
     @Test
     void aSuiteLeftOutTakesItsTrialsAlong() {
         List<CellPlan> cells = cells(Map.of("regions", "three-az", "suites", "ElectionFrequency"));
-        assertTrue(cells.stream().allMatch(cell -> cell.trials().equals(Map.of(TrialKind.QUIET, 1, TrialKind.TOLERANCE, 1))),
- cells.toString());
+        assertTrue(
+                cells.stream()
+                        .allMatch(cell -> cell.trials().equals(Map.of(TrialKind.QUIET, 1, TrialKind.TOLERANCE, 1))),
+                cells.toString());
     }
 
     @Test
