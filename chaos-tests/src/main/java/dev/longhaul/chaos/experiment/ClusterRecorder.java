@@ -198,7 +198,8 @@ final class ClusterRecorder implements RunSink {
                 case RECOVERY -> trial.recovery().map(ClusterRecorder::recovery).orElse("no recovery measured");
                 case CATCH_UP, REPLACE, RESTORE -> trial.transfer().map(ClusterRecorder::transfer).orElse("no result");
                 case BRIDGE -> result.elections().size() + " elections";
-                case SCHEDULE, TOLERANCE -> faults + " faults, " + result.elections().size() + " elections";
+                case TOLERANCE -> TrialWords.count(faults, "disturbance");
+                case SCHEDULE -> faults + " faults, " + result.elections().size() + " elections";
                 default -> trial.kind().takesTheLeader() || trial.kind() == TrialKind.COLD_START
                         ? failover(result, own)
                         : "took " + Console.time(trial.phases().to() - trial.phases().from()) + ", "

@@ -19,7 +19,7 @@ record ThresholdSearch(long smallest, long first, long largest) {
     /** The search ends after this many equal results at one of its limits. */
     private static final int REPEATS_AT_LIMIT = 2;
     /** It also ends if so many injections have left the ends of the interval within this ratio. */
-    private static final int ENOUGH = 15;
+    private static final int ENOUGH = 21;
     private static final double SHARP = 1.17;
 
     /** Returns the next size, or nothing if the threshold is sharp or lies outside the limits. */

@@ -78,6 +78,7 @@ class ToleranceAcceptance {
         Map<Cell, Double> yearly = new HashMap<>();
         for (ScenarioFigures replay : ScenarioFigures
                 .of(run(recording, "suites", "Safety", "faults", "recorded").analysis())) {
+            assertThat(replay.trial().trial().valid()).as(replay.trial().trial().reason()).isTrue();
             Cell cell = replay.trial().trial().cell();
             FigureSet figures = FigureSet.of(forecast.analysis()).get(cell);
             Forecast expected = figures.forecast().orElseThrow();

@@ -32,4 +32,16 @@ class KubernetesIT {
             assertThat(session.results("trials.ndjson")).doesNotContain("did not recover");
         }
     }
+
+    @Tag("acceptance")
+    @Test
+    void measuresTheToleranceOfAChart(@TempDir Path directory) throws Exception {
+        try (ChartSession session = new ChartSession(directory)) {
+            session.init("three-az", draft -> draft.replace("failover: 70 s", "failover: 10 s"));
+
+            assertThat(session.run(0, "run", "longhaul.yaml", "-Dprivileged", "-Dsuites=ElectionFrequency",
+                    "-Dbudget=9m", "-Dverbose")).contains("Elections start at");
+            assertThat(session.results("measurements.ndjson")).contains("\"election\":true", "\"election\":false");
+        }
+    }
 }

@@ -85,8 +85,8 @@ public final class FigureText {
     /** Returns what a value rests on: "n = 9", "of 1,200" or "in 4 d, simulated". */
     public static String basis(Figure figure, FigureValue value) {
         return switch (figure.statistic()) {
-            case EXPECTED_COUNT -> range(value.derived(), FigureText::expected);
-            case EXPECTED_TIME -> range(value.derived(), Numbers::duration);
+            case EXPECTED_COUNT -> "range " + range(value.derived(), FigureText::expected);
+            case EXPECTED_TIME -> "range " + range(value.derived(), Numbers::duration);
             case MEDIAN, RATE, THRESHOLD -> "n = " + Numbers.count(value.total());
             case MAXIMUM -> value.times().longest() == 0 ? "" : "longest";
             case TOTAL, PROPORTION -> "of " + Numbers.count(value.total());
@@ -118,7 +118,8 @@ public final class FigureText {
             return value.measured() ? "same term" : "-";
         }
         return (value(figure, value).replace("over ", ">") + switch (figure.statistic()) {
-            case EXPECTED_COUNT, EXPECTED_TIME -> " (" + basis(figure, value).replace(", simulated", "") + ")";
+            case EXPECTED_COUNT, EXPECTED_TIME ->
+                " (" + basis(figure, value).replaceAll("^range |, simulated", "") + ")";
             case MEDIAN, THRESHOLD -> " n=" + value.total();
             case TOTAL -> "/" + Numbers.count(value.total());
             case EVENTS -> " in " + Numbers.duration(value.total());

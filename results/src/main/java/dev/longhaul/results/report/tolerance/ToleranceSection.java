@@ -171,9 +171,13 @@ public final class ToleranceSection {
         String id = ID + "-" + kind.word() + "-" + Facts.slug(topology);
         String title = "Write downtime after each " + kind.label() + " in " + topology;
         String description = "Each mark is one disturbance, and is filled if it caused an election.";
-        return Optional.of(series).filter(any -> !any.isEmpty()).map(any -> new Picture(id, title, description,
-                ToleranceChart.draw(id, title, description, loss ? "Loss in each direction, %" : "Length, s", series),
-                false, data));
+        // A chart of zeros adds nothing to the table.
+        return Optional.of(series).filter(lines -> lines.stream().flatMap(line -> line.points().stream())
+                .anyMatch(point -> point.election() || point.downtime() > 0))
+                .map(any -> new Picture(id, title, description,
+                        ToleranceChart.draw(id, title, description, loss ? "Loss in each direction, %" : "Length, s",
+                                series),
+                        false, data));
     }
 
     private Optional<Picture> yearly(String topology, List<Assessment> all) {
