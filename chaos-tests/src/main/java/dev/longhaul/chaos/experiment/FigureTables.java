@@ -117,11 +117,14 @@ final class FigureTables {
     /** The tolerances, the forecasts, and what they mean for the recommendation. */
     String tolerance() {
         List<List<String>> rows = new ToleranceSection(facts).rows();
+        Stream<String> legend = rows.stream().flatMap(List::stream).filter(cell -> cell.endsWith("*")).limit(1)
+                .map(any -> "* Simulated.");
         return rows.isEmpty()
                 ? ""
-                : TerminalText.table(rows, TerminalText.WIDTH) + new ToleranceText(facts).summary().stream()
-                        .map(line -> TerminalText.paragraph(line) + System.lineSeparator())
-                        .collect(Collectors.joining());
+                : TerminalText.table(rows, TerminalText.WIDTH)
+                        + Stream.concat(legend, new ToleranceText(facts).summary().stream())
+                                .map(line -> TerminalText.paragraph(line) + System.lineSeparator())
+                                .collect(Collectors.joining());
     }
 
     /** Catch-ups, node replacements and restores. */
