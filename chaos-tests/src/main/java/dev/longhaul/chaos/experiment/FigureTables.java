@@ -119,12 +119,10 @@ final class FigureTables {
         List<List<String>> rows = new ToleranceSection(facts).rows();
         Stream<String> legend = rows.stream().flatMap(List::stream).filter(cell -> cell.endsWith("*")).limit(1)
                 .map(any -> "* Simulated.");
-        return rows.isEmpty()
-                ? ""
-                : TerminalText.table(rows, TerminalText.WIDTH)
-                        + Stream.concat(legend, new ToleranceText(facts).summary().stream())
-                                .map(line -> TerminalText.paragraph(line) + System.lineSeparator())
-                                .collect(Collectors.joining());
+        return (rows.isEmpty() ? "" : TerminalText.table(rows, TerminalText.WIDTH))
+                + Stream.concat(legend, new ToleranceText(facts).summary().stream())
+                        .map(line -> TerminalText.paragraph(line) + System.lineSeparator())
+                        .collect(Collectors.joining());
     }
 
     /** Catch-ups, node replacements and restores. */

@@ -12,7 +12,10 @@ import dev.longhaul.chaos.scenario.Plan;
 import dev.longhaul.chaos.scenario.RunProperties;
 import dev.longhaul.results.measure.Analysis;
 import dev.longhaul.results.record.DisturbanceKind;
+import dev.longhaul.results.record.Run;
 import dev.longhaul.results.record.RunReader;
+import dev.longhaul.results.record.TrialKind;
+import dev.longhaul.results.record.TrialRecord;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.PrintStream;
@@ -20,6 +23,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
@@ -104,6 +108,20 @@ class ToleranceRunTest {
 
         assertThat(ending(finished)).contains("The recording (24 h) is too short to decide the limit",
                 "record for another 3 days", "too short to confirm that 400-600/50 ms beats 1500-2000/100 ms");
+    }
+
+    @Test
+    void aClusterThatDoesNotRecoverFromASearchIsReportedOnTheConsole() throws IOException {
+        Finished finished = run("", "timeouts=400-600/50", "trials=1");
+        Run run = RunReader.read(finished.directory());
+        Run hung = run.withTrials(run.trials().stream().map(old -> old.kind() != TrialKind.TOLERANCE
+                ? old
+                : new TrialRecord(old.t(), old.cluster(), old.trial(), old.cell(), old.backend(), old.kind(),
+                        old.suites(), old.seed(), old.cap(), old.phases(), TrialRecord.Outcome.NOT_RECOVERED, true,
+                        "n0 did not rejoin", old.leader(), old.before(), old.after(), old.traffic()))
+                .toList()).withMeasurements(List.of());
+
+        assertThat(Summary.ending(Analysis.of(hung), finished.report())).contains("n0 did not rejoin");
     }
 
     @Test

@@ -27,7 +27,7 @@ public final class Words {
     /** Precedes write latencies that were measured with leaders in different regions. */
     public static final String LEADERS_DIFFER = "not comparable: leader regions differ";
 
-    /** Stands beside every simulated election rate, because a zero says nothing about the missing causes. */
+    /** Shown with every simulated election rate, because the simulation omits some causes of elections. */
     public static final String SIMULATED_RATES = "Simulated election rates cover independent link spikes and packet "
             + "loss, but not pauses, disk stalls or outages.";
 

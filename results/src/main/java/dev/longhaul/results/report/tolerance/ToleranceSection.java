@@ -13,7 +13,6 @@ import dev.longhaul.results.record.DisturbanceKind;
 import dev.longhaul.results.record.ExposureRecord;
 import dev.longhaul.results.record.Measurement;
 import dev.longhaul.results.record.RunHeader;
-import dev.longhaul.results.record.TrialKind;
 import dev.longhaul.results.report.page.Document;
 import dev.longhaul.results.report.page.Facts;
 import dev.longhaul.results.report.page.FigureText;
@@ -67,10 +66,7 @@ public final class ToleranceSection {
                 + " of an election rises from 5% to 95%. Its width comes from the phase of the timers, and from the"
                 + " number of injections.");
         section.grid(grid());
-        facts.analysis.run().trials().stream()
-                .filter(one -> one.kind() == TrialKind.TOLERANCE && !one.reason().isEmpty())
-                .forEach(one -> section.warning(Prose.of("Trial " + one.trial() + " (" + facts.label(one.cell())
-                        + "): " + one.reason() + ".")));
+        text.troubles().forEach(trouble -> section.warning(Prose.of(trouble)));
         text.trades().forEach(section::text);
         Map<String, List<Assessment>> topologies = measured.stream().collect(Collectors.groupingBy(
                 one -> one.cell().world().replaceFirst("/.*", ""), LinkedHashMap::new, Collectors.toList()));

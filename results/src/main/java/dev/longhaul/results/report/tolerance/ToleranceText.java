@@ -9,6 +9,7 @@ import dev.longhaul.results.measure.CellResult;
 import dev.longhaul.results.record.Cell;
 import dev.longhaul.results.record.DisturbanceKind;
 import dev.longhaul.results.record.TrialKind;
+import dev.longhaul.results.record.TrialRecord;
 import dev.longhaul.results.report.page.ChoiceNames;
 import dev.longhaul.results.report.page.Facts;
 import dev.longhaul.results.report.page.FigureText;
@@ -23,6 +24,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.OptionalDouble;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.apiguardian.api.API;
 
@@ -56,7 +58,22 @@ public final class ToleranceText {
     /** Returns the sentences for a first screen. Of several topologies, only the last has its break-even point. */
     public List<String> summary() {
         List<String> trades = trades();
-        return Stream.concat(trades.stream().skip(Math.max(0, trades.size() - 1)), doubts().stream()).toList();
+        List<Cell> featured = facts.featured().stream().map(CellResult::cell).toList();
+        return Stream.of(troubles(trial -> trial.valid() && featured.contains(trial.cell())),
+                trades.subList(Math.max(0, trades.size() - 1), trades.size()), doubts()).flatMap(List::stream).toList();
+    }
+
+    /** Returns what went wrong in any search, such as a cluster that did not recover. No verdict covers that. */
+    List<String> troubles() {
+        return troubles(trial -> true);
+    }
+
+    private List<String> troubles(Predicate<TrialRecord> shown) {
+        return facts.analysis.run().trials().stream()
+                .filter(one -> one.kind() == TrialKind.TOLERANCE && !one.reason().isEmpty()).filter(shown)
+                .map(one -> "Tolerance search " + one.trial() + " (" + facts.label(one.cell()) + "): " + one.reason()
+                        + ".")
+                .toList();
     }
 
     /** Returns the break-even point of each recommendation that trades downtime for tolerance without a forecast. */
