@@ -22,7 +22,7 @@ public final class ProfileException extends BadFile {
 
     /** What is wrong at a place of a file. */
     public ProfileException(String file, Yaml.Place place, String message) {
-        super(file + ":" + place.line() + ":" + place.column() + ": " + message);
+        super(place.in(file) + ": " + message);
     }
 
     /** What {@code reading} finds or reads; a {@link BadFile} that it throws becomes one of these. */

@@ -30,8 +30,22 @@ public sealed interface Yaml {
     /** Where the part begins. */
     Place place();
 
-    /** A line and a column, both from 1. */
-    record Place(int line, int column) {}
+    /**
+     * A line and a column, both from 1.
+     *
+     * @param file empty, unless this part comes from another file than its document
+     */
+    record Place(int line, int column, String file) {
+
+        public Place(int line, int column) {
+            this(line, column, "");
+        }
+
+        /** Returns {@code FILE:LINE:COLUMN}, given the name of the document's file. */
+        public String in(String document) {
+            return (file.isEmpty() ? document : file) + ":" + line + ":" + column;
+        }
+    }
 
     /** A text, a number, a truth value or nothing: as written. */
     record Scalar(String text, Place place) implements Yaml {}

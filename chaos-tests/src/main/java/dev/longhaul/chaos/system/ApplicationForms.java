@@ -28,7 +28,7 @@ final class ApplicationForms {
     /** A name that is new for each cluster, and starts with {@code longhaul-}. */
     static final String PREFIX = "prefix";
 
-    private static final ProjectFiles SHIPPED = new ProjectFiles("systems/applications", List.of("etcd", "openbao"));
+    static final ProjectFiles SHIPPED = new ProjectFiles("systems/applications", List.of("etcd", "openbao"));
     private static final String[] KEYS = {"operations", "mix", "renewal", "watch", "client", "quietLogs"};
     private static final String[] OPERATION = Filling.requestWith("answers", "keep", "setup", "teardown", "revoke");
     private static final List<String> STEP = SystemReader.STEP.stream()

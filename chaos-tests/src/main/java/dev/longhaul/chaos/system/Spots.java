@@ -60,7 +60,6 @@ record Spots(String file, Map<String, Yaml.Place> places) {
         while (!places.containsKey(there)) {
             there = there.substring(0, Math.max(0, Math.max(there.lastIndexOf('.'), there.lastIndexOf('['))));
         }
-        Yaml.Place place = places.get(there);
-        return file + ":" + place.line() + ":" + place.column() + ": " + (path.isEmpty() ? "the descriptor" : path);
+        return places.get(there).in(file) + ": " + (path.isEmpty() ? "the descriptor" : path);
     }
 }

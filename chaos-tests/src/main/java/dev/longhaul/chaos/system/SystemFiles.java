@@ -70,16 +70,14 @@ public final class SystemFiles {
                         + String.join(", ", names()) + ", or the path of a YAML descriptor)"));
     }
 
-    private static ProjectFiles packing(String name) {
+    static ProjectFiles packing(String name) {
         return Stream.of(WITH_CLIENTS, OF_SCENARIOS).filter(files -> files.packed().contains(name)).findFirst()
                 .orElse(FILES);
     }
 
     private static SystemDescriptor read(String file, String name, Yaml document) {
         return LikeDescriptor.is(document)
-                ? LikeDescriptor.read(file, name, document,
-                        Stream.concat(FILES.packed().stream(), WITH_CLIENTS.packed().stream()).toList(),
-                        other -> packing(other).packedText(other))
+                ? LikeDescriptor.read(file, name, document)
                 : SystemReader.read(file, name, document);
     }
 }

@@ -1,5 +1,6 @@
 package dev.longhaul.chaos.system;
 
+import dev.longhaul.text.Warnings;
 import dev.longhaul.chaos.system.Condition.Statuses;
 import dev.longhaul.chaos.system.Operation.Kind;
 import dev.longhaul.regions.Fields;
@@ -263,6 +264,10 @@ final class SystemReader {
         Fields answers = own;
         if (own.has("like")) {
             answers = named.fields(own.word("like", named.keys()), OPERATION.toArray(String[]::new));
+            if (own.has("answers")) {
+                Warnings.add(own.error("answers", "these rules are ignored, because the operation has 'like: "
+                        + own.text("like") + "'. Remove one of the two keys.").getMessage());
+            }
         }
         List<Meaning> meanings = new ArrayList<>(meanings(answers, known));
         meanings.addAll(always);

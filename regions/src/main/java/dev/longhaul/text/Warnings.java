@@ -1,0 +1,38 @@
+package dev.longhaul.text;
+
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Set;
+import org.apiguardian.api.API;
+
+/**
+ * The warnings about doubtful inputs of the current command. A command reads its files several times, so readers report
+ * here: each warning is printed once, and a run stores all of them for its report.
+ */
+@API(status = API.Status.INTERNAL)
+public final class Warnings {
+
+    private static final int MAX = 100;
+    private static final Set<String> SEEN = new LinkedHashSet<>();
+
+    private Warnings() {
+    }
+
+    /** Prints a warning, unless it was printed before. */
+    public static synchronized void add(String text) {
+        String shown = SEEN.size() < MAX ? text : "further warnings are omitted.";
+        if (!SEEN.contains(text) && SEEN.add(shown)) {
+            System.err.println("longhaul: warning: " + shown);
+        }
+    }
+
+    /** Returns the warnings so far, in order. */
+    public static synchronized List<String> all() {
+        return List.copyOf(SEEN);
+    }
+
+    /** Starts a new command in this JVM. */
+    public static synchronized void clear() {
+        SEEN.clear();
+    }
+}
