@@ -1,5 +1,6 @@
 package dev.longhaul.regions;
 
+import dev.longhaul.text.Warnings;
 import dev.longhaul.text.Aliases;
 import dev.longhaul.text.Durations;
 import dev.longhaul.text.Nearest;
@@ -266,8 +267,7 @@ public final class Fields {
 
     /** Files have always been read so, and go on working; whoever meant a thousand has to hear of it. */
     private void tellThousands(String key, Yaml.Place place, String text) {
-        NumberText.thousands(text).ifPresent(remark -> System.err.println("longhaul: "
-                + error(key, place, remark).getMessage()));
+        NumberText.thousands(text).ifPresent(remark -> Warnings.add(error(key, place, remark).getMessage()));
     }
 
     private <T> T told(String key, Yaml.Place place, Supplier<T> read) {

@@ -1,5 +1,6 @@
 package dev.longhaul.regions;
 
+import dev.longhaul.text.Warnings;
 import dev.longhaul.text.Nearest;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
@@ -112,7 +113,7 @@ final class RoundTrips {
             warnings.addAll(matrix.warnings());
         }
         if (version == ReaderVersion.CURRENT && !warnings.isEmpty()) {
-            warnings.forEach(warning -> System.err.println("longhaul: warning: " + warning));
+            warnings.forEach(Warnings::add);
             sources.put(World.WARNINGS, String.join(" ", warnings));
         }
     }

@@ -20,6 +20,7 @@ final class Table {
     private final Map<Integer, Boolean> numeric = new HashMap<>();
     private final Map<Integer, Boolean> times = new HashMap<>();
     private final TableNumber.Mark mark;
+    private final String separator;
     private TableRow header = new TableRow(1, List.of());
     private TableRow units = new TableRow(0, List.of());
     /** If another table follows, the last line of this one. */
@@ -27,6 +28,7 @@ final class Table {
 
     private Table(MatrixFile file, Sheet sheet) {
         this.file = file;
+        this.separator = sheet.separator() == '\t' ? "tabs" : "'" + sheet.separator() + "'";
         this.titles = new ArrayList<>(sheet.comments());
         takeApart(TableRows.of(sheet));
         this.mark = DecimalMark.of(sheet, data.stream().map(TableRow::line).toList(),
@@ -128,7 +130,9 @@ final class Table {
             } else if (row.width() > header.width()) {
                 throw file.error(row.line(), row.width() + " fields found, but the header on line " + header.line()
                         + " has " + header.width()
-                        + ". Check the header, and quote any field that contains the separator.");
+                        + ". This row is separated by " + separator
+                        + ". Use the same separator in the header, and quote"
+                        + " any field that contains it.");
             } else if (!row.fields().equals(header.fields())) {
                 data.add(row);
             }

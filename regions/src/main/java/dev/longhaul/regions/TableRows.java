@@ -1,5 +1,7 @@
 package dev.longhaul.regions;
 
+import java.util.Set;
+import java.util.stream.Collectors;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -32,10 +34,55 @@ final class TableRows {
             }
             rows.add(new TableRow(row.line(), sheet.cells(row)));
         }
-        List<TableRow> separated = unpacked(rows);
+        List<TableRow> separated = unpacked(withSpaces(sheet, rows));
         boolean table = separated.stream().anyMatch(row -> row.width() > 1 && !row.hasNumber())
                 || separated.stream().anyMatch(row -> row.width() > 2);
         return table ? separated : spaced(sheet, WIDE_SPACE).or(() -> spaced(sheet, SPACE)).orElse(separated);
+    }
+
+    /** Splits the header, or rows among tab-separated ones, if only spaces give them the width of the other lines. */
+    private static List<TableRow> withSpaces(Sheet sheet, List<TableRow> rows) {
+        int width = rows.stream().mapToInt(TableRow::width).max().orElse(0);
+        if (width < 2 || sheet.separator() != '\t') {
+            return rows;
+        }
+        boolean onlyHeaderHasTabs = rows.stream().noneMatch(TableRow::hasNumber);
+        Set<String> fields = rows.stream().filter(row -> row.width() > 1).flatMap(row -> row.fields().stream())
+                .filter(field -> TableNumber.of(field).isEmpty()).collect(Collectors.toSet());
+        List<TableRow> split = new ArrayList<>();
+        boolean hasHeader = false;
+        for (int index = 0; index < rows.size(); index++) {
+            TableRow row = rows.get(index);
+            if (row.width() == 1 && row.at(0).length() > 2 && RULE.matcher(row.at(0)).matches()) {
+                continue;
+            }
+            // A title or a footer can have as many words as a row, but does not start with a site.
+            boolean anySite = hasHeader && onlyHeaderHasTabs;
+            TableRow whole = row.width() == 1
+                    ? spacedRow(row, List.of(), width)
+                            .filter(one -> one.hasNumber() && (anySite || fields.contains(one.at(0)))).orElse(row)
+                    : row;
+            if (!hasHeader && whole.hasNumber() && !split.isEmpty()) {
+                TableRow header = split.remove(split.size() - 1);
+                split.add(header.width() < whole.width() ? spacedRow(header, rows, width).orElse(header) : header);
+            }
+            hasHeader |= whole.hasNumber() || whole.width() == width;
+            split.add(whole);
+        }
+        return split;
+    }
+
+    /** @param body tells whether the row is the header of a square, which may lack its corner */
+    private static Optional<TableRow> spacedRow(TableRow row, List<TableRow> body, int width) {
+        String text = String.join("\t", row.fields()).strip();
+        return Stream.of(WIDE_SPACE, SPACE).map(space -> {
+            List<String> fields = new ArrayList<>(List.of(space.split(text)));
+            if (fields.size() == width - 1
+                    && body.stream().anyMatch(other -> other.hasNumber() && fields.contains(other.at(0)))) {
+                fields.add(0, "");
+            }
+            return new TableRow(row.line(), fields);
+        }).filter(spaced -> spaced.width() == width).findFirst();
     }
 
     /** Spaces cannot mark an empty field, so every row must be as wide as the header. */

@@ -1,5 +1,7 @@
 package dev.longhaul.text;
 
+import java.util.function.Consumer;
+import java.util.function.Supplier;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
@@ -12,14 +14,28 @@ import org.apiguardian.api.API;
 @API(status = API.Status.INTERNAL)
 public final class Warnings {
 
-    private static final int MAX = 100;
+    /** The most warnings that a command prints or stores. */
+    public static final int MAX = 100;
+    private static final ThreadLocal<Consumer<String>> LISTENER = ThreadLocal.withInitial(() -> text -> {});
     private static final Set<String> SEEN = new LinkedHashSet<>();
 
     private Warnings() {
     }
 
+    /** Returns the result of some work, and passes each warning that it raises on this thread to the listener. */
+    public static <T> T collecting(Consumer<String> listener, Supplier<T> work) {
+        Consumer<String> outer = LISTENER.get();
+        LISTENER.set(listener.andThen(outer));
+        try {
+            return work.get();
+        } finally {
+            LISTENER.set(outer);
+        }
+    }
+
     /** Prints a warning, unless it was printed before. */
     public static synchronized void add(String text) {
+        LISTENER.get().accept(text);
         String shown = SEEN.size() < MAX ? text : "further warnings are omitted.";
         if (!SEEN.contains(text) && SEEN.add(shown)) {
             System.err.println("longhaul: warning: " + shown);

@@ -1,5 +1,7 @@
 package dev.longhaul.regions;
 
+import java.util.List;
+import dev.longhaul.text.Warnings;
 import static dev.longhaul.regions.Measurements.assertHas;
 import static dev.longhaul.regions.Measurements.pingLoss;
 import static dev.longhaul.regions.Measurements.resource;
@@ -53,6 +55,7 @@ class MeasuredTablesTest {
     @Test
     @ResourceLock(Resources.SYSTEM_ERR)
     void anInlineZeroAndAnUnusedColumnGetAWarning() {
+        Warnings.clear();
         PrintStream before = System.err;
         ByteArrayOutputStream err = new ByteArrayOutputStream();
         System.setErr(new PrintStream(err, true, StandardCharsets.UTF_8));
@@ -207,5 +210,22 @@ class MeasuredTablesTest {
     @Test
     void aFileOfTooManyLinesIsRefused() {
         assertHas(table("\n".repeat(1_000_001)).refused("a, b", "m.csv"), "more than 1000000 lines");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"From   To   Min   Max   Avg~=========~a>b>6.1>9.8>6.4~a>c>3.9>5.2>4.1~b>c>9.7>14>10.2",
+            "Our sites~from to rtt_ms~---- -- ------~a>b>6.4~a>c>4.1~b>c>10.2~total 3 pairs",
+            "from  to>rtt_ms~a>b>6.4~a>c>4.1~b>c>10.2", "from>to>rtt_ms~a  b  6.4~a  c  4.1~b  c  10.2",
+            "from  to  rtt_ms~a  b  6.4~a>c>4.1~b>c>10.2", "   a   b   c~a>0>6.4>4.1~b>6.4>0>10.2~c>4.1>10.2>0",
+            "From site   To site   RTT (ms)~a>b>6.4~a>c>4.1~b>c>10.2"})
+    void spacesAndTabsMayBeMixed(String text) {
+        World world = table(text.replace('>', '\t')).load("a, b, c", "m.csv");
+        assertEquals(List.of(6.4, 4.1, 10.2), List.of(rtt(world, 0, 1), rtt(world, 0, 2), rtt(world, 1, 2)));
+    }
+
+    @Test
+    void aHeaderThatDoesNotFitNamesTheSeparatorOfTheRows() {
+        assertHas(table("from to~a\tb\t6.4\t1").refused("a, b", "m.csv"), "m.csv:2:", "separated by tabs");
+        assertHas(table("from to rtt~a;b;6.4").refused("a, b", "m.csv"), "m.csv:2:", "separated by ';'");
     }
 }

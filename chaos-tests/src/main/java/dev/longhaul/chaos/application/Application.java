@@ -1,5 +1,7 @@
 package dev.longhaul.chaos.application;
 
+import java.util.TreeMap;
+import dev.longhaul.text.NumberText;
 import dev.longhaul.text.Nearest;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -38,10 +40,40 @@ public record Application(Map<String, Declared> operations, Map<String, Double> 
      */
     public record Declared(String place, List<String> keeps, List<String> sources, boolean usesKey) {}
 
+    public Application {
+        mix = new TreeMap<>(mix);
+        mix.values().removeIf(weight -> weight == 0);
+    }
+
     /** Returns the error for a name that is not among the valid ones. */
     public static String unknown(String name, List<String> valid) {
         return "unknown operation '" + name + "'" + Nearest.hint(name, valid) + " (valid operations: "
                 + String.join(", ", valid) + ")";
+    }
+
+    /** Reads the weight of an operation in a mix: a number or a percentage. 0 leaves the operation out. */
+    public static double weight(String operation, String text) {
+        double weight = NumberText.decimal(text.replaceFirst("%$", "").strip()).orElse(-1);
+        if (weight != 0 && (weight < 1e-3 || weight > 1e6)) {
+            throw new IllegalArgumentException(
+                    "invalid weight '" + text + "' for " + operation + ". Use a percentage, a"
+                            + " number from 0.001 to 1000000, or 0 to leave the operation out.");
+        }
+        return weight;
+    }
+
+    /** Reads a mix, and keeps its weights of 0 so that their names can be checked. */
+    public static Map<String, Double> weights(Map<String, String> texts) {
+        Map<String, Double> weights = new TreeMap<>();
+        texts.forEach((name, text) -> weights.put(name, weight(name, text)));
+        if (weights.values().stream().allMatch(weight -> weight == 0)) {
+            throw new IllegalArgumentException("the mix is empty. Give at least one operation a weight above 0.");
+        }
+        if (texts.keySet().stream().filter(name -> weights.get(name) > 0).map(name -> texts.get(name).endsWith("%"))
+                .distinct().count() > 1) {
+            throw new IllegalArgumentException("the mix has both percentages and plain weights. Use one of the two.");
+        }
+        return weights;
     }
 
     public List<String> names() {

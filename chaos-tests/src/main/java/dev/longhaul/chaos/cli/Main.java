@@ -1,5 +1,6 @@
 package dev.longhaul.chaos.cli;
 
+import dev.longhaul.text.Warnings;
 import dev.longhaul.chaos.experiment.ExitCode;
 import dev.longhaul.chaos.experiment.StopSignal;
 import dev.longhaul.text.BadFile;
@@ -76,6 +77,7 @@ public final class Main {
     }
 
     private static CommandLine dressed(CommandLine line) {
+        Warnings.clear();
         line.registerConverter(Path.class, text -> read(UserPaths::of, text));
         line.registerConverter(Duration.class, text -> read(Durations::limit, text));
         line.setParameterExceptionHandler(new BadUsage());

@@ -1,5 +1,6 @@
 package dev.longhaul.chaos.cli;
 
+import dev.longhaul.text.Warnings;
 import dev.longhaul.chaos.scenario.RunConfig;
 import dev.longhaul.chaos.scenario.RunProperties;
 import dev.longhaul.chaos.scenario.Settings;
@@ -18,7 +19,7 @@ final class PropertyOptions {
     }
 
     void printWarnings() {
-        parsed().warnings().forEach(warning -> System.err.println("longhaul: " + warning));
+        parsed().warnings().forEach(Warnings::add);
     }
 
     /** Prints the help for each property whose value is {@code help}, and returns whether there was one. */

@@ -54,7 +54,8 @@ abstract class RunOptions implements Callable<Integer>, Flags.TakesProperties {
         RunConfig run = config(properties.parsed(), System.nanoTime());
         Writable.directory("--runs", runs);
         TopologyText.print(run, System.out);
-        Plan.tooShort(run).ifPresent(remark -> System.err.println("longhaul: " + remark));
+        properties.parsed().warnings().forEach(run::warn);
+        Plan.tooShort(run).ifPresent(run::warn);
         try {
             return new Experiment(run, System.out, operator(run)).aloneInTheJvm()
                     .showing(Printable.display(properties.parsed().verbose())).run(runs).exit().code();

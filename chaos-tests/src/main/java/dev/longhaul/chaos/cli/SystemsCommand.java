@@ -1,5 +1,6 @@
 package dev.longhaul.chaos.cli;
 
+import dev.longhaul.chaos.procedure.ProcedureCheck;
 import dev.longhaul.chaos.cluster.Backend;
 import dev.longhaul.chaos.compose.ComposeStack;
 import dev.longhaul.chaos.engine.Engine;
@@ -108,7 +109,9 @@ final class SystemsCommand implements Callable<Integer>, Flags.TakesProperties {
         try {
             system = DescribedSystem.load(name);
         } catch (ProfileException wrong) {
-            System.out.println("invalid descriptor: " + wrong.getMessage());
+            System.out.println(wrong.getCause() instanceof EngineException cause && cause.isMissingProgram()
+                    ? name + ": cannot run here: " + cause.getMessage()
+                    : "invalid descriptor: " + wrong.getMessage());
             return false;
         }
         tell(system.name(), system);
@@ -176,7 +179,8 @@ final class SystemsCommand implements Callable<Integer>, Flags.TakesProperties {
                                 + told.timing().filter(timing -> timing.timer() != FollowerTimer.RESET)
                                         .map(timing -> "; " + timing.timer().text(timing.usual())).orElse(""),
                         here(system)));
-        told.warnings().forEach(line -> System.out.println("    " + line));
+        Stream.concat(told.warnings().stream(), ProcedureCheck.warnings(system).stream())
+                .forEach(line -> System.out.println("    Warning: " + line));
         if (told.needsPackets()) {
             System.out.println("    needs packet links: 'longhaul doctor' checks for them");
         }

@@ -61,7 +61,7 @@ public final class ComposeCli {
             }
         }
         if (found == null) {
-            throw new EngineException(problem + ". Install Compose 2.35 or newer, as 'docker compose' or"
+            throw EngineException.missingProgram(problem + ". Install Compose 2.35 or newer, as 'docker compose' or"
                     + " 'docker-compose'");
         }
         return found;

@@ -84,6 +84,7 @@ public final class ComposeProject {
      * @throws EngineException if Compose is missing or rejects the files
      */
     public static ComposeProject load(Source source) {
+        source.files().forEach(YamlLimits::check);
         Map<String, String> variables = variables(source, "");
         try {
             JsonNode model = JSON.readTree(config(source, "", "--format=json"));

@@ -99,7 +99,7 @@ public record ComposeStack(ComposeProject project, List<Node> nodes, List<Compos
         if (hasStaticSubnet()) {
             warnings.add(project.name() + " has a static subnet, so a run uses one cluster at a time.");
         }
-        return warnings.stream().map(warning -> "Warning: " + warning).toList();
+        return warnings;
     }
 
     /** The image that the Compose file gives a service. A build gets a tag of ours, so it replaces no user's image. */

@@ -1,5 +1,6 @@
 package dev.longhaul.chaos.engine;
 
+import dev.longhaul.text.Warnings;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.MissingNode;
@@ -38,7 +39,7 @@ final class BuildProxies {
             return new ObjectMapper().readTree(Files.exists(file) ? Files.readString(file) : "").path("proxies");
         } catch (IOException unreadable) {
             // The parser's message could quote a password.
-            System.err.println("Warning: the build uses no proxy, because " + file + " is unreadable or is not JSON.");
+            Warnings.add("the build uses no proxy, because " + file + " is unreadable or is not JSON.");
             return MissingNode.getInstance();
         }
     }

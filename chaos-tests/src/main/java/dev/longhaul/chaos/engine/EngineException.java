@@ -1,10 +1,13 @@
 package dev.longhaul.chaos.engine;
 
+import org.apiguardian.api.API;
 import java.util.concurrent.Callable;
 
 /** The engine cannot do what is needed; the message says what, and the cure where there is one. */
 public final class EngineException extends RuntimeException {
     private static final long serialVersionUID = 1L;
+
+    private boolean missingProgram;
 
     public EngineException(String message) {
         super(message);
@@ -12,6 +15,19 @@ public final class EngineException extends RuntimeException {
 
     EngineException(String message, Throwable cause) {
         super(message, cause);
+    }
+
+    /** Returns the failure for a program that this host lacks, which is no mistake in the user's files. */
+    @API(status = API.Status.INTERNAL)
+    public static EngineException missingProgram(String message) {
+        EngineException missing = new EngineException(message);
+        missing.missingProgram = true;
+        return missing;
+    }
+
+    @API(status = API.Status.INTERNAL)
+    public boolean isMissingProgram() {
+        return missingProgram;
     }
 
     /** Does something; whatever Testcontainers and its client throw becomes this kind, with the reason that lies deepest. */

@@ -1,5 +1,7 @@
 package dev.longhaul.chaos.experiment;
 
+import dev.longhaul.results.record.RunEvent;
+import dev.longhaul.text.Warnings;
 import dev.longhaul.chaos.cluster.Backend;
 import dev.longhaul.chaos.cluster.Operator;
 import dev.longhaul.chaos.engine.EngineException;
@@ -265,8 +267,10 @@ public final class Experiment {
     /** The engine decided the links. From here on, the run is the one that its repeat command describes. */
     private void settleLinks(Backend backend) {
         try {
+            List<String> warnings = config.warnings();
             config = config.withLinks()
                     .apply(backend.description().packets() ? LinkServer.PACKETS : LinkServer.LONGHAUL);
+            warnings.forEach(config::warn);
             plan = Plan.of(config);
         } catch (RuntimeException changedFile) {
             backend.close();
@@ -311,7 +315,8 @@ public final class Experiment {
                 .toList();
         ObjectiveText.warnings(header.running(), unpolled).stream().map(TerminalText::paragraph)
                 .forEach(console::block);
-        config.systems().forEach(system -> system.warnings().forEach(console::line));
+        config.systems().forEach(system -> system.warnings().forEach(config::warn));
+        config.warnings().stream().limit(Warnings.MAX).map(RunEvent.Note::input).forEach(writer::accept);
         boolean simulated = backend.description().simulated();
         long nanos = host.remaining(config.budget());
         long begun = backend.now();

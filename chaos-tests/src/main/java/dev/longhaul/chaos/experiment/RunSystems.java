@@ -1,5 +1,8 @@
 package dev.longhaul.chaos.experiment;
 
+import dev.longhaul.chaos.schedule.Action;
+import dev.longhaul.chaos.engine.Images;
+import dev.longhaul.chaos.engine.Engine;
 import dev.longhaul.chaos.cluster.Backend;
 import dev.longhaul.chaos.cluster.Cluster;
 import dev.longhaul.chaos.cluster.ClusterFailure;
@@ -99,6 +102,17 @@ public final class RunSystems {
             missing.forEach((system, why) -> {
                 throw new BadChoice("systems", system, why);
             });
+        }
+        config.operatorSteps().forEach(step -> step.text(Action.IMAGE).ifPresent(image -> pull(config, step, image)));
+    }
+
+    private static void pull(RunConfig config, Action step, String image) {
+        try {
+            Images.anyOf(Engine.find(), List.of(image), "check the name, or load the image");
+        } catch (EngineException absent) {
+            throw image.equals(config.settings().get("upgrade.to"))
+                    ? new BadChoice("upgrade.to", image, absent.getMessage())
+                    : step.fields().error(Action.IMAGE, absent.getMessage());
         }
     }
 

@@ -3,6 +3,7 @@ package dev.longhaul.chaos.kubernetes;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.longhaul.chaos.compose.YamlLimits;
 import dev.longhaul.chaos.engine.EngineException;
 import java.util.ArrayList;
 import java.util.List;
@@ -10,7 +11,6 @@ import java.util.Locale;
 import java.util.stream.Stream;
 import java.util.stream.StreamSupport;
 import org.yaml.snakeyaml.LoaderOptions;
-import org.yaml.snakeyaml.Yaml;
 import org.yaml.snakeyaml.constructor.SafeConstructor;
 import org.yaml.snakeyaml.error.MarkedYAMLException;
 import org.yaml.snakeyaml.error.YAMLException;
@@ -28,13 +28,16 @@ final class Documents extends SafeConstructor {
     static List<JsonNode> parse(String source, String text) {
         List<JsonNode> documents = new ArrayList<>();
         try {
-            new Yaml(new Documents()).loadAll(text).forEach(one -> documents.add(JSON.valueToTree(one)));
+            YamlLimits.forEach(source, text,
+                    node -> documents.add(JSON.valueToTree(new Documents().constructDocument(node))));
             return documents;
         } catch (YAMLException | IllegalArgumentException invalid) {
             // The parser's message quotes the line, which may hold a secret.
             throw new EngineException(source + ": invalid YAML" + (invalid instanceof MarkedYAMLException marked
                     ? " in line " + (marked.getProblemMark().getLine() + 1)
-                    : ""));
+                    : invalid.getMessage().matches("(?s).*(exceeds the limit|Nesting Depth).*")
+                            ? ": a document is larger than 3 MiB, or nested more than 50 levels deep"
+                            : ""));
         }
     }
 

@@ -1,5 +1,6 @@
 package dev.longhaul.chaos.kubernetes;
 
+import dev.longhaul.chaos.compose.YamlLimits;
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.longhaul.chaos.compose.Secrets;
 import dev.longhaul.chaos.engine.EngineException;
@@ -52,6 +53,9 @@ public record Release(String name, String namespace, Optional<String> chart, Opt
             try {
                 objects.addAll(Documents.parse("Helm's output", Tool.run("", helm(System.getenv()))));
             } catch (EngineException rejected) {
+                if (rejected.isMissingProgram()) {
+                    throw rejected;
+                }
                 throw new EngineException("Helm did not render " + chart.get() + ": " + secrets.values().stream()
                         .sorted(Comparator.comparingInt(String::length).reversed())
                         .reduce(rejected.getMessage(), (text, secret) -> text.replace(secret, "***"))
@@ -94,10 +98,6 @@ public record Release(String name, String namespace, Optional<String> chart, Opt
     }
 
     private static List<JsonNode> read(Path file) {
-        try {
-            return Documents.parse(file.toString(), Files.readString(file));
-        } catch (IOException unreadable) {
-            throw new EngineException(file + (Files.exists(file) ? ": not a readable text file" : ": no such file"));
-        }
+        return Documents.parse(file.toString(), YamlLimits.read(file));
     }
 }

@@ -1,5 +1,6 @@
 package dev.longhaul.chaos.kubernetes;
 
+import dev.longhaul.chaos.compose.YamlLimits;
 import dev.longhaul.chaos.engine.EngineException;
 import java.io.IOException;
 import java.io.InputStream;
@@ -55,7 +56,7 @@ final class Tool {
         try {
             return ProcessBuilder.startPipeline(List.of(pipeline));
         } catch (IOException absent) {
-            throw new EngineException(
+            throw EngineException.missingProgram(
                     "cannot run '" + pipeline[0].command().get(0) + "'. Install it, and add it to PATH");
         }
     }
@@ -77,7 +78,10 @@ final class Tool {
     private static CompletableFuture<String> read(InputStream stream) {
         return CompletableFuture.supplyAsync(() -> {
             try (stream) {
-                return new String(stream.readAllBytes(), StandardCharsets.UTF_8);
+                // The extra byte shows the parser that the output is too long.
+                byte[] start = stream.readNBytes(YamlLimits.MAX_BYTES + 1);
+                stream.transferTo(OutputStream.nullOutputStream());
+                return new String(start, StandardCharsets.UTF_8);
             } catch (IOException killed) {
                 return "";
             }

@@ -1,17 +1,21 @@
 package dev.longhaul.chaos.procedure;
 
-import dev.longhaul.chaos.cluster.NodeControl;
 import dev.longhaul.chaos.schedule.Action;
 import dev.longhaul.chaos.schedule.Action.Verb;
 import dev.longhaul.chaos.schedule.Placement;
 import dev.longhaul.chaos.schedule.Procedure;
 import dev.longhaul.regions.Fields;
+import java.util.ArrayDeque;
+import java.util.Deque;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.BiConsumer;
+import java.util.function.Function;
 
-/** Checks a procedure and all that it calls against a cluster, before the first step changes anything. */
+/** Resolves the procedures that steps call, and visits all steps before the first one changes anything. */
 final class Calls {
 
     static final String STEP_DOWN = "step-down";
@@ -19,41 +23,63 @@ final class Calls {
     private static final int MAX_STEPS = 10_000;
     private static final Set<Verb> AIMED = Set.of(Verb.STOP, Verb.CLEAN_RESTART, Verb.REQUEST, Verb.RUN);
 
-    private final NodeControl control;
+    private final Function<String, Optional<Fields>> definitions;
     private final Placement placement;
     private final Map<String, Optional<Procedure>> named = new HashMap<>();
+    private final Deque<String> callers = new ArrayDeque<>();
     private int checked;
 
-    Calls(NodeControl control, Placement placement) {
-        this.control = control;
+    Calls(Function<String, Optional<Fields>> definitions, Placement placement) {
+        this.definitions = definitions;
         this.placement = placement;
+    }
+
+    private static Optional<String> name(Action action) {
+        return action.verb() == Verb.STEP_DOWN ? Optional.of(STEP_DOWN) : action.text("name");
     }
 
     /** Returns the procedure of the descriptor that a step runs. */
     Optional<Procedure> of(Action action) {
-        Optional<String> name = action.verb() == Verb.STEP_DOWN ? Optional.of(STEP_DOWN) : action.text("name");
-        return name.flatMap(key -> named.computeIfAbsent(key,
-                any -> control.requests().procedure(key).map(fields -> Procedure.read(fields, placement))));
+        return name(action).flatMap(key -> named.computeIfAbsent(key,
+                any -> definitions.apply(key).map(this::read)));
     }
 
-    /** @param aimed whether the caller gives the steps a default target */
-    void check(Procedure procedure, boolean aimed, int depth) {
+    Procedure read(Fields definition) {
+        return Procedure.read(definition, placement);
+    }
+
+    /**
+     * Checks the targets and calls of a procedure, and of all that it calls.
+     *
+     * @param outer the default targets that the caller gives the steps
+     * @param visitor gets each step in order, with its own targets or else the caller's
+     */
+    void check(Procedure procedure, List<String> outer, BiConsumer<Action, List<String>> visitor) {
         for (Action action : procedure.actions()) {
             Fields step = action.fields();
-            boolean hasTarget = aimed || !action.targets().isEmpty();
-            if (depth > MAX_DEPTH || ++checked > MAX_STEPS) {
-                throw step.error(step.keys().get(0), "procedures call each other too often. Remove the recursion.");
+            List<String> targets = action.targets().isEmpty() ? outer : action.targets();
+            if (callers.size() > MAX_DEPTH || ++checked > MAX_STEPS) {
+                throw action.error("procedures may call each other " + MAX_DEPTH + " levels deep, with " + MAX_STEPS
+                        + " steps in all. Use fewer calls.");
             }
-            if (!hasTarget && AIMED.contains(action.verb())) {
-                throw step.error(step.keys().get(0),
-                        "'" + action.verb().word() + "' needs a target. Add one, such as 'leader'.");
+            if (targets.isEmpty() && AIMED.contains(action.verb())) {
+                throw action.error("'" + action.verb().word() + "' needs a target. Add one, such as 'leader'.");
             }
+            visitor.accept(action, targets);
             if (action.verb() == Verb.PROCEDURE && of(action).isEmpty() && !action.isSet("optional")) {
                 throw step.error("name", "the system has no procedure with this name. Add it under 'procedures'.");
             }
-            control.requests().check(step);
-            action.text(Action.IMAGE).ifPresent(control::pull);
-            of(action).ifPresent(called -> check(called, hasTarget || action.verb() == Verb.STEP_DOWN, depth + 1));
+            of(action).ifPresent(called -> {
+                String name = name(action).orElseThrow();
+                if (callers.contains(name)) {
+                    throw action.error("the procedure '" + name + "' calls itself (" + String.join(" > ", callers)
+                            + " > " + name + "). Remove the recursion.");
+                }
+                callers.addLast(name);
+                check(called, targets.isEmpty() && action.verb() == Verb.STEP_DOWN ? List.of("leader") : targets,
+                        visitor);
+                callers.removeLast();
+            });
         }
     }
 }

@@ -67,9 +67,12 @@ public final class ProcedurePlayer {
         control = cluster.control().orElseThrow(() -> StepFailure.mistake(UNSUPPORTED));
         timers = new Timers(cluster);
         log = new StepLog(cluster, control, title);
-        calls = new Calls(control, placement(cluster));
+        calls = new Calls(control.requests()::procedure, placement(cluster));
         try {
-            calls.check(procedure, false, 0);
+            calls.check(procedure, List.of(), (action, targets) -> {
+                control.requests().check(action.fields());
+                action.text(Action.IMAGE).ifPresent(control::pull);
+            });
         } catch (ProfileException | ClusterFailure wrong) {
             throw StepFailure.mistake(wrong.getMessage());
         }

@@ -1,5 +1,6 @@
 package dev.longhaul.chaos.published;
 
+import dev.longhaul.text.Warnings;
 import dev.longhaul.text.Durations;
 import dev.longhaul.text.Nearest;
 import dev.longhaul.text.NumberText;
@@ -101,7 +102,7 @@ record Line(String file, int number, Map<String, String> fields) {
     /** @param text that stands for the column's field */
     int whole(String column, String text) {
         NumberText.thousands(text)
-                .ifPresent(remark -> System.err.println("longhaul: " + wrong(column, remark).getMessage()));
+                .ifPresent(remark -> Warnings.add(wrong(column, remark).getMessage()));
         try {
             return new BigDecimal(text).intValueExact();
         } catch (ArithmeticException | NumberFormatException e) {

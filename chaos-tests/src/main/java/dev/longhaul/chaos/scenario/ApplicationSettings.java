@@ -1,5 +1,6 @@
 package dev.longhaul.chaos.scenario;
 
+import dev.longhaul.chaos.application.Application;
 import dev.longhaul.chaos.application.ClientPolicy;
 import dev.longhaul.text.NumberText;
 import java.util.List;
@@ -17,7 +18,8 @@ final class ApplicationSettings {
             .help("The [operations](application.md) to measure one by one, or `mix`. By default, Longhaul measures the"
                     + " latency of every operation, and the throughput of the mix.");
     static final Setting<Map<String, Double>> MIX = of("mix", "WEIGHTS", ApplicationSettings::mix)
-            .shownDefault(FROM_SYSTEM).help("The weight of each operation, such as `read=9,login=1`.");
+            .shownDefault(FROM_SYSTEM)
+            .help("The weight of each operation, such as `read=9,login=1` or `read=90%,login=10%`. 0 leaves it out.");
     static final Setting<Rate> RATE = of("rate", "RATE", ApplicationSettings::rate)
             .help("Runs failovers, partitions and schedules "
                     + "[under the application's load](../guides/measure-applications.md): requests per"
@@ -89,16 +91,18 @@ final class ApplicationSettings {
     }
 
     private static Map<String, Double> mix(String name, String text) {
-        Map<String, Double> weights = new TreeMap<>();
+        Map<String, String> weights = new TreeMap<>();
         for (String word : Parsers.words(name, text)) {
             String[] sides = word.split("=", 2);
-            double weight = sides.length == 1 ? 1 : NumberText.decimal(sides[1].strip()).orElse(0);
-            if (weight < 1e-3 || weight > 1e6 || weights.put(sides[0].strip(), weight) != null) {
-                throw new BadChoice(name, word, "invalid weight. Give each operation one number from 0.001 to"
-                        + " 1000000, as in read=9,write=1.");
+            if (weights.put(sides[0].strip(), sides.length == 1 ? "1" : sides[1].strip()) != null) {
+                throw new BadChoice(name, word, "this operation has two weights. Keep only one.");
             }
         }
-        return weights;
+        try {
+            return Application.weights(weights);
+        } catch (IllegalArgumentException invalid) {
+            throw new BadChoice(name, text, invalid.getMessage());
+        }
     }
 
     private static ClientPolicy.Backoff backoff(String name, String text) {

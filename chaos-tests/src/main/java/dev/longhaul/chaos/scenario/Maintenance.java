@@ -1,5 +1,11 @@
 package dev.longhaul.chaos.scenario;
 
+import dev.longhaul.chaos.procedure.ProcedureCheck;
+import dev.longhaul.chaos.schedule.Action;
+import dev.longhaul.regions.World;
+import dev.longhaul.text.Warnings;
+import dev.longhaul.text.Nearest;
+import java.util.ArrayList;
 import dev.longhaul.chaos.engine.ImageNames;
 import dev.longhaul.chaos.procedure.ProcedurePlayer;
 import dev.longhaul.chaos.schedule.Procedure;
@@ -109,28 +115,64 @@ final class Maintenance {
 
     /** Returns why a system cannot run a schedule's operator steps. */
     static Optional<String> refusal(SystemChoice system, ScheduleChoice choice) {
-        Procedure procedure = choice instanceof ScheduleChoice.Given given
-                ? given.schedule().procedure()
-                : Procedure.NONE;
-        if (system.isOwnNode()) {
+        Procedure procedure = procedure(choice);
+        if (!isOperable(system)) {
             return Optional.of(ProcedurePlayer.UNSUPPORTED).filter(any -> !procedure.isEmpty());
         }
-        return procedure.calls().stream()
-                .filter(name -> !system.described().orElseThrow().descriptor().procedures().named().containsKey(name))
-                .findFirst().map(name -> system.name() + " has no procedure '" + name + "' under 'procedures'");
+        return procedure.actions().stream()
+                .filter(action -> ProcedureCheck.missing(action, system.described().orElseThrow()).isPresent())
+                .findFirst().map(action -> system.name() + " has no procedure '" + action.fields().text("name")
+                        + "' under 'procedures'");
+    }
+
+    private static Procedure procedure(ScheduleChoice choice) {
+        return choice instanceof ScheduleChoice.Given given ? given.schedule().procedure() : Procedure.NONE;
+    }
+
+    private static boolean isOperable(SystemChoice system) {
+        return !system.isOwnNode() && system.packaging().takesSteps();
+    }
+
+    /** Checks the operator steps that a run executes, and returns them. */
+    static List<Action> steps(List<SystemChoice> systems, List<World> worlds, List<ScheduleChoice> schedules) {
+        List<Action> steps = new ArrayList<>();
+        for (ScheduleChoice choice : schedules) {
+            systems.stream().filter(system -> !procedure(choice).isEmpty() && refusal(system, choice).isEmpty())
+                    .forEach(system -> worlds.stream().filter(choice::isFor).forEach(world -> steps.addAll(
+                            ProcedureCheck.of(procedure(choice), system.described().orElseThrow(),
+                                    system.place(world)))));
+        }
+        return steps;
     }
 
     /** Refuses operator steps that no system of the run can take, and gives the others a light workload. */
-    static void check(SettingValues values, List<SystemChoice> systems, List<ScheduleChoice> schedules) {
+    static void check(SettingValues values, List<SystemChoice> systems, List<World> worlds,
+            List<ScheduleChoice> schedules) {
         for (ScheduleChoice choice : schedules) {
-            if (choice instanceof ScheduleChoice.Given given && !given.schedule().procedure().isEmpty()) {
+            if (!procedure(choice).isEmpty()) {
                 // Starting containers loads the host, and a backlog of requests would then look like an outage.
                 values.defaultTo(Settings.CLIENT_RATE, "5");
             }
             if (systems.stream().allMatch(system -> refusal(system, choice).isPresent())) {
+                if (isOperable(systems.get(0)) && !isChosen(values)) {
+                    // The user's own file has a line to name.
+                    ProcedureCheck.of(procedure(choice), systems.get(0).described().orElseThrow(),
+                            systems.get(0).place(worlds.get(0)));
+                }
                 throw new BadChoice(Settings.SYSTEMS.name(), systems.get(0).name(),
                         refusal(systems.get(0), choice).orElseThrow() + ". See docs/reference/procedures.md.");
             }
         }
+        steps(systems, worlds, schedules);
+        systems.stream().filter(Maintenance::isOperable)
+                .forEach(system -> ProcedureCheck.warnings(system.described().orElseThrow()).forEach(Warnings::add));
+    }
+
+    /** Returns a warning if the remedy names no system of the run. */
+    static Optional<String> unusedRemedy(SettingValues values, List<SystemChoice> systems) {
+        List<String> names = systems.stream().map(SystemChoice::name).toList();
+        return values.find(REMEDY).map(text -> text.split(": ", 2)[0]).filter(name -> !names.contains(name))
+                .map(name -> "the remedy is ignored, because the run has no system '" + name + "'"
+                        + Nearest.hint(name, names) + " (systems: " + String.join(", ", names) + ")");
     }
 }

@@ -1,5 +1,6 @@
 package dev.longhaul.chaos.scenario;
 
+import dev.longhaul.text.Warnings;
 import dev.longhaul.chaos.cluster.Backend;
 import dev.longhaul.chaos.engine.ImageNames;
 import dev.longhaul.chaos.engine.LinkServer;
@@ -67,7 +68,7 @@ final class ProxyChoice {
         }
         String reason = "-Dlinks=" + values.get(Settings.LINKS) + " does not support packet loss";
         Optional<World> lossless = world.withoutMeasuredLoss(reason);
-        lossless.ifPresent(any -> System.err.println("longhaul: warning: the loss columns and lost pings of topology "
+        lossless.ifPresent(any -> Warnings.add("the loss columns and lost pings of topology "
                 + world.name() + " are ignored, because " + reason + ". To apply the loss, remove that property."));
         return lossless.orElse(world);
     }

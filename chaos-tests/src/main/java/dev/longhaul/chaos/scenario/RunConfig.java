@@ -1,5 +1,7 @@
 package dev.longhaul.chaos.scenario;
 
+import dev.longhaul.text.Warnings;
+import dev.longhaul.chaos.schedule.Action;
 import dev.longhaul.chaos.cluster.NodeTuning;
 import dev.longhaul.chaos.engine.ImageNames;
 import dev.longhaul.chaos.engine.LinkServer;
@@ -50,6 +52,22 @@ public record RunConfig(SettingValues values, List<World> worlds, List<SystemCho
     /** The value of a setting, or empty if the user gave none and there is no default. */
     public <T> Optional<T> find(Setting<T> setting) {
         return values.find(setting);
+    }
+
+    /** The operator steps that the run executes, with those of the procedures that they call. */
+    public List<Action> operatorSteps() {
+        return Maintenance.steps(systems, worlds, schedules);
+    }
+
+    /** Prints a warning about a doubtful input, and keeps it for the report. */
+    public void warn(String text) {
+        Warnings.add(text);
+        values.warnings.add(text);
+    }
+
+    /** The warnings about this run's inputs. */
+    public List<String> warnings() {
+        return List.copyOf(values.warnings);
     }
 
     public long seed() {

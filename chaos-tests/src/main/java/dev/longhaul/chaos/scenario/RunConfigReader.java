@@ -1,5 +1,6 @@
 package dev.longhaul.chaos.scenario;
 
+import dev.longhaul.text.Warnings;
 import dev.longhaul.chaos.cluster.Backend;
 import dev.longhaul.chaos.cluster.NodeParameter;
 import dev.longhaul.chaos.cluster.NodeTuning;
@@ -43,6 +44,7 @@ final class RunConfigReader {
     private Set<TrialKind> faults = Set.of();
     private List<ScheduleChoice> schedules = List.of();
     private ImageNames images = ImageNames.DEFAULTS;
+    private Map<String, Scenario.Given> fromFile = Map.of();
 
     RunConfigReader(SettingValues values, String commandWithoutSeed, Function<LinkServer, RunConfig> withLinks) {
         this.values = values;
@@ -170,7 +172,7 @@ final class RunConfigReader {
         boolean hasTopology = values.has(Settings.REGIONS) || values.has(Settings.SITES);
         worlds = hasTopology ? TopologyChoices.of(values) : List.of();
         Scenario header = ScheduleReader.withoutSteps(file, Settings.IN_FILES);
-        Map<String, Scenario.Given> fromFile = takeValues(header);
+        fromFile = takeValues(header);
         try {
             List<SystemChoice> chosen = SystemChoices.of(values);
             if (!hasTopology) {
@@ -292,7 +294,10 @@ final class RunConfigReader {
         values.defaultTo(Settings.SEED, Long.toString(defaultSeed));
         values.validate();
         systems = ApplicationChoices.apply(values, Maintenance.apply(values, systems));
-        Maintenance.check(values, systems, schedules);
+        Maintenance.check(values, systems, worlds, schedules);
+        Optional<Scenario.Given> remedy = Optional.ofNullable(fromFile.get(Maintenance.REMEDY.name()));
+        Maintenance.unusedRemedy(values, systems).ifPresent(text -> Warnings
+                .add(remedy.map(given -> given.refusal().apply(text).getMessage()).orElse("-Dremedy: " + text)));
         Map<String, Long> objectives = new TreeMap<>();
         for (Setting<Long> objective : Settings.OBJECTIVES) {
             values.find(objective).ifPresent(

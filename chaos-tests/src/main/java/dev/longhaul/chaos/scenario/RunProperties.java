@@ -1,5 +1,6 @@
 package dev.longhaul.chaos.scenario;
 
+import dev.longhaul.text.Warnings;
 import dev.longhaul.chaos.engine.LinkServer;
 import dev.longhaul.chaos.system.ComposeFile;
 import dev.longhaul.regions.CloudSites;
@@ -129,8 +130,9 @@ public final class RunProperties {
     /** An error names the property as the user typed it. */
     private RunConfig read(String program, Function<RunConfigReader, RunConfig> reading) {
         try {
-            return reading.apply(new RunConfigReader(new SettingValues(given), commandWithoutSeed(program),
-                    links -> with(links).read(program, reading)));
+            SettingValues values = new SettingValues(given);
+            return Warnings.collecting(values.warnings::add, () -> reading.apply(new RunConfigReader(values,
+                    commandWithoutSeed(program), links -> with(links).read(program, reading))));
         } catch (BadChoice wrong) {
             if (wrong.property().equals(Settings.LINKS.name()) && !given.containsKey(wrong.property())
                     && given.containsKey(Settings.ADD.name())) {

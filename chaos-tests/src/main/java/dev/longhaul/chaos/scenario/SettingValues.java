@@ -1,5 +1,6 @@
 package dev.longhaul.chaos.scenario;
 
+import java.util.LinkedHashSet;
 import dev.longhaul.chaos.scenario.Setting.Rule;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -19,6 +20,8 @@ public final class SettingValues {
     /** The values of a run without properties. */
     static final SettingValues DEFAULTS = new SettingValues(Map.of());
 
+    /** The warnings about doubtful inputs, which the run stores for its report. */
+    final Set<String> warnings = new LinkedHashSet<>();
     private final Map<String, String> given;
     private final Map<String, String> defaults = new HashMap<>();
     private final Set<Mode> modes = new HashSet<>();
@@ -105,6 +108,7 @@ public final class SettingValues {
         SettingValues copy = new SettingValues(given);
         copy.defaults.putAll(defaults);
         copy.modes.addAll(modes);
+        copy.warnings.addAll(warnings);
         copy.unused.addAll(unused);
         copy.parsed.putAll(parsed);
         copy.override(setting, Optional.of(value));

@@ -1,5 +1,6 @@
 package dev.longhaul.chaos.schedule;
 
+import dev.longhaul.regions.ProfileException;
 import dev.longhaul.regions.Fields;
 import dev.longhaul.results.chart.Numbers;
 import java.util.List;
@@ -67,6 +68,11 @@ public record Action(Verb verb, long at, List<String> targets, long lasts, long 
 
     public Optional<String> text(String key) {
         return Optional.of(key).filter(fields::has).map(fields::text);
+    }
+
+    /** Returns an error at the key that names this step's verb or fault. */
+    public ProfileException error(String message) {
+        return fields.error(fields.has(Procedure.DO) ? Procedure.DO : "fault", message);
     }
 
     public boolean isSet(String flag) {

@@ -1,5 +1,7 @@
 package dev.longhaul.chaos.schedule;
 
+import dev.longhaul.text.Nearest;
+import java.util.function.ToLongFunction;
 import dev.longhaul.chaos.engine.ImageNames;
 import dev.longhaul.regions.Fields;
 import dev.longhaul.regions.Yaml;
@@ -27,6 +29,14 @@ public record Procedure(List<Action> actions) {
     private static final long PATIENCE = 120_000 * MILLI;
     private static final long MAX_LIMIT = 3_600_000 * MILLI;
     private static final int MAX_TARGETS = 100;
+    private static final List<String> TARGETS = List.of("leader", "follower", Action.FOLLOWERS, Action.SURVIVOR,
+            Action.OTHERS, "all");
+    /** For each verb, the other words that operators use for it. */
+    private static final Map<String, String> MEANT = Map.of("clean_restart",
+            ".*r[es]{1,2}t[ar]{1,2}t.*|reboot|reload|upgrade",
+            "stop", "shutdown|halt|drain", "wait", "sleep|await|delay", "run", "exec|execute|command|shell",
+            "step_down",
+            "transfer.*|switchover|failover|handover", "request", "ask|http|get|put|post", "procedure", "call");
 
     /** Reads one entry under a descriptor's {@code procedures}. */
     public static Procedure read(Fields definition, Placement placement) {
@@ -59,8 +69,7 @@ public record Procedure(List<Action> actions) {
     }
 
     private static Action operatorStep(Fields step, ScheduleReader reader) {
-        Action.Verb verb = Action.Verb
-                .valueOf(step.word(step.has(DO) ? DO : FAULT, Action.Verb.words()).toUpperCase(Locale.ROOT));
+        Action.Verb verb = verb(step);
         step.keys().stream().filter(key -> !verb.keys().contains(key)).findFirst().ifPresent(key -> {
             throw step.error(key,
                     "'" + verb.word() + "' does not take this key. It takes " + String.join(", ", verb.keys()) + ".");
@@ -79,11 +88,29 @@ public record Procedure(List<Action> actions) {
         grace(action);
         recipient(action);
         action.awaitsLeader();
+        Stream.of("step", "name").forEach(action::text);
         Stream.of("unplanned", "optional", "wipe", "health").forEach(action::isSet);
         if (action.text(Action.IMAGE).filter(image -> !image.matches(ImageNames.VALID)).isPresent()) {
             throw step.error(Action.IMAGE, "invalid image name. Use a name such as openbao/openbao:2.7.2.");
         }
         return action;
+    }
+
+    /** The nearest spelling of "restart" is "start", which would restart nothing. */
+    private static Action.Verb verb(Fields step) {
+        String key = step.has(DO) ? DO : FAULT;
+        String written = step.text(key);
+        String word = written.toLowerCase(Locale.ROOT).replaceAll("[-_ ]", "");
+        if (Action.Verb.words().stream().noneMatch(verb -> verb.replace("_", "").equals(word))) {
+            Stream<String> meant = MEANT.entrySet().stream().filter(entry -> word.matches(entry.getValue()))
+                    .map(entry -> "; did you mean '" + entry.getKey() + "'?");
+            Stream.concat(meant, ScheduleReader.form(written).map(form -> ". It is a fault, so write 'fault: " + written
+                    + "'").stream()).findFirst().ifPresent(hint -> {
+                        throw step.error(key, step.value(key).place(), "unknown value '" + written + "'" + hint
+                                + " (valid values: " + String.join(", ", Action.Verb.words()) + ")");
+                    });
+        }
+        return Action.Verb.valueOf(step.word(key, Action.Verb.words()).toUpperCase(Locale.ROOT));
     }
 
     /** Returns the time between a step's stop signal and its kill. */
@@ -122,12 +149,18 @@ public record Procedure(List<Action> actions) {
         List<String> words = step.value(key) instanceof Yaml.Sequence
                 ? step.texts(key, 1, MAX_TARGETS)
                 : List.of(step.text(key));
+        String valid = String.join(", ", TARGETS) + ", node N, region NAME"
+                + (reader.hasServices() ? ", service NAME" : "");
         return words.stream().map(word -> {
-            if (word.matches("(?i)(the )?(client|between|from|minority|majority)\\b.*")) {
-                throw step.errorAt(key, word, "an operator step cannot have this target. Use leader, follower, all, "
-                        + String.join(", ", Action.GROUPS) + ", node N, region NAME or service NAME.");
+            String spelled = ScheduleReader.spelled(word);
+            if (spelled.matches("(client|between|from|minority|majority|quorum)\\b.*")) {
+                throw step.errorAt(key, word,
+                        "an operator step cannot have this target (valid targets: " + valid + ")");
             }
-            return Action.GROUPS.contains(word) ? word : reader.target(step, word, FaultForm.ALL.get("kill")).text();
+            return Action.GROUPS.contains(spelled)
+                    ? spelled
+                    : reader.target(step, word, FaultForm.ALL.get("kill"),
+                            Nearest.hint(spelled, TARGETS) + " (valid targets: " + valid + ")").text();
         }).toList();
     }
 
@@ -139,10 +172,26 @@ public record Procedure(List<Action> actions) {
         return actions.stream().flatMap(action -> action.fault().stream()).toList();
     }
 
-    /** Returns the names of the descriptor's procedures that this one needs. */
-    public List<String> calls() {
-        return actions.stream().filter(action -> action.verb() == Action.Verb.PROCEDURE && !action.isSet("optional"))
-                .map(action -> action.fields().text("name")).toList();
+    /**
+     * Returns the nanoseconds that the times in the steps add up to.
+     *
+     * @param called the time that a step spends in a procedure that it calls
+     * @throws dev.longhaul.regions.ProfileException at the first step that ends after the limit of a schedule
+     */
+    public long requireLength(ToLongFunction<Action> called, int nodes) {
+        long now = 0;
+        long end = 0;
+        for (Action action : actions) {
+            now = Math.max(now, action.fault().map(Schedule.Step::latest).orElse(action.at()))
+                    + called.applyAsLong(action) + action.fault().map(step -> (nodes - 1) * step.each()).orElse(0L);
+            end = Math.max(end, now + Math.max(0, action.fault().map(Schedule.Step::lasts).orElse(action.lasts())));
+            // The 'for' of a stop or a fault runs during the next steps.
+            now += action.verb() == Action.Verb.STOP ? 0 : action.lasts();
+            if (end > ScheduleReader.LONGEST) {
+                throw action.error(ScheduleReader.TOO_LONG);
+            }
+        }
+        return end;
     }
 
     /** Estimates the nanoseconds that the steps take, for planning. */

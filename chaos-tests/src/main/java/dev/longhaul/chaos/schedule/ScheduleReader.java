@@ -38,6 +38,8 @@ public final class ScheduleReader {
     static final String SERVICE = "service ";
     static final int MOST_STEPS = 1000;
     static final long LONGEST = 24 * 3600_000_000_000L;
+    static final String TOO_LONG = "this step ends more than 24 h after the start, which is the limit of a schedule."
+            + " Shorten the times, or split the schedule.";
     private static final String SYSTEM = "system";
     private static final String REMEDY = "remedy";
     /** Keys for what the command line calls otherwise. */
@@ -157,9 +159,13 @@ public final class ScheduleReader {
         Procedure procedure = ordered
                 ? Procedure.read(fields.list("schedule", 1, MOST_STEPS, Procedure.KEYS), this)
                 : Procedure.NONE;
+        procedure.requireLength(action -> 0, nodes());
         List<Step> steps = new ArrayList<>(procedure.faults());
         for (Fields step : withSteps && !ordered ? fields.list("schedule", 1, MOST_STEPS, STEP) : List.<Fields>of()) {
             steps.add(step(step));
+            if (end(steps.get(steps.size() - 1)) > LONGEST) {
+                throw step.error("at", TOO_LONG);
+            }
             if (lastsToTheEnd(step) && !fields.has("length")) {
                 throw step.error("for", "the fault lasts to the end, but the file does not say when that is. Add"
                         + " 'length' at the top level, such as 'length: 60s'.");
@@ -218,11 +224,16 @@ public final class ScheduleReader {
         }
     }
 
+    private int nodes() {
+        return worlds.stream().mapToInt(world -> world.nodes().size()).max().orElse(1);
+    }
+
+    private long end(Step step) {
+        return step.latest() + Math.max(0, step.lasts()) + (nodes() - 1) * step.each();
+    }
+
     private long length(List<Step> steps) {
-        int nodes = worlds.stream().mapToInt(world -> world.nodes().size()).max().orElse(1);
-        long end = steps.stream()
-                .mapToLong(step -> step.latest() + Math.max(0, step.lasts()) + (nodes - 1) * step.each())
-                .max().orElse(0);
+        long end = steps.stream().mapToLong(this::end).max().orElse(0);
         if (!fields.has("length")) {
             return end + AFTERMATH;
         }
@@ -324,13 +335,24 @@ public final class ScheduleReader {
                 : Which.AROUND;
     }
 
-    Target target(Fields step, String text, FaultForm form) {
+    boolean hasServices() {
+        return !placement.serviceNames().isEmpty();
+    }
+
+    private Target target(Fields step, String text, FaultForm form) {
+        // The nearest spelling of "followers" means one node.
+        return target(step, text, form, (Action.GROUPS.contains(spelled(text))
+                ? ". Only operator steps take it"
+                : Nearest.hint(text, TARGETS)) + " (valid targets: " + String.join(", ", TARGETS)
+                + ", node N, region NAME, client REGION" + (hasServices() ? ", service NAME)" : ")"));
+    }
+
+    /** @param help follows the error for an unknown target */
+    Target target(Fields step, String text, FaultForm form, String help) {
         Optional<Target> parsed = service(step, spelled(text))
                 .or(() -> Target.parse(Aliases.WORDS.resolve(spelled(text), TARGETS)));
         if (parsed.isEmpty()) {
-            throw step.error(TARGET, "unknown target '" + text + "'" + Nearest.hint(text, TARGETS) + " (valid targets: "
-                    + String.join(", ", TARGETS) + ", node N, region NAME, client REGION"
-                    + (placement.serviceNames().isEmpty() ? ")" : ", service NAME)"));
+            throw step.error(TARGET, "unknown target '" + text + "'" + help);
         }
         Target target = parsed.get();
         Optional<Which> links = form.which(links(step, form));
@@ -356,7 +378,7 @@ public final class ScheduleReader {
     }
 
     /** The word before a name in small letters, and a blank between the two. */
-    private static String spelled(String target) {
+    static String spelled(String target) {
         Matcher words = TARGET_WORDS.matcher(target);
         return words.matches() ? (words.group(1).toLowerCase(Locale.ROOT) + " " + words.group(2)).strip() : target;
     }

@@ -175,7 +175,10 @@ final class ApplicationForms {
             throw fields.error("mix", "the mix is empty. Give weights such as {read: 9, write: 1}.");
         }
         weights.keys().forEach(name -> requireKnown(weights, name, name, names));
-        return weights.keys().stream().collect(Collectors.toMap(name -> name, name -> weights.number(name, 1e-3, 1e6)));
+        weights.keys().forEach(name -> Forms.told(weights, name, weights.value(name).place(),
+                () -> Application.weight(name, weights.text(name))));
+        return Forms.told(fields, "mix", fields.value("mix").place(), () -> Application
+                .weights(weights.keys().stream().collect(Collectors.toMap(name -> name, weights::text))));
     }
 
     private static void requireKnown(Fields where, String key, String name, List<String> names) {

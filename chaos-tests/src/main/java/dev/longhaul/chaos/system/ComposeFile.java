@@ -1,5 +1,6 @@
 package dev.longhaul.chaos.system;
 
+import dev.longhaul.regions.Fields;
 import dev.longhaul.chaos.compose.ComposeStack;
 import dev.longhaul.chaos.compose.Platform;
 import dev.longhaul.chaos.engine.EngineException;
@@ -105,6 +106,35 @@ public record ComposeFile(ComposeStack stack, String topology, long failover, Ma
     @Override
     public Optional<String> defaultTopology() {
         return Optional.of(topology);
+    }
+
+    @Override
+    public boolean takesSteps() {
+        return stack.platform().isEmpty();
+    }
+
+    @Override
+    public List<Integer> members(int nodes) {
+        return leaderAt.isEmpty() ? allEndpoints() : leaderAt.stream().map(Endpoint::node).distinct().toList();
+    }
+
+    @Override
+    public void checkStep(Fields step, List<Integer> nodes) {
+        Stream.of("files", "change").filter(step::has).findFirst().ifPresent(key -> {
+            throw step.error(key, "a Compose service does not take this key. To edit a file on a writable mount, use a"
+                    + " 'run' step before the stop.");
+        });
+        if (step.has("arguments") && step.value("arguments") instanceof Yaml.Sequence list && !list.items().isEmpty()) {
+            // A target such as 'leader' can mean any member.
+            List<Integer> possible = nodes.isEmpty() ? members(0) : nodes;
+            List<String> bare = possible.stream().map(services()::get)
+                    .filter(name -> !stack.project().named(name).get(0).definition().path("command").isArray())
+                    .toList();
+            if (bare.size() >= (nodes.isEmpty() ? possible.size() : 1)) {
+                throw step.error("arguments", "the service '" + bare.get(0) + "' has no 'command' to append these to."
+                        + " Add one to the Compose file, or use 'environment'.");
+            }
+        }
     }
 
     @Override

@@ -101,7 +101,7 @@ final class ComposeReader {
         try {
             return ComposeProject.load(directory.map(source::in).orElse(source));
         } catch (EngineException rejected) {
-            throw file.error(ComposeFile.KEY, rejected.getMessage());
+            throw Forms.rejected(file, ComposeFile.KEY, rejected);
         }
     }
 

@@ -1,5 +1,6 @@
 package dev.longhaul.chaos.system;
 
+import java.util.Set;
 import com.fasterxml.jackson.core.JsonPointer;
 import dev.longhaul.chaos.cluster.ClusterFailure;
 import dev.longhaul.chaos.cluster.OperatorRequests;
@@ -22,6 +23,8 @@ import java.util.stream.Stream;
 /** Runs the requests and commands of operator steps, in the syntax of the descriptor's setup. */
 final class DescribedOperator implements OperatorRequests {
 
+    static final String NO_SUCH_TEXT = "none of the descriptor's 'files' has this text. Copy it exactly, without"
+            + " variables.";
     private static final String RUN = "run";
     private static final String ASK = "ask";
     private static final int MAX_CHANGES = 20;
@@ -67,25 +70,31 @@ final class DescribedOperator implements OperatorRequests {
     public void check(Fields step) {
         Map<String, String> values = variables(members().get(0), any -> true);
         promised.forEach(values::putIfAbsent);
-        if (step.has(ASK)) {
-            request(step, values).keep().keySet().forEach(name -> promised.put(ClusterNames.SECRET + name, ""));
-        }
-        command(step, values);
-        prints(step);
-        words(step, "arguments", values);
-        texts(step, "files", values);
+        read(cluster.system, step, values).forEach(name -> promised.put(ClusterNames.SECRET + name, ""));
         Stream.of("environment", "headers").forEach(key -> texts(step, key, values).forEach((name, value) -> {
             if (SECRET_NAME.matcher(name).find() && value.length() >= MIN_SECRET) {
                 names.hide(value);
             }
         }));
-        changes(step);
     }
 
-    private SetUpStep request(Fields step, Map<String, String> values) {
+    /** Reads every key of a step, and returns the names of the secrets that it keeps. */
+    static Set<String> read(SystemDescriptor system, Fields step, Map<String, String> values) {
+        command(step, values);
+        prints(step);
+        words(step, "arguments", values);
+        Stream.of("files", "environment").forEach(key -> texts(step, key, values));
+        for (Fields change : changes(step)) {
+            change.text("from");
+            Forms.template(change, "to", values.keySet());
+        }
+        return step.has(ASK) ? request(system, step, values).keep().keySet() : Set.of();
+    }
+
+    private static SetUpStep request(SystemDescriptor system, Fields step, Map<String, String> values) {
         Protocol protocol = RequestForms.protocol(step);
-        if (!cluster.system.protocols().contains(protocol)) {
-            throw step.error(ASK, cluster.system.name() + " has no other " + protocol.name()
+        if (!system.protocols().contains(protocol)) {
+            throw step.error(ASK, system.name() + " has no other " + protocol.name()
                     + " request, so Longhaul cannot send one. Use 'run'.");
         }
         Map<String, JsonPointer> keep = new HashMap<>();
@@ -110,13 +119,13 @@ final class DescribedOperator implements OperatorRequests {
         return Forms.templates(step, key, values.keySet()).stream().map(word -> word.with(values)).toList();
     }
 
-    private static Map<String, String> texts(Fields step, String key, Map<String, String> values) {
+    static Map<String, String> texts(Fields step, String key, Map<String, String> values) {
         Map<String, String> texts = new HashMap<>();
         Forms.templatesByName(step, key, values.keySet()).forEach((name, text) -> texts.put(name, text.with(values)));
         return texts;
     }
 
-    private static List<Fields> changes(Fields step) {
+    static List<Fields> changes(Fields step) {
         return step.has("change") ? step.list("change", 1, MAX_CHANGES, List.of("from", "to")) : List.of();
     }
 
@@ -125,7 +134,7 @@ final class DescribedOperator implements OperatorRequests {
             throws InterruptedException {
         Map<String, String> values = variables(node, running);
         if (step.has(ASK)) {
-            return send(request(step, values), recipient, values, timeout);
+            return send(request(cluster.system, step, values), recipient, values, timeout);
         }
         try {
             Ran ran = cluster.ground.run(node, command(step, values), timeout);
@@ -167,8 +176,7 @@ final class DescribedOperator implements OperatorRequests {
             String from = change.text("from");
             String to = Forms.template(change, "to", values.keySet()).with(values);
             if (files.values().stream().noneMatch(text -> text.contains(from))) {
-                throw change.error("from",
-                        "none of the descriptor's 'files' has this text. Copy it exactly, without variables.");
+                throw change.error("from", NO_SUCH_TEXT);
             }
             files.replaceAll((path, text) -> text.replace(from, to));
         }

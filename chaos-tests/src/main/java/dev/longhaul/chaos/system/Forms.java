@@ -1,5 +1,6 @@
 package dev.longhaul.chaos.system;
 
+import dev.longhaul.chaos.engine.EngineException;
 import com.fasterxml.jackson.core.JsonPointer;
 import dev.longhaul.regions.Fields;
 import dev.longhaul.regions.ProfileException;
@@ -151,6 +152,13 @@ final class Forms {
             }
         }
         return pattern;
+    }
+
+    /** Returns the error for a key whose files another program rejected, or could not read because it is missing. */
+    static ProfileException rejected(Fields fields, String key, EngineException cause) {
+        ProfileException error = fields.error(key, cause.getMessage());
+        error.initCause(cause);
+        return error;
     }
 
     static <T> T told(Fields fields, String key, Yaml.Place place, Supplier<T> reading) {

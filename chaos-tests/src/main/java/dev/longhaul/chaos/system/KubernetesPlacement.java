@@ -49,7 +49,7 @@ final class KubernetesPlacement implements ServicePlacement {
             Manifests manifests = release.render();
             cluster = new Kubernetes(release, manifests, regions, new Entries(), images(manifests.images()), failover);
         } catch (EngineException rejected) {
-            throw file.error(KEY, rejected.getMessage());
+            throw Forms.rejected(file, KEY, rejected);
         }
         if (cluster.workers().isEmpty() || regions.size() > MAX_NODES) {
             throw file.error(REGIONS,

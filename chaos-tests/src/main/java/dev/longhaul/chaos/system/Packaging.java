@@ -1,5 +1,7 @@
 package dev.longhaul.chaos.system;
 
+import java.util.stream.IntStream;
+import dev.longhaul.regions.Fields;
 import dev.longhaul.regions.World;
 import dev.longhaul.results.record.SystemTrait;
 import java.nio.file.Path;
@@ -52,6 +54,20 @@ public interface Packaging {
     /** Builds and pulls images, and returns why that failed; empty if it did not. */
     default Optional<String> build() {
         return Optional.empty();
+    }
+
+    /** Whether operator steps can stop and start the product's nodes. */
+    default boolean takesSteps() {
+        return true;
+    }
+
+    /** The nodes that make up the product, among so many. */
+    default List<Integer> members(int nodes) {
+        return IntStream.range(0, nodes).boxed().toList();
+    }
+
+    /** Refuses the configuration keys of an operator step that these nodes cannot take. */
+    default void checkStep(Fields step, List<Integer> nodes) {
     }
 
     /** Whether several clusters can run at once. */

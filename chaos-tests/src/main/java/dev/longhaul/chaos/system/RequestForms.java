@@ -1,5 +1,9 @@
 package dev.longhaul.chaos.system;
 
+import java.net.URI;
+import java.net.URISyntaxException;
+import dev.longhaul.regions.ProfileException;
+import dev.longhaul.text.Warnings;
 import com.fasterxml.jackson.core.JsonPointer;
 import dev.longhaul.chaos.system.Condition.Statuses;
 import dev.longhaul.chaos.workload.Answer;
@@ -36,6 +40,24 @@ final class RequestForms {
 
     /** {@code ask} with its headers and body, and those that all requests have. */
     static Ask ask(Fields fields, Map<String, Template> always, Collection<String> known) {
+        Ask ask = request(fields, always, known);
+        invalidPath(fields).ifPresent(wrong -> Warnings.add(wrong.getMessage()));
+        return ask;
+    }
+
+    private static Optional<ProfileException> invalidPath(Fields fields) {
+        try {
+            if (protocol(fields).overTls()) {
+                new URI("http://host" + fields.text("ask").split(" ", 2)[1].strip().replaceAll("\\$\\{[^}]*}", "00"));
+            }
+            return Optional.empty();
+        } catch (URISyntaxException invalid) {
+            return Optional.of(fields.error("ask", "this path cannot be sent. Percent-encode spaces, quotes and braces,"
+                    + " as in %20, and put a request's body under 'body'."));
+        }
+    }
+
+    private static Ask request(Fields fields, Map<String, Template> always, Collection<String> known) {
         Protocol protocol = protocol(fields);
         Optional<String> itsBody = protocol.body(known);
         if (itsBody.isPresent()) {
@@ -59,12 +81,18 @@ final class RequestForms {
         Protocol protocol = protocol(fields);
         Optional<String> itsBody = protocol.body(List.of());
         if (itsBody.isEmpty() || fields.has("headers")) {
-            return ask(fields, Map.of(), known);
+            Ask ask = request(fields, Map.of(), known);
+            invalidPath(fields).ifPresent(wrong -> {
+                throw wrong;
+            });
+            return ask;
         }
         String[] words = fields.text("ask").split(" ", 2);
-        return new Ask(words[0], Template.of(words[1].strip(), known), Map.of(), fields.has("body")
-                ? Forms.template(fields, "body", known).asJsonField("body")
-                : Template.of(itsBody.get(), known));
+        return new Ask(words[0], Forms.told(fields, "ask", fields.value("ask").place(),
+                () -> Template.of(words[1].strip(), known)), Map.of(),
+                fields.has("body")
+                        ? Forms.template(fields, "body", known).asJsonField("body")
+                        : Template.of(itsBody.get(), known));
     }
 
     /** In which a request is. */

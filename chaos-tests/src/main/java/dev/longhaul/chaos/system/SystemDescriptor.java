@@ -147,7 +147,7 @@ public record SystemDescriptor(String name, String title, String version, String
     @API(status = API.Status.INTERNAL)
     public List<String> warnings() {
         Stream<String> unseal = setUp.stream().filter(SetUpStep::repeatsUnseal).limit(1)
-                .map(step -> "Warning: the setup of " + name + " repeats the unseal request, which can cause"
+                .map(step -> "the setup of " + name + " repeats the unseal request, which can cause"
                         + " split-brain. Move its 'where' to a following step that asks GET /v1/sys/seal-status.");
         return Stream.concat(packaging().warnings().stream(), unseal).toList();
     }

@@ -1,5 +1,6 @@
 package dev.longhaul.chaos.scenario;
 
+import java.util.List;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -33,7 +34,9 @@ class ApplicationChoicesTest {
 
     @ParameterizedTest
     @CsvSource(delimiter = '|', value = {"app.rate=0 | invalid rate", "app.rate=150% | at most 100%",
-            "app.rate=90 app.max-rate=50 | above -Dapp.max-rate=50", "app.mix=read=0 | invalid weight",
+            "app.rate=90 app.max-rate=50 | above -Dapp.max-rate=50", "app.mix=read=0 | the mix is empty",
+            "app.mix=read=-1 | invalid weight", "app.mix=read=90%,write=1 | both percentages and plain weights",
+            "app.mix=read=1,wirte=0 | unknown operation",
             "systems=openbao app.mix=logn | unknown operation 'logn'", "app.backoff=cubic:1s | invalid backoff",
             "systems=etcd app.mix=watch | unknown operation", "systems=consul app.ttl=5s | has no leases",
             "app.operations=read | -Dsuites=Operations", "suites=Throughput app.retries=1 | only during faults",
@@ -88,5 +91,17 @@ class ApplicationChoicesTest {
         assertThat(files.apply("systems=openbao app.rate=10%")).doesNotContain("trace");
         assertThat(SystemFiles.names()).allSatisfy(name -> assertThat(
                 files.apply("regions=us-eu-ap suites=Throughput systems=" + name)).doesNotContain("trace"));
+    }
+
+    @Test
+    void aMixTakesPercentagesAndZeroLeavesAnOperationOut() throws IOException {
+        String mix = "application: {mix: {read: 90%, write: 10 %, login: 0}}\n";
+        RunConfig scenario = new RunProperties(Map.of())
+                .scenario(file("system: openbao\ntopology: us-eu-ap\n" + mix + "schedule: [{do: wait, for: 1s}]"), 1);
+        RunConfig descriptor = config("app.rate=5 systems=" + file("like: openbao\ntitle: Own\n" + mix));
+        for (RunConfig run : List.of(scenario, descriptor)) {
+            assertThat(ApplicationChoices.of(run.values(), run.systems().get(0)).get(ApplicationChoices.APPLICATION)
+                    .mix()).isEqualTo(Map.of("read", 90.0, "write", 10.0));
+        }
     }
 }

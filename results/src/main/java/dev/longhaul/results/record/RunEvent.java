@@ -80,7 +80,14 @@ public sealed interface RunEvent extends RunLine {
             /** At the top of each page. */
             WARNING,
             /** In no report, because it applies only while the cluster runs. */
-            ACCESS
+            ACCESS,
+            /** At the top of each page. It concerns the run's inputs, and belongs to no cluster. */
+            INPUT
+        }
+
+        /** Returns a warning about a doubtful input. */
+        public static Note input(String text) {
+            return new Note(0, "", "", NO_NODE, Kind.INPUT, text);
         }
     }
 

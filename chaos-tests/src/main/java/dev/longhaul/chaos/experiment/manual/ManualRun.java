@@ -1,5 +1,6 @@
 package dev.longhaul.chaos.experiment.manual;
 
+import dev.longhaul.text.Warnings;
 import dev.longhaul.chaos.cluster.Backend;
 import dev.longhaul.chaos.cluster.Cluster;
 import dev.longhaul.chaos.cluster.ClusterView;
@@ -66,7 +67,7 @@ public final class ManualRun {
         try (ControlSocket socket = new ControlSocket(ControlDirectory.ofUser(), label);
                 Backend backend = Backend.open(config.backend(), config.images())) {
             Runtime.getRuntime().addShutdownHook(new Thread(backend::close, "longhaul-interrupted"));
-            system.warnings().forEach(out::println);
+            system.warnings().forEach(Warnings::add);
             out.println("Starting " + label + " in topology " + config.worlds().get(0).name() + " ...");
             Cell cell = new Cell(world.name(), system.name(), system.timeouts().get(0), config.protection());
             serve(new RunSystems(config, backend).open(cell, world, new Streams(config.seed()), this::note), socket,

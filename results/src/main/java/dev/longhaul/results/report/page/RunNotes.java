@@ -1,5 +1,6 @@
 package dev.longhaul.results.report.page;
 
+import java.util.List;
 import dev.longhaul.results.chart.Numbers;
 import dev.longhaul.results.measure.MachineLoad;
 import dev.longhaul.results.measure.Sample;
@@ -80,6 +81,7 @@ public final class RunNotes {
         ImitatedTimers.addTo(top, facts.header());
         LinkNotes.warning(facts.header()).ifPresent(note -> top.warning(Prose.of(note)));
         addEarlierSettings(top, facts.header());
+        addInputWarnings(top, facts);
         SystemNotes.of(facts, RunEvent.Note.Kind.WARNING).forEach(note -> top.warning(Prose.of(note)));
         HarnessNotes.details(facts.header()).forEach(note -> top.warning(Prose.of(note)));
         if (facts.analysis.trials().isEmpty() && HarnessNotes.title(facts.header()).isEmpty()) {
@@ -106,6 +108,17 @@ public final class RunNotes {
         if (load != null && facts.analysis.cells().stream().anyMatch(result -> !result.cell().own())) {
             top.warning(new Prose().strong("The host was busy when the run started:").text(" " + load
                     + ". The products may look slower than they are. Repeat the run on an idle host."));
+        }
+    }
+
+    private static void addInputWarnings(Section top, Facts facts) {
+        List<String> warnings = SystemNotes.notes(facts, RunEvent.Note.Kind.INPUT).map(RunEvent.Note::text).distinct()
+                .toList();
+        if (warnings.size() == 1) {
+            top.warning(new Prose().strong("Input warning:").text(" " + warnings.get(0)));
+        } else if (!warnings.isEmpty()) {
+            top.warning(new Prose().strong("This run has " + warnings.size() + " input warnings."));
+            top.details("input-warnings", "Input warnings").list(warnings.stream().map(Prose::of).toList());
         }
     }
 
