@@ -1,10 +1,10 @@
 package dev.longhaul.regions;
 
-import dev.longhaul.text.Warnings;
 import dev.longhaul.text.Aliases;
 import dev.longhaul.text.Durations;
 import dev.longhaul.text.Nearest;
 import dev.longhaul.text.NumberText;
+import dev.longhaul.text.Warnings;
 import java.math.BigDecimal;
 import java.util.ArrayList;
 import java.util.List;
@@ -13,6 +13,7 @@ import java.util.OptionalLong;
 import java.util.function.Supplier;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import org.apiguardian.api.API;
 
 /**
  * The keys of one mapping of a file, read with their checks: unknown keys, missing ones and impossible values. What is wrong is thrown as a
@@ -353,5 +354,11 @@ public final class Fields {
     /** An error at a place that belongs to the key. */
     public ProfileException error(String key, Yaml.Place place, String message) {
         return new ProfileException(file, place, prefix(path) + keys.written(key) + ": " + message);
+    }
+
+    /** Returns the whole mapping. */
+    @API(status = API.Status.INTERNAL)
+    public Yaml.Mapping document() {
+        return mapping;
     }
 }

@@ -1,7 +1,7 @@
 package dev.longhaul.regions;
 
-import dev.longhaul.text.Warnings;
 import dev.longhaul.text.Nearest;
+import dev.longhaul.text.Warnings;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;

@@ -1,10 +1,10 @@
 package dev.longhaul.text;
 
-import java.util.function.Consumer;
-import java.util.function.Supplier;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.function.Consumer;
+import java.util.function.Supplier;
 import org.apiguardian.api.API;
 
 /**

@@ -1,7 +1,5 @@
 package dev.longhaul.regions;
 
-import java.util.List;
-import dev.longhaul.text.Warnings;
 import static dev.longhaul.regions.Measurements.assertHas;
 import static dev.longhaul.regions.Measurements.pingLoss;
 import static dev.longhaul.regions.Measurements.resource;
@@ -9,10 +7,12 @@ import static dev.longhaul.regions.Measurements.rtt;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 
+import dev.longhaul.text.Warnings;
 import java.io.ByteArrayOutputStream;
 import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;

@@ -1,13 +1,13 @@
 package dev.longhaul.chaos.application;
 
-import java.util.TreeMap;
-import dev.longhaul.text.NumberText;
 import dev.longhaul.text.Nearest;
+import dev.longhaul.text.NumberText;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.stream.Stream;
 import org.apiguardian.api.API;
 

@@ -1,6 +1,7 @@
 package dev.longhaul.chaos.cli;
 
 import dev.longhaul.chaos.experiment.ExitCode;
+import dev.longhaul.chaos.experiment.Summary;
 import dev.longhaul.results.check.CheckResult;
 import dev.longhaul.results.measure.Analysis;
 import dev.longhaul.results.measure.Comparison;
@@ -11,12 +12,14 @@ import dev.longhaul.results.report.compare.ComparisonPage;
 import dev.longhaul.results.report.page.LinkNotes;
 import dev.longhaul.results.report.page.TerminalText;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.concurrent.Callable;
+import java.util.stream.Stream;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** {@code longhaul compare DIR1 DIR2}: two runs side by side. Exit codes: 0, or 1 where one of them is unsafe. */
+/** {@code longhaul compare DIR1 DIR2}: two runs side by side. Exits with 1 if one is unsafe, and 2 if one is partial. */
 @Command(name = "compare", mixinStandardHelpOptions = true, description = {
         "Compares two runs, with a confidence interval for each difference."}, footer = {
                 "  longhaul compare results/runs/BEFORE results/runs/AFTER"})
@@ -43,11 +46,15 @@ final class CompareCommand implements Callable<Integer> {
         System.out.print(figures.text());
         LinkNotes.difference(before.header(), after.header()).map(TerminalText::paragraph)
                 .ifPresent(System.out::println);
+        List<Run> partial = Stream.of(before, after).filter(run -> !Summary.gaps(run).isEmpty()).toList();
+        partial.forEach(run -> System.out.println(run.directory() + ": " + Summary.gaps(run).get(0)));
         System.out.println("json: " + ComparisonReport.json(page).toAbsolutePath().normalize());
         System.out.println("Result: " + figures.title());
         System.out.println("comparison: " + page.toAbsolutePath().normalize());
-        return (unsafe(comparison.before()) || unsafe(comparison.after()) ? ExitCode.UNSAFE : ExitCode.AS_WANTED)
-                .code();
+        if (unsafe(comparison.before()) || unsafe(comparison.after())) {
+            return ExitCode.UNSAFE.code();
+        }
+        return (partial.isEmpty() ? ExitCode.AS_WANTED : ExitCode.UNKNOWN).code();
     }
 
     private static boolean unsafe(Analysis run) {

@@ -1,11 +1,11 @@
 package dev.longhaul.chaos.cli;
 
-import dev.longhaul.text.Warnings;
 import dev.longhaul.chaos.experiment.ExitCode;
 import dev.longhaul.chaos.experiment.StopSignal;
 import dev.longhaul.text.BadFile;
 import dev.longhaul.text.Durations;
 import dev.longhaul.text.UserPaths;
+import dev.longhaul.text.Warnings;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Arrays;

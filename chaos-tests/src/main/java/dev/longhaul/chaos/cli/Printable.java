@@ -1,6 +1,7 @@
 package dev.longhaul.chaos.cli;
 
 import dev.longhaul.chaos.experiment.Display;
+import dev.longhaul.results.record.Masking;
 import java.io.FileDescriptor;
 import java.io.FileOutputStream;
 import java.io.FilterOutputStream;
@@ -8,10 +9,12 @@ import java.io.IOException;
 import java.io.OutputStream;
 import java.io.PrintStream;
 import java.nio.charset.Charset;
+import java.nio.charset.StandardCharsets;
+import java.util.Arrays;
 
 /**
  * What a terminal shows and does not obey: control characters out of files, of products and of arguments are question marks in it. Lines still
- * end, and tabs stay.
+ * end, and tabs stay. Secrets are masked.
  */
 final class Printable extends FilterOutputStream {
     /** In UTF-8 it stands before the control characters that ASCII does not have. */
@@ -63,19 +66,30 @@ final class Printable extends FilterOutputStream {
 
     /** Whoever writes text hands over whole characters. */
     @Override
-    public void write(byte[] text, int from, int length) throws IOException {
+    public void write(byte[] bytes, int from, int count) throws IOException {
         if (silent) {
             return;
         }
+        byte[] text = masked(bytes, from, count);
+        int length = text.length;
         byte[] plain = new byte[length];
         for (int i = 0; i < length; i++) {
-            int letter = text[from + i];
-            boolean second = i > 0 && (text[from + i - 1] & 0xff) == BEFORE_CONTROL && (letter & 0xe0) == 0x80;
+            int letter = text[i];
+            boolean second = i > 0 && (text[i - 1] & 0xff) == BEFORE_CONTROL && (letter & 0xe0) == 0x80;
             plain[i] = controls(letter) || second ? (byte) '?' : (byte) letter;
             if (second) {
                 plain[i - 1] = '?';
             }
         }
         out.write(plain, 0, length);
+    }
+
+    /** Text without a secret keeps its bytes, whatever its encoding. */
+    private static byte[] masked(byte[] bytes, int from, int count) {
+        String text = new String(bytes, from, count, StandardCharsets.UTF_8);
+        String masked = Masking.apply(text);
+        return masked.equals(text)
+                ? Arrays.copyOfRange(bytes, from, from + count)
+                : masked.getBytes(StandardCharsets.UTF_8);
     }
 }

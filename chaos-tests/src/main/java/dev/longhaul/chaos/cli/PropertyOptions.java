@@ -1,9 +1,9 @@
 package dev.longhaul.chaos.cli;
 
-import dev.longhaul.text.Warnings;
 import dev.longhaul.chaos.scenario.RunConfig;
 import dev.longhaul.chaos.scenario.RunProperties;
 import dev.longhaul.chaos.scenario.Settings;
+import dev.longhaul.text.Warnings;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Optional;

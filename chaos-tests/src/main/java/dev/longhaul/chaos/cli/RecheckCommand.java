@@ -1,6 +1,7 @@
 package dev.longhaul.chaos.cli;
 
 import dev.longhaul.chaos.experiment.ExitCode;
+import dev.longhaul.chaos.experiment.Summary;
 import dev.longhaul.results.check.CheckResult;
 import dev.longhaul.results.check.IllegalHistory;
 import dev.longhaul.results.check.Safety;
@@ -48,9 +49,7 @@ final class RecheckCommand implements Callable<Integer> {
         Writable.input(directory);
         Run run = RunReader.read(directory);
         run.remarks().forEach(remark -> out.println("remark: " + remark));
-        if (run.header().exitCode() < 0) {
-            out.println("remark: the run has no recorded end. It is still in progress, or Longhaul was killed.");
-        }
+        Summary.gaps(run).forEach(out::println);
         Safety safety = Safety.of(run, Limits.ofTime(budget), (check, nanos) -> line(out, check,
                 nanos));
         for (CheckResult check : safety.checks()) {
@@ -62,7 +61,7 @@ final class RecheckCommand implements Callable<Integer> {
         safety.illegal().stream().limit(1).forEach(history -> explain(out, history));
         VerdictFiles.write(run, safety, directory);
         out.flush();
-        return ExitCode.of(Analysis.of(run, safety), "failed".equals(run.header().status())).code();
+        return ExitCode.ofStored(Analysis.of(run, safety)).code();
     }
 
     private static void line(PrintWriter out, CheckResult check, long nanos) {

@@ -60,7 +60,7 @@ final class ReportCommand implements Callable<Integer> {
         Analysis analysis = Analysis.of(RunReader.read(directory));
         Path page = Report.write(analysis, directory);
         System.out.println(Summary.ending(analysis, page));
-        return ExitCode.of(analysis, "failed".equals(analysis.run().header().status())).code();
+        return ExitCode.ofStored(analysis).code();
     }
 
     private static <T> T parse(Setting<T> setting, String text) {

@@ -1,7 +1,7 @@
 package dev.longhaul.chaos.cli;
 
-import dev.longhaul.chaos.system.Libraries;
 import dev.longhaul.chaos.system.SystemDescriptor;
+import dev.longhaul.chaos.system.SystemInputs;
 import dev.longhaul.text.UserPaths;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -37,13 +37,7 @@ final class SparkInputs {
         List<Path> paths = new ArrayList<>(system.packaging().inputs());
         // The files of a bundled system are in the jar.
         if (files.contains(Path.of(system.file()).toAbsolutePath().normalize())) {
-            Path descriptor = Path.of(system.file()).toAbsolutePath();
-            Libraries libraries = system.requirements().libraries();
-            Stream.concat(libraries.named().stream(), system.program().stream().flatMap(one -> one.command().stream()))
-                    .filter(word -> !word.startsWith("/")).map(descriptor::resolveSibling).filter(Files::isRegularFile)
-                    .forEach(paths::add);
-            Stream.concat(libraries.vendored().stream(), system.program().stream().flatMap(one -> one.copy().stream()))
-                    .map(descriptor::resolveSibling).filter(Files::exists).forEach(paths::add);
+            paths.addAll(SystemInputs.clientFiles(system));
         }
         for (Path path : paths) {
             add(path);

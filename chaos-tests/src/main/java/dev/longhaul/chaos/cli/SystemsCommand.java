@@ -1,6 +1,5 @@
 package dev.longhaul.chaos.cli;
 
-import dev.longhaul.chaos.procedure.ProcedureCheck;
 import dev.longhaul.chaos.cluster.Backend;
 import dev.longhaul.chaos.compose.ComposeStack;
 import dev.longhaul.chaos.engine.Engine;
@@ -9,6 +8,7 @@ import dev.longhaul.chaos.engine.ImageNames;
 import dev.longhaul.chaos.engine.Images;
 import dev.longhaul.chaos.experiment.Machine;
 import dev.longhaul.chaos.experiment.SystemTry;
+import dev.longhaul.chaos.procedure.ProcedureCheck;
 import dev.longhaul.chaos.runtime.ContainerSetup;
 import dev.longhaul.chaos.runtime.NodeRuntimes;
 import dev.longhaul.chaos.scenario.RunConfig;

@@ -1,5 +1,6 @@
 package dev.longhaul.chaos.cluster;
 
+import dev.longhaul.chaos.fault.Effect;
 import dev.longhaul.results.record.Operation;
 import dev.longhaul.results.record.Probe;
 import dev.longhaul.results.record.RunEvent;
@@ -62,6 +63,17 @@ public final class Journal {
             failed(new ClusterFailure("cannot write a record to the run directory: " + e.getMessage(), e));
         } finally {
             lock.unlock();
+        }
+    }
+
+    /** Records an injection or a heal. A failure to write must not hide the fault from the caller, who has to heal it. */
+    @API(status = API.Status.INTERNAL)
+    public Effect report(Effect effect, Cluster cluster) {
+        try {
+            return FaultRecords.report(effect, cluster, trial, sink);
+        } catch (RuntimeException e) {
+            fail(new ClusterFailure("cannot write a record to the run directory: " + e.getMessage(), e));
+            return effect;
         }
     }
 

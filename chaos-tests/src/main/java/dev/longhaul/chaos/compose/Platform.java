@@ -3,6 +3,7 @@ package dev.longhaul.chaos.compose;
 import dev.longhaul.chaos.engine.ServicePods;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import org.apiguardian.api.API;
 
@@ -14,6 +15,9 @@ public interface Platform {
 
     /** A line that introduces the system. */
     String summary();
+
+    /** Returns a digest of each input of the workload, by a name for messages. */
+    Map<String, String> digests();
 
     /** What needs {@code -Dprivileged}, with the reasons. */
     List<String> privileges();

@@ -11,6 +11,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Objects;
 import java.util.Set;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
@@ -90,6 +91,21 @@ public final class Secrets {
             add(URLDecoder.decode(value.replaceAll("%(?!\\p{XDigit}{2})", "%25").replace("+", "%2B"),
                     StandardCharsets.UTF_8));
         });
+    }
+
+    /** Returns a text without the passwords in it. Short numbers stay, because they are more likely settings. */
+    static String withoutEmbedded(String text) {
+        String rest = text;
+        for (Pattern form : EMBEDDED) {
+            rest = form.matcher(rest).replaceAll(match -> {
+                int group = IntStream.rangeClosed(1, match.groupCount()).filter(one -> match.group(one) != null)
+                        .findFirst().orElseThrow();
+                return Matcher.quoteReplacement(match.group(group).matches("[$/].*|\\d{1,6}[a-z]{0,2}|true|false")
+                        ? match.group()
+                        : match.group().substring(0, match.start(group) - match.start()));
+            });
+        }
+        return rest;
     }
 
     private static Stream<String> captures(List<Pattern> forms, String text) {

@@ -1,7 +1,7 @@
 package dev.longhaul.chaos.engine;
 
-import org.apiguardian.api.API;
 import java.util.concurrent.Callable;
+import org.apiguardian.api.API;
 
 /** The engine cannot do what is needed; the message says what, and the cure where there is one. */
 public final class EngineException extends RuntimeException {

@@ -62,8 +62,8 @@ final class ClusterRecorder implements RunSink {
     private long lastUp;
     private Optional<TrialResult> latest = Optional.empty();
     private Optional<TargetTrial> serviceFault = Optional.empty();
-    /** What the run directory does not have yet; null where it has all. */
-    private List<RunLine> withheld;
+    private volatile boolean confirmed;
+    private volatile String cluster = "";
 
     ClusterRecorder(RunWriter writer, RunHeader header) {
         this.writer = writer;
@@ -72,9 +72,8 @@ final class ClusterRecorder implements RunSink {
 
     @Override
     public void accept(RunLine line) {
-        if (!withholds(line)) {
-            writer.accept(line);
-        }
+        writer.accept(line);
+        cluster = line.cluster();
         if (line instanceof Probe probe) {
             probeDelays.add(probe);
         }
@@ -95,20 +94,20 @@ final class ClusterRecorder implements RunSink {
         }
     }
 
-    /** Until {@link #release()} nothing reaches the run directory: it may turn out that all was read wrongly. */
-    synchronized void withhold() {
-        withheld = new ArrayList<>();
+    @Override
+    public void faultChanged(FaultRecord fault) {
+        writer.accept(fault);
     }
 
-    private synchronized boolean withholds(RunLine line) {
-        return withheld != null && withheld.add(line);
+    /** The descriptor reads this cluster correctly, so its lines count even if it fails later. */
+    void confirm() {
+        confirmed = true;
     }
 
-    /** What was withheld counts. */
-    synchronized void release() {
-        if (withheld != null) {
-            withheld.forEach(writer::accept);
-            withheld = null;
+    /** Marks the lines of an unconfirmed cluster as no evidence. They stay in the raw files. */
+    void failed(long now, String why) {
+        if (!confirmed && !cluster.isEmpty() && writer.failure().isEmpty()) {
+            writer.accept(new RunEvent.Note(now, cluster, "", RunEvent.NO_NODE, RunEvent.Note.Kind.UNCONFIRMED, why));
         }
     }
 

@@ -44,8 +44,8 @@ record ClusterWorker(Backend backend, RunSystems systems, RunWriter writer, RunH
                 .named(cell.label() + (slot.number() == 1 ? "" : " cluster " + slot.number())
                         + Shard.of(header).map(shard -> " shard " + shard).orElse(""));
         ClusterRecorder recorder = new ClusterRecorder(writer, header);
-        if (!cell.own()) {
-            recorder.withhold();
+        if (cell.own()) {
+            recorder.confirm();
         }
         try (Cluster cluster = systems.open(cell, queue.topology(), random.named("cluster"), recorder,
                 (fill, loading) -> log.loading(cell, fill, loading))) {
@@ -53,17 +53,20 @@ record ClusterWorker(Backend backend, RunSystems systems, RunWriter writer, RunH
             try {
                 new TrialRunner(cluster, slot, random.named("trials"), recorder, log,
                         Goals.of(header.objectives()).revocation(), cpu).run();
-                recorder.release();
+                recorder.confirm();
                 ProbeWatch.readAllBack(cluster);
             } catch (Violation violation) {
                 report(violation, queue, recorder, cluster.id());
             } catch (ClusterFailure | EngineException | LinkException | IllegalStateException failure) {
                 // Unlike a wrong descriptor, these failures leave the earlier measurements valid.
-                recorder.release();
+                recorder.confirm();
                 throw failure;
             }
         } catch (Violation whileOpening) {
             report(whileOpening, queue, recorder, "");
+        } catch (RuntimeException failure) {
+            recorder.failed(backend.now(), TrialLog.oneLine(String.valueOf(failure.getMessage())));
+            throw failure;
         }
     }
 

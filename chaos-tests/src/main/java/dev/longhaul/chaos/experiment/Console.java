@@ -1,5 +1,6 @@
 package dev.longhaul.chaos.experiment;
 
+import dev.longhaul.results.record.Masking;
 import java.io.PrintStream;
 import java.io.PrintWriter;
 import java.io.StringWriter;
@@ -128,7 +129,7 @@ final class Console {
     synchronized void block(String text) {
         if (!ended) {
             erase();
-            out.println(text);
+            out.println(Masking.apply(text));
             out.flush();
             lastLine = System.nanoTime();
             draw();

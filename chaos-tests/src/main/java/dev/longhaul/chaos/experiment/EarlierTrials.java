@@ -21,6 +21,7 @@ import dev.longhaul.results.record.SystemRecord;
 import dev.longhaul.results.record.TrialKind;
 import dev.longhaul.results.record.TrialRecord;
 import dev.longhaul.results.record.TwinRecord;
+import dev.longhaul.results.report.page.UnfinishedRun;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
@@ -161,7 +162,8 @@ record EarlierTrials(Path directory, RunHeader header, long end, int clusters, i
                 later.backend(), later.backendReason(), later.backendFacts(), worlds(later),
                 systems(later), List.copyOf(cells.values()), later.objectives(),
                 later.machine(), later.versions(), later.status(), later.exitCode(), later.wall(), inside, runs,
-                later.harnessFailures(), later.backendDescription(), later.settings());
+                later.harnessFailures(), later.backendDescription(), later.settings(),
+                RunInputs.of(List.of(header, later)));
     }
 
     /** The exposure shapes no trial, so the later one applies to all. */
@@ -201,6 +203,8 @@ record EarlierTrials(Path directory, RunHeader header, long end, int clusters, i
     /** Says which settings of the earlier trials are assumed, and which differ from those of the later run. */
     List<String> warnings(RunHeader later) {
         List<String> warnings = new ArrayList<>();
+        UnfinishedRun.status(header).ifPresent(any -> warnings
+                .add("Warning: run " + header.id() + " did not finish. Only its finished trials count."));
         if (header.settings().isEmpty()) {
             TrialSettings assumed = TrialSettings.of(header);
             warnings.add("Warning: run " + header.id() + " recorded no settings. From its command line and the defaults"

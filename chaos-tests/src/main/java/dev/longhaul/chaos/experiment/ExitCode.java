@@ -1,7 +1,10 @@
 package dev.longhaul.chaos.experiment;
 
 import dev.longhaul.results.measure.Analysis;
+import dev.longhaul.results.record.RunHeader;
+import dev.longhaul.results.record.SkipCause;
 import java.util.stream.Stream;
+import org.apiguardian.api.API;
 
 /** How a run ends, for scripts. */
 public enum ExitCode {
@@ -30,5 +33,19 @@ public enum ExitCode {
             return HARNESS_FAILED;
         }
         return judged == AS_WANTED && !Unmeasured.worlds(analysis).isEmpty() ? UNKNOWN : judged;
+    }
+
+    /** Judges a run directory. One that lacks planned trials because it stopped early is at best unknown. */
+    @API(status = API.Status.INTERNAL)
+    public static ExitCode ofStored(Analysis analysis) {
+        RunHeader run = analysis.run().header();
+        ExitCode judged = of(analysis, run.status().equals("failed"));
+        return judged == AS_WANTED && (!run.status().equals("complete") || gaveUp(run)) ? UNKNOWN : judged;
+    }
+
+    /** A shard is inconclusive by itself if it lacks a kind of trial. That only matters if it was meant to have one. */
+    static boolean gaveUp(RunHeader run) {
+        return run.exitCode() == UNKNOWN.code && run.cells().stream().anyMatch(cell -> cell.leftOut().stream()
+                .anyMatch(left -> left.cause() == SkipCause.OTHER && cell.trials().containsKey(left.kind())));
     }
 }

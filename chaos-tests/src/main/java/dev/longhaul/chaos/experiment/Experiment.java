@@ -1,7 +1,5 @@
 package dev.longhaul.chaos.experiment;
 
-import dev.longhaul.results.record.RunEvent;
-import dev.longhaul.text.Warnings;
 import dev.longhaul.chaos.cluster.Backend;
 import dev.longhaul.chaos.cluster.Operator;
 import dev.longhaul.chaos.engine.EngineException;
@@ -23,11 +21,13 @@ import dev.longhaul.results.check.CheckResult;
 import dev.longhaul.results.check.Safety;
 import dev.longhaul.results.measure.Analysis;
 import dev.longhaul.results.record.RunDirectories;
+import dev.longhaul.results.record.RunEvent;
 import dev.longhaul.results.record.RunReader;
 import dev.longhaul.results.record.RunWriter;
 import dev.longhaul.results.record.SystemTrait;
 import dev.longhaul.results.report.page.ObjectiveText;
 import dev.longhaul.results.report.page.TerminalText;
+import dev.longhaul.text.Warnings;
 import java.io.Closeable;
 import java.io.IOException;
 import java.io.PrintStream;
@@ -217,7 +217,7 @@ public final class Experiment {
     private Path reserve(RunDirectories runs, Instant started) throws IOException {
         return config.find(Settings.SHARD).isPresent()
                 ? runs.reserveNamed(started, "-" + config.get(Settings.SHARD).fileName())
-                : runs.reserve(started, config.find(Settings.ADD), console::block);
+                : runs.reserveKeeping(started, config.namedPaths(), console::block);
     }
 
     private boolean sideBySide(Backend backend) {

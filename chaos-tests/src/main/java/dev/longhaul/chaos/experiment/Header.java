@@ -43,6 +43,7 @@ final class Header {
     private final String startedAt;
     private final List<WorldRecord> worlds;
     private final List<SystemRecord> systems;
+    private final Map<String, Map<String, String>> inputs;
     private final Map<String, String> machine = new ConcurrentSkipListMap<>(Machine.facts());
     private final Map<String, String> versions = new ConcurrentSkipListMap<>(Machine.versions());
     private volatile Optional<EarlierTrials> earlier = Optional.empty();
@@ -59,6 +60,7 @@ final class Header {
         this.plan = plan;
         this.backend = backend;
         this.id = id;
+        this.inputs = RunInputs.digests(config, plan);
         config.find(Settings.SHARD).ifPresent(shard -> machine.put(MergedParts.HOST, Machine.host()));
         this.startedAt = DateTimeFormatter.ISO_OFFSET_DATE_TIME.format(started.atZone(ZoneId.of("UTC")));
         this.worlds = plan.worlds().stream().map(WorldPlan::world)
@@ -140,7 +142,7 @@ final class Header {
                 backend.name(), backend.reason(), backend.facts(), worlds, withKernels, cells, config.objectives(),
                 new TreeMap<>(machine), new TreeMap<>(versions), status, exitCode, wall, insideTrials, List.of(),
                 failures,
-                backend.description(), config.settings());
+                backend.description(), config.settings(), inputs);
     }
 
     /**

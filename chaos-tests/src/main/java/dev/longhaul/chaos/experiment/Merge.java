@@ -5,18 +5,19 @@ import dev.longhaul.results.check.CheckResult;
 import dev.longhaul.results.check.Safety;
 import dev.longhaul.results.measure.Analysis;
 import dev.longhaul.results.record.Cell;
+import dev.longhaul.results.record.FileFailure;
 import dev.longhaul.results.record.MergedParts;
 import dev.longhaul.results.record.RunHeader;
 import dev.longhaul.results.record.RunHeader.EarlierRun;
 import dev.longhaul.results.record.RunReader;
 import dev.longhaul.results.record.RunWriter;
 import dev.longhaul.results.record.Shard;
-import dev.longhaul.results.record.SkipCause;
 import dev.longhaul.results.report.Report;
 import dev.longhaul.results.report.finding.FindingList.Baseline;
 import dev.longhaul.results.report.finding.RecordInputs;
 import java.io.IOException;
 import java.io.PrintStream;
+import java.io.UncheckedIOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -94,35 +95,54 @@ public final class Merge {
                 out.println("Warning: the hosts have different builds of the " + key + ". The record lists their IDs.");
             }
         });
-        try (RunWriter writer = new RunWriter(directory, running)) {
-            Set<Cell> simulated = new HashSet<>();
-            for (int i = 0; i < parts.size(); i++) {
-                parts.get(i).copyTo(writer, running, running.earlierRuns().get(i).prefix(), simulated::add);
-            }
-            writer.end();
-            keepRecordInputs(directory, baseline);
-            boolean failed = headers().anyMatch(run -> run.status().equals(FAILED));
-            boolean complete = headers().allMatch(run -> run.status().equals(COMPLETE));
-            String status = failed ? FAILED : complete ? COMPLETE : "interrupted";
-            // If the analysis runs out of memory, 'longhaul report' can still finish the job.
-            writer.header(header(directory, status, ExitCode.UNKNOWN.code()));
-            Analysis analysis = Analysis.of(RunReader.readOwn(directory));
+        Analysis ended;
+        try (RunWriter writer = RunWriter.hidden(directory, running)) {
+            ended = StopSignal.undoing(() -> discard(writer), () -> write(writer, directory, baseline));
+        } catch (UncheckedIOException failed) {
+            throw FileFailure.at(directory, failed.getCause());
+        } catch (IOException failed) {
+            throw FileFailure.at(directory, failed);
+        }
+        out.println(System.lineSeparator() + Summary.ending(ended, directory.resolve(Report.PAGE)));
+        return ExitCode.values()[ended.run().header().exitCode()];
+    }
+
+    /** The directory gets its name last, so that a failed merge leaves nothing and can be repeated. */
+    private Analysis write(RunWriter writer, Path directory, Optional<Baseline> baseline) throws IOException {
+        Set<Cell> simulated = new HashSet<>();
+        for (int i = 0; i < parts.size(); i++) {
+            parts.get(i).copyTo(writer, writer.plan(), writer.plan().earlierRuns().get(i).prefix(), simulated::add);
+        }
+        writer.end();
+        keepRecordInputs(writer.directory(), baseline);
+        boolean failed = headers().anyMatch(run -> run.status().equals(FAILED));
+        boolean complete = headers().allMatch(run -> run.status().equals(COMPLETE));
+        String status = failed ? FAILED : complete ? COMPLETE : "interrupted";
+        writer.header(header(directory, status, ExitCode.UNKNOWN.code()));
+        try {
+            Analysis analysis = Analysis.of(RunReader.readOwn(writer.directory()));
             ExitCode judged = ExitCode.of(analysis, failed);
-            ExitCode exit = judged == ExitCode.AS_WANTED && headers().anyMatch(Merge::gaveUp)
+            ExitCode exit = judged == ExitCode.AS_WANTED && headers().anyMatch(ExitCode::gaveUp)
                     ? ExitCode.UNKNOWN
                     : judged;
             Analysis ended = analysis.with(header(directory, status, exit.code()));
-            Path report = Report.write(ended, directory);
+            Report.write(ended, writer.directory());
             writer.header(ended.run().header());
-            out.println(System.lineSeparator() + Summary.ending(ended, report));
-            return exit;
+            writer.publish();
+            return ended;
+        } catch (OutOfMemoryError tooLarge) {
+            // The raw files are complete, so 'longhaul report' can finish the job with a larger heap.
+            writer.publish();
+            throw tooLarge;
         }
     }
 
-    /** A part is inconclusive by itself if it lacks a kind of trial. That only matters if it was meant to have one. */
-    private static boolean gaveUp(RunHeader part) {
-        return part.exitCode() == ExitCode.UNKNOWN.code() && part.cells().stream().anyMatch(cell -> cell.leftOut()
-                .stream().anyMatch(left -> left.cause() == SkipCause.OTHER && cell.trials().containsKey(left.kind())));
+    private static void discard(RunWriter writer) {
+        try {
+            writer.close();
+        } catch (IOException | UncheckedIOException stillWritten) {
+            System.err.println("longhaul: could not remove " + writer.directory());
+        }
     }
 
     private void keepRecordInputs(Path directory, Optional<Baseline> baseline) throws IOException {
@@ -153,7 +173,7 @@ public final class Merge {
                 pooled.objectives(), machine, distinct(RunHeader::versions), status, exitCode, wall,
                 headers().mapToDouble(run -> run.insideTrials() * run.wall()).sum() / Math.max(1, wall), origins(),
                 headers().flatMap(run -> run.harnessFailures().stream()).toList(), pooled.backendDescription(),
-                settings);
+                settings, pooled.inputs());
     }
 
     private List<EarlierRun> origins() {

@@ -11,6 +11,7 @@ import dev.longhaul.results.record.RunHeader.WorldRecord;
 import dev.longhaul.results.record.Shard;
 import dev.longhaul.results.record.SystemRecord;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -35,6 +36,8 @@ final class MergeRules {
 
     private final Map<String, Seen> seen = new HashMap<>();
     private final Map<String, Set<String>> digests = new HashMap<>();
+    /** One part for each set of inputs so far. */
+    private final List<EarlierTrials> checked = new ArrayList<>();
     private final EarlierTrials first;
 
     private record Seen(Object value, Path directory) {}
@@ -63,6 +66,15 @@ final class MergeRules {
         }
         checkSystems(part);
         checkSettings(part);
+        for (EarlierTrials other : checked) {
+            Optional<String> input = RunInputs.difference(other.header(), run);
+            if (input.isPresent()) {
+                throw refusal(input.get(), new Seen(other, other.directory()), new Seen(part, part.directory()));
+            }
+        }
+        if (checked.stream().noneMatch(other -> other.header().inputs().equals(run.inputs()))) {
+            checked.add(part);
+        }
     }
 
     private void checkSystems(EarlierTrials part) throws RunFormatException {

@@ -1,8 +1,5 @@
 package dev.longhaul.chaos.experiment;
 
-import dev.longhaul.chaos.schedule.Action;
-import dev.longhaul.chaos.engine.Images;
-import dev.longhaul.chaos.engine.Engine;
 import dev.longhaul.chaos.cluster.Backend;
 import dev.longhaul.chaos.cluster.Cluster;
 import dev.longhaul.chaos.cluster.ClusterFailure;
@@ -12,7 +9,9 @@ import dev.longhaul.chaos.cluster.NodeParameter;
 import dev.longhaul.chaos.cluster.NodeTuning;
 import dev.longhaul.chaos.cluster.Protections;
 import dev.longhaul.chaos.cluster.RunSink;
+import dev.longhaul.chaos.engine.Engine;
 import dev.longhaul.chaos.engine.EngineException;
+import dev.longhaul.chaos.engine.Images;
 import dev.longhaul.chaos.engine.Images.Image;
 import dev.longhaul.chaos.random.Streams;
 import dev.longhaul.chaos.scenario.BadChoice;
@@ -21,6 +20,7 @@ import dev.longhaul.chaos.scenario.RunConfig;
 import dev.longhaul.chaos.scenario.Settings;
 import dev.longhaul.chaos.scenario.Suite;
 import dev.longhaul.chaos.scenario.SystemChoice;
+import dev.longhaul.chaos.schedule.Action;
 import dev.longhaul.chaos.system.DescribedSystem;
 import dev.longhaul.chaos.system.ProcessKind;
 import dev.longhaul.chaos.system.SystemDescriptor;

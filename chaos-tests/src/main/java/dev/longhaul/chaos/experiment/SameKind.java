@@ -65,7 +65,9 @@ final class SameKind {
                         later.cells().stream().map(cell -> cell(before, cell.cell())),
                         Stream.of(facts(before.backendFacts(), later.backendFacts(), images),
                                 facts(before.machine(), later.machine(), MACHINE)))))
-                .flatMap(Optional::stream).findFirst();
+                .flatMap(Optional::stream).findFirst()
+                .or(() -> RunInputs.difference(before, later).map(input -> "the runs differ in " + input
+                        + ". Restore that input, or remove -Dadd."));
     }
 
     private static Optional<String> world(RunHeader before, WorldRecord now) {
@@ -76,9 +78,9 @@ final class SameKind {
                     + before.worlds().stream().map(WorldRecord::name).collect(Collectors.joining(",")));
         }
         WorldRecord old = there.get();
-        if (!old.nodes().equals(now.nodes()) || !old.clients().equals(now.clients())) {
+        if (!old.nodesWithRoles().equals(now.nodesWithRoles()) || !old.clients().equals(now.clients())) {
             return Optional.of("topology " + now.name() + " has changed. In the earlier run, it had nodes in "
-                    + String.join(", ", old.nodes())
+                    + String.join(", ", old.nodesWithRoles())
                     + " and clients in " + String.join(", ", old.clients())
                     + ". Restore that topology, or remove -Dadd.");
         }
@@ -88,6 +90,7 @@ final class SameKind {
         Stream<String> clients = now.clientLinks().stream().filter(link -> !old.clientLinks().contains(link))
                 .map(ClientLinkRecord::client).map(client -> "the latency of the clients in " + client);
         return Stream.concat(links, clients).findFirst()
+                .or(() -> Optional.of("an MTU or packet effect").filter(any -> !old.packets().equals(now.packets())))
                 .map(what -> "in topology " + now.name() + ", " + what
                         + " has changed since the earlier run. Restore that topology, or remove -Dadd.");
     }

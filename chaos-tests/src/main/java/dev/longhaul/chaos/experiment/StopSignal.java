@@ -1,5 +1,6 @@
 package dev.longhaul.chaos.experiment;
 
+import java.io.IOException;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
@@ -31,6 +32,22 @@ public final class StopSignal {
         Runtime.getRuntime().addShutdownHook(hook);
         try {
             return command.getAsInt();
+        } finally {
+            ShutdownHook.remove(hook);
+        }
+    }
+
+    /** Work that reads or writes files. */
+    interface FileWork<T> {
+        T run() throws IOException;
+    }
+
+    /** Runs work, and calls {@code undo} if a signal arrives meanwhile. */
+    static <T> T undoing(Runnable undo, FileWork<T> work) throws IOException {
+        Thread hook = new Thread(undo, "longhaul-undo");
+        Runtime.getRuntime().addShutdownHook(hook);
+        try {
+            return work.run();
         } finally {
             ShutdownHook.remove(hook);
         }

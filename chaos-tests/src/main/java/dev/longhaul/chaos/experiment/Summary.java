@@ -12,6 +12,7 @@ import dev.longhaul.results.measure.summary.ScenarioFigures;
 import dev.longhaul.results.record.Cell;
 import dev.longhaul.results.record.HarnessFailure;
 import dev.longhaul.results.record.MergedParts;
+import dev.longhaul.results.record.Run;
 import dev.longhaul.results.record.RunEvent;
 import dev.longhaul.results.record.RunHeader;
 import dev.longhaul.results.record.SystemTrait;
@@ -24,6 +25,7 @@ import dev.longhaul.results.report.page.ProbeText;
 import dev.longhaul.results.report.page.SystemNotes;
 import dev.longhaul.results.report.page.TerminalText;
 import dev.longhaul.results.report.page.TimelineText;
+import dev.longhaul.results.report.page.UnfinishedRun;
 import dev.longhaul.results.report.page.Words;
 import dev.longhaul.results.report.procedure.ProcedureText;
 import dev.longhaul.results.report.run.Headline;
@@ -95,7 +97,7 @@ public final class Summary {
         String headline = ascii(Headline.of(facts));
         HarnessFailure.summary(analysis.run().header()).or(() -> Unmeasured.told(analysis))
                 .filter(problem -> !headline.contains(problem)).map(TerminalText::paragraph).ifPresent(lines::add);
-        MergedParts.missing(analysis.run().header()).map(TerminalText::paragraph).ifPresent(lines::add);
+        lines.addAll(gaps(analysis.run()));
         SystemNotes.of(facts, RunEvent.Note.Kind.WARNING)
                 .forEach(note -> lines.add(TerminalText.paragraph("Warning: " + note)));
         Path decision = report.resolveSibling(Report.DECISION);
@@ -109,6 +111,14 @@ public final class Summary {
         lines.add(TerminalText.paragraph("Result: " + headline));
         lines.add("report: " + report.toAbsolutePath().normalize());
         return String.join(NEWLINE, lines);
+    }
+
+    /** Returns a paragraph for each reason why a run is incomplete. */
+    @API(status = API.Status.INTERNAL)
+    public static List<String> gaps(Run run) {
+        return Stream.of(UnfinishedRun.status(run.header()).stream(), UnfinishedRun.trials(run).stream(),
+                MergedParts.missing(run.header()).stream()).flatMap(notes -> notes)
+                .map(note -> TerminalText.paragraph(ascii(note))).toList();
     }
 
     private static String application(ApplicationText text) {

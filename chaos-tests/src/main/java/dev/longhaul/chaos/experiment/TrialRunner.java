@@ -285,11 +285,11 @@ final class TrialRunner {
         if (!sawFailover && type.stage() == Stage.FAILOVER) {
             cluster.compareLeaders();
             sawFailover = !endedWithoutLeader(result);
-            recorder.release();
+            recorder.confirm();
         } else if (!sawFailover && (type.stage() == Stage.RECOVERY || type.stage() == Stage.TOLERANCE)) {
             // A short partition may end without a failover, so every such trial is checked.
             cluster.compareLeaders();
-            recorder.release();
+            recorder.confirm();
         }
     }
 

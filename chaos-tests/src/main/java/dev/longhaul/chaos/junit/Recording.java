@@ -5,6 +5,7 @@ import dev.longhaul.chaos.cluster.RunSink;
 import dev.longhaul.chaos.experiment.ExitCode;
 import dev.longhaul.chaos.experiment.Machine;
 import dev.longhaul.chaos.scenario.WorldRecords;
+import dev.longhaul.results.record.FaultRecord;
 import dev.longhaul.results.record.Run;
 import dev.longhaul.results.record.RunEvent;
 import dev.longhaul.results.record.RunHeader;
@@ -57,6 +58,11 @@ final class Recording implements RunSink, Closeable {
             lastUp.accumulateAndGet(up.t(), Math::max);
         }
         writer.accept(line);
+    }
+
+    @Override
+    public void faultChanged(FaultRecord fault) {
+        writer.accept(fault);
     }
 
     Path directory() {

@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.longhaul.chaos.compose.ComposeProject;
 import dev.longhaul.chaos.compose.ComposeService;
 import dev.longhaul.chaos.compose.ComposeStack;
+import dev.longhaul.chaos.compose.Digest;
 import dev.longhaul.chaos.compose.Platform;
 import dev.longhaul.chaos.compose.RunningPlatform;
 import dev.longhaul.chaos.engine.Engine;
@@ -18,6 +19,7 @@ import java.security.SecureRandom;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HexFormat;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -138,6 +140,17 @@ public record Kubernetes(Release release, Manifests manifests, Map<String, Integ
     public String summary() {
         return "Release " + release.name() + " on the Kubernetes nodes " + String.join(", ", nodes())
                 + " (experimental)";
+    }
+
+    /** The sources count, because a chart renders new random passwords and certificates each time. */
+    @Override
+    public Map<String, String> digests() {
+        Map<String, String> parts = new LinkedHashMap<>();
+        release.chart().ifPresent(chart -> parts.put("the chart",
+                chart.startsWith("/") ? Digest.of(Path.of(chart)) : Digest.of(chart + manifests.chartVersions())));
+        parts.put("values", Digest.of(release.values().stream().map(Digest::of).toList().toString()));
+        parts.put("manifests", Digest.of(release.manifests().stream().map(Digest::of).toList().toString()));
+        return parts;
     }
 
     @Override

@@ -186,6 +186,13 @@ public final class Manifests {
         }
     }
 
+    /** Tells the versions of a remote chart apart, if the release names none. */
+    List<String> chartVersions() {
+        return Stream.concat(images().stream(),
+                objects.stream().map(one -> one.at("/metadata/labels/helm.sh~1chart").asText())).distinct().sorted()
+                .toList();
+    }
+
     /** What no output may show: the Secrets, and passwords in variables, commands and ConfigMaps. */
     Set<String> secrets() {
         Secrets secrets = new Secrets();

@@ -1,8 +1,8 @@
 package dev.longhaul.chaos.kubernetes;
 
-import dev.longhaul.chaos.compose.YamlLimits;
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.longhaul.chaos.compose.Secrets;
+import dev.longhaul.chaos.compose.YamlLimits;
 import dev.longhaul.chaos.engine.EngineException;
 import java.io.IOException;
 import java.nio.file.Files;

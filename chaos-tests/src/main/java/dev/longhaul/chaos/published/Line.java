@@ -1,9 +1,9 @@
 package dev.longhaul.chaos.published;
 
-import dev.longhaul.text.Warnings;
 import dev.longhaul.text.Durations;
 import dev.longhaul.text.Nearest;
 import dev.longhaul.text.NumberText;
+import dev.longhaul.text.Warnings;
 import dev.longhaul.text.WordList;
 import java.math.BigDecimal;
 import java.util.Collections;

@@ -1,16 +1,16 @@
 package dev.longhaul.chaos.scenario;
 
-import dev.longhaul.chaos.procedure.ProcedureCheck;
-import dev.longhaul.chaos.schedule.Action;
-import dev.longhaul.regions.World;
-import dev.longhaul.text.Warnings;
-import dev.longhaul.text.Nearest;
-import java.util.ArrayList;
 import dev.longhaul.chaos.engine.ImageNames;
+import dev.longhaul.chaos.procedure.ProcedureCheck;
 import dev.longhaul.chaos.procedure.ProcedurePlayer;
+import dev.longhaul.chaos.schedule.Action;
 import dev.longhaul.chaos.schedule.Procedure;
 import dev.longhaul.chaos.schedule.ScheduleChoice;
 import dev.longhaul.chaos.schedule.ScheduleReader;
+import dev.longhaul.regions.World;
+import dev.longhaul.text.Nearest;
+import dev.longhaul.text.Warnings;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 

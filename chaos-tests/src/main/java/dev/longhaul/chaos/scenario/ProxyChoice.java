@@ -1,6 +1,5 @@
 package dev.longhaul.chaos.scenario;
 
-import dev.longhaul.text.Warnings;
 import dev.longhaul.chaos.cluster.Backend;
 import dev.longhaul.chaos.engine.ImageNames;
 import dev.longhaul.chaos.engine.LinkServer;
@@ -11,6 +10,7 @@ import dev.longhaul.chaos.schedule.ScheduleChoice;
 import dev.longhaul.chaos.system.DescribedSystem;
 import dev.longhaul.regions.World;
 import dev.longhaul.results.record.DisturbanceKind;
+import dev.longhaul.text.Warnings;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;

@@ -1,10 +1,9 @@
 package dev.longhaul.chaos.scenario;
 
-import dev.longhaul.text.Warnings;
-import dev.longhaul.chaos.schedule.Action;
 import dev.longhaul.chaos.cluster.NodeTuning;
 import dev.longhaul.chaos.engine.ImageNames;
 import dev.longhaul.chaos.engine.LinkServer;
+import dev.longhaul.chaos.schedule.Action;
 import dev.longhaul.chaos.schedule.ScheduleChoice;
 import dev.longhaul.chaos.system.DescribedSystem;
 import dev.longhaul.chaos.system.InstalledSystem;
@@ -12,12 +11,18 @@ import dev.longhaul.chaos.workload.Workload;
 import dev.longhaul.regions.World;
 import dev.longhaul.results.record.Timeouts;
 import dev.longhaul.results.record.TrialKind;
+import dev.longhaul.text.BadFile;
+import dev.longhaul.text.UserPaths;
+import dev.longhaul.text.Warnings;
+import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.Set;
 import java.util.function.Function;
+import java.util.stream.Stream;
 import org.apiguardian.api.API;
 
 /**
@@ -99,6 +104,22 @@ public record RunConfig(SettingValues values, List<World> worlds, List<SystemCho
 
     public Optional<InstalledSystem> installation() {
         return find(Settings.INSTALLATION);
+    }
+
+    /** Returns every word of a property that could be a path, and the working directory. */
+    public List<Path> namedPaths() {
+        List<Path> paths = new ArrayList<>(List.of(Path.of("")));
+        for (String value : settings.values()) {
+            Stream.of(Stream.of(value), Stream.of(value.split("[,=]")), Stream.of(value.split("[,=\\s]")))
+                    .flatMap(words -> words).distinct().forEach(word -> {
+                        try {
+                            paths.add(UserPaths.find(word.strip()));
+                        } catch (BadFile | IllegalArgumentException noPath) {
+                            return;
+                        }
+                    });
+        }
+        return paths;
     }
 
     /** The timeouts of the first system. */

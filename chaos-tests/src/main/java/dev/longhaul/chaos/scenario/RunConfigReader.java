@@ -1,6 +1,5 @@
 package dev.longhaul.chaos.scenario;
 
-import dev.longhaul.text.Warnings;
 import dev.longhaul.chaos.cluster.Backend;
 import dev.longhaul.chaos.cluster.NodeParameter;
 import dev.longhaul.chaos.cluster.NodeTuning;
@@ -18,6 +17,7 @@ import dev.longhaul.regions.Yaml;
 import dev.longhaul.results.record.Cell;
 import dev.longhaul.results.record.Timeouts;
 import dev.longhaul.results.record.TrialKind;
+import dev.longhaul.text.Warnings;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.EnumSet;

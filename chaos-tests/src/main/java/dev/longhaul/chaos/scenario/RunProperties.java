@@ -1,6 +1,5 @@
 package dev.longhaul.chaos.scenario;
 
-import dev.longhaul.text.Warnings;
 import dev.longhaul.chaos.engine.LinkServer;
 import dev.longhaul.chaos.system.ComposeFile;
 import dev.longhaul.regions.CloudSites;
@@ -8,6 +7,7 @@ import dev.longhaul.regions.ProfileException;
 import dev.longhaul.regions.Yaml;
 import dev.longhaul.text.NumberText;
 import dev.longhaul.text.UserPaths;
+import dev.longhaul.text.Warnings;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;

@@ -1,9 +1,9 @@
 package dev.longhaul.chaos.scenario;
 
-import java.util.LinkedHashSet;
 import dev.longhaul.chaos.scenario.Setting.Rule;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.LinkedHashSet;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;

@@ -1,10 +1,8 @@
 package dev.longhaul.chaos.scenario;
 
 import dev.longhaul.chaos.cluster.Cluster;
-import dev.longhaul.chaos.cluster.aim.SiteLinks;
+import dev.longhaul.chaos.cluster.FaultRecords;
 import dev.longhaul.chaos.fault.Effect;
-import dev.longhaul.chaos.fault.Fault;
-import dev.longhaul.chaos.fault.Trouble;
 import dev.longhaul.results.measure.TrialError;
 import dev.longhaul.results.record.Cell;
 import dev.longhaul.results.record.FaultRecord;
@@ -101,18 +99,6 @@ public record TrialResult(long begun, Phases phases, Outcome outcome, boolean va
 
     /** A fault that took effect as the run directory keeps it. */
     public static FaultRecord fault(Effect done, Cluster cluster, String trial) {
-        Optional<SiteLinks> sites = SiteLinks.of(done.fault(), done.nodes(), cluster.world());
-        double loss = done.fault() instanceof Fault.OnLinks on ? lostShare(on.trouble()) : 0;
-        return new FaultRecord(done.firstCall(), cluster.id(), trial, done.fault().kind().text(),
-                done.fault().target().text(), done.nodes(), done.planned(), done.inEffect(), done.healBegun(),
-                done.healed(), done.proof(), sites.map(links -> List.of(links.from(), links.to())).orElse(List.of()),
-                sites.filter(SiteLinks::oneWay).isPresent(), loss);
-    }
-
-    private static double lostShare(Trouble trouble) {
-        if (trouble instanceof Trouble.BurstLoss bursts) {
-            return bursts.share();
-        }
-        return trouble instanceof Trouble.PacketLoss loss ? loss.share() : 0;
+        return FaultRecords.of(done, cluster, trial);
     }
 }

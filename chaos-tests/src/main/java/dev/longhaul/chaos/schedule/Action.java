@@ -1,7 +1,7 @@
 package dev.longhaul.chaos.schedule;
 
-import dev.longhaul.regions.ProfileException;
 import dev.longhaul.regions.Fields;
+import dev.longhaul.regions.ProfileException;
 import dev.longhaul.results.chart.Numbers;
 import java.util.List;
 import java.util.Locale;

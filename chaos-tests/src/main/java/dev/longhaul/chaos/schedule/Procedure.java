@@ -1,16 +1,16 @@
 package dev.longhaul.chaos.schedule;
 
-import dev.longhaul.text.Nearest;
-import java.util.function.ToLongFunction;
 import dev.longhaul.chaos.engine.ImageNames;
 import dev.longhaul.regions.Fields;
 import dev.longhaul.regions.Yaml;
+import dev.longhaul.text.Nearest;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.ToLongFunction;
 import java.util.stream.Stream;
 import org.apiguardian.api.API;
 

@@ -11,8 +11,11 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.EnumMap;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.stream.Collectors;
+import org.apiguardian.api.API;
 
 /** Writes a schedule as the YAML that {@link ScheduleReader} reads. */
 public final class ScheduleWriter {
@@ -31,11 +34,21 @@ public final class ScheduleWriter {
         StringBuilder text = new StringBuilder("title: \"")
                 .append(schedule.title().replaceAll("[\"\\\\\\p{Cntrl}]", " "))
                 .append("\"\nlength: ").append(Times.text(schedule.length())).append('\n');
-        schedule.workload()
-                .ifPresent(load -> text.append("workload: ").append(WorkloadForm.text(load)).append('\n'));
+        workload(schedule).ifPresent(load -> text.append("workload: ").append(load).append('\n'));
         text.append("schedule:\n");
-        schedule.steps().forEach(step -> text.append("  - {").append(fields(step)).append("}\n"));
+        steps(schedule).forEach(step -> text.append("  - {").append(step).append("}\n"));
         return text.toString();
+    }
+
+    /** Returns the fields of each fault, in one spelling. */
+    @API(status = API.Status.INTERNAL)
+    public static List<String> steps(Schedule schedule) {
+        return schedule.steps().stream().map(ScheduleWriter::fields).toList();
+    }
+
+    @API(status = API.Status.INTERNAL)
+    public static Optional<String> workload(Schedule schedule) {
+        return schedule.workload().map(WorkloadForm::text);
     }
 
     private static String fields(Step step) {

@@ -3,8 +3,10 @@ package dev.longhaul.chaos.spark;
 import java.io.IOException;
 import java.io.Serializable;
 import java.io.UncheckedIOException;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 import org.apache.spark.SparkConf;
 import org.apache.spark.TaskContext;
 import org.apache.spark.api.java.JavaSparkContext;
@@ -41,12 +43,26 @@ public final class SparkTasks implements AutoCloseable {
 
     /** @param defaults Spark settings that apply unless the user gave others */
     static SparkTasks open(Map<String, String> defaults) {
-        // the web page of an application listens on all interfaces unless Spark is told otherwise
-        SparkConf conf = new SparkConf().setIfMissing("spark.app.name", "longhaul")
-                .setIfMissing("spark.ui.enabled", "false").setIfMissing("spark.log.level", "WARN")
-                .set("spark.serializer", "org.apache.spark.serializer.JavaSerializer");
-        defaults.forEach(conf::setIfMissing);
+        SparkConf conf = new SparkConf();
+        Map<String, String> site = new HashMap<>();
+        Stream.of(conf.getAll()).forEach(setting -> site.put(setting._1(), setting._2()));
+        settings(site, defaults).forEach(conf::set);
         return new SparkTasks(new JavaSparkContext(conf));
+    }
+
+    static Map<String, String> settings(Map<String, String> site, Map<String, String> defaults) {
+        Map<String, String> all = new HashMap<>(defaults);
+        // the web page of an application listens on all interfaces unless Spark is told otherwise
+        all.putAll(Map.of("spark.app.name", "longhaul", "spark.ui.enabled", "false", "spark.log.level", "WARN"));
+        // Spark refuses to exclude nodes unless a task may fail more than twice.
+        if (site.getOrDefault("spark.task.maxFailures", "").strip().matches("[12]")) {
+            all.remove("spark.excludeOnFailure.enabled");
+        }
+        all.putAll(site);
+        all.put("spark.serializer", "org.apache.spark.serializer.JavaSerializer");
+        // A shard is slow when its product hangs. A luckier copy must not replace it.
+        all.put("spark.speculation", "false");
+        return all;
     }
 
     void listen(SparkListener listener) {

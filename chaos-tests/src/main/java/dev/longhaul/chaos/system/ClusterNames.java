@@ -51,7 +51,8 @@ final class ClusterNames {
         system.secrets().forEach((name, length) -> keep(name, DrawnSecret.of(length, random)));
         system.requirements().secrets(variable -> Optional.ofNullable(System.getenv(variable))).forEach(this::keep);
         system.packaging().values().forEach(this::keep);
-        everKept.addAll(system.packaging().secrets());
+        system.packaging().secrets().forEach(this::hide);
+        WrittenSecrets.in(system.spots().document()).forEach(this::hide);
     }
 
     /** The cluster gets a fill, and a shorter log if catch-up trials are planned. Call this before a node starts. */
@@ -89,7 +90,8 @@ final class ClusterNames {
     void keep(NodeCertificate made) {
         secrets.put(CERTIFICATE, made.certificate());
         secrets.put(KEY, made.key());
-        everKept.addAll(List.of(made.certificate(), made.key()));
+        hide(made.certificate());
+        hide(made.key());
     }
 
     /** How nodes call each other. */
@@ -115,13 +117,19 @@ final class ClusterNames {
 
     /** Remembers a secret that the cluster has told. */
     void keep(String name, String secret) {
-        everKept.add(secret);
+        hide(secret);
         secrets.put(SECRET + name, secret);
     }
 
     /** Keeps a value out of all output. */
     void hide(String secret) {
-        everKept.add(secret);
+        if (everKept.add(secret)) {
+            Redaction.register(secret);
+        }
+    }
+
+    Set<String> hidden() {
+        return Set.copyOf(everKept);
     }
 
     /** Its secrets, by the names that texts have for them. */

@@ -183,7 +183,7 @@ final class ClusterSetUp {
 
     /** An answer for people, without secrets. */
     String shown(HttpAnswer answer) {
-        String body = names.withoutSecrets(answer.body()).replaceAll("\\s+", " ").strip();
+        String body = names.redaction().quote(answer.body()).replaceAll("\\s+", " ").strip();
         return "status " + answer.status()
                 + (body.isEmpty() ? "" : " " + body.substring(0, Math.min(MOST_SHOWN, body.length())));
     }

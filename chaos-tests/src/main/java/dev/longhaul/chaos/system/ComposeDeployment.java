@@ -89,7 +89,7 @@ final class ComposeDeployment extends DescribedNodes {
     }
 
     private String hints() {
-        return project.hints().stream().map(hint -> "\n  " + names.redaction().applyToLog(hint))
+        return project.hints().stream().map(hint -> "\n  " + names.redaction().apply(hint))
                 .collect(Collectors.joining());
     }
 

@@ -1,9 +1,10 @@
 package dev.longhaul.chaos.system;
 
-import dev.longhaul.regions.Fields;
 import dev.longhaul.chaos.compose.ComposeStack;
 import dev.longhaul.chaos.compose.Platform;
+import dev.longhaul.chaos.compose.ProjectDigest;
 import dev.longhaul.chaos.engine.EngineException;
+import dev.longhaul.regions.Fields;
 import dev.longhaul.regions.World;
 import dev.longhaul.regions.Yaml;
 import java.nio.file.Path;
@@ -156,6 +157,12 @@ public record ComposeFile(ComposeStack stack, String topology, long failover, Ma
     public List<Path> inputs() {
         return Stream.concat(Stream.of(stack.project().source().directory()), stack.project().source().files().stream())
                 .toList();
+    }
+
+    @Override
+    public Map<String, Map<String, String>> digests() {
+        return stack.platform().map(platform -> Map.of("the release", platform.digests()))
+                .orElseGet(() -> Map.of("the Compose project", ProjectDigest.of(stack.project())));
     }
 
     @Override

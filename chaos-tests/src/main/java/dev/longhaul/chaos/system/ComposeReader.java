@@ -63,6 +63,7 @@ final class ComposeReader {
         kubernetes = Forms.optional(file, KubernetesPlacement.KEY,
                 key -> new KubernetesPlacement(file, this.path.getParent(), load(topology()), failover()));
         project = kubernetes.map(KubernetesPlacement::project).orElseGet(this::loadProject);
+        project.secrets().forEach(Redaction::register);
         // Only the values that a request uses are secrets of the cluster. The others may be as common as "1".
         SECRET.matcher(document.toString()).results().map(match -> match.group(1))
                 .filter(project.values()::containsKey).forEach(name -> values.put(name, project.values().get(name)));

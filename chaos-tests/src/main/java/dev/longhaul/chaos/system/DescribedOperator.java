@@ -1,6 +1,5 @@
 package dev.longhaul.chaos.system;
 
-import java.util.Set;
 import com.fasterxml.jackson.core.JsonPointer;
 import dev.longhaul.chaos.cluster.ClusterFailure;
 import dev.longhaul.chaos.cluster.OperatorRequests;
@@ -16,6 +15,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.IntPredicate;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -80,6 +80,7 @@ final class DescribedOperator implements OperatorRequests {
 
     /** Reads every key of a step, and returns the names of the secrets that it keeps. */
     static Set<String> read(SystemDescriptor system, Fields step, Map<String, String> values) {
+        WrittenSecrets.in(step.document()).forEach(Redaction::register);
         command(step, values);
         prints(step);
         words(step, "arguments", values);
@@ -132,6 +133,7 @@ final class DescribedOperator implements OperatorRequests {
     @Override
     public Optional<String> attempt(Fields step, int node, int recipient, IntPredicate running, Duration timeout)
             throws InterruptedException {
+        WrittenSecrets.in(step.document()).forEach(names::hide);
         Map<String, String> values = variables(node, running);
         if (step.has(ASK)) {
             return send(request(cluster.system, step, values), recipient, values, timeout);
@@ -166,6 +168,7 @@ final class DescribedOperator implements OperatorRequests {
 
     @Override
     public LaunchChange change(Fields step, int node, IntPredicate running, LaunchChange earlier) {
+        WrittenSecrets.in(step.document()).forEach(names::hide);
         Map<String, String> values = variables(node, running);
         Map<String, String> environment = new HashMap<>(earlier.environment());
         environment.putAll(texts(step, "environment", values));

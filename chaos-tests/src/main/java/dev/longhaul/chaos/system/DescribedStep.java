@@ -84,7 +84,7 @@ record DescribedStep(ManualTask task, ClusterNames names, Ground ground, Set<Int
     }
 
     static String told(Ran ran, ClusterNames names) {
-        String printed = names.withoutSecrets(ran.printed().strip().replaceAll("\\s+", " "));
+        String printed = names.redaction().quote(ran.printed()).strip().replaceAll("\\s+", " ");
         return (ran.status().isPresent() ? "exited with status " + ran.status().getAsLong() : "timed out")
                 + (printed.isEmpty() ? "" : ": " + printed.substring(Math.max(0, printed.length() - MOST_SHOWN)));
     }

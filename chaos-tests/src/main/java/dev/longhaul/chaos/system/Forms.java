@@ -1,7 +1,7 @@
 package dev.longhaul.chaos.system;
 
-import dev.longhaul.chaos.engine.EngineException;
 import com.fasterxml.jackson.core.JsonPointer;
+import dev.longhaul.chaos.engine.EngineException;
 import dev.longhaul.regions.Fields;
 import dev.longhaul.regions.ProfileException;
 import dev.longhaul.regions.Yaml;

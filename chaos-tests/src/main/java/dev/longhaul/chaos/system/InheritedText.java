@@ -1,7 +1,5 @@
 package dev.longhaul.chaos.system;
 
-import java.util.Optional;
-import java.util.stream.Stream;
 import dev.longhaul.regions.Yaml;
 import java.util.ArrayDeque;
 import java.util.Deque;
@@ -9,9 +7,11 @@ import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /**
  * The text of a shipped file after some replacements.

@@ -3,6 +3,7 @@ package dev.longhaul.chaos.system;
 import dev.longhaul.chaos.cluster.Installation.Place;
 import dev.longhaul.chaos.cluster.Runbook;
 import dev.longhaul.chaos.cluster.Runbook.Action;
+import dev.longhaul.chaos.compose.Digest;
 import dev.longhaul.chaos.fault.FaultKind;
 import dev.longhaul.regions.Fields;
 import dev.longhaul.regions.ProfileException;
@@ -19,9 +20,12 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import javax.net.ssl.SSLContext;
 
 /** Reads what people write down of a system that already runs. */
@@ -76,6 +80,7 @@ public final class InstallationFile {
     }
 
     private InstalledSystem system(String name) {
+        WrittenSecrets.in(fields.document()).forEach(Redaction::register);
         String like = fields.text("like");
         SystemDescriptor descriptor = SystemFiles.load(UserPaths.isPath(like)
                 ? ProfileException.told(() -> UserPaths.find(like, Optional.of(folder))).toString()
@@ -88,7 +93,9 @@ public final class InstallationFile {
         DescribedSystem installed = new DescribedSystem(descriptor.installed(name, fields.text("title"),
                 fields.text("version"), fields.has("licence") ? fields.text("licence") : descriptor.licence()),
                 List.of());
-        return new InstalledSystem(installed, secrets(descriptor), nodes(), runbooks(), trust(descriptor));
+        return new InstalledSystem(installed, secrets(descriptor), nodes(), runbooks(), trust(descriptor),
+                Stream.of("nodes", "faults").filter(fields::has).collect(Collectors.toMap(key -> key,
+                        key -> Digest.of(fields.value(key)), String::concat, TreeMap::new)));
     }
 
     /** Empty where nodes are asked without TLS. */

@@ -20,6 +20,7 @@ public final class InstalledSystem implements ForeignSystem {
     private final DescribedSystem described;
     private final Map<String, String> secrets;
     private final Installation installation;
+    private final Map<String, String> digests;
 
     private final Optional<SSLContext> trust;
 
@@ -28,16 +29,22 @@ public final class InstalledSystem implements ForeignSystem {
      * @param trust of its nodes; empty: they are asked without TLS
      */
     InstalledSystem(DescribedSystem described, Map<String, String> secrets, List<Installation.Place> nodes,
-            Map<FaultKind, Runbook> runbooks, Optional<SSLContext> trust) {
+            Map<FaultKind, Runbook> runbooks, Optional<SSLContext> trust, Map<String, String> digests) {
+        this.digests = digests;
         this.described = described;
         this.secrets = Map.copyOf(secrets);
         this.trust = trust;
+        secrets.values().forEach(Redaction::register);
         installation = new Installation(this, nodes, runbooks);
     }
 
     /** How it is spoken to. */
     public DescribedSystem described() {
         return described;
+    }
+
+    Map<String, String> digests() {
+        return digests;
     }
 
     /** Where it stands. */

@@ -1,6 +1,5 @@
 package dev.longhaul.chaos.system;
 
-import java.util.regex.Pattern;
 import dev.longhaul.regions.Fields;
 import dev.longhaul.regions.ProfileException;
 import dev.longhaul.regions.Yaml;
@@ -11,6 +10,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /** A descriptor that extends a shipped one: {@code change} replaces text in that, and the other keys are merged in. */

@@ -4,6 +4,7 @@ import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 
@@ -22,6 +23,10 @@ final class NodeLog {
 
     private final List<Line> head = new ArrayList<>();
     private final Deque<Line> tail = new ArrayDeque<>();
+    /** The lines since the last call of {@link #takeSettled()}, and those of the period before. */
+    private List<String> recent = new ArrayList<>();
+    private List<String> settled = List.of();
+    private long recentSize;
     private int headSize;
     private int tailSize;
     private long omitted;
@@ -35,6 +40,10 @@ final class NodeLog {
     }
 
     private synchronized void add(Line line) {
+        recentSize += line.size();
+        if (recentSize <= TAIL) {
+            recent.add(line.text());
+        }
         if (tail.isEmpty() && headSize + line.size() <= HEAD) {
             head.add(line);
             headSize += line.size();
@@ -46,6 +55,22 @@ final class NodeLog {
             tailSize -= tail.removeFirst().size();
             omitted++;
         }
+    }
+
+    /** Returns the lines that were new at the previous call, or nothing if there were too many to keep them apart. */
+    synchronized Optional<List<String>> takeSettled() {
+        Optional<List<String>> taken = Optional.of(settled).filter(any -> recentSize <= TAIL);
+        settled = recent;
+        recent = new ArrayList<>();
+        recentSize = 0;
+        return taken;
+    }
+
+    /** Returns the whole log. {@link #takeSettled()} continues after its last line. */
+    synchronized List<String> takeAll() {
+        takeSettled();
+        settled = List.of();
+        return lines();
     }
 
     synchronized List<String> lines() {

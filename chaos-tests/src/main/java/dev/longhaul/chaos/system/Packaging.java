@@ -1,6 +1,5 @@
 package dev.longhaul.chaos.system;
 
-import java.util.stream.IntStream;
 import dev.longhaul.regions.Fields;
 import dev.longhaul.regions.World;
 import dev.longhaul.results.record.SystemTrait;
@@ -9,6 +8,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.IntStream;
 import org.apiguardian.api.API;
 
 /** What a system's own deployment files decide. The defaults describe a system whose nodes Longhaul launches. */
@@ -87,6 +87,11 @@ public interface Packaging {
     /** The files and directories that another host needs to run the system. */
     default List<Path> inputs() {
         return List.of();
+    }
+
+    /** The digests of the parts of those files, under a name such as "the Compose project". */
+    default Map<String, Map<String, String>> digests() {
+        return Map.of();
     }
 
     /** The secrets that requests use, by name. */

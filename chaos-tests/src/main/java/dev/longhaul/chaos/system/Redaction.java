@@ -1,22 +1,36 @@
 package dev.longhaul.chaos.system;
 
+import com.fasterxml.jackson.core.JsonProcessingException;
+import com.fasterxml.jackson.databind.DeserializationFeature;
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import com.fasterxml.jackson.databind.node.ArrayNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import com.fasterxml.jackson.databind.node.TextNode;
+import dev.longhaul.chaos.compose.Secrets;
+import dev.longhaul.results.record.Masking;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
-import java.util.BitSet;
 import java.util.Collection;
 import java.util.List;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
-/** Removes secrets from text, in every encoding that a descriptor can give them. */
+/**
+ * Removes a cluster's secrets from a product's text, before that is shortened. Unlike {@link Masking} alone, it also
+ * hides secrets that are ordinary words, which Longhaul's own output may need.
+ */
 final class Redaction {
-    private static final String HIDDEN = "(secret)";
-    /** A part of a secret counts from this length, for example in a line that was cut short. */
-    private static final int SHORTEST_PART = 12;
-    private static final Pattern LABELLED = Pattern.compile(
-            "(?i)((?:password|passwd|secret|token|(?:unseal|recovery) key \\d{0,3})\\\\?[\"']? ?[:=] {0,9}\\\\?[\"']?)"
-                    + "[\\w+/=.-]{16,}");
-    private static final Pattern IN_URL = Pattern.compile("(://[^\\s:/@\"]*:)[^\\s/,\"]+(?=@)");
+    private static final ObjectMapper JSON = new ObjectMapper().enable(DeserializationFeature.FAIL_ON_TRAILING_TOKENS);
+    /** One part of a host name, region, path or version. */
+    private static final Pattern PLAIN_PART = Pattern.compile("[A-Z]?[a-z]*|[A-Z]+|\\d{1,5}|.{1,3}");
+    private static final Pattern SECRET_KEY = Pattern
+            .compile("(?i)pass|pwd|secret|token(?!_type)|credential|accessor|otp|plaintext|cookie|jwt|.key|keys");
+    /** OpenBao and Vault return secrets under these keys, with any name. */
+    private static final List<String> PAYLOADS = List.of("data", "auth", "wrap_info");
+    private static final Pattern WORD = Pattern.compile("[A-Za-z]?[a-z]{0,11}");
+    private static final Pattern LONG_WORD = Pattern.compile("[\\w+/-]{20,}=*");
 
     private final List<String> forms;
 
@@ -24,38 +38,70 @@ final class Redaction {
         forms = secrets.stream().flatMap(Redaction::forms).filter(form -> !form.isBlank()).distinct().toList();
     }
 
+    /** Masks a secret in all output of the process, unless it reads like a name that reports may have to show. */
+    static void register(String secret) {
+        if (isDistinctive(secret)) {
+            forms(secret).filter(Redaction::isDistinctive).forEach(Masking::register);
+        }
+    }
+
+    private static boolean isDistinctive(String text) {
+        return !text.matches("[~.]*(/[\\w.@ -]+){2,}/?") && !Stream.of(text.split("[-_./:,= ]"))
+                .allMatch(part -> PLAIN_PART.matcher(part).matches());
+    }
+
+    static boolean isWord(String text) {
+        return WORD.matcher(text).matches();
+    }
+
     /** A log has a secret of several lines, such as a private key, line by line. */
     private static Stream<String> forms(String secret) {
         return Stream.of(Stream.of(secret, URLEncoder.encode(secret, StandardCharsets.UTF_8)),
                 Template.spellings(secret),
-                secret.lines().map(String::strip).filter(line -> line.length() >= SHORTEST_PART))
+                secret.lines().map(String::strip).filter(line -> line.length() >= Masking.SHORTEST_PART))
                 .flatMap(each -> each);
     }
 
-    /** Finds all secrets before it replaces any, because they may overlap. */
-    String apply(String text) {
-        BitSet hidden = new BitSet();
-        for (String form : forms) {
-            String start = form.substring(0, Math.min(form.length(), SHORTEST_PART));
-            for (int at = text.indexOf(start); at >= 0; at = text.indexOf(start, at + 1)) {
-                int length = start.length();
-                while (text.regionMatches(at + length, form, length, 1)) {
-                    length++;
-                }
-                hidden.set(at, at + length);
-            }
-        }
-        StringBuilder shown = new StringBuilder();
-        int done = 0;
-        for (int at = hidden.nextSetBit(0); at >= 0; at = hidden.nextSetBit(done)) {
-            shown.append(text, done, at).append(HIDDEN);
-            done = hidden.nextClearBit(at);
-        }
-        return shown.append(text, done, text.length()).toString();
+    boolean occursIn(String text) {
+        return forms.stream()
+                .anyMatch(form -> text.contains(form.substring(0, Math.min(form.length(), Masking.SHORTEST_PART))));
     }
 
-    /** Also hides what is labelled as a secret: a product may print one that Longhaul never learns. */
-    String applyToLog(String line) {
-        return LABELLED.matcher(IN_URL.matcher(apply(line)).replaceAll("$1" + HIDDEN)).replaceAll("$1" + HIDDEN);
+    String apply(String text) {
+        return Masking.apply(text, forms);
+    }
+
+    /** For a response or a command's output, which may be a new credential: also hides whatever could be one. */
+    String quote(String text) {
+        String shown;
+        try {
+            JsonNode document = JSON.readTree(text);
+            JsonNode masked = masked(document.deepCopy(), "");
+            shown = masked.equals(document) ? text : masked.toString();
+        } catch (JsonProcessingException notJson) {
+            shown = text;
+        }
+        Secrets labeled = new Secrets();
+        labeled.search(shown);
+        List<String> all = Stream.concat(forms.stream(), labeled.values().stream()
+                .filter(value -> !isWord(value) && !value.contains(Masking.HIDDEN) && !value.matches("null\\W.*")))
+                .toList();
+        return LONG_WORD.matcher(Masking.apply(shown, all)).replaceAll(
+                word -> isDistinctive(word.group()) ? Masking.HIDDEN : Matcher.quoteReplacement(word.group()));
+    }
+
+    private static JsonNode masked(JsonNode value, String path) {
+        if (value instanceof ObjectNode object) {
+            object.properties().forEach(
+                    field -> field.setValue(masked(field.getValue(), path + field.getKey() + "/")));
+        } else if (value instanceof ArrayNode array) {
+            for (int i = 0; i < array.size(); i++) {
+                array.set(i, masked(array.get(i), path));
+            }
+        } else if (value.isTextual() && !value.asText().isEmpty() && (SECRET_KEY.matcher(path).find()
+                || PAYLOADS.contains(path.replaceFirst("(?s)/.*", "")) && !isWord(value.asText()))) {
+            return TextNode.valueOf(Masking.HIDDEN);
+        }
+        return value;
     }
 }

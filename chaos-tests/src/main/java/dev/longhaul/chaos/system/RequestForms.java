@@ -1,14 +1,14 @@
 package dev.longhaul.chaos.system;
 
-import java.net.URI;
-import java.net.URISyntaxException;
-import dev.longhaul.regions.ProfileException;
-import dev.longhaul.text.Warnings;
 import com.fasterxml.jackson.core.JsonPointer;
 import dev.longhaul.chaos.system.Condition.Statuses;
 import dev.longhaul.chaos.workload.Answer;
 import dev.longhaul.regions.Fields;
+import dev.longhaul.regions.ProfileException;
 import dev.longhaul.regions.Yaml;
+import dev.longhaul.text.Warnings;
+import java.net.URI;
+import java.net.URISyntaxException;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.LinkedHashMap;

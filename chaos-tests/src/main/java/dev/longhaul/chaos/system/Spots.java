@@ -8,13 +8,15 @@ import java.util.Map;
  * Where each key of a descriptor stands, for whoever has to mend it.
  *
  * @param places by key with its parents, such as {@code clients.operations.get.answers[1].value}
+ * @param document the descriptor, after {@code like} and {@code change}
  */
-record Spots(String file, Map<String, Yaml.Place> places) {
+record Spots(String file, Map<String, Yaml.Place> places, Yaml document) {
     static Spots of(String file, Yaml document) {
         Map<String, Yaml.Place> places = new HashMap<>();
         walk("", document, document.place(), places);
         likenesses(document, places);
-        return new Spots(file, Map.copyOf(places));
+        WrittenSecrets.in(document).forEach(Redaction::register);
+        return new Spots(file, Map.copyOf(places), document);
     }
 
     private static void walk(String path, Yaml value, Yaml.Place place, Map<String, Yaml.Place> places) {
@@ -48,6 +50,12 @@ record Spots(String file, Map<String, Yaml.Place> places) {
 
     private static Yaml field(Yaml value, String key) {
         return value instanceof Yaml.Mapping mapping ? mapping.fields().get(key) : null;
+    }
+
+    /** The document may contain secrets. */
+    @Override
+    public String toString() {
+        return file;
     }
 
     boolean has(String path) {

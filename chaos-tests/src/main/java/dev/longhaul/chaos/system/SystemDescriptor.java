@@ -83,7 +83,7 @@ public record SystemDescriptor(String name, String title, String version, String
             List<ManualTask> steps, OptionalLong stay) {
         this(name, title, version, licence, tried, processes, lists, secrets, timing, ready, setUp, roles, operations,
                 tokens, connect, Optional.empty(), Requirements.NONE, steps, stay,
-                new Spots(name, Map.of("", new Yaml.Place(1, 1))));
+                Spots.of(name, new Yaml.Mapping(Map.of(), Map.of(), Yaml.START)));
     }
 
     /** The same by another name and title. */

@@ -1,12 +1,12 @@
 package dev.longhaul.chaos.system;
 
-import dev.longhaul.text.Warnings;
 import dev.longhaul.chaos.system.Condition.Statuses;
 import dev.longhaul.chaos.system.Operation.Kind;
 import dev.longhaul.regions.Fields;
 import dev.longhaul.regions.NodeRole;
 import dev.longhaul.regions.ProfileException;
 import dev.longhaul.regions.Yaml;
+import dev.longhaul.text.Warnings;
 import java.util.ArrayList;
 import java.util.EnumMap;
 import java.util.LinkedHashMap;

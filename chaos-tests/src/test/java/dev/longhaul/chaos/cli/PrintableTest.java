@@ -2,6 +2,7 @@ package dev.longhaul.chaos.cli;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import dev.longhaul.results.record.Masking;
 import java.io.ByteArrayOutputStream;
 import java.io.PrintStream;
 import java.io.PrintWriter;
@@ -28,5 +29,11 @@ class PrintableTest {
     void allElseIsShownAsItIs() {
         shown("a\tb\nc", "a\tb\nc");
         shown("Zürich → Łódź, 東京 … À", "Zürich → Łódź, 東京 … À");
+    }
+
+    @Test
+    void secretsAreMasked() {
+        Masking.register("Xk4OnTheConsole");
+        shown("Zürich sent (secret)", "Zürich sent Xk4OnTheConsole");
     }
 }

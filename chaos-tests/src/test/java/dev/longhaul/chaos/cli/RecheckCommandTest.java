@@ -59,12 +59,12 @@ class RecheckCommandTest {
 
     @Test
     void aRunWhoseHarnessWasKilledIsCheckedAsFarAsItCame() throws IOException {
-        Path run = run(LED, WRITE, NEXT, READ);
+        Path run = run("running", -1, LED, WRITE, NEXT, READ);
         Files.writeString(run.resolve("history.ndjson"), "{\"t\":90,\"cluster\":\"c1\",\"tri",
                 StandardOpenOption.APPEND);
-        assertEquals(0, recheck(run));
+        assertEquals(2, recheck(run));
         assertTrue(out.contains("history.ndjson:4: ignored an incomplete last line"), out);
-        assertTrue(out.contains("the run has no recorded end"), out);
+        assertTrue(out.contains("The run has no recorded end"), out);
         assertTrue(out.contains("histories are linearizable OK 3 operations "), out);
         assertTrue(Files.readString(run.resolve("verdicts.json")).contains("\"trial\" : \"t1\""));
     }
@@ -104,8 +104,12 @@ class RecheckCommandTest {
     }
 
     private Path run(RunLine... lines) throws IOException {
+        return run("complete", 0, lines);
+    }
+
+    private Path run(String status, int exitCode, RunLine... lines) throws IOException {
         RunHeader header = new RunHeader(RunHeader.FORMAT, "run", "2026-01-01T00:00:00Z", "", 1, "processes", "",
-                Map.of(), List.of(), List.of(), Map.of(), Map.of(), Map.of(), "running", -1, 0, 0);
+                Map.of(), List.of(), List.of(), Map.of(), Map.of(), Map.of(), status, exitCode, 0, 0);
         Path directory = base.resolve("run" + runs++);
         try (RunWriter writer = new RunWriter(directory, header)) {
             for (RunLine line : lines) {

@@ -86,7 +86,7 @@ class MergeTest {
         Run merged = merge(shard, run("shard=2/2", "systems=longhaul-paxos", "timeouts=default"));
 
         assertThat(shard.resolve("decision.html")).content().doesNotContain("To add trials");
-        assertThat(merged.directory().resolve("decision.html")).content().contains("To add trials");
+        assertThat(merged.directory().resolve("decision.html")).content().contains("To add trials", "merge that run");
     }
 
     @Test
@@ -130,6 +130,7 @@ class MergeTest {
                     {"event":"role_changed","t":9,"cluster":"c1","trial":"t1","node":%d,"role":"Leader","term":99}
                     """.formatted(node), StandardOpenOption.APPEND);
         }
+        edit(unsafe, "/lines", "events.ndjson", "" + Files.readAllLines(unsafe.resolve("events.ndjson")).size());
         assertThat(merge(safe, unsafe).header().exitCode()).isEqualTo(1);
     }
 
@@ -218,5 +219,36 @@ class MergeTest {
         }
         JSON.writeValue(part.resolve("run.json").toFile(), header);
         return part;
+    }
+
+    @Test
+    void aFailedMergeLeavesNothingAndAKilledOneCanBeRepeated() throws IOException {
+        Path first = run("shard=1/2", "trials=2");
+        Path second = run("shard=2/2", "trials=2");
+        Path merged = folder.resolve("merged");
+        Merge merge = new Merge(List.of(first, second), new PrintStream(console));
+        Path away = Files.move(second.resolve("history.ndjson"), folder.resolve("away"));
+
+        assertThatThrownBy(() -> merge.writeTo(merged, Optional.empty())).hasMessageContaining("history.ndjson");
+        assertThat(folder).isDirectoryNotContaining("glob:**merged*");
+
+        Files.move(away, second.resolve("history.ndjson"));
+        Path killed = Files.createDirectory(folder.resolve(".merged.new"));
+        Files.createFile(killed.resolve("run.lock"));
+        Files.writeString(killed.resolve("probes.ndjson.gz"), "half");
+        assertThat(merge.writeTo(merged, Optional.empty())).isEqualTo(ExitCode.AS_WANTED);
+        assertThat(RunReader.read(merged).trials()).hasSize(2);
+        assertThat(merged).isDirectoryNotContaining("glob:**.gz");
+        assertThat(killed).doesNotExist();
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"trials.ndjson", "probes.ndjson", "history.ndjson"})
+    void aFileThatWasAppendedTwiceIsRefused(String name) throws IOException {
+        Path shard = run("shard=1/2", "trials=2");
+        Path file = shard.resolve(name);
+        Files.writeString(file, Files.readString(file).repeat(2));
+
+        assertThatThrownBy(() -> merge(shard)).hasMessageContaining(name).hasMessageContaining("Copy");
     }
 }

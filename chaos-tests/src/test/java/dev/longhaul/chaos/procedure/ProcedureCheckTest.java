@@ -1,9 +1,9 @@
 package dev.longhaul.chaos.procedure;
 
-import dev.longhaul.chaos.cluster.Containers;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.longhaul.chaos.cluster.Containers;
 import dev.longhaul.chaos.scenario.RunConfig;
 import dev.longhaul.chaos.scenario.RunProperties;
 import dev.longhaul.chaos.system.DescribedSystem;

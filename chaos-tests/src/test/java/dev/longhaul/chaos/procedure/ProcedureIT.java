@@ -50,6 +50,15 @@ class ProcedureIT {
                 .withMessageContaining("exited with status").withMessageContaining("Check the new configuration");
         faults.step("start", "arguments=[]");
         faults.step("wait");
+        String read = "body={\"key\":\"Yw==\"}";
+        faults.step("request", "leader", "ask=POST /v3/kv/put",
+                "body={\"key\":\"Yw==\",\"value\":\"Qx9PlantedInAResponse000\"}");
+        for (String[] failing : new String[][]{{"request", "leader", "ask=POST /v3/kv/range", read, "status=204"},
+                {"wait", "leader", "ask=POST /v3/kv/range", read, "status=204", "within=1ms"},
+                {"run", "leader", "run=[etcd, --password=Qx9PlantedInACommand]"}}) {
+            assertThatIllegalStateException().isThrownBy(() -> faults.step(failing))
+                    .withMessageContaining("failed after").withMessageNotContaining("Qx9Planted");
+        }
         assertThatIllegalStateException().isThrownBy(() -> faults.step("request", "leader", "ask=GET /${typo}"))
                 .withMessageContaining("unknown variable");
     }

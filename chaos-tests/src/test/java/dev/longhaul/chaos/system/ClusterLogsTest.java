@@ -1,5 +1,6 @@
 package dev.longhaul.chaos.system;
 
+import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
@@ -59,6 +60,7 @@ class ClusterLogsTest {
 
     @AfterEach
     void stop() {
+        cluster.end();
         store.close();
     }
 
@@ -72,10 +74,11 @@ class ClusterLogsTest {
     }
 
     @Test
-    void allStartsAreKeptAndNothingIsWrittenWhileTheClusterRuns() throws IOException {
+    void allStartsAreKeptWhileTheClusterRuns() throws IOException {
         print("first");
         print("second");
-        assertFalse(Files.exists(file));
+        await().until(() -> Files.exists(file) && Files.readString(file).contains("second"));
+        assertEquals(4, Files.readAllLines(file).size());
 
         assertEquals(List.of("--- Longhaul: start 1 ---", "first", "--- Longhaul: start 2 ---", "second"), kept());
     }
@@ -127,7 +130,7 @@ class ClusterLogsTest {
         Redaction redaction = new Redaction(List.of("it's \"x\"", "shared-prefix-short", "shared-prefix-longer", "",
                 "-----BEGIN KEY-----\nMIIEvQIBADANBgkqhkiG9w0\n-----END KEY-----\n"));
 
-        assertEquals(shown, redaction.applyToLog(printed));
+        assertEquals(shown, redaction.apply(printed));
     }
 
     @ParameterizedTest
@@ -163,6 +166,7 @@ class ClusterLogsTest {
         assertEquals("ERROR", kept().get(1));
         Files.delete(file);
         Files.delete(file.getParent());
+        cluster.keepLogs(Optional.empty(), "c1");
     }
 
     @Test
@@ -175,6 +179,17 @@ class ClusterLogsTest {
     }
 
     private static String lastError(String... lines) {
-        return new LogExcerpt(List.of(lines), new Redaction(List.of("hunter2"))::applyToLog).lastError();
+        return new LogExcerpt(List.of(lines), new Redaction(List.of("hunter2"))::apply).lastError();
+    }
+
+    @Test
+    void aSecretThatIsLearnedLateLeavesTheFileWhileTheClusterRuns() throws IOException {
+        print("early lent-late");
+        await().until(() -> Files.exists(file) && Files.readString(file).contains("early"));
+
+        names.keep("lent", "lent-late");
+
+        await().until(() -> Files.readString(file).contains("early (secret)"));
+        assertEquals(2, kept().size());
     }
 }

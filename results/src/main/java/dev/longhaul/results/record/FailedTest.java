@@ -20,6 +20,7 @@ public record FailedTest(String test, String failure) {
     private static final JsonMapper JSON = new JsonMapper();
 
     public FailedTest {
+        failure = Masking.apply(failure);
         failure = failure.length() > MOST ? failure.substring(0, MOST) + " ..." : failure;
     }
 

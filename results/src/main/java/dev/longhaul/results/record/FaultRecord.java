@@ -2,6 +2,7 @@ package dev.longhaul.results.record;
 
 import java.util.List;
 import java.util.stream.IntStream;
+import org.apiguardian.api.API;
 
 /**
  * One fault as intended and as it took effect.
@@ -19,16 +20,25 @@ import java.util.stream.IntStream;
  * @param between the two groups of sites whose links the fault hit; empty unless the fault acted on whole sites
  * @param oneWay whether the fault hit only the traffic from the first group to the second
  * @param loss the share of packets that the fault lost in each direction; 0 unless the fault gave a percentage
+ * @param provisional whether the line was written during its trial; see {@link FaultLines}
  */
 public record FaultRecord(long t, String cluster, String trial, String kind, String target, List<Integer> nodes,
         long planned,
         long inEffect, long healBegun, long healed, String proof, List<List<String>> between, boolean oneWay,
-        double loss) implements RunLine {
+        double loss, boolean provisional) implements RunLine {
     /** @throws IllegalArgumentException unless {@code between} is empty or has two groups */
     public FaultRecord {
         if (!between.isEmpty() && between.size() != 2) {
             throw new IllegalArgumentException("'between' must have two lists of sites, but has " + between.size());
         }
+    }
+
+    /** The final record of a fault. */
+    public FaultRecord(long t, String cluster, String trial, String kind, String target, List<Integer> nodes,
+            long planned, long inEffect, long healBegun, long healed, String proof, List<List<String>> between,
+            boolean oneWay, double loss) {
+        this(t, cluster, trial, kind, target, nodes, planned, inEffect, healBegun, healed, proof, between, oneWay, loss,
+                false);
     }
 
     /** A fault that did not act on whole sites, and lost no percentage of packets. */
@@ -66,5 +76,11 @@ public record FaultRecord(long t, String cluster, String trial, String kind, Str
     /** What a fault of its kind does. */
     public FaultNature nature() {
         return FaultNature.of(kind);
+    }
+
+    @API(status = API.Status.INTERNAL)
+    public FaultRecord withProvisional(boolean value) {
+        return new FaultRecord(t, cluster, trial, kind, target, nodes, planned, inEffect, healBegun, healed, proof,
+                between, oneWay, loss, value);
     }
 }

@@ -1,14 +1,15 @@
 package dev.longhaul.results.record;
 
+import dev.longhaul.results.record.RunFormat.Lines;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Consumer;
-
-import dev.longhaul.results.record.RunFormat.Lines;
 
 /**
  * Reads the files of a run directory and refuses one that ends early, as after a copy that broke off: what is missing would be told as what did
@@ -16,6 +17,7 @@ import dev.longhaul.results.record.RunFormat.Lines;
  */
 final class FileEnds {
     static final String IN_PART = "The run directory may have been copied incompletely.";
+    private static final String REPEATED = "A download may have been appended twice. Copy the run directory again.";
     private final Path directory;
     private final RunHeader header;
     private final LineCounts counts;
@@ -59,12 +61,27 @@ final class FileEnds {
         demandAll(lines, reader);
     }
 
-    /** @throws RunFormatException if there were more lines when the run ended */
+    /** @throws RunFormatException if the file had another number of lines when the run ended */
     void demandAll(Lines lines, LineReader<?> reader) throws RunFormatException {
         long all = counts.of(lines).orElse(0L);
         if (reader.handedOver() < all) {
             throw new RunFormatException(reader.file() + " is truncated: it has " + reader.handedOver() + " of " + all
                     + " lines. " + IN_PART + " Copy it again.");
+        }
+        if (counts.of(lines).isPresent() && reader.handedOver() > all) {
+            throw new RunFormatException(reader.file() + " has " + reader.handedOver() + " lines, but the run wrote "
+                    + all + ". " + REPEATED);
+        }
+    }
+
+    /** Finds repeated lines in runs that have no line counts. */
+    void refuseRepeatedTrials(List<TrialRecord> trials) throws RunFormatException {
+        Set<TrialRecord> seen = new HashSet<>();
+        for (TrialRecord trial : trials) {
+            if (!seen.add(trial)) {
+                throw new RunFormatException(directory.resolve(Lines.TRIALS.file) + ":" + (seen.size() + 1)
+                        + ": trial " + trial.trial() + " occurs twice. " + REPEATED);
+            }
         }
     }
 

@@ -6,13 +6,13 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.List;
-import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
 
 /** Makes room for a new run: the oldest go, but none that is under way. Several processes may do so at once. */
-record OldRuns(RunDirectories directories, Optional<Path> kept) {
+record OldRuns(RunDirectories directories, Collection<Path> kept) {
     /**
      * @param newest is not there yet, or not to be counted
      * @param out takes a line where something was removed, or ought to have been and could not be
@@ -32,8 +32,16 @@ record OldRuns(RunDirectories directories, Optional<Path> kept) {
         }
     }
 
-    private boolean isKept(Path old) throws IOException {
-        return kept.isPresent() && Files.exists(old) && Files.isSameFile(old, kept.get());
+    private boolean isKept(Path old) {
+        return kept.stream().anyMatch(path -> real(path).startsWith(real(old)));
+    }
+
+    private static Path real(Path path) {
+        try {
+            return path.toRealPath();
+        } catch (IOException missing) {
+            return path.toAbsolutePath().normalize();
+        }
     }
 
     /** Older versions took no lock: what they left as running may still be. */

@@ -53,6 +53,7 @@ final class OlderLines {
             } else if (type == FaultRecord.class) {
                 older.putIfAbsent("between", older.arrayNode());
                 older.putIfAbsent("one_way", older.booleanNode(false));
+                older.putIfAbsent("provisional", older.booleanNode(false));
                 noLoss(older, "loss");
             } else if (!older.has(LostRegion.FIELD)) {
                 older.putArray(LostRegion.FIELD);
@@ -85,6 +86,9 @@ final class OlderLines {
             }
             if (type == RunHeader.class && !older.has(SETTINGS)) {
                 older.putObject(SETTINGS);
+            }
+            if (type == RunHeader.class) {
+                older.putIfAbsent("inputs", older.objectNode());
             }
             if (type == RunHeader.class && !older.has(BACKEND_DESCRIPTION)) {
                 older.set(BACKEND_DESCRIPTION, RunFormat.MAPPER.valueToTree(backend(older)));

@@ -7,6 +7,7 @@ import java.nio.file.Path;
 import java.time.Instant;
 import java.time.ZoneOffset;
 import java.time.format.DateTimeFormatter;
+import java.util.Collection;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
@@ -45,6 +46,12 @@ public record RunDirectories(Path base) {
 
     /** The same, which says in a line what it removed. */
     public Path reserve(Instant now, Optional<Path> kept, Consumer<String> out) throws IOException {
+        return reserveKeeping(now, kept.stream().toList(), out);
+    }
+
+    /** Reserves a directory and removes old runs, except those that are or contain one of the given paths. */
+    @API(status = API.Status.INTERNAL)
+    public Path reserveKeeping(Instant now, Collection<Path> kept, Consumer<String> out) throws IOException {
         Path directory = reserveNamed(now, "");
         new OldRuns(this, kept).remove(directory, out);
         return directory;
@@ -77,6 +84,19 @@ public record RunDirectories(Path base) {
     static Path draft(Path directory) {
         Path whole = directory.toAbsolutePath();
         return whole.resolveSibling("." + whole.getFileName() + ".new");
+    }
+
+    /** Returns the draft of a directory, after removing what a killed process has left there. */
+    static Path freshDraft(Path directory) throws IOException {
+        Path draft = draft(directory);
+        if (RunLock.isHeld(draft)) {
+            throw new RunFormatException("another command is writing " + directory
+                    + ". Wait for it to finish, or choose another directory.");
+        }
+        if (Files.exists(draft.resolve(RunLock.FILE))) {
+            remove(draft);
+        }
+        return draft;
     }
 
     /**

@@ -36,7 +36,8 @@ final class RunFormat {
 
     static final JsonMapper MAPPER = JsonMapper.builder().propertyNamingStrategy(PropertyNamingStrategies.SNAKE_CASE)
             // By type, because Jackson 2.15 ignores a deserializer that a mix-in sets on a record's field.
-            .addModule(new SimpleModule().addDeserializer(Optional.class, new OptionalReader(null)))
+            .addModule(new SimpleModule().addDeserializer(Optional.class, new OptionalReader(null))
+                    .addSerializer(String.class, new MaskedText()))
             .annotationIntrospector(new Spelling()).addMixIn(RunEvent.class, TypedEvent.class)
             .addMixIn(HistoryLine.class, TypedHistory.class).addMixIn(SystemRecord.class, SystemKeys.class)
             .addMixIn(TrialRecord.class, TrialKeys.class).addMixIn(RunHeader.class, TextSeed.class)
@@ -138,6 +139,14 @@ final class RunFormat {
         Optional<FillRecord> fill;
     }
 
+    /** Masks every text, so that a new field cannot leak. Masked keys could coincide, and fail a safety check. */
+    private static final class MaskedText extends JsonSerializer<String> {
+        @Override
+        public void serialize(String text, JsonGenerator out, SerializerProvider provider) throws IOException {
+            out.writeString("key".equals(out.getOutputContext().getCurrentName()) ? text : Masking.apply(text));
+        }
+    }
+
     private static final class OptionalWriter extends JsonSerializer<Optional<?>> {
         @Override
         public boolean isEmpty(SerializerProvider provider, Optional<?> value) {
@@ -192,6 +201,8 @@ final class RunFormat {
         List<List<String>> between;
         @JsonInclude(JsonInclude.Include.NON_DEFAULT)
         boolean oneWay;
+        @JsonInclude(JsonInclude.Include.NON_DEFAULT)
+        boolean provisional;
         @JsonInclude(JsonInclude.Include.NON_DEFAULT)
         double loss;
     }

@@ -35,6 +35,7 @@ import org.apiguardian.api.API;
  * @param harnessFailures in the order in which they occurred
  * @param backendDescription what the backend says about itself
  * @param settings the effective value of each property, by its released name; empty in older runs
+ * @param inputs by input file, the digest of each of its parts; empty in older runs
  */
 public record RunHeader(int format, String id, String startedAt, String command, long seed, String backend,
         String backendReason, Map<String, String> backendFacts,
@@ -44,7 +45,8 @@ public record RunHeader(int format, String id, String startedAt, String command,
         List<EarlierRun> earlierRuns,
         @JsonInclude(JsonInclude.Include.NON_EMPTY) List<HarnessFailure> harnessFailures,
         BackendDescription backendDescription,
-        @JsonInclude(JsonInclude.Include.NON_EMPTY) Map<String, String> settings) {
+        @JsonInclude(JsonInclude.Include.NON_EMPTY) Map<String, String> settings,
+        @JsonInclude(JsonInclude.Include.NON_EMPTY) Map<String, Map<String, String>> inputs) {
     /** The format that is written. */
     public static final int FORMAT = 6;
     /** The key in {@link #machine} that describes the load of other programs, if the run started on a busy host. */
@@ -59,9 +61,22 @@ public record RunHeader(int format, String id, String startedAt, String command,
     public RunHeader {
         backendFacts = Collections.unmodifiableSortedMap(new TreeMap<>(backendFacts));
         settings = Collections.unmodifiableSortedMap(new TreeMap<>(settings));
+        inputs = Collections.unmodifiableSortedMap(new TreeMap<>(inputs));
         systems = List.copyOf(systems);
         earlierRuns = List.copyOf(earlierRuns);
         harnessFailures = List.copyOf(harnessFailures);
+    }
+
+    /** Creates a header without digests of its inputs. */
+    public RunHeader(int format, String id, String startedAt, String command, long seed, String backend,
+            String backendReason, Map<String, String> backendFacts, List<WorldRecord> worlds,
+            List<SystemRecord> systems, List<PlannedCell> cells, Map<String, Long> objectives,
+            Map<String, String> machine, Map<String, String> versions, String status, int exitCode, long wall,
+            double insideTrials, List<EarlierRun> earlierRuns, List<HarnessFailure> harnessFailures,
+            BackendDescription backendDescription, Map<String, String> settings) {
+        this(format, id, startedAt, command, seed, backend, backendReason, backendFacts, worlds, systems, cells,
+                objectives, machine, versions, status, exitCode, wall, insideTrials, earlierRuns, harnessFailures,
+                backendDescription, settings, Map.of());
     }
 
     /** Creates the header of a run whose backend supplied no description. */

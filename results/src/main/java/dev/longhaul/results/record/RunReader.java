@@ -13,6 +13,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.ObjIntConsumer;
+import java.util.stream.Collectors;
 
 /** Reads a run directory back, also one that a crash left behind or that is still being written. */
 public final class RunReader {
@@ -29,25 +30,33 @@ public final class RunReader {
     public static Run read(Path directory) throws IOException {
         Head head = head(directory);
         FileEnds ends = new FileEnds(directory, head.header(), head.counts());
-        Run run = read(head.header(), ends);
+        Run run = read(head.header(), ends, true);
         ends.refuseInPart(run);
+        ends.refuseRepeatedTrials(run.trials());
         return run;
     }
 
     /** The same of a run that this process itself wrote: nothing of it was lost on the way. */
     public static Run readOwn(Path directory) throws IOException {
         RunHeader header = header(directory);
-        return read(header, new FileEnds(directory, header, LineCounts.NONE));
+        return read(header, new FileEnds(directory, header, LineCounts.NONE), false);
     }
 
-    private static Run read(RunHeader header, FileEnds ends) throws IOException {
+    private static Run read(RunHeader header, FileEnds ends, boolean withOpenTrials) throws IOException {
         // first, so that nothing of them is missing below where the run still goes on
         List<TrialRecord> trials = ends.read(Lines.TRIALS, TrialRecord.class);
+        Set<String> finished = trials.stream().map(TrialRecord::trial).collect(Collectors.toSet());
+        List<RunEvent> events = ends.read(Lines.EVENTS, RunEvent.class);
+        Set<String> unconfirmed = events.stream()
+                .filter(event -> event instanceof RunEvent.Note note && note.kind() == RunEvent.Note.Kind.UNCONFIRMED)
+                .map(RunEvent::cluster).collect(Collectors.toSet());
         List<Operation> operations = new ArrayList<>();
         List<Integer> operationLines = new ArrayList<>();
         HistoryJoin join = new HistoryJoin((operation, line) -> {
-            operations.add(operation);
-            operationLines.add(line);
+            if (!unconfirmed.contains(operation.cluster())) {
+                operations.add(operation);
+                operationLines.add(line);
+            }
         });
         Punctuality clients = new Punctuality();
         ends.read(Lines.HISTORY, HistoryLine.class, line -> {
@@ -55,19 +64,27 @@ public final class RunReader {
             join.accept(line);
         });
         join.end();
+        List<FaultRecord> faults = ends.read(Lines.FAULTS, FaultRecord.class).stream()
+                .filter(fault -> finished.contains(fault.trial())
+                        || !unconfirmed.contains(fault.cluster()) && (withOpenTrials || !fault.provisional()))
+                .toList();
         return Run.of(ends.directory(), header)
                 .withTrials(trials)
                 .withOperations(operations, operationLines)
                 .withLate(clients.found())
-                .withEvents(ends.read(Lines.EVENTS, RunEvent.class))
-                .withFaults(ends.read(Lines.FAULTS, FaultRecord.class))
-                .withLinks(ends.read(Lines.LINKS, DelayChange.class))
+                .withEvents(without(unconfirmed, events))
+                .withFaults(FaultLines.settled(faults, finished))
+                .withLinks(without(unconfirmed, ends.read(Lines.LINKS, DelayChange.class)))
                 .withTwins(twins(ends))
-                .withAccesses(ends.readNewer(Lines.ACCESSES, Access.class))
-                .withSteps(ends.readNewer(Lines.STEPS, ManualStep.class))
-                .withProbes(ends.readNewer(Lines.PROBES, Probe.class))
-                .withMeasurements(ends.readNewer(Lines.MEASUREMENTS, Measurement.class))
+                .withAccesses(without(unconfirmed, ends.readNewer(Lines.ACCESSES, Access.class)))
+                .withSteps(without(unconfirmed, ends.readNewer(Lines.STEPS, ManualStep.class)))
+                .withProbes(without(unconfirmed, ends.readNewer(Lines.PROBES, Probe.class)))
+                .withMeasurements(without(unconfirmed, ends.readNewer(Lines.MEASUREMENTS, Measurement.class)))
                 .withRemarks(ends.remarks());
+    }
+
+    private static <T extends RunLine> List<T> without(Set<String> clusters, List<T> lines) {
+        return clusters.isEmpty() ? lines : lines.stream().filter(line -> !clusters.contains(line.cluster())).toList();
     }
 
     private record Head(RunHeader header, LineCounts counts) {}

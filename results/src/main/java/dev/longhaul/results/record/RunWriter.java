@@ -1,5 +1,8 @@
 package dev.longhaul.results.record;
 
+import com.fasterxml.jackson.databind.ObjectWriter;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.longhaul.results.record.RunFormat.Lines;
 import java.io.BufferedOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
@@ -11,19 +14,17 @@ import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
 import java.util.ArrayList;
 import java.util.EnumMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.zip.GZIPOutputStream;
-
-import com.fasterxml.jackson.databind.ObjectWriter;
-import com.fasterxml.jackson.databind.node.ObjectNode;
-
-import dev.longhaul.results.record.RunFormat.Lines;
+import org.apiguardian.api.API;
 
 /**
  * Writes a run directory as the run goes. Lines may come from any thread; they are on disk (handed to the kernel) within a second, and at
@@ -39,7 +40,8 @@ public final class RunWriter implements AutoCloseable {
     /** More than a header has. */
     private static final int ROOM = 1 << 16;
 
-    private final Path directory;
+    private final Path target;
+    private volatile Path directory;
     private final RunHeader plan;
     private final long packAbove;
     private final Opener opener;
@@ -49,6 +51,8 @@ public final class RunWriter implements AutoCloseable {
     private final Map<Lines, ObjectWriter> writers = new EnumMap<>(Lines.class);
     private final ScheduledExecutorService flusher;
     private final long[] counts = new long[Lines.values().length];
+    private final Set<String> finishedTrials = new HashSet<>();
+    private boolean hasProvisionalFaults;
     private RunLock lock;
     /** No further line is taken. */
     private boolean ended;
@@ -75,17 +79,31 @@ public final class RunWriter implements AutoCloseable {
     }
 
     RunWriter(Path directory, RunHeader header, long packAbove, Opener opener) throws IOException {
-        this.directory = directory;
+        this(directory, header, packAbove, opener, false);
+    }
+
+    /** Starts a run in a hidden directory, which {@link #close()} removes unless {@link #publish()} has renamed it. */
+    @API(status = API.Status.INTERNAL)
+    public static RunWriter hidden(Path directory, RunHeader header) throws IOException {
+        return new RunWriter(directory, header, PACK_ABOVE, RunWriter::create, true);
+    }
+
+    private RunWriter(Path directory, RunHeader header, long packAbove, Opener opener, boolean hidden)
+            throws IOException {
+        target = directory;
         plan = header;
         this.packAbove = packAbove;
         this.opener = opener;
         if (Files.exists(directory.resolve(RunFormat.HEADER))) {
             throw new RunFormatException(directory + " already contains a run. Choose a new directory.");
         }
-        Path draft = RunDirectories.draft(directory);
+        Path draft = RunDirectories.freshDraft(directory);
+        this.directory = draft;
         try {
             begin(draft, header);
-            Files.move(draft, directory, StandardCopyOption.ATOMIC_MOVE);
+            if (!hidden) {
+                publish();
+            }
         } catch (IOException failed) {
             closeAsIs();
             unlock();
@@ -98,6 +116,13 @@ public final class RunWriter implements AutoCloseable {
             return thread;
         });
         flusher.scheduleAtFixedRate(this::flushQuietly, 500, 500, TimeUnit.MILLISECONDS);
+    }
+
+    /** Gives the directory its name. */
+    @API(status = API.Status.INTERNAL)
+    public synchronized void publish() throws IOException {
+        Files.move(directory, target, StandardCopyOption.ATOMIC_MOVE);
+        directory = target;
     }
 
     /** Returns the header that the run began with. */
@@ -154,6 +179,10 @@ public final class RunWriter implements AutoCloseable {
             writers.get(lines).writeValue(out, line);
             out.write('\n');
             counts[lines.ordinal()]++;
+            if (line instanceof TrialRecord) {
+                finishedTrials.add(line.trial());
+            }
+            hasProvisionalFaults |= line instanceof FaultRecord fault && fault.provisional();
             if (last) {
                 flush();
             }
@@ -235,6 +264,9 @@ public final class RunWriter implements AutoCloseable {
             end();
         } finally {
             unlock();
+            if (!directory.equals(target) && Files.exists(directory)) {
+                RunDirectories.remove(directory);
+            }
         }
     }
 
@@ -266,11 +298,33 @@ public final class RunWriter implements AutoCloseable {
             for (Map.Entry<Lines, OutputStream> file : files.entrySet()) {
                 file.getValue().close();
                 Path path = directory.resolve(file.getKey().file);
+                if (file.getKey() == Lines.FAULTS && hasProvisionalFaults) {
+                    settleFaults(path);
+                }
                 if (Files.size(path) > packAbove) {
                     pack(path);
                 }
             }
         }
+    }
+
+    /** Readers do the same, so the file may stay as it is if the disk has no room. */
+    private void settleFaults(Path path) throws IOException {
+        List<FaultRecord> lines = new ArrayList<>();
+        new LineReader<>(path, FaultRecord.class).forEach(lines::add);
+        List<FaultRecord> faults = FaultLines.settled(lines, finishedTrials);
+        Path next = path.resolveSibling(path.getFileName() + ".next");
+        try (OutputStream out = new BufferedOutputStream(opener.open(next), BUFFER)) {
+            for (FaultRecord fault : faults) {
+                writers.get(Lines.FAULTS).writeValue(out, fault);
+                out.write('\n');
+            }
+        } catch (IOException noRoom) {
+            Files.deleteIfExists(next);
+            return;
+        }
+        Files.move(next, path, StandardCopyOption.ATOMIC_MOVE, StandardCopyOption.REPLACE_EXISTING);
+        counts[Lines.FAULTS.ordinal()] = faults.size();
     }
 
     private void closeAsIs() throws IOException {

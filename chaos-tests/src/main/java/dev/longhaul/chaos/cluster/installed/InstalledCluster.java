@@ -77,13 +77,13 @@ final class InstalledCluster extends RealTimeCluster {
     @Override
     public Effect apply(Fault fault) {
         journal().check();
-        return faults.begin(fault);
+        return journal().report(faults.begin(fault), this);
     }
 
     @Override
     public Effect heal(Effect effect) {
         journal().check();
-        return faults.end(effect);
+        return journal().report(faults.end(effect), this);
     }
 
     @Override

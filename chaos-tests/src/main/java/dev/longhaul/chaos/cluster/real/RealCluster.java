@@ -212,6 +212,7 @@ public final class RealCluster extends RealTimeCluster {
         Effect effect = fault.kind().needsPods()
                 ? podFaults().begin(fault, injector.aim(fault), planned)
                 : injector.apply(fault, planned);
+        journal().report(effect, this);
         if (fault instanceof Fault.RegionLoss && effect.tookEffect()) {
             companions.lose(layout.with(effect.nodes()));
         }
@@ -226,7 +227,11 @@ public final class RealCluster extends RealTimeCluster {
         if (effect.fault() instanceof Fault.RegionLoss) {
             companions.comeBack(layout.with(effect.nodes()));
         }
-        return effect.fault().kind().needsPods() && effect.tookEffect() ? podFaults().end(effect) : healer.heal(effect);
+        return journal().report(
+                effect.fault().kind().needsPods() && effect.tookEffect()
+                        ? podFaults().end(effect)
+                        : healer.heal(effect),
+                this);
     }
 
     private PodFaults podFaults() {

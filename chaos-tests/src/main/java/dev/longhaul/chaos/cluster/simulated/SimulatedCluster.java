@@ -5,6 +5,7 @@ import dev.longhaul.chaos.cluster.Calibration;
 import dev.longhaul.chaos.cluster.Cluster;
 import dev.longhaul.chaos.cluster.ClusterFailure;
 import dev.longhaul.chaos.cluster.ClusterView;
+import dev.longhaul.chaos.cluster.FaultRecords;
 import dev.longhaul.chaos.cluster.Measured;
 import dev.longhaul.chaos.cluster.RunSink;
 import dev.longhaul.chaos.cluster.aim.Roles;
@@ -163,12 +164,12 @@ final class SimulatedCluster implements Cluster {
 
     @Override
     public Effect apply(Fault fault) {
-        return faults.apply(fault);
+        return FaultRecords.report(faults.apply(fault), this, trial, sink);
     }
 
     @Override
     public Effect heal(Effect effect) {
-        return faults.heal(effect);
+        return FaultRecords.report(faults.heal(effect), this, trial, sink);
     }
 
     @Override

@@ -1,6 +1,5 @@
 package dev.longhaul.chaos.experiment.manual;
 
-import dev.longhaul.text.Warnings;
 import dev.longhaul.chaos.cluster.Backend;
 import dev.longhaul.chaos.cluster.Cluster;
 import dev.longhaul.chaos.cluster.ClusterView;
@@ -18,6 +17,7 @@ import dev.longhaul.regions.World;
 import dev.longhaul.results.record.Cell;
 import dev.longhaul.results.record.RunEvent;
 import dev.longhaul.results.record.RunLine;
+import dev.longhaul.text.Warnings;
 import java.io.Closeable;
 import java.io.IOException;
 import java.io.PrintStream;

@@ -11,6 +11,7 @@ import dev.longhaul.results.evaluation.Status;
 import dev.longhaul.results.measure.CellResult;
 import dev.longhaul.results.measure.MissRate;
 import dev.longhaul.results.measure.summary.ScenarioFigures;
+import dev.longhaul.results.record.MergedParts;
 import dev.longhaul.results.record.RunHeader;
 import dev.longhaul.results.record.Shard;
 import dev.longhaul.results.record.SystemRecord;
@@ -155,8 +156,14 @@ final class FirstScreen {
         // A scenario plans no leader kills, and refuses -Dadd.
         boolean repeatable = n.getCount() > 0
                 || run.cells().stream().anyMatch(planned -> planned.trials().containsKey(TrialKind.KILL));
-        // A shard refuses -Dadd too.
-        return repeatable && Shard.of(run).isEmpty() ? text.text(" To add trials, run ").code(addTrials()) : text;
+        if (!repeatable || Shard.of(run).isPresent()) {
+            return text;
+        }
+        // Shards and merged runs refuse -Dadd too.
+        return MergedParts.byHost(run).isEmpty()
+                ? text.text(" To add trials, run ").code(addTrials())
+                : text.text(" To add trials, run ").code(run.command().replaceAll(" -Dseed=\\S+", ""))
+                        .text(", and merge that run with the original parts.");
     }
 
     /** The bound decides, and not the number of trials, because a trial that ended too early proves nothing. */

@@ -15,6 +15,7 @@ import dev.longhaul.results.record.TrialKind;
 import dev.longhaul.results.record.TrialRecord;
 import dev.longhaul.results.report.page.Facts;
 import dev.longhaul.results.report.page.ObjectiveText;
+import dev.longhaul.results.report.page.UnfinishedRun;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -169,6 +170,11 @@ public final class JunitXml {
         int exit = facts.header().exitCode();
         Optional<String> harness = HarnessFailure.summary(facts.header());
         boolean shown = !errors.isEmpty() || others.stream().anyMatch(one -> one.tag.equals("error"));
+        Optional<String> unfinished = UnfinishedRun.status(facts.header()).filter(any -> exit != 4);
+        if (unfinished.isPresent()) {
+            return Stream.concat(Stream.of(new Case(RUN, "exit code", 0, "error", unfinished.get())), errors.stream())
+                    .toList();
+        }
         if (exit != 2 && exit != 4 || shown && harness.isEmpty()) {
             return errors;
         }

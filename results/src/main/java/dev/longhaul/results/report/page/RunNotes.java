@@ -1,6 +1,5 @@
 package dev.longhaul.results.report.page;
 
-import java.util.List;
 import dev.longhaul.results.chart.Numbers;
 import dev.longhaul.results.measure.MachineLoad;
 import dev.longhaul.results.measure.Sample;
@@ -14,6 +13,7 @@ import java.time.OffsetDateTime;
 import java.time.ZoneOffset;
 import java.time.format.DateTimeParseException;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.stream.Collectors;
@@ -74,7 +74,8 @@ public final class RunNotes {
 
     /** Adds a banner for a run that did not finish, for harness failures, for skipped trials and for a busy host. */
     public static void addWarnings(Section top, Facts facts) {
-        top.error(Prose.of(unfinished(facts.header())));
+        UnfinishedRun.status(facts.header()).ifPresent(note -> top.error(Prose.of(note)));
+        UnfinishedRun.trials(facts.analysis.run()).forEach(note -> top.warning(Prose.of(note)));
         MergedParts.missing(facts.header()).ifPresent(note -> top.error(Prose.of(note)));
         Shard.of(facts.header()).ifPresent(shard -> top.warning(Prose.of("This run is shard " + shard
                 + " of a larger plan. Combine the shards with ").code("longhaul merge").text(".")));
@@ -127,17 +128,6 @@ public final class RunNotes {
                 .reduce((first, second) -> first + "; " + second)
                 .ifPresent(settings -> top.warning(new Prose().strong("Earlier trials had other settings:").text(" "
                         + settings + ". These settings change the figures, so those trials are shown separately.")));
-    }
-
-    private static String unfinished(RunHeader run) {
-        String partial = " The results are partial.";
-        return switch (run.status()) {
-            case "complete" -> "";
-            case "interrupted" -> "The run was interrupted." + partial;
-            case "cut_short" -> "The run stopped early because its disk was full." + partial;
-            case "failed" -> "The run failed." + partial;
-            default -> "The run has no recorded end: it is still running, or it was killed." + partial;
-        };
     }
 
     private static Prose symptoms(MachineLoad host) {

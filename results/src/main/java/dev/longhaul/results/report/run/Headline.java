@@ -12,6 +12,7 @@ import dev.longhaul.results.report.page.HarnessNotes;
 import dev.longhaul.results.report.page.ObjectiveText;
 import dev.longhaul.results.report.page.ServiceText;
 import dev.longhaul.results.report.page.Setting;
+import dev.longhaul.results.report.page.UnfinishedRun;
 import dev.longhaul.results.report.page.Words;
 import dev.longhaul.results.report.procedure.ProcedureText;
 import dev.longhaul.results.report.recovery.RecoveryText;
@@ -46,7 +47,11 @@ public final class Headline {
         Optional<String> violation = SafetySummary.worst(facts);
         Optional<String> failure = HarnessNotes.title(facts.header());
         if (facts.analysis.trials().isEmpty()) {
-            return failure.orElse(tooBusy(facts) ? BUSY : "The run recorded no trials");
+            return failure.orElse(tooBusy(facts)
+                    ? BUSY
+                    : UnfinishedRun.trials(facts.analysis.run()).isEmpty()
+                            ? "The run recorded no trials"
+                            : "The run stopped before its first trial finished");
         }
         if (violation.isPresent()) {
             return "Unsafe" + unsafeProducts(facts) + ": " + violation.get().toLowerCase(Locale.ROOT)

@@ -1,0 +1,122 @@
+package dev.longhaul.chaos.compose;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import java.io.IOException;
+import java.nio.file.FileSystems;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.PathMatcher;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import org.apiguardian.api.API;
+
+/** Digests a Compose project as Compose has resolved it, with the content of host files in place of their paths. */
+@API(status = API.Status.INTERNAL)
+public final class ProjectDigest {
+    /** Compose versions differ in whether they print these defaults. */
+    private static final Set<String> DEFAULTS = Set.of("required=true", "restart=false", "create_host_path=true",
+            "mode=ingress", "protocol=tcp", "dockerfile=Dockerfile");
+    private static final Pattern COPY = Pattern.compile("(?im)^\\s*(?:COPY|ADD)\\s+(?!.*--from=)(.*)$");
+
+    private final Map<String, String> parts = new LinkedHashMap<>();
+    private final ComposeProject project;
+
+    private ProjectDigest(ComposeProject project) {
+        this.project = project;
+    }
+
+    /** Returns a digest for each service, mount and other definition. */
+    public static Map<String, String> of(ComposeProject project) {
+        ProjectDigest digest = new ProjectDigest(project);
+        JsonNode model = project.model().deepCopy();
+        new TreeMap<>(ComposeService.fields(model.path("services"))).forEach(digest::service);
+        for (String kind : List.of("networks", "volumes", "configs")) {
+            new TreeMap<>(ComposeService.fields(model.path(kind)))
+                    .forEach((name, definition) -> digest.definition(kind + "." + name, definition));
+        }
+        return digest.parts;
+    }
+
+    private void service(String name, JsonNode definition) {
+        ObjectNode service = (ObjectNode) definition;
+        // The model has the variables of these files.
+        service.remove("env_file");
+        for (JsonNode mount : service.path("volumes")) {
+            if (Mounts.isBind(mount) && !Hazards.reachesHost(mount)) {
+                parts.put("the mount " + mount.path("target").asText() + " of " + name,
+                        Digest.of(Mounts.source(mount)));
+                ((ObjectNode) mount).remove("source");
+            }
+        }
+        if (service.get("build") instanceof ObjectNode build && build.path("context").asText().startsWith("/")) {
+            parts.put("the build of " + name, build(Path.of(build.remove("context").asText()), build));
+        }
+        parts.put("service " + name, Digest.of(pruned(service)));
+    }
+
+    /** The context is often the whole project, so only the files that the Dockerfile copies count. */
+    private static String build(Path context, JsonNode build) {
+        Path dockerfile = context.resolve(build.path("dockerfile").asText("Dockerfile"));
+        List<String> digests = new ArrayList<>(List.of(Digest.of(dockerfile)));
+        try {
+            String text = build.has("dockerfile_inline")
+                    ? build.get("dockerfile_inline").asText()
+                    : Files.readString(dockerfile);
+            for (String copy : COPY.matcher(text.replace("\\\n", " ")).results().map(one -> one.group(1)).toList()) {
+                List<String> words = Stream.of(copy.split("[\\s\\[\\],\"]+"))
+                        .filter(word -> !word.isEmpty() && !word.startsWith("--")).toList();
+                for (String source : words.subList(0, Math.max(0, words.size() - 1))) {
+                    matching(context.resolve(source.replaceFirst("^/+", ""))).forEach(
+                            path -> digests.add(Digest.of(path)));
+                }
+            }
+        } catch (IOException | IllegalArgumentException unreadable) {
+            digests.add(Digest.of(context));
+        }
+        return Digest.of(digests.toString());
+    }
+
+    private static List<Path> matching(Path pattern) throws IOException {
+        if (Files.exists(pattern) || !Files.isDirectory(pattern.getParent())) {
+            return List.of(pattern);
+        }
+        PathMatcher name = FileSystems.getDefault().getPathMatcher("glob:" + pattern.getFileName());
+        try (Stream<Path> entries = Files.list(pattern.getParent())) {
+            return entries.filter(entry -> name.matches(entry.getFileName())).sorted().toList();
+        }
+    }
+
+    private void definition(String name, JsonNode definition) {
+        if (definition instanceof ObjectNode object) {
+            // Compose derives the name from the project's directory.
+            object.remove("name");
+            if (object.has("file")) {
+                object.put("file", Digest.of(Path.of(ComposeService.text(object.get("file")))));
+            }
+            parts.put(name, Digest.of(pruned(object)));
+        }
+    }
+
+    private JsonNode pruned(JsonNode value) {
+        value.forEach(this::pruned);
+        if (value instanceof ObjectNode object) {
+            ComposeService.fields(object).forEach((key, field) -> {
+                if (field.isObject() && field.isEmpty() && key.matches("bind|volume|ipam|resources|placement")
+                        || field.isNull() && key.matches("command|entrypoint")
+                        || DEFAULTS.contains(key + "=" + field.asText())) {
+                    object.remove(key);
+                } else if (field.isTextual()) {
+                    object.put(key, field.asText().replace(project.source().directory() + "/", "./"));
+                }
+            });
+        }
+        return value;
+    }
+}

@@ -1,0 +1,74 @@
+package dev.longhaul.chaos.system;
+
+import dev.longhaul.chaos.compose.Digest;
+import dev.longhaul.regions.Yaml;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.stream.Stream;
+import org.apiguardian.api.API;
+
+/** The files that define a system, and their digests. */
+@API(status = API.Status.INTERNAL)
+public final class SystemInputs {
+    /** These keys only label a system, or lead to something that has its own digest or record. */
+    private static final Set<String> NEUTRAL = Set.of("name", "title", "licence", "category", "tried", "compose",
+            "directory", "variables", "profiles", "topology");
+    private static final Set<String> RELEASE_FILES = Set.of("chart", "values", "manifests");
+
+    private SystemInputs() {
+    }
+
+    /** Returns the digests of the parts of each input, by the input's name. */
+    public static Map<String, Map<String, String>> digests(SystemDescriptor system) {
+        Map<String, Map<String, String>> inputs = new LinkedHashMap<>();
+        Map<String, String> keys = new LinkedHashMap<>();
+        ((Yaml.Mapping) system.spots().document()).fields().forEach((key, value) -> {
+            if (!NEUTRAL.contains(key)) {
+                keys.put(key, Digest.of(key.equals(KubernetesPlacement.KEY) ? withoutFiles(value) : value));
+            }
+        });
+        inputs.put("the descriptor of " + system.name(), keys);
+        system.packaging().digests().forEach((kind, parts) -> inputs.put(kind + " of " + system.name(), parts));
+        Map<String, String> files = new TreeMap<>();
+        clientFiles(system)
+                .forEach(file -> files.merge(file.getFileName().toString(), Digest.of(file), String::concat));
+        if (!files.isEmpty()) {
+            inputs.put("the client of " + system.name(), files);
+        }
+        return inputs;
+    }
+
+    /** Returns the digests of an existing cluster's descriptor, addresses and fault commands. */
+    public static Map<String, Map<String, String>> digests(InstalledSystem cluster) {
+        Map<String, Map<String, String>> inputs = digests(cluster.described().descriptor());
+        inputs.put("the cluster file of " + cluster.name(), cluster.digests());
+        return inputs;
+    }
+
+    private static Yaml withoutFiles(Yaml release) {
+        Yaml.Mapping mapping = (Yaml.Mapping) release;
+        Map<String, Yaml> fields = new LinkedHashMap<>(mapping.fields());
+        fields.keySet().removeAll(RELEASE_FILES);
+        return new Yaml.Mapping(fields, mapping.keyPlaces(), mapping.place());
+    }
+
+    /** Returns the programs and libraries beside a descriptor. A descriptor that is only in the jar has none. */
+    public static List<Path> clientFiles(SystemDescriptor system) {
+        Libraries libraries = system.requirements().libraries();
+        return libraries.folder().or(() -> system.program().flatMap(ClientProgram::folder)).stream()
+                .flatMap(folder -> Stream.concat(
+                        Stream.concat(libraries.named().stream(),
+                                system.program().stream().flatMap(one -> one.command().stream()))
+                                .filter(word -> word.matches("[^/\\s][^\\n\\x00]{0,250}")).map(folder::resolve)
+                                .filter(Files::isRegularFile),
+                        Stream.concat(libraries.vendored().stream(),
+                                system.program().stream().flatMap(one -> one.copy().stream())).map(folder::resolve)
+                                .filter(Files::exists)))
+                .toList();
+    }
+}
