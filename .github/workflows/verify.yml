@@ -34,6 +34,13 @@ jobs:
           distribution: temurin
           java-version: ${{ matrix.java }}
           cache: maven
+      # The tests would pull these too, but a slow registry would then use up their time limits.
+      - name: Pull the images of the tests
+        if: matrix.containers == 'required'
+        run: |
+          docker pull --quiet ghcr.io/shopify/toxiproxy:2.12.0
+          docker pull --quiet eclipse-temurin:17-jre-noble
+          docker pull --quiet valkey/valkey:9.1.0
       - run: mvn -B -ntp verify -Dcontainers=${{ matrix.containers }}
       - name: Upload the test reports
         if: failure()

@@ -131,6 +131,8 @@ processes:
       /haproxy.cfg: |
         global
           log stdout format raw local0
+          # Without maxconn, HAProxy sizes its tables by the limit on open files.
+          maxconn 1000
         defaults
           log global
           mode tcp

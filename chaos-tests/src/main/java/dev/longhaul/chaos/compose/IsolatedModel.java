@@ -120,6 +120,8 @@ public final class IsolatedModel {
         copy.withObject("/deploy").retain("resources");
         pods.labels().forEach(copy.withObject("/labels")::put);
         copy.putObject("logging").put("driver", "json-file").putObject("options").put("max-size", "512m");
+        pods.openFiles().ifPresent(limit -> copy.withObject("/ulimits").putIfAbsent("nofile",
+                copy.objectNode().put("soft", limit.soft()).put("hard", limit.hard())));
         ObjectNode sysctls = copy.withObject("/sysctls");
         sysctls.remove(service.mapping("sysctls").keySet().stream().filter(name -> name.startsWith("net.")).toList());
         if (!service.texts("cap_drop").toString().matches("(?i).*(ALL|NET_RAW).*")) {

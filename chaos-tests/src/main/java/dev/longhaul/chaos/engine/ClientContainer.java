@@ -86,14 +86,14 @@ final class ClientContainer extends Process {
 
     private static CreateContainerCmd create(Owner owner, String image, ClientLaunch launch) {
         List<String> command = launch.command();
-        return owner.client().createContainerCmd(image).withLabels(owner.labels())
+        HostConfig host = HostConfig.newHostConfig().withCapDrop(Capability.ALL)
+                .withSecurityOpts(List.of("no-new-privileges"))
+                .withLogConfig(new LogConfig(LogConfig.LoggingType.NONE));
+        return owner.newContainer(image, host)
                 .withEntrypoint(command.get(0)).withCmd(command.subList(1, command.size()))
                 .withEnv(launch.environment().entrySet().stream().map(set -> set.getKey() + "=" + set.getValue())
                         .toList())
-                .withWorkingDir(ClientLaunch.FOLDER).withStdinOpen(true).withStdInOnce(true).withAttachStdin(true)
-                .withHostConfig(HostConfig.newHostConfig()
-                        .withCapDrop(Capability.ALL).withSecurityOpts(List.of("no-new-privileges"))
-                        .withLogConfig(new LogConfig(LogConfig.LoggingType.NONE)));
+                .withWorkingDir(ClientLaunch.FOLDER).withStdinOpen(true).withStdInOnce(true).withAttachStdin(true);
     }
 
     /** Attaches before the start, so that no output is lost. */

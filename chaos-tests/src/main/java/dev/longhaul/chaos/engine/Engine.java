@@ -1,5 +1,8 @@
 package dev.longhaul.chaos.engine;
 
+import com.github.dockerjava.api.command.CreateContainerCmd;
+import com.github.dockerjava.api.model.HostConfig;
+import java.util.concurrent.ConcurrentHashMap;
 import com.github.dockerjava.api.DockerClient;
 import com.github.dockerjava.api.model.Info;
 import com.github.dockerjava.api.model.Version;
@@ -28,6 +31,7 @@ public final class Engine {
     private static final String RYUK = "TESTCONTAINERS_RYUK_DISABLED";
     private static final String SOCKET = "/var/run/docker.sock";
     private static final int FOUND_WITHIN = 60;
+    private static final Map<DockerClient, Optional<OpenFiles>> OPEN_FILES = new ConcurrentHashMap<>();
 
     private final DockerClient client;
     private final Info info;
@@ -114,6 +118,18 @@ public final class Engine {
 
     DockerClient client() {
         return client;
+    }
+
+    /** Returns the command that creates a container, with Longhaul's limit on open files. */
+    CreateContainerCmd newContainer(String image, Map<String, String> labels, HostConfig host) {
+        CreateContainerCmd create = client.createContainerCmd(image).withLabels(labels).withHostConfig(host);
+        openFiles(image, labels).ifPresent(limit -> limit.applyTo(create));
+        return create;
+    }
+
+    /** Returns the limit for all containers; empty if the default is unknown. The first call starts a container. */
+    Optional<OpenFiles> openFiles(String image, Map<String, String> labels) {
+        return OPEN_FILES.computeIfAbsent(client, first -> OpenFiles.measure(this, image, labels));
     }
 
     /** For people, for example {@code Docker 20.10.24}. */

@@ -1,5 +1,8 @@
 package dev.longhaul.chaos.engine;
 
+import com.github.dockerjava.api.command.CreateContainerCmd;
+import com.github.dockerjava.api.model.HostConfig;
+import java.util.Optional;
 import com.github.dockerjava.api.DockerClient;
 import java.util.Map;
 
@@ -17,6 +20,14 @@ record Owner(Engine engine, String run, String cluster) {
 
     DockerClient client() {
         return engine.client();
+    }
+
+    CreateContainerCmd newContainer(String image, HostConfig host) {
+        return engine.newContainer(image, labels(), host);
+    }
+
+    Optional<OpenFiles> openFiles(String image) {
+        return engine.openFiles(image, labels());
     }
 
     Map<String, String> labels() {

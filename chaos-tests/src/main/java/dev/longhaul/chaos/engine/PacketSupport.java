@@ -62,12 +62,11 @@ public final class PacketSupport {
         String script = "(" + BuiltImage.script(RouterContainer.SCRIPT) + ") </dev/null\n[ $? = 0 ] || exit\n"
                 + "ip address add $OWN/28 dev tun0\n" + (closed ? "CLOSED=yes\n" : "")
                 + BuiltImage.script(PacketPods.SCRIPT) + "echo " + PASSED;
+        HostConfig host = RouterContainer.permit(HostConfig.newHostConfig()).withNetworkMode("none");
         try {
             String output = EngineException.translating("starting a container with a TUN device",
-                    () -> ContainerCommand.runOnce(engine.client(), engine.client().createContainerCmd(image.name())
-                            .withEntrypoint("/bin/sh", "-c", script).withEnv(ADDRESSES)
-                            .withHostConfig(RouterContainer.permit(HostConfig.newHostConfig()).withNetworkMode("none")),
-                            TIMEOUT));
+                    () -> ContainerCommand.runOnce(engine.client(), engine.newContainer(image.name(), Map.of(), host)
+                            .withEntrypoint("/bin/sh", "-c", script).withEnv(ADDRESSES), TIMEOUT));
             return output.strip().endsWith(PASSED)
                     ? Optional.empty()
                     : Optional.of("the engine's kernel failed a test of TUN, policy routing and nftables ("

@@ -38,11 +38,11 @@ record PreparedData(Owner owner, String volume) {
     Ran run(Launch launch, List<String> command, Path file, String path, Duration timeout)
             throws IOException, InterruptedException {
         DockerClient client = owner.client();
-        CreateContainerCmd create = client.createContainerCmd(launch.image()).withLabels(owner.labels())
+        CreateContainerCmd create = owner
+                .newContainer(launch.image(), HostConfig.newHostConfig().withNetworkMode("none").withBinds(mount()))
                 .withEntrypoint(command.get(0)).withCmd(command.subList(1, command.size()))
                 .withEnv(launch.environment().entrySet().stream().map(one -> one.getKey() + "=" + one.getValue())
-                        .toList())
-                .withHostConfig(HostConfig.newHostConfig().withNetworkMode("none").withBinds(mount()));
+                        .toList());
         String id = (launch.user().isEmpty() ? create : create.withUser(launch.user())).exec().getId();
         try (InputStream archive = archive(file, path)) {
             DataDirectory.prepare(client, id);

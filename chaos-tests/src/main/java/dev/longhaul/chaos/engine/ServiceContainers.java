@@ -111,8 +111,7 @@ public final class ServiceContainers {
             throws IOException, InterruptedException {
         // SELinux would keep the script from reading files that have the user's own labels.
         host.withSecurityOpts(List.of("label=disable"));
-        return ContainerCommand.runOnce(owner.client(), owner.client().createContainerCmd(image)
-                .withLabels(owner.labels()).withEntrypoint("/bin/sh", "-c", script, "sh").withCmd(arguments)
-                .withHostConfig(host.withNetworkMode("none")), TIMEOUT).strip();
+        return ContainerCommand.runOnce(owner.client(), owner.newContainer(image, host.withNetworkMode("none"))
+                .withEntrypoint("/bin/sh", "-c", script, "sh").withCmd(arguments), TIMEOUT).strip();
     }
 }

@@ -132,6 +132,11 @@ public final class ServicePods implements PacketEnds, AutoCloseable {
         return owner.cluster();
     }
 
+    /** The limit for services that set none; empty if the engine's default is unknown. */
+    public Optional<OpenFiles> openFiles() {
+        return owner.openFiles(image);
+    }
+
     /** What each container and volume of the project must carry, so that it is removed with the cluster. */
     public Map<String, String> labels() {
         return owner.labels();

@@ -39,6 +39,7 @@ class UnreapedContainer extends GenericContainer<UnreapedContainer> {
                 // Callers check readiness themselves: Testcontainers' checks need a shell in the image.
             }
         });
+        withCreateContainerCmdModifier(create -> owner.openFiles(image).ifPresent(limit -> limit.applyTo(create)));
         DockerClient client = dockerClient;
         dockerClient = new DockerClientDelegate() {
             @Override

@@ -75,7 +75,7 @@ public final class Containers {
 
     /** Ends the test: as one that is left out, or, where containers are required, as one that failed. */
     private static <T> T leftOut(String why) {
-        if (System.getProperty("containers", "").equals("required")) {
+        if (required()) {
             throw new AssertionError("containers are required: " + why);
         }
         return Assumptions.abort(why);
@@ -97,7 +97,7 @@ public final class Containers {
         }
     }
 
-    /** Another system, from an image that is there or can be built without a pull; ends the test where there is none. */
+    /** Another system, with the images of {@link #requireImages}. */
     public static DescribedSystem system(String name) {
         setup();
         SystemDescriptor descriptor = SystemFiles.load(name);
@@ -109,13 +109,20 @@ public final class Containers {
         ContainerSetup here = setup();
         List<String> images = new ArrayList<>();
         for (ProcessKind kind : kinds) {
-            if (Images.steps(here.engine(), kind.images()).stream().allMatch(step -> step.startsWith("builds "))) {
-                Images.anyOf(here.engine(), kind.images(), "");
-            }
-            images.add(Images.there(here.engine(), kind.images()).map(Images.Image::name)
-                    .orElseGet(() -> leftOut("no image of " + kind.name() + "; chaos-tests/images/build "
-                            + kind.build().orElse("") + " makes one")));
+            images.add(requireImage(here.engine(), kind.images(), "no image of " + kind.name()
+                    + "; chaos-tests/images/build " + kind.build().orElse("") + " makes one"));
         }
         return images;
+    }
+
+    /** Returns the local name of an image. Only a build that requires containers pulls it. */
+    public static String requireImage(Engine engine, List<String> names, String otherwise) {
+        return required() || Images.steps(engine, names).stream().allMatch(step -> step.startsWith("builds "))
+                ? Images.anyOf(engine, names, otherwise).name()
+                : leftOut(otherwise);
+    }
+
+    private static boolean required() {
+        return System.getProperty("containers", "").equals("required");
     }
 }

@@ -7,7 +7,6 @@ import dev.longhaul.chaos.cluster.Containers;
 import dev.longhaul.chaos.cluster.JavaProgram;
 import dev.longhaul.chaos.engine.Engine;
 import dev.longhaul.chaos.engine.Host;
-import dev.longhaul.chaos.engine.Images;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.nio.channels.ServerSocketChannel;
@@ -43,7 +42,7 @@ final class ChartSession implements AutoCloseable {
         Containers.require(
                 Stream.of(System.getenv("PATH").split(":")).anyMatch(bin -> Files.isExecutable(Path.of(bin, "helm"))),
                 "Helm is not installed");
-        Containers.require(Images.there(Engine.find(), Kubernetes.NODE_IMAGES).isPresent(),
+        Containers.requireImage(Engine.find(), Kubernetes.NODE_IMAGES,
                 "no node image; chaos-tests/images/build kubernetes makes one");
         this.directory = directory;
         usersCluster = ServerSocketChannel.open().bind(new InetSocketAddress("127.0.0.1", 0));
