@@ -20,8 +20,10 @@ jobs:
       fail-fast: false
       max-parallel: 4
       matrix:
-        # The other parts need root on Debian (user, decision, mongodb, podman4, podman5), need dedicated cores
-        # (processes, lease, advice, sysctls, router, latency), or overlap with verify.yml (macos, jdk).
+        # Not run here:
+        #   need root on Debian: user, workflow, decision, headline, mongodb, spark, client, vm, podman4, podman5
+        #   need dedicated cores: processes, lease, recording, tolerance, advice, sysctls, router, latency, macos
+        #   covered by verify.yml: jdk
         part:
           - long
           - toxiproxy
@@ -32,8 +34,13 @@ jobs:
           - calibration
           - compose
           - up
+          - kubernetes
           - roles
           - proxy
+          - application
+          - remedies
+          - maintenance
+          - disks
           - incidents
           - mutants
           - systems

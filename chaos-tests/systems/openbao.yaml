@@ -31,6 +31,8 @@ processes:
           address = "${listen.api}"
           cluster_address = "${listen.cluster}"
           tls_disable = true
+          # Non-default: the limit of 30 s would abort the upload of a large snapshot.
+          http_read_timeout = "24h"
         }
         seal "static" {
           current_key_id = "${run}"

@@ -1,5 +1,5 @@
 <?xml version="1.0" encoding="UTF-8"?>
-<testsuites name="longhaul" tests="10" failures="0" errors="0" skipped="0" time="18.600">
+<testsuites name="longhaul" tests="10" failures="0" errors="0" time="18.600">
   <testsuite name="TimeToLeader" tests="1" failures="0" errors="0" skipped="0" time="5.300">
     <testcase classname="dev.longhaul.TimeToLeader" name="w 100-200" time="5.300">
       <system-out>Verdict: Not enough data</system-out>

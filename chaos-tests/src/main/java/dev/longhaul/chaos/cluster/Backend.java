@@ -7,6 +7,7 @@ import dev.longhaul.chaos.engine.EngineException;
 import dev.longhaul.chaos.engine.Host;
 import dev.longhaul.chaos.engine.ImageNames;
 import dev.longhaul.chaos.engine.Images;
+import dev.longhaul.chaos.engine.RemoteEngine;
 import dev.longhaul.chaos.fault.FaultKind;
 import dev.longhaul.chaos.random.Streams;
 import dev.longhaul.chaos.simulation.invariant.Invariant;
@@ -15,8 +16,10 @@ import dev.longhaul.results.record.BackendDescription;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.IntFunction;
+import org.apiguardian.api.API;
 
 /** Where the clusters of a run live, and what they share: the run's origin of time and their names. Opened once a run. */
 public interface Backend extends AutoCloseable {
@@ -117,6 +120,12 @@ public interface Backend extends AutoCloseable {
     /** Returns the kernel version and TCP settings of a system's nodes; empty unless they have run in containers. */
     default Map<String, String> kernel(String system) {
         return Map.of();
+    }
+
+    /** Returns the container engine if the nodes run in a VM or on another machine. */
+    @API(status = API.Status.INTERNAL)
+    default Optional<RemoteEngine> remoteEngine() {
+        return Optional.empty();
     }
 
     /** Before its first cluster: where files of the run go that are not its lines. */

@@ -5,6 +5,7 @@ import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.MissingNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.longhaul.chaos.engine.NetworkPlan;
+import dev.longhaul.chaos.engine.OpenFiles;
 import dev.longhaul.chaos.engine.PodPlan;
 import dev.longhaul.chaos.engine.ServicePods;
 import java.util.LinkedHashMap;
@@ -120,8 +121,7 @@ public final class IsolatedModel {
         copy.withObject("/deploy").retain("resources");
         pods.labels().forEach(copy.withObject("/labels")::put);
         copy.putObject("logging").put("driver", "json-file").putObject("options").put("max-size", "512m");
-        pods.openFiles().ifPresent(limit -> copy.withObject("/ulimits").putIfAbsent("nofile",
-                copy.objectNode().put("soft", limit.soft()).put("hard", limit.hard())));
+        completeLimits(copy.withObject("/ulimits"), pods.openFiles());
         ObjectNode sysctls = copy.withObject("/sysctls");
         sysctls.remove(service.mapping("sysctls").keySet().stream().filter(name -> name.startsWith("net.")).toList());
         if (!service.texts("cap_drop").toString().matches("(?i).*(ALL|NET_RAW).*")) {
@@ -139,6 +139,17 @@ public final class IsolatedModel {
         copy.set("depends_on", dependencies(service));
         mounts.rewrite(copy, copies);
         return copy;
+    }
+
+    private static void completeLimits(ObjectNode limits, Optional<OpenFiles> openFiles) {
+        // Compose leaves a limit of 0 out of its JSON model, and then rejects that model.
+        for (JsonNode limit : limits) {
+            if (limit instanceof ObjectNode pair) {
+                Stream.of("soft", "hard").forEach(key -> pair.putIfAbsent(key, pair.numberNode(0)));
+            }
+        }
+        openFiles.ifPresent(limit -> limits.putIfAbsent("nofile",
+                limits.objectNode().put("soft", limit.soft()).put("hard", limit.hard())));
     }
 
     /** A job must not start again when the engine does. */

@@ -1,6 +1,7 @@
 package dev.longhaul.chaos.engine;
 
 import com.github.dockerjava.api.model.Capability;
+import com.github.dockerjava.api.model.HostConfig;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.OutputStream;
@@ -14,6 +15,7 @@ import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BiConsumer;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.apiguardian.api.API;
 
 /**
@@ -43,11 +45,20 @@ public final class DiskInjector implements AutoCloseable {
         process = ClientContainer.start(owner, "the disk injector, which needs perl and the capability SYS_PTRACE,",
                 image, new ClientLaunch(List.of(image), command, Map.of("LC_ALL", "C"), Map.of()),
                 create -> create.withUser("0").getHostConfig().withNetworkMode("none").withInit(false)
-                        .withPidMode("container:" + node).withCapAdd(Capability.SYS_PTRACE, Capability.DAC_OVERRIDE));
+                        .withPidMode("container:" + node).withCapAdd(Capability.SYS_PTRACE, Capability.DAC_OVERRIDE)
+                        .withSecurityOpts(securityOptions(create.getHostConfig().getSecurityOpts(),
+                                owner.client().inspectContainerCmd(node).exec().getHostConfig())));
         Thread reader = new Thread(() -> read(hits), "longhaul-disk-injector");
         reader.setDaemon(true);
         reader.start();
         awaitReply();
+    }
+
+    /** The engine's default AppArmor profile may trace only processes that have the same profile. */
+    static List<String> securityOptions(List<String> usual, HostConfig node) {
+        boolean otherProfile = Boolean.TRUE.equals(node.getPrivileged()) || Stream.ofNullable(node.getSecurityOpts())
+                .flatMap(List::stream).anyMatch(option -> option.matches("apparmor[=:](?!docker-default$).*"));
+        return otherProfile ? Stream.concat(usual.stream(), Stream.of("apparmor=unconfined")).toList() : usual;
     }
 
     private void read(BiConsumer<String, String> hits) {

@@ -1,17 +1,18 @@
 package dev.longhaul.chaos.engine;
 
+import com.github.dockerjava.api.DockerClient;
 import com.github.dockerjava.api.command.CreateContainerCmd;
 import com.github.dockerjava.api.model.HostConfig;
-import java.util.concurrent.ConcurrentHashMap;
-import com.github.dockerjava.api.DockerClient;
 import com.github.dockerjava.api.model.Info;
 import com.github.dockerjava.api.model.Version;
 import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.Callable;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
@@ -183,6 +184,12 @@ public final class Engine {
     /** The system it runs on, for example {@code Debian GNU/Linux 12 (bookworm), kernel 6.1.0}. */
     public String system() {
         return info.getOperatingSystem() + ", kernel " + info.getKernelVersion();
+    }
+
+    /** The cores and memory of the engine's VM or host. */
+    public EngineSize size() {
+        return new EngineSize(Objects.requireNonNullElse(info.getNCPU(), 1),
+                Objects.requireNonNullElse(info.getMemTotal(), 0L));
     }
 
     /** Where published ports answer. */

@@ -1,10 +1,10 @@
 package dev.longhaul.chaos.engine;
 
+import com.github.dockerjava.api.DockerClient;
 import com.github.dockerjava.api.command.CreateContainerCmd;
 import com.github.dockerjava.api.model.HostConfig;
-import java.util.Optional;
-import com.github.dockerjava.api.DockerClient;
 import java.util.Map;
+import java.util.Optional;
 
 /**
  * The run and the cluster that a container or network belongs to. {@link Sweep} finds both by their labels.

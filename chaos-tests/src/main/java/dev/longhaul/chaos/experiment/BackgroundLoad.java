@@ -17,7 +17,7 @@ record BackgroundLoad(int cores, double others, Lag lag) {
     /** An idle desktop uses less of its cores. */
     private static final double SHARE = 0.2;
     /** What a cluster and its clients keep busy on the average: one core carries two. */
-    private static final double A_WORLD = 0.45;
+    static final double A_WORLD = 0.45;
     /** What it is given where links are late even without it. */
     private static final double A_WORLD_IF_LATE = 0.6;
 

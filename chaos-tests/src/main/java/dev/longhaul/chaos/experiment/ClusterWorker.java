@@ -52,7 +52,7 @@ record ClusterWorker(Backend backend, RunSystems systems, RunWriter writer, RunH
             slot.clusterReady();
             try {
                 new TrialRunner(cluster, slot, random.named("trials"), recorder, log,
-                        Goals.of(header.objectives()).revocation(), cpu).run();
+                        Goals.of(header.objectives()).revocation(), cpu, backend.remoteEngine().isPresent()).run();
                 recorder.confirm();
                 ProbeWatch.readAllBack(cluster);
             } catch (Violation violation) {

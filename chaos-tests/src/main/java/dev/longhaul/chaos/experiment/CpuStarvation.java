@@ -20,11 +20,11 @@ import java.util.concurrent.locks.LockSupport;
 final class CpuStarvation implements AutoCloseable {
     static final long PERIOD = 1_000_000_000L;
     /** A saturated host has less than this share of its CPU time idle. */
-    private static final double IDLE = 0.1;
+    static final double IDLE = 0.1;
     /** Above this load, the CPUs never catch up with the waiting work. */
-    private static final double FULL = 0.98;
+    static final double FULL = 0.98;
     /** Starting containers causes that load for up to this many samples. */
-    private static final int BURST = 4;
+    static final int BURST = 4;
     /** Linux shares the CPUs among groups first, so any number of busy programs may get only half of the time. */
     private static final double OTHERS = 0.4;
     /** Low-priority programs get some time even on a saturated host. Above this share, the host has time to spare. */
@@ -42,11 +42,19 @@ final class CpuStarvation implements AutoCloseable {
      * @param saturated how long the CPUs were saturated, by any program
      * @param starved how long other programs also took a large share
      * @param backlogged how long the CPUs stayed without idle time, beyond {@link #BURST} samples in a row
+     * @param overloaded how long a remote engine was overloaded, by programs that Longhaul cannot tell apart
      */
-    record Totals(long saturated, long starved, long backlogged) {
+    record Totals(long saturated, long starved, long backlogged, long overloaded) {
+        static final Totals ZERO = new Totals(0, 0, 0);
+
+        /** The totals of this host. */
+        Totals(long saturated, long starved, long backlogged) {
+            this(saturated, starved, backlogged, 0);
+        }
+
         Totals since(Totals earlier) {
             return new Totals(saturated - earlier.saturated, starved - earlier.starved,
-                    backlogged - earlier.backlogged);
+                    backlogged - earlier.backlogged, overloaded - earlier.overloaded);
         }
     }
 
@@ -71,7 +79,7 @@ final class CpuStarvation implements AutoCloseable {
     private Map<Long, Task> tasks = Map.of();
     /** The totals after each saturated sample, by its time. */
     private final NavigableMap<Long, Totals> history = new ConcurrentSkipListMap<>(
-            Map.of(Long.MIN_VALUE, new Totals(0, 0, 0)));
+            Map.of(Long.MIN_VALUE, Totals.ZERO));
     private volatile boolean closed;
 
     CpuStarvation(Path proc) {

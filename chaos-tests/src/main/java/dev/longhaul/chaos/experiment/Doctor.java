@@ -8,6 +8,7 @@ import dev.longhaul.chaos.engine.Host;
 import dev.longhaul.chaos.engine.ImageNames;
 import dev.longhaul.chaos.engine.Images;
 import dev.longhaul.chaos.engine.PacketSupport;
+import dev.longhaul.results.record.EngineFacts;
 import java.lang.module.ModuleFinder;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -91,10 +92,15 @@ public final class Doctor {
 
     private static List<Check> findEngine() {
         Engine engine = Engine.find();
-        return List.of(new Check(Status.OK, "engine", engine.name() + ", which publishes ports on " + engine.host()),
+        return List.of(new Check(Status.OK, "engine", describe(engine)),
                 new Check(Status.OK, "socket",
                         "user " + System.getProperty("user.name") + " can use " + Engine.address()),
                 images(Images.steps(engine, ImageNames.DEFAULTS)));
+    }
+
+    static String describe(Engine engine) {
+        return engine.name() + " with " + engine.size().text() + (engine.onThisKernel() ? "" : " " + EngineFacts.REMOTE)
+                + ", which publishes ports on " + engine.host();
     }
 
     /** The checks of the engine, its socket and its images; an engine that hangs does not hold up the others. */

@@ -164,7 +164,7 @@ public final class Experiment {
             ClusterLimit limit = host.limit(concurrency(backend), length());
             if (sideBySide(backend) && config.find(Settings.CONCURRENCY).isEmpty()
                     && HostMonitor.toleratesSharing(plan)) {
-                limit.plus(host.extraClusters());
+                limit.plus(host.extraClusters(backend));
             }
             RunSystems systems = new RunSystems(config, backend,
                     earlier.map(before -> before.header().systems()).orElse(List.of()));
@@ -225,7 +225,7 @@ public final class Experiment {
     }
 
     private int concurrency(Backend backend) {
-        int usual = HostMonitor.defaultConcurrency(plan, Runtime.getRuntime().availableProcessors());
+        int usual = HostMonitor.defaultConcurrency(plan, backend.remoteEngine().map(remote -> remote.engine().size()));
         return sideBySide(backend) ? config.find(Settings.CONCURRENCY).map(Long::intValue).orElse(usual) : 1;
     }
 
@@ -333,7 +333,8 @@ public final class Experiment {
         console.beginPhase(progress::now);
         try {
             Passes passes = new Passes(queues, budget, limit, backend::now, log,
-                    new ClusterWorker(backend, systems, writer, header.running(), log, host.watchStarvation(plan)));
+                    new ClusterWorker(backend, systems, writer, header.running(), log,
+                            host.watchStarvation(plan, backend)));
             if (config.get(Settings.UNTIL_CONFIDENT)) {
                 passes.run(new UntilConfident(passes.subjects(), writer, console), named > 0);
             } else {

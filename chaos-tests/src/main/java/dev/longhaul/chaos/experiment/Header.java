@@ -10,6 +10,7 @@ import dev.longhaul.chaos.workload.Probes;
 import dev.longhaul.regions.World;
 import dev.longhaul.results.chart.Numbers;
 import dev.longhaul.results.record.Cell;
+import dev.longhaul.results.record.EngineFacts;
 import dev.longhaul.results.record.HarnessFailure;
 import dev.longhaul.results.record.MergedParts;
 import dev.longhaul.results.record.RunHeader;
@@ -152,6 +153,8 @@ final class Header {
      */
     String told(boolean verbose) {
         List<String> lines = new ArrayList<>(List.of(backendLine(), "Seed: " + config.seed()));
+        Optional.of(backend.facts()).filter(EngineFacts::isRemote).flatMap(EngineFacts::describe)
+                .ifPresent(engine -> lines.add("Engine: " + engine));
         config.find(Settings.SHARD).ifPresent(shard -> lines.add("Shard: " + shard));
         long seconds = config.budget() / 1_000_000_000L;
         boolean simulated = backend.description().simulated();

@@ -1,5 +1,8 @@
 package dev.longhaul.chaos.experiment;
 
+import dev.longhaul.chaos.cluster.Backend;
+import dev.longhaul.chaos.engine.EngineSize;
+import dev.longhaul.chaos.engine.RemoteEngine;
 import dev.longhaul.chaos.scenario.Plan;
 import dev.longhaul.chaos.workload.CpuTicks;
 import dev.longhaul.regions.World;
@@ -21,6 +24,8 @@ final class HostMonitor implements AutoCloseable {
      * other's writes severalfold before any link is late enough to show it.
      */
     private static final double CORES_PER_PRODUCT = 1.5;
+    /** The bytes for a cluster and its share of the engine itself. An engine's VM may have no swap space. */
+    private static final long MEMORY_PER_CLUSTER = 768L << 20;
 
     /** With more clusters than this, their bursts of work would coincide even if the mean load is low. */
     private static final int MAX_CLUSTERS_PER_CORE = 3;
@@ -37,6 +42,8 @@ final class HostMonitor implements AutoCloseable {
     private final Runnable resumeOptimizer;
     private final long created = System.nanoTime();
     private final CpuStarvation starvation = new CpuStarvation(Path.of("/proc"));
+    /** Null unless a remote engine is being watched. */
+    private EngineLoad engineLoad;
     private boolean active;
     /** Null before {@link #limit} and while the monitor is not active. */
     private LagWatch watch;
@@ -64,6 +71,13 @@ final class HostMonitor implements AutoCloseable {
                 : (int) Math.max(1, Math.min(topologies, cores / CORES_PER_PRODUCT));
     }
 
+    /** Returns how many clusters run at once by default, on the engine's cores and memory if it is remote. */
+    static int defaultConcurrency(Plan plan, Optional<EngineSize> remote) {
+        return remote.map(size -> (int) Math.max(1, Math.min(defaultConcurrency(plan, size.cores()),
+                Math.min(size.cores() / BackgroundLoad.A_WORLD, (double) size.memory() / MEMORY_PER_CLUSTER))))
+                .orElseGet(() -> defaultConcurrency(plan, Runtime.getRuntime().availableProcessors()));
+    }
+
     /** Returns whether the figures of a plan hardly change if its clusters share the CPUs. */
     static boolean toleratesSharing(Plan plan) {
         return plan.cells().stream().anyMatch(cell -> !cell.cell().yardstick())
@@ -77,10 +91,10 @@ final class HostMonitor implements AutoCloseable {
         return topology.nodeLinks().stream().anyMatch(link -> topology.roundTrip(link) >= FAR);
     }
 
-    /** Returns the further clusters for which the CPUs have room. Only Linux reports the load of the containers. */
-    ExtraClusters extraClusters() {
+    /** Returns the further clusters for which the CPUs have room. A remote engine gets none. */
+    ExtraClusters extraClusters(Backend backend) {
         int ceiling = Math.min(MAX_CLUSTERS, MAX_CLUSTERS_PER_CORE * Runtime.getRuntime().availableProcessors());
-        return watch == null || !Files.isReadable(STAT)
+        return watch == null || backend.remoteEngine().isPresent() || !Files.isReadable(STAT)
                 ? ExtraClusters.none()
                 : new ExtraClusters(ceiling, CpuTicks::read, watch::since, System::nanoTime, console::detail)
                         .withMaxTrials(MAX_TRIALS_PER_CORE * Runtime.getRuntime().availableProcessors());
@@ -118,11 +132,20 @@ final class HostMonitor implements AutoCloseable {
     }
 
     /** Starts to watch the CPUs if the plan has products, whose trials do not probe their links. */
-    LongFunction<CpuStarvation.Totals> watchStarvation(Plan plan) {
-        if (active && !plan.cells().stream().allMatch(cell -> cell.cell().yardstick())) {
-            starvation.start();
+    LongFunction<CpuStarvation.Totals> watchStarvation(Plan plan, Backend backend) {
+        if (!active || plan.cells().stream().allMatch(cell -> cell.cell().yardstick())) {
+            return ago -> CpuStarvation.Totals.ZERO;
         }
-        return ago -> starvation.totals(System.nanoTime() - ago);
+        Optional<RemoteEngine> remote = backend.remoteEngine();
+        if (remote.isEmpty()) {
+            starvation.start();
+            return ago -> starvation.totals(System.nanoTime() - ago);
+        }
+        EngineLoad load = new EngineLoad(plan.cells().stream()
+                .anyMatch(cell -> cell.fill().isPresent() || cell.count(TrialKind.THROUGHPUT) > 0));
+        engineLoad = load;
+        load.start(remote.get()::startTimer, console::line);
+        return ago -> load.totals(System.nanoTime() - ago);
     }
 
     /** Returns the rest of a budget. Preparing the nodes costs at most half of it, and sampling the load is free. */
@@ -138,6 +161,10 @@ final class HostMonitor implements AutoCloseable {
     /** Stops watching, and lets the optimizing compiler resume. */
     void stop() {
         starvation.close();
+        if (engineLoad != null) {
+            engineLoad.close();
+            engineLoad = null;
+        }
         if (watch != null) {
             watch.close();
             watch = null;

@@ -5,6 +5,7 @@ import dev.longhaul.results.check.CheckResult;
 import dev.longhaul.results.check.Safety;
 import dev.longhaul.results.measure.Analysis;
 import dev.longhaul.results.record.Cell;
+import dev.longhaul.results.record.EngineFacts;
 import dev.longhaul.results.record.FileFailure;
 import dev.longhaul.results.record.MergedParts;
 import dev.longhaul.results.record.RunHeader;
@@ -184,7 +185,7 @@ public final class Merge {
             int host = hosts.computeIfAbsent(run.machine().getOrDefault(MergedParts.HOST, run.startedAt()),
                     name -> hosts.size() + 1);
             Map<String, String> machine = new TreeMap<>(run.machine());
-            machine.computeIfAbsent("engine", run.backendFacts()::get);
+            EngineFacts.KEYS.forEach(key -> machine.computeIfAbsent(key, run.backendFacts()::get));
             origins.add(new EarlierRun(run.id(), run.startedAt(), run.command(), run.seed(),
                     Shard.of(run).map(Shard::toString).orElse(""), MergedParts.prefix(host, origins.size() + 1),
                     machine));

@@ -28,14 +28,6 @@ final class NotCounted {
                 : "link latency was up to " + Console.time(-error) + " below target");
     }
 
-    /** Returns the reason for a trial whose nodes lacked CPU time for {@code nanos} out of {@code length}. */
-    static String starved(TrialCause cause, long nanos, long length) {
-        String start = cause == TrialCause.CROWDED
-                ? "other clusters were running, and the CPUs were saturated for "
-                : TrialRecord.STARVED;
-        return start + Console.time(Math.min(nanos, length)) + " out of " + Console.time(length);
-    }
-
     /** Returns whether the host's load delayed the trial's links or starved its nodes. */
     static boolean isOfTheMachine(TrialRecord trial) {
         return trial.cause().starved() || error(trial).filter(error -> error > 0).isPresent();

@@ -3,6 +3,7 @@ package dev.longhaul.chaos.experiment;
 import dev.longhaul.chaos.system.EarlierText;
 import dev.longhaul.results.record.Cell;
 import dev.longhaul.results.record.EarlierVariant;
+import dev.longhaul.results.record.EngineFacts;
 import dev.longhaul.results.record.LinkKind;
 import dev.longhaul.results.record.MergedParts;
 import dev.longhaul.results.record.RunHeader;
@@ -64,6 +65,7 @@ final class SameKind {
                 Stream.concat(later.systems().stream().map(system -> system(before, system)), Stream.concat(
                         later.cells().stream().map(cell -> cell(before, cell.cell())),
                         Stream.of(facts(before.backendFacts(), later.backendFacts(), images),
+                                facts(before.backendFacts(), later.backendFacts(), List.of(EngineFacts.CORES)),
                                 facts(before.machine(), later.machine(), MACHINE)))))
                 .flatMap(Optional::stream).findFirst()
                 .or(() -> RunInputs.difference(before, later).map(input -> "the runs differ in " + input

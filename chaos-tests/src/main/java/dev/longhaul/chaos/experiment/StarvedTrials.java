@@ -8,11 +8,13 @@ import dev.longhaul.results.measure.Span;
 import dev.longhaul.results.record.RecoveryRecord;
 import dev.longhaul.results.record.Timeouts;
 import dev.longhaul.results.record.TrialCause;
+import dev.longhaul.results.record.TrialRecord;
 import dev.longhaul.results.record.TrialRecord.Outcome;
 import dev.longhaul.results.record.TrialRecord.Phases;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.LongFunction;
 import java.util.function.ToLongFunction;
 
@@ -25,8 +27,10 @@ import java.util.function.ToLongFunction;
  *
  * @param cpu the totals at an instant, in nanoseconds since the run's origin
  * @param opened when the cluster was ready, so that the load of its start counts against no trial
+ * @param remote whether the nodes run in a VM or on another machine, so that no sample shows this host's CPUs
  */
-record StarvedTrials(LongFunction<Totals> cpu, ProbeDelays probeDelays, Timeouts timeouts, long opened) {
+record StarvedTrials(LongFunction<Totals> cpu, ProbeDelays probeDelays, Timeouts timeouts, long opened,
+        boolean remote) {
     private static final double MAX_SHARE = 0.1;
     /** A long partition or a slow restart must not dilute an overload. */
     private static final long MAX_OVERLOAD = 6_000_000_000L;
@@ -39,6 +43,8 @@ record StarvedTrials(LongFunction<Totals> cpu, ProbeDelays probeDelays, Timeouts
     private static final long MIN_WINDOW = 10_000_000_000L;
     /** One election, and the two timeouts for which a trial lets the cluster settle. */
     private static final int WINDOW_TIMEOUTS = 3;
+    private static final String OVERLOADED = "the host was busy: the container engine was overloaded for ";
+    private static final String CROWDED = "other clusters were running, and the CPUs were saturated for ";
 
     /**
      * Returns the result, made invalid if the host may have distorted it.
@@ -51,32 +57,48 @@ record StarvedTrials(LongFunction<Totals> cpu, ProbeDelays probeDelays, Timeouts
     TrialResult judge(Stage stage, TrialResult result, long cap, boolean shared, boolean largeSample) {
         List<Limit> limits = limits(stage, result, cap,
                 largeSample ? Math.min(opened, result.begun()) : result.begun());
-        TrialResult judged = apply(limits, result, Totals::starved, TrialCause.HOST_BUSY);
-        if (!shared || !judged.valid()) {
+        TrialResult judged = apply(limits, result, Totals::starved, TrialCause.HOST_BUSY, TrialRecord.STARVED)
+                .or(() -> apply(limits, result, Totals::overloaded, TrialCause.HOST_BUSY, OVERLOADED)).orElse(result);
+        if (!shared && !remote || !judged.valid()) {
             return judged;
         }
         // An overload of a second or two escapes the CPU samples, but can already stall new connections.
         long delay = limits.stream().filter(Limit::isStrict)
                 .mapToLong(limit -> probeDelays.worst(limit.period(), MIN_WINDOW)).max().orElse(0);
         if (delay > MAX_PROBE_DELAY) {
-            return discard(result, TrialCause.CROWDED,
-                    "other clusters were running, and the probes were behind schedule for " + Console.time(delay));
+            return discard(result, shared ? TrialCause.CROWDED : TrialCause.HOST_BUSY,
+                    (shared ? "other clusters were running" : "the host was busy")
+                            + ", and the probes were behind schedule for " + Console.time(delay));
+        }
+        if (!shared) {
+            return judged;
         }
         // Brief saturation can multiply write latency. Only a lasting one makes requests time out, like an outage.
         ToLongFunction<Totals> crowded = stage == Stage.WRITE_LATENCY ? Totals::saturated : Totals::backlogged;
-        return apply(limits.stream().map(Limit::forCrowding).toList(), result, crowded, TrialCause.CROWDED);
+        return apply(limits.stream().map(Limit::forCrowding).toList(), result, crowded, TrialCause.CROWDED, CROWDED)
+                .orElse(result);
     }
 
     /** Returns when the host was overloaded in a period, so that a report can bound the outages that it affected. */
     List<Span> overloads(Span period, boolean shared) {
+        // The first saturated sample cannot yet tell who used the CPUs.
+        return spans(period, CpuStarvation.PERIOD,
+                added -> Math.max(Math.max(added.starved(), added.overloaded()), shared ? added.backlogged() : 0));
+    }
+
+    /** Returns when the CPUs had a backlog, which can explain an outage even if this cluster alone has caused it. */
+    List<Span> backlogs(Span period) {
+        return spans(period, CpuStarvation.BURST * CpuStarvation.PERIOD, Totals::backlogged);
+    }
+
+    /** @param lead the nanoseconds for which the condition holds before it is detected */
+    private List<Span> spans(Span period, long lead, ToLongFunction<Totals> kind) {
         Deque<Span> found = new ArrayDeque<>();
         for (long at = period.from(); at < period.to(); at += STEP) {
             long end = Math.min(period.to(), at + STEP);
-            Totals added = cpu.apply(end).since(cpu.apply(at));
-            long nanos = Math.max(added.starved(), shared ? added.backlogged() : 0);
+            long nanos = kind.applyAsLong(cpu.apply(end).since(cpu.apply(at)));
             if (nanos > 0) {
-                // The first saturated sample cannot yet tell who used the CPUs.
-                long from = Math.max(0, end - nanos - CpuStarvation.PERIOD);
+                long from = Math.max(0, end - nanos - lead);
                 found.add(new Span(found.isEmpty() || found.getLast().to() < from ? from : found.removeLast().from(),
                         end));
             }
@@ -133,14 +155,17 @@ record StarvedTrials(LongFunction<Totals> cpu, ProbeDelays probeDelays, Timeouts
         };
     }
 
-    private TrialResult apply(List<Limit> limits, TrialResult result, ToLongFunction<Totals> kind, TrialCause cause) {
+    private Optional<TrialResult> apply(List<Limit> limits, TrialResult result, ToLongFunction<Totals> kind,
+            TrialCause cause, String reason) {
         for (Limit limit : limits) {
             long nanos = kind.applyAsLong(cpu.apply(limit.period().to()).since(cpu.apply(limit.period().from())));
             if (nanos > limit.nanos()) {
-                return discard(result, cause, NotCounted.starved(cause, nanos, limit.period().length()));
+                long length = limit.period().length();
+                return Optional.of(discard(result, cause,
+                        reason + Console.time(Math.min(nanos, length)) + " out of " + Console.time(length)));
             }
         }
-        return result;
+        return Optional.empty();
     }
 
     private static TrialResult discard(TrialResult result, TrialCause cause, String why) {

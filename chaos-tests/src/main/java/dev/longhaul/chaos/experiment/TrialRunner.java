@@ -64,9 +64,10 @@ final class TrialRunner {
      *
      * @param revocation the revocation objective in nanoseconds
      * @param cpu the totals as they were a number of nanoseconds ago
+     * @param remote whether the nodes run in a VM or on another machine
      */
     TrialRunner(Cluster cluster, Slot slot, Streams random, ClusterRecorder recorder, TrialLog log, long revocation,
-            LongFunction<Totals> cpu) {
+            LongFunction<Totals> cpu, boolean remote) {
         this.cluster = cluster;
         this.slot = slot;
         this.queue = slot.queue();
@@ -77,7 +78,7 @@ final class TrialRunner {
         this.log = log;
         this.revocation = revocation;
         this.starved = new StarvedTrials(instant -> cpu.apply(cluster.now() - instant), recorder.probeDelays(),
-                cell.timeouts(), cluster.now());
+                cell.timeouts(), cluster.now(), remote);
     }
 
     /** Returns when no trial of the queue fits the slot's allowance, or when the cluster has not recovered. */
@@ -97,9 +98,14 @@ final class TrialRunner {
         Span period = new Span(overloadsUntil, cluster.now());
         overloadsUntil = period.to();
         if (dependsOnHost()) {
-            starved.overloads(period, shared).forEach(span -> recorder.accept(new RunEvent.Stall(span.from(),
-                    cluster.id(), "", RunEvent.NO_NODE, span.length(), RunEvent.Stall.HOST)));
+            recordStalls(starved.overloads(period, shared), RunEvent.Stall.HOST);
+            recordStalls(starved.backlogs(period), RunEvent.Stall.BACKLOG);
         }
+    }
+
+    private void recordStalls(List<Span> spans, String where) {
+        spans.forEach(span -> recorder
+                .accept(new RunEvent.Stall(span.from(), cluster.id(), "", RunEvent.NO_NODE, span.length(), where)));
     }
 
     private void runTrials() {

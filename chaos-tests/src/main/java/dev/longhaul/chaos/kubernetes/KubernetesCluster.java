@@ -31,6 +31,8 @@ final class KubernetesCluster implements RunningPlatform {
     private static final Duration START_TIMEOUT = Duration.ofMinutes(10);
     private static final long POLL_MILLIS = 200;
     private static final int EVENTS_SHOWN = 5;
+    /** What kind recommends for clusters with several nodes. */
+    private static final int INOTIFY_INSTANCES = 512;
     private static final String RUNC = "runc --root /run/containerd/runc/k8s.io ";
 
     private final Kubernetes plan;
@@ -43,6 +45,7 @@ final class KubernetesCluster implements RunningPlatform {
     private volatile Optional<ClusterState> state = Optional.empty();
     private volatile boolean installed;
     private volatile BooleanSupplier goesOn;
+    private volatile Optional<String> inotifyWarning = Optional.empty();
 
     KubernetesCluster(Kubernetes plan, Platform.Host host) {
         this.plan = plan;
@@ -55,6 +58,7 @@ final class KubernetesCluster implements RunningPlatform {
     public void start(Listener given, BooleanSupplier wanted) throws InterruptedException {
         listener = given;
         goesOn = wanted;
+        checkInotify();
         for (String worker : plan.workers()) {
             awaitFile(worker, "/run/containerd/containerd.sock");
             plan.images().keySet()
@@ -69,6 +73,29 @@ final class KubernetesCluster implements RunningPlatform {
         apply(sites.keySet().stream().<JsonNode>map(node -> Documents.object(
                 "{apiVersion: v1, kind: Node, metadata: {name: '%s', labels: %s}}", node,
                 Documents.JSON.<JsonNode>valueToTree(PodPlacement.labels(sites.get(node))))).toList());
+    }
+
+    /** The limit is that of the engine's kernel, which may not be this host's. */
+    private void checkInotify() throws InterruptedException {
+        String node = Kubernetes.CONTROL_PLANE;
+        await("the Kubernetes node " + node, () -> access.status(node).isPresent());
+        try {
+            inotifyWarning = inotifyWarning(access.shell(node, "cat /proc/sys/fs/inotify/max_user_instances"));
+        } catch (EngineException exited) {
+            // The wait for the node reports why it has exited.
+        }
+    }
+
+    static Optional<String> inotifyWarning(String limit) {
+        return Optional.of(limit.strip()).filter(text -> text.matches("\\d{1,9}"))
+                .filter(text -> Integer.parseInt(text) < INOTIFY_INSTANCES)
+                .map(text -> "The engine's kernel allows only " + text + " inotify instances, so nodes and pods may"
+                        + " fail with 'too many open files'. On the engine's host, run 'sudo sysctl"
+                        + " fs.inotify.max_user_instances=" + INOTIFY_INSTANCES + "'.");
+    }
+
+    private EngineException startFailure(String message) {
+        return new EngineException(message + inotifyWarning.map(warning -> "\n" + warning).orElse(""));
     }
 
     private void checkHub() {
@@ -86,7 +113,7 @@ final class KubernetesCluster implements RunningPlatform {
         try {
             access.shell(node, "until [ -e " + path + " ]; do sleep 0.2; done");
         } catch (EngineException failed) {
-            throw new EngineException("the Kubernetes node " + node + " did not start. " + failed.getMessage()
+            throw startFailure("the Kubernetes node " + node + " did not start. " + failed.getMessage()
                     + access.status(node).map(status -> " Last output: " + status.container().printed()).orElse(""));
         }
     }
@@ -94,7 +121,7 @@ final class KubernetesCluster implements RunningPlatform {
     private void await(String what, BooleanSupplier ready) throws InterruptedException {
         for (long begun = System.nanoTime(); !ready.getAsBoolean(); Thread.sleep(POLL_MILLIS)) {
             if (!goesOn.getAsBoolean() || System.nanoTime() - begun > START_TIMEOUT.toNanos()) {
-                throw new EngineException(what + " did not become ready");
+                throw startFailure(what + " did not become ready");
             }
         }
     }
@@ -148,6 +175,7 @@ final class KubernetesCluster implements RunningPlatform {
                 .collect(Collectors.joining(", ", "Clients connect to the Service " + plan.entries().targets().get(0)
                         + ". Images of the pods: ", ".")));
         placement.warnings().forEach(warning -> listener.note(RunEvent.Note.Kind.WARNING, warning));
+        inotifyWarning.ifPresent(warning -> listener.note(RunEvent.Note.Kind.WARNING, warning));
         listener.note(RunEvent.Note.Kind.ACCESS, "Kubeconfig: " + writeKubeconfig());
         state.orElseThrow().beginNotes();
     }

@@ -8,6 +8,7 @@ import dev.longhaul.chaos.engine.Launch;
 import dev.longhaul.chaos.engine.LinkServer;
 import dev.longhaul.chaos.engine.PodSet;
 import dev.longhaul.chaos.engine.PodShape;
+import dev.longhaul.chaos.engine.RemoteEngine;
 import dev.longhaul.chaos.engine.Sweep;
 import dev.longhaul.chaos.fault.FaultKind;
 import dev.longhaul.chaos.network.Capability;
@@ -15,10 +16,13 @@ import dev.longhaul.chaos.network.Gateway;
 import dev.longhaul.chaos.network.packet.PacketNetwork;
 import dev.longhaul.chaos.network.toxiproxy.ToxiproxyNetwork;
 import dev.longhaul.results.record.BackendDescription;
+import dev.longhaul.results.record.EngineFacts;
 import dev.longhaul.results.record.LinkKind;
+import java.lang.reflect.Type;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.Set;
 import java.util.TreeMap;
@@ -102,6 +106,11 @@ public final class ContainerProvider implements RuntimeProvider {
         Map<String, String> facts = new TreeMap<>();
         facts.put("engine", setup.engine().name());
         facts.put("kernel", setup.engine().system());
+        facts.put(EngineFacts.CORES, Integer.toString(setup.engine().size().cores()));
+        facts.put(EngineFacts.MEMORY, setup.engine().size().memoryText());
+        if (!setup.engine().onThisKernel()) {
+            facts.put(EngineFacts.LOCATION, EngineFacts.REMOTE);
+        }
         if (!setup.images().node().name().isEmpty()) {
             facts.put("node_image", setup.images().node().text());
         }
@@ -118,6 +127,14 @@ public final class ContainerProvider implements RuntimeProvider {
             facts.put("how_nodes_are_killed", String.join("; ", killMethods));
         }
         return facts;
+    }
+
+    @Override
+    public Optional<RemoteEngine> remoteEngine() {
+        Images.Image image = setup.builtInProxy().router() ? setup.builtInProxy() : setup.images().node();
+        return setup.engine().onThisKernel()
+                ? Optional.empty()
+                : Optional.of(new RemoteEngine(setup.engine(), run.label(), image.name()));
     }
 
     /** Records for {@link #facts()} how a node was started and how it can be killed. */

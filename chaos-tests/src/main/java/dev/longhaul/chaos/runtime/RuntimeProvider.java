@@ -3,12 +3,14 @@ package dev.longhaul.chaos.runtime;
 import dev.longhaul.chaos.engine.EngineException;
 import dev.longhaul.chaos.engine.Images;
 import dev.longhaul.chaos.engine.Launch;
+import dev.longhaul.chaos.engine.RemoteEngine;
 import dev.longhaul.chaos.fault.FaultKind;
 import dev.longhaul.chaos.network.Capability;
 import dev.longhaul.chaos.network.Network;
 import dev.longhaul.results.record.BackendDescription;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
 import org.apiguardian.api.API;
@@ -51,6 +53,11 @@ public interface RuntimeProvider extends AutoCloseable {
     /** The kernel version and TCP settings of a system's nodes, if they are known. */
     default Map<String, String> kernel(String system) {
         return Map.of();
+    }
+
+    /** The container engine, if the nodes run in a VM or on another machine. */
+    default Optional<RemoteEngine> remoteEngine() {
+        return Optional.empty();
     }
 
     /** The {@link Network#description()} of clusters of built-in nodes, or of other systems. */

@@ -75,7 +75,7 @@ sub attach {
             next if ptrace(SEIZE, $thread, 0, FOLLOW_CHILDREN_AND_MARK_CALLS) && ptrace(INTERRUPT, $thread, 0, 0);
             my $why = "$!";
             fail "ptrace was refused ($why). The engine must grant SYS_PTRACE, kernel.yama.ptrace_scope must be"
-                . ' below 3, and no debugger may be attached'
+                . ' below 3, AppArmor or SELinux must allow tracing the node, and no debugger may be attached'
                 if slurp("/proc/$thread/status") !~ /\A\z|^State:\s+[ZX]|^TracerPid:\s+$$\n/m;
         }
     }

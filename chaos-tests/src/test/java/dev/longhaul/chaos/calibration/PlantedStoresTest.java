@@ -15,10 +15,12 @@ import dev.longhaul.results.evaluation.Status;
 import dev.longhaul.results.figure.Figures;
 import dev.longhaul.results.measure.Analysis;
 import dev.longhaul.results.record.Probe;
+import dev.longhaul.results.record.RunEvent;
 import dev.longhaul.results.record.TrialKind;
 import dev.longhaul.results.report.Report;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
@@ -222,6 +224,20 @@ class PlantedStoresTest {
 
         assertThat(folder.resolve("findings.json")).content().contains("Shorten the failure detection timeout")
                 .containsOnlyOnce("The longest outage did not begin at a fault");
+    }
+
+    @Test
+    void aBacklogOfOurOwnContainersExplainsOnlyAnOutageWithoutAnotherCause() throws IOException {
+        ProgramRun planted = kills(Program.of(FAILOVER, down(Anchor.START, 1, 3, 4), down(Anchor.HEAL, 0, 1, 3)), 1,
+                10);
+        List<RunEvent> events = new ArrayList<>(planted.run().events());
+        planted.periods().forEach(period -> events.add(new RunEvent.Stall(period.from(), "c1", "", RunEvent.NO_NODE,
+                period.to() - period.from(), RunEvent.Stall.BACKLOG)));
+        report(new ProgramRun(planted.spec(), planted.run().withEvents(events), planted.periods(), planted.truth()));
+
+        assertDowntimes(3, 1);
+        assertThat(console).contains("outage after a heal").doesNotContain("no known cause");
+        assertThat(folder.resolve("report.html")).content().contains("while the host or Longhaul was busy");
     }
 
     @Test

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.github.dockerjava.api.DockerClient;
+import com.github.dockerjava.api.model.Ulimit;
 import dev.longhaul.chaos.cluster.Backend;
 import dev.longhaul.chaos.cluster.Cluster;
 import dev.longhaul.chaos.cluster.Containers;
@@ -19,6 +20,7 @@ import dev.longhaul.chaos.scenario.RunProperties;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Consumer;
@@ -36,6 +38,7 @@ class ComposeParityIT {
     @TempDir
     private Path folder;
     private String prefix;
+    private long hardLimit;
 
     private Path write(String compose) throws IOException {
         Containers.requireCompose();
@@ -157,5 +160,38 @@ class ComposeParityIT {
 
         assertThat(folder.resolve("run/logs/c1-test/n0-db.log")).content().contains("attempts:1", "me:(secret)@",
                 "0".repeat(20_000) + " END\n");
+    }
+
+    @Test
+    void everyContainerHasALimitOnOpenFilesAndAServiceKeepsItsOwn() throws IOException {
+        withCluster(
+                """
+                        services:
+                          db:
+                            image: IMAGE
+                            ulimits: {core: 0}
+                            entrypoint: [sh, -c]
+                            command: ["echo max $$(ulimit -Hc) $$(ulimit -Hn); exec valkey-server --protected-mode no"]
+                          own:
+                            image: IMAGE
+                            network_mode: service:db
+                            ulimits: {nofile: {soft: 300, hard: 700}}
+                            command: sleep 300
+                        """,
+                Map.of(), cluster -> {
+                    DockerClient engine = DockerClientFactory.lazyClient();
+                    List<Long> limits = engine.listContainersCmd().exec().stream()
+                            .filter(container -> container.getLabels().toString().contains(prefix))
+                            .map(container -> engine.inspectContainerCmd(container.getId()).exec().getHostConfig())
+                            .map(host -> Stream.ofNullable(host.getUlimits()).flatMap(Stream::of)
+                                    .filter(limit -> limit.getName().equals("nofile")).map(Ulimit::getHardLong)
+                                    .findFirst()
+                                    .orElse(Long.MAX_VALUE))
+                            .toList();
+                    assertThat(limits).hasSizeGreaterThan(4).containsOnlyOnce(700L).allMatch(limit -> limit <= 1 << 20);
+                    hardLimit = Collections.max(limits);
+                });
+
+        assertThat(folder.resolve("run/logs/c1-test/n0-db.log")).content().contains("max 0 " + hardLimit + "\n");
     }
 }

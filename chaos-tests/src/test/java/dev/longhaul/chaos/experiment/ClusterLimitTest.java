@@ -2,13 +2,17 @@ package dev.longhaul.chaos.experiment;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.longhaul.chaos.engine.EngineSize;
 import dev.longhaul.chaos.scenario.Plan;
 import dev.longhaul.chaos.scenario.RunProperties;
 import dev.longhaul.results.record.Timeouts;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class ClusterLimitTest {
     private static final long MILLI = 1_000_000;
@@ -68,5 +72,16 @@ class ClusterLimitTest {
         assertThat(HostMonitor.defaultConcurrency(builtIn, 2)).isEqualTo(3);
         assertThat(HostMonitor.defaultConcurrency(product, 2)).isEqualTo(1);
         assertThat(HostMonitor.defaultConcurrency(product, 16)).isEqualTo(3);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"etcd, 2, 1960, 1", "etcd, 3, 8000, 2", "etcd, 16, 64000, 3", "etcd, 16, 1960, 2", "etcd, 1, 0, 1",
+            "longhaul, 2, 8000, 3", "longhaul, 1, 8000, 2", "longhaul, 8, 1000, 1"})
+    void aRemoteEngineSizesTheRun(String system, int cores, long mebibytes, int clusters) {
+        Plan plan = Plan.of(
+                new RunProperties(Map.of("systems", system, "regions", "single-zone,three-az,us-eu-ap")).run(1));
+
+        assertThat(HostMonitor.defaultConcurrency(plan, Optional.of(new EngineSize(cores, mebibytes << 20))))
+                .isEqualTo(clusters);
     }
 }

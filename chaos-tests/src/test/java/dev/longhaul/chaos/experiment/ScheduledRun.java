@@ -46,6 +46,7 @@ final class ScheduledRun {
     private long starvedUntil;
     private long saturatedUntil;
     private long backloggedUntil;
+    private long engineOverloadedUntil;
     private int clusters = 1;
     private UnaryOperator<Backend> backends = UnaryOperator.identity();
     private UnaryOperator<CellPlan> cells = UnaryOperator.identity();
@@ -85,6 +86,11 @@ final class ScheduledRun {
     /** The saturation leaves no idle time at all until this instant. */
     ScheduledRun backloggedUntil(long end) {
         backloggedUntil = end;
+        return this;
+    }
+
+    ScheduledRun engineOverloadedUntil(long end) {
+        engineOverloadedUntil = end;
         return this;
     }
 
@@ -153,7 +159,7 @@ final class ScheduledRun {
 
     private Totals cpuAt(long instant) {
         return new Totals(Math.min(instant, saturatedUntil), Math.min(instant, starvedUntil),
-                Math.min(instant, backloggedUntil));
+                Math.min(instant, backloggedUntil), Math.min(instant, engineOverloadedUntil));
     }
 
     /** A simulation runs one cluster at a time, so the workers take turns once all of them hold a slot. */

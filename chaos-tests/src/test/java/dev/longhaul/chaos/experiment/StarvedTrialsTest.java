@@ -27,12 +27,14 @@ class StarvedTrialsTest {
     private final List<Span> overloads = new ArrayList<>();
     private final ProbeDelays delays = new ProbeDelays();
     private boolean shared = true;
+    private boolean remote;
 
     private TrialCause judge(Stage stage, TrialResult trial, TrialCause cause) {
         return new StarvedTrials(instant -> {
             long nanos = overloads.stream().mapToLong(new Span(0, instant)::overlap).sum();
             return new Totals(nanos, cause == TrialCause.HOST_BUSY ? nanos : 0, nanos);
-        }, delays, new Timeouts(SECOND, 2 * SECOND, SECOND / 10), 0).judge(stage, trial, CAP, shared, true).cause();
+        }, delays, new Timeouts(SECOND, 2 * SECOND, SECOND / 10), 0, remote)
+                .judge(stage, trial, CAP, shared, true).cause();
     }
 
     /** The outage of a recovery trial follows a partition of 30 s. That of a failover precedes a restart of 3 s. */
@@ -88,6 +90,16 @@ class StarvedTrialsTest {
         delays.add(probe(Probe.Result.FAILED, 94_000, 99_000));
 
         assertThat(judge(stage, trial(stage, 0, 100 * SECOND), TrialCause.CROWDED)).isEqualTo(expected);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"95400, NONE", "96000, HOST_BUSY"})
+    void withARemoteEngineDelayedProbesAlsoCountForALoneCluster(long delayedUntil, TrialCause expected) {
+        shared = false;
+        remote = true;
+        delays.add(probe(Probe.Result.SKIPPED, 95_000, delayedUntil));
+
+        assertThat(judge(Stage.FAILOVER, trial(Stage.FAILOVER, 0, 100 * SECOND), TrialCause.NONE)).isEqualTo(expected);
     }
 
     private static Probe probe(Probe.Result result, long dueMillis, long endMillis) {

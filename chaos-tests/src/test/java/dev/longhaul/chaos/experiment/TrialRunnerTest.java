@@ -61,7 +61,7 @@ class TrialRunnerTest {
     @TempDir
     private Path runs;
 
-    private static ScheduledRun failovers(int trials) {
+    static ScheduledRun failovers(int trials) {
         return new ScheduledRun(Map.of("suites", "TimeToLeader", "faults", "kill,cut-off", "trials", "" + trials));
     }
 
@@ -258,7 +258,7 @@ class TrialRunnerTest {
                 plan.system(), plan.trials(), plan.rounds(), plan.underLoad(), plan.workload(), plan.never());
     }
 
-    private static ScheduledRun ofProduct(ScheduledRun run) {
+    static ScheduledRun ofProduct(ScheduledRun run) {
         return run.withFaults(new Altered() {
         }).withCells(TrialRunnerTest::asProduct);
     }
@@ -326,6 +326,8 @@ class TrialRunnerTest {
         assertThat(lasting.trials()).extracting(TrialRecord::valid).startsWith(false).filteredOn(valid -> valid)
                 .hasSize(4);
         assertThat(alone.trials()).hasSize(4).allMatch(TrialRecord::valid);
+        assertThat(alone.events()).filteredOn(RunEvent.Stall.class::isInstance)
+                .extracting(stall -> ((RunEvent.Stall) stall).where()).containsOnly(RunEvent.Stall.BACKLOG);
     }
 
     @Test

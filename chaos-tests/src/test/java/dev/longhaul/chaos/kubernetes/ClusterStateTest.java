@@ -115,4 +115,12 @@ class ClusterStateTest implements RunningPlatform.Listener {
     public void failed(String why) {
         throw new AssertionError(why);
     }
+
+    @Test
+    void onlyALowInotifyLimitGetsAWarning() {
+        assertThat(KubernetesCluster.inotifyWarning("128\n").orElseThrow()).contains("only 128",
+                "fs.inotify.max_user_instances=512");
+        assertThat(KubernetesCluster.inotifyWarning("512\n")).isEmpty();
+        assertThat(KubernetesCluster.inotifyWarning("")).isEmpty();
+    }
 }

@@ -78,7 +78,9 @@ public final class ApplicationFigures {
         return run.events().stream().filter(event -> event.node() == RunEvent.NO_NODE
                 && event.cluster().equals(step.cluster()) && event.t() >= step.t()
                 && event.t() < step.t() + step.length())
-                .mapToLong(event -> event instanceof RunEvent.Stall stall ? stall.length() : 0).sum();
+                .mapToLong(event -> event instanceof RunEvent.Stall stall
+                        && !stall.where().equals(RunEvent.Stall.BACKLOG) ? stall.length() : 0)
+                .sum();
     }
 
     public boolean isEmpty() {

@@ -37,12 +37,15 @@ public sealed interface RunEvent extends RunLine {
     /**
      * A process was late or busy for {@code length} ns from {@code t}: noise of the machine.
      *
-     * @param where wakeup, step, write, fsync (node), links (link server), harness, host
+     * @param where wakeup, step, write, fsync (node), links (link server), harness, host, backlog
      */
     record Stall(long t, String cluster, String trial, int node, long length, String where) implements RunEvent {
         /** The {@code where} of a period in which other programs or clusters saturated the host's CPUs. */
         @API(status = API.Status.INTERNAL)
         public static final String HOST = "host";
+        /** The {@code where} of a period without idle CPU time, which the cluster itself may have caused. */
+        @API(status = API.Status.INTERNAL)
+        public static final String BACKLOG = "backlog";
     }
 
     /** The node's process ended, by a kill or by itself. */

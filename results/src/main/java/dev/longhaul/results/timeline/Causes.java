@@ -36,6 +36,8 @@ final class Causes {
     private final NavigableMap<Long, TrialRecord> trials = new TreeMap<>();
     private final Periods overload;
     private final Periods stalls;
+    /** A product may use every core, so a backlog explains only an outage that nothing else does. */
+    private final Periods stallsAndBacklogs;
 
     /** @param nodes the region of each node */
     Causes(List<String> nodes, List<TrialRecord> ran, List<FaultRecord> injected, List<ManualStep> manual,
@@ -52,10 +54,13 @@ final class Causes {
                 .filter(TrialRecord::ranProcedure).map(trial -> between(trial.phases().from(), trial.phases().to()))));
         overload = new Periods(spans(stalled.stream().filter(stall -> stall.where().equals(RunEvent.Stall.HOST))));
         // A read-back at full speed can exhaust a system's rate limit.
-        stalls = new Periods(Stream.concat(
-                spans(stalled.stream().filter(one -> !one.where().matches("write|fsync"))),
-                probes.stream().filter(one -> one.kind() == Probe.Kind.READ_BACK && one.result() != Probe.Result.FAILED)
-                        .map(read -> new Span(read.end(), read.end() + READ_BACK_ROUND))));
+        List<Span> readBacks = probes.stream()
+                .filter(one -> one.kind() == Probe.Kind.READ_BACK && one.result() != Probe.Result.FAILED)
+                .map(read -> new Span(read.end(), read.end() + READ_BACK_ROUND)).toList();
+        List<RunEvent.Stall> ofCpus = stalled.stream().filter(one -> !one.where().matches("write|fsync")).toList();
+        stalls = new Periods(Stream.concat(readBacks.stream(),
+                spans(ofCpus.stream().filter(one -> !one.where().equals(RunEvent.Stall.BACKLOG)))));
+        stallsAndBacklogs = new Periods(Stream.concat(readBacks.stream(), spans(ofCpus.stream())));
     }
 
     private static Stream<Span> spans(Stream<RunEvent.Stall> stalls) {
@@ -112,7 +117,7 @@ final class Causes {
         // Without a record of when the trial went wrong, all of it is in doubt.
         boolean doubtful = trial.filter(one -> !one.valid()
                 && (!one.cause().starved() || overload.overlap(one.t(), one.phases().end()) == 0)).isPresent();
-        return doubtful ? to - from : (cause.type() == Type.HOST ? stalls : overload).overlap(from, to);
+        return doubtful ? to - from : (cause.type() == Type.HOST ? stallsAndBacklogs : overload).overlap(from, to);
     }
 
     /**
@@ -132,7 +137,8 @@ final class Causes {
         }
         Cause cause = trial.flatMap(one -> step(one, outage)).or(() -> faultOrHeal(from, onset, interval))
                 .orElseGet(() -> new Cause(Type.UNKNOWN, name, from));
-        long stalled = stalls.overlap(from - Wait.IN_FLIGHT, outage.to());
+        long stalled = (cause.type() == Type.UNKNOWN ? stallsAndBacklogs : stalls).overlap(from - Wait.IN_FLIGHT,
+                outage.to());
         boolean election = (starting || cause.type() == Type.UNKNOWN) && outage.length() - stalled < ELECTION
                 && stalled > STALLED_SHARE * (outage.length() + Wait.IN_FLIGHT);
         boolean byHost = disturbed.at(onset).isEmpty() && (election || 2 * stalled > outage.length());

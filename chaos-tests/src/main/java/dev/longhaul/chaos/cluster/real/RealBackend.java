@@ -15,6 +15,7 @@ import dev.longhaul.chaos.cluster.place.Programs;
 import dev.longhaul.chaos.cluster.place.RunFolder;
 import dev.longhaul.chaos.cluster.place.RunPlace;
 import dev.longhaul.chaos.engine.Images;
+import dev.longhaul.chaos.engine.RemoteEngine;
 import dev.longhaul.chaos.fault.FaultKind;
 import dev.longhaul.chaos.network.Capability;
 import dev.longhaul.chaos.network.Overheads;
@@ -112,6 +113,11 @@ public final class RealBackend extends RealTimeBackend<RealCluster> {
     @Override
     public Map<String, String> kernel(String system) {
         return provider.kernel(system);
+    }
+
+    @Override
+    public Optional<RemoteEngine> remoteEngine() {
+        return provider.remoteEngine();
     }
 
     @Override

@@ -71,9 +71,11 @@ public final class JunitXml {
         }
         StringBuilder out = new StringBuilder("<?xml version=\"1.0\" encoding=\"UTF-8\"?>\n");
         List<Case> all = suites.values().stream().flatMap(List::stream).toList();
-        out.append("<testsuites").append(attribute("name", "longhaul")).append(totals(all)).append(">\n");
+        out.append("<testsuites").append(attribute("name", "longhaul")).append(totals(all, "failures", "errors"))
+                .append(">\n");
         suites.forEach((name, cases) -> {
-            out.append("  <testsuite").append(attribute("name", name)).append(totals(cases)).append(">\n");
+            out.append("  <testsuite").append(attribute("name", name))
+                    .append(totals(cases, "failures", "errors", "skipped")).append(">\n");
             cases.forEach(c -> out.append(write(c)));
             out.append("  </testsuite>\n");
         });
@@ -207,11 +209,12 @@ public final class JunitXml {
         };
     }
 
-    private static String totals(List<Case> cases) {
+    /** The schema junit-10.xsd allows no count of skipped tests on the root element. */
+    private static String totals(List<Case> cases, String... counts) {
         StringBuilder out = new StringBuilder(attribute("tests", Integer.toString(cases.size())));
-        for (String[] total : new String[][]{{"failures", "failure"}, {"errors", "error"}, {"skipped", "skipped"}}) {
-            out.append(attribute(total[0],
-                    Long.toString(cases.stream().filter(c -> c.tag.equals(total[1])).count())));
+        for (String count : counts) {
+            String tag = count.replaceFirst("s$", "");
+            out.append(attribute(count, Long.toString(cases.stream().filter(c -> c.tag.equals(tag)).count())));
         }
         return out.append(attribute("time", seconds(cases.stream().mapToDouble(Case::seconds).sum()))).toString();
     }

@@ -5,6 +5,7 @@ import dev.longhaul.results.measure.MachineLoad;
 import dev.longhaul.results.measure.Sample;
 import dev.longhaul.results.measure.summary.RoundTrips;
 import dev.longhaul.results.measure.summary.RunTotals;
+import dev.longhaul.results.record.EngineFacts;
 import dev.longhaul.results.record.MergedParts;
 import dev.longhaul.results.record.RunEvent;
 import dev.longhaul.results.record.RunHeader;
@@ -47,7 +48,7 @@ public final class RunNotes {
     public static String host(Map<String, String> host, Map<String, String> backendFacts) {
         String text = Stream.of(host.get(MergedParts.HOST), host.get("os"), host.get("architecture"),
                 host.containsKey("cores") ? host.get("cores") + " cores" : null, host.get("memory"),
-                backendFacts.get("engine"), host.get("java")).filter(Objects::nonNull)
+                EngineFacts.describe(backendFacts).orElse(null), host.get("java")).filter(Objects::nonNull)
                 .collect(Collectors.joining(", "));
         return text.isEmpty() ? "not recorded" : text;
     }
@@ -100,9 +101,14 @@ public final class RunNotes {
         }
         long starved = new RunTotals(facts.analysis).starvedTrials();
         if (starved > 0 && !host.busy()) {
-            top.warning(new Prose().strong("Other programs saturated the host’s CPUs.").text(" Longhaul discarded ")
-                    .figure(Words.count(starved, "trial", "trials"), "invalid")
-                    .text(" for this reason. Repeat the run on an idle host."));
+            boolean remote = EngineFacts.isRemote(facts.header().backendFacts());
+            top.warning(new Prose()
+                    .strong(remote
+                            ? "The container engine or the host was overloaded."
+                            : "Other programs saturated the host’s CPUs.")
+                    .text(" Longhaul discarded ").figure(Words.count(starved, "trial", "trials"), "invalid")
+                    .text(" for this reason. Repeat the run on an idle host"
+                            + (remote ? ", or give the engine more cores." : ".")));
         }
         String load = facts.header().machine().get(RunHeader.BUSY_AT_START);
         // Trials of products do not probe their links, so nothing else shows that other programs slowed them.
