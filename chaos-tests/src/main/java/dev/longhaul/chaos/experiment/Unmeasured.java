@@ -4,6 +4,7 @@ import dev.longhaul.results.evaluation.UnmeasuredTopologies;
 import dev.longhaul.results.measure.Analysis;
 import dev.longhaul.results.measure.TrialResult;
 import dev.longhaul.results.record.SkipCause;
+import dev.longhaul.results.report.page.UnfinishedRun;
 import java.util.List;
 import java.util.Optional;
 
@@ -31,7 +32,9 @@ public final class Unmeasured {
                         + " -Dbudget=20m." + (analysis.cells().stream().anyMatch(cell -> cell.cell().own())
                                 ? " A run with -Dcluster=simulated does not need an idle host."
                                 : "")
-                : "Required trials were skipped or discarded. The report gives the reasons."));
+                : UnfinishedRun.status(analysis.run().header()).isPresent()
+                        ? "Required trials did not finish."
+                        : "Required trials were skipped or discarded. The report gives the reasons."));
     }
 
     private static boolean wasBusy(Analysis analysis) {

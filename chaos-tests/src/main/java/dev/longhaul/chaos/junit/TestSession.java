@@ -75,6 +75,7 @@ final class TestSession implements AutoCloseable {
         try {
             TestSystem system = system(choice, backend);
             RunDirectories.inPlace(directory);
+            backend.keepIn(directory);
             session = new TestSession(choice, backend, system, Recording.begin(directory, choice, backend, system,
                     command + (backend.description().packets() ? " -Dlonghaul.links=packets" : "")));
         } catch (RuntimeException | IOException failed) {

@@ -112,6 +112,19 @@ class UnfinishedRunTest {
     }
 
     @Test
+    void aViolationInTheOnlyUnfinishedTrialIsTheResult() throws IOException {
+        Path directory = folder.resolve("run");
+        try (RunWriter writer = new RunWriter(directory, RunReader.header(STORED))) {
+            Stream.of(0, 1).map(node -> new RunEvent.RoleChanged(1 + node, "c99", "t999", node, Role.Leader, 1))
+                    .forEach(writer::accept);
+        }
+        Path header = directory.resolve("run.json");
+        Files.writeString(header, Files.readString(header).replace("\"complete\"", "\"interrupted\""));
+
+        assertThat(run(1, "report", directory.toString())).contains("Result: Unsafe");
+    }
+
+    @Test
     void aRunKeepsEveryOldRunThatItsCommandNames() throws IOException {
         List<String> command = new ArrayList<>(List.of("run", "--runs=" + folder, "-Dcluster=simulated",
                 "-Dregions=single-zone", "-Dtimeouts=150-300", "-Dsuites=Safety", "-Dtrials=1", "-Dtwin=off"));

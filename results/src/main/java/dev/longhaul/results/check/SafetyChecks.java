@@ -45,13 +45,16 @@ final class SafetyChecks {
 
     /** Longhaul numbers the terms of a Compose project itself, so they could never show two leaders in one term. */
     private List<RunEvent> withRealTerms() {
-        Set<String> polled = run.trials().stream()
-                .filter(trial -> run.header() != null && run.header().has(trial.cell(), SystemTrait.HIDDEN_ELECTIONS))
+        if (run.header() == null || run.header().cells().stream()
+                .noneMatch(planned -> run.header().has(planned.cell(), SystemTrait.HIDDEN_ELECTIONS))) {
+            return run.events();
+        }
+        // A cluster whose first trial was interrupted could be of either kind.
+        Set<String> real = run.trials().stream()
+                .filter(trial -> !run.header().has(trial.cell(), SystemTrait.HIDDEN_ELECTIONS))
                 .map(TrialRecord::cluster)
                 .collect(Collectors.toSet());
-        return polled.isEmpty()
-                ? run.events()
-                : run.events().stream().filter(event -> !polled.contains(event.cluster())).toList();
+        return run.events().stream().filter(event -> real.contains(event.cluster())).toList();
     }
 
     /**

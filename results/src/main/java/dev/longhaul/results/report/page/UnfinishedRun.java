@@ -25,6 +25,7 @@ import org.apiguardian.api.API;
 @API(status = API.Status.INTERNAL)
 public final class UnfinishedRun {
     private static final int MAX_TRIALS = 5;
+    private static final long SECOND = 1_000_000_000;
 
     private UnfinishedRun() {
     }
@@ -81,7 +82,9 @@ public final class UnfinishedRun {
                 .toList();
         return writes.stream().filter(write -> write.outcome() == Operation.Outcome.OK).map(Operation::end)
                 .max(Long::compare)
-                .map(last -> "The last write succeeded " + Numbers.duration(end - last) + " before its end.")
+                .map(last -> end - last < SECOND
+                        ? "Writes succeeded in its last second."
+                        : "The last write succeeded " + Numbers.duration(end - last) + " before its end.")
                 .or(() -> writes.stream().findAny().map(any -> "No write succeeded."));
     }
 
