@@ -19,8 +19,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Runs the three examples, with one short kill each. */
-@Tag("long")
+/** Runs the three examples, with one short kill each. CalibrationIT is the smoke test of a Compose run. */
+@Tag("extended")
 @Timeout(value = 8, unit = TimeUnit.MINUTES)
 class ComposeExamplesIT {
     @TempDir
@@ -63,7 +63,6 @@ class ComposeExamplesIT {
         assertOutcomes(killOnce(example("valkey", "valkey1", "8 s", "")), "valkey-sentinel OK");
     }
 
-    @Tag("extended")
     @Test
     void clientsShowWhichKillsAClusterSurvives() throws IOException {
         Containers.requireCompose();

@@ -107,7 +107,7 @@ class SystemsIT {
         }
 
         Run run = run("systems", released("etcd") + "," + openbao, "suites", "TimeToLeader", "faults", "kill,cut-off",
-                "trials", "1");
+                "trials", "1", "timeouts", "1000-2000");
 
         assertEquals(Answer.OK, answer, this::told);
         assertEquals(Set.of("etcd kill", "etcd cut_off", "openbao kill", "openbao cut_off"),

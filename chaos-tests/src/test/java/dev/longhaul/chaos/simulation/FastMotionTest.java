@@ -103,9 +103,15 @@ class FastMotionTest {
     }
 
     @Tag("long")
+    @Test
+    void nobodyCanTellWhetherHeartbeatsWereLeftOut() {
+        norForOtherSeeds(0);
+    }
+
+    @Tag("extended")
     @ParameterizedTest
-    @ValueSource(longs = {0, 10_000, 20_000, 30_000})
-    void nobodyCanTellWhetherHeartbeatsWereLeftOut(long first) {
+    @ValueSource(longs = {10_000, 20_000, 30_000})
+    void norForOtherSeeds(long first) {
         for (long seed = first; seed < first + SEEDS; seed++) {
             Counter counter = new Counter();
             List<String> whole = life(seed, List.of(counter));

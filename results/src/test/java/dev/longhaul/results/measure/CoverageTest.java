@@ -117,24 +117,30 @@ class CoverageTest {
     @Test
     @Tag("long")
     void differencesRatiosAndSharesAreCovered() {
-        for (Model model : List.of(Model.INDEPENDENT, Model.BOTH)) {
-            for (int n : List.of(12, 20)) {
-                String name = " " + model + " n=" + n + " clusters=4";
-                assertTrue(ofPair("difference" + name, model, n, 0,
-                        (a, b) -> new MedianDifference(a, b).interval().orElse(Interval.UNKNOWN)) >= 93);
-                assertTrue(ofPair("ratio of medians" + name, model, n, 1, (a, b) -> Difference
-                        .medians(Difference.Figure.TIME_TO_LEADER, "", a, b, 1).orElseThrow().ratio()) >= 93);
-                assertTrue(ofPair("ratio of means" + name, model, n, 1,
-                        (a, b) -> Difference.means("", a, b, 1).orElseThrow().ratio()) >= 93);
-                assertTrue(coverage("share" + name, 1000, RARELY, random -> {
-                    List<Draw> slow = model.draw(random, n, 4).stream()
-                            .map(one -> new Draw(one.cluster(), one.start(), one.value() > SLOW ? 1 : 0, false))
-                            .toList();
-                    return new Outcome(Proportion.of(plain(slow)).interval(),
-                            Proportion.of(Sample.of(slow)).interval(), 0.2);
-                }) >= 93.6);
-            }
-        }
+        assertPairsAndSharesCovered(Model.BOTH, 12);
+    }
+
+    @Test
+    @Tag("extended")
+    void theyAreCoveredForOtherModelsAndSizes() {
+        assertPairsAndSharesCovered(Model.BOTH, 20);
+        assertPairsAndSharesCovered(Model.INDEPENDENT, 12);
+        assertPairsAndSharesCovered(Model.INDEPENDENT, 20);
+    }
+
+    private static void assertPairsAndSharesCovered(Model model, int n) {
+        String name = " " + model + " n=" + n + " clusters=4";
+        assertTrue(ofPair("difference" + name, model, n, 0,
+                (a, b) -> new MedianDifference(a, b).interval().orElse(Interval.UNKNOWN)) >= 93);
+        assertTrue(ofPair("ratio of medians" + name, model, n, 1, (a, b) -> Difference
+                .medians(Difference.Figure.TIME_TO_LEADER, "", a, b, 1).orElseThrow().ratio()) >= 93);
+        assertTrue(ofPair("ratio of means" + name, model, n, 1,
+                (a, b) -> Difference.means("", a, b, 1).orElseThrow().ratio()) >= 93);
+        assertTrue(coverage("share" + name, 1000, RARELY, random -> {
+            List<Draw> slow = model.draw(random, n, 4).stream()
+                    .map(one -> new Draw(one.cluster(), one.start(), one.value() > SLOW ? 1 : 0, false)).toList();
+            return new Outcome(Proportion.of(plain(slow)).interval(), Proportion.of(Sample.of(slow)).interval(), 0.2);
+        }) >= 93.6);
     }
 
     private static double ofPair(String name, Model model, int n, double truth,
