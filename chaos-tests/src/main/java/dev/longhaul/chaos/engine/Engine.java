@@ -128,7 +128,7 @@ public final class Engine {
         return create;
     }
 
-    /** Returns the limit for all containers; empty if the default is unknown. The first call starts a container. */
+    /** Returns the limit for all containers; empty if the default stays. The first call starts a container. */
     Optional<OpenFiles> openFiles(String image, Map<String, String> labels) {
         return OPEN_FILES.computeIfAbsent(client, first -> OpenFiles.measure(this, image, labels));
     }

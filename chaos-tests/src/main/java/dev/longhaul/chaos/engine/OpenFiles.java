@@ -28,12 +28,13 @@ public record OpenFiles(long soft, long hard) {
         String image = BuiltImage.PACKETS.newest(engine.client()).or(() -> BuiltImage.NODE.newest(engine.client()))
                 .map(Images.Image::name).orElse(fallbackImage);
         try {
-            return Optional.of(capped(EngineException.translating("running a shell from image " + image,
+            String defaults = EngineException.translating("running a shell from image " + image,
                     () -> ContainerCommand.runOnce(engine.client(), engine.client().createContainerCmd(image)
                             .withLabels(labels).withEntrypoint("/bin/sh", "-c", "echo $(ulimit -Sn) $(ulimit -Hn)")
-                            .withHostConfig(HostConfig.newHostConfig().withNetworkMode("none")), TIMEOUT))));
+                            .withHostConfig(HostConfig.newHostConfig().withNetworkMode("none")), TIMEOUT));
+            return choose(defaults, engine.name());
         } catch (EngineException failed) {
-            if (Thread.currentThread().isInterrupted()) {
+            if (failed.getCause() instanceof InterruptedException || Thread.currentThread().isInterrupted()) {
                 throw failed;
             }
             System.err.println("Containers keep the engine's limit on open files, because Longhaul cannot read it: "
@@ -42,14 +43,17 @@ public record OpenFiles(long soft, long hard) {
         }
     }
 
-    /** Returns the limits for containers, given the engine's soft and hard default. */
-    static OpenFiles capped(String defaults) {
-        Matcher limits = LIMITS.matcher(defaults.replace("unlimited", Long.toString(MAX)));
+    /** Returns the limits to set, given the engine's soft and hard default; empty if the default should stay. */
+    static Optional<OpenFiles> choose(String defaults, String engine) {
+        Matcher limits = LIMITS.matcher(defaults.replace("unlimited", Long.toString(MAX + 1)));
         if (!limits.find()) {
             throw new EngineException("ulimit printed '" + defaults.strip() + "'");
         }
-        return new OpenFiles(Math.min(MAX, Long.parseLong(limits.group(1))),
-                Math.min(MAX, Long.parseLong(limits.group(2))));
+        long hard = Long.parseLong(limits.group(2));
+        // With any limit in the request, Podman drops all its configured defaults, such as that for processes.
+        return engine.startsWith("Podman") && hard <= MAX
+                ? Optional.empty()
+                : Optional.of(new OpenFiles(Math.min(MAX, Long.parseLong(limits.group(1))), Math.min(MAX, hard)));
     }
 
     void applyTo(CreateContainerCmd create) {

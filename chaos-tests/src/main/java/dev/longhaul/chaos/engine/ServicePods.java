@@ -132,7 +132,7 @@ public final class ServicePods implements PacketEnds, AutoCloseable {
         return owner.cluster();
     }
 
-    /** The limit for services that set none; empty if the engine's default is unknown. */
+    /** The limit for services that set none; empty if the engine's default stays. */
     public Optional<OpenFiles> openFiles() {
         return owner.openFiles(image);
     }

@@ -164,6 +164,7 @@ class ComposeParityIT {
 
     @Test
     void everyContainerHasALimitOnOpenFilesAndAServiceKeepsItsOwn() throws IOException {
+        Assumptions.assumeTrue(Containers.setup().engine().name().startsWith("Docker"), "Podman keeps its default");
         withCluster(
                 """
                         services:

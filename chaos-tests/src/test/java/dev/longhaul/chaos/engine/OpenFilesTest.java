@@ -20,12 +20,19 @@ class OpenFilesTest {
     @CsvSource({"1073741816 1073741816, 1048576, 1048576", "1024 1073741816, 1024, 1048576",
             "1024 524288, 1024, 524288", "4096 4096, 4096, 4096", "unlimited unlimited, 1048576, 1048576"})
     void theEnginesDefaultIsLoweredButNeverRaised(String defaults, long soft, long hard) {
-        assertThat(OpenFiles.capped(defaults + "\n")).isEqualTo(new OpenFiles(soft, hard));
+        assertThat(OpenFiles.choose(defaults + "\n", "Docker 28.5.2")).contains(new OpenFiles(soft, hard));
+    }
+
+    @Test
+    void podmanKeepsItsDefaultsUnlessTheyAreTooHigh() {
+        assertThat(OpenFiles.choose("1048576 1048576", "Podman 4.3.1")).isEmpty();
+        assertThat(OpenFiles.choose("1024 1048577", "Podman 4.3.1")).contains(new OpenFiles(1024, 1_048_576));
     }
 
     @Test
     void otherOutputIsNoLimit() {
-        assertThatThrownBy(() -> OpenFiles.capped("sh: ulimit: not found\n")).hasMessageContaining("not found");
+        assertThatThrownBy(() -> OpenFiles.choose("sh: ulimit: not found\n", "Docker 28.5.2"))
+                .hasMessageContaining("not found");
     }
 
     @Test
