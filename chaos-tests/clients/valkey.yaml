@@ -65,6 +65,7 @@ timeouts:
   spread: 1
   heartbeat: 1 s
   text: sentinel down-after-milliseconds main ${timeout.min}
+  settings: sentinel
 
 ready: {ask: PROGRAM status}
 

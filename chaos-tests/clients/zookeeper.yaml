@@ -17,9 +17,9 @@ processes:
       # A value from -Dtimeouts follows the default tickTime and overrides it.
       /conf/zoo.cfg: |
         tickTime=2000
-        ${timeouts}
         initLimit=10
         syncLimit=5
+        ${timeouts}
         dataDir=/data
         clientPort=${port.client}
         admin.enableServer=false
@@ -51,6 +51,7 @@ timeouts:
   spread: 1
   heartbeat: {usual: 20 %, least: 20 %, most: 20 %}
   text: tickTime=${timeout.heartbeat}
+  settings: zookeeper
 
 ready: {ask: PROGRAM status}
 

@@ -50,6 +50,7 @@ timeouts:
   timer: last-contact
   heartbeat: {usual: 10 %, least: 10 %}
   text: performance { raft_multiplier = ${timeout.steps} }
+  settings: consul
 
 ready: {ask: GET /v1/status/leader}
 

@@ -54,6 +54,7 @@ timeouts:
   timer: ticks
   heartbeat: {usual: 10 %, most: 20 %}
   arguments: ["--heartbeat-interval=${timeout.heartbeat}", "--election-timeout=${timeout.min}"]
+  settings: etcd
 
 # The health check reads through Raft, so it succeeds only when there is a leader.
 ready: {ask: GET /health}

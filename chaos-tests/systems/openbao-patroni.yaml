@@ -92,6 +92,7 @@ processes:
               pg_hba:
                 - local all,replication all trust
                 - host all,replication all all scram-sha-256
+            ${timeouts}
           initdb: [{encoding: UTF8}, {locale: C}, data-checksums]
         postgresql:
           listen: "${listen.sql}"
@@ -158,8 +159,8 @@ lists:
 # The length of each secret in random bytes. Every cluster gets new secrets.
 secrets: {seal: 32, database: 24}
 
-# Not configurable. The active node's database lock expires after 15 s and is renewed every 5 s.
-timeouts: {usual: 10 s, spread: 1.5, heartbeat: {usual: 50 %}}
+# The active node's database lock expires after 15 s and is renewed every 5 s. Only Patroni's lease is configurable.
+timeouts: {usual: 10 s, spread: 1.5, heartbeat: {usual: 50 %}, settings: patroni}
 
 # 501 means that the node is not initialized, and 429 that it is a standby.
 ready: {ask: GET /v1/sys/health, status: [200, 429, 501]}

@@ -66,6 +66,7 @@ timeouts:
   timer: last-contact
   heartbeat: {usual: 10 %, least: 10 %}
   text: performance_multiplier = ${timeout.steps}
+  settings: openbao
 
 nodeRoles:
   nonVoter:

@@ -35,6 +35,7 @@ processes:
               pg_hba:
                 - local all,replication all trust
                 - host all,replication all all scram-sha-256
+            ${timeouts}
           initdb: [{encoding: UTF8}, {locale: C}, data-checksums]
         postgresql:
           listen: "${listen.sql}"
@@ -75,7 +76,7 @@ lists:
 secrets: {database: 24}
 
 # The primary renews its 30 s lease every 10 s. Patroni accepts no lease shorter than 20 s.
-timeouts: {usual: 20 s, spread: 1.5, heartbeat: {usual: 50 %}}
+timeouts: {usual: 20 s, spread: 1.5, heartbeat: {usual: 50 %}, settings: patroni}
 
 ready: {ask: SQL select 1}
 

@@ -58,6 +58,7 @@ timeouts:
   timer: last-contact
   heartbeat: {usual: 10 %, least: 10 %}
   text: performance_multiplier = ${timeout.steps}
+  settings: openbao
 
 # 501 means that the node is not initialized, 503 that it is sealed, and 429 that it is a standby.
 ready: {ask: GET /v1/sys/health, status: [200, 429, 501, 503]}

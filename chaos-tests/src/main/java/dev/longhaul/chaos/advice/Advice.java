@@ -32,6 +32,14 @@ public final class Advice {
     @API(status = API.Status.INTERNAL)
     public static Document give(World world, long seed, boolean aggressive, List<String> topology,
             Consumer<String> console) {
+        Survival survival = survival(world, seed, topology, console);
+        TimeoutAdvice timeouts = TimeoutAdvice.of(world, seed, aggressive);
+        timeouts.lines().forEach(console);
+        return AdvicePage.of(survival, timeouts, seed, topology);
+    }
+
+    /** Simulates the failures, and passes their tables and the topology to the console. */
+    static Survival survival(World world, long seed, List<String> topology, Consumer<String> console) {
         Survival survival = Survival.of(world, seed);
         SurvivalConsole.lines(survival).forEach(console);
         console.accept("");
@@ -39,8 +47,6 @@ public final class Advice {
             topology.forEach(console);
             console.accept("");
         }
-        TimeoutAdvice timeouts = TimeoutAdvice.of(world, seed, aggressive);
-        timeouts.lines().forEach(console);
-        return AdvicePage.of(survival, timeouts, seed, topology);
+        return survival;
     }
 }

@@ -35,6 +35,11 @@ final class EtcdRules implements ProductFamily {
     }
 
     @Override
+    public Choice choice(Timeouts range) {
+        return Choice.of(timing, range);
+    }
+
+    @Override
     public Choice vendorChoice(long rtt) {
         return choice(heartbeat(rtt), RTTS_PER_TIMEOUT);
     }

@@ -22,9 +22,10 @@ import java.util.stream.Stream;
  *            loss; empty if the vendor's setting passes
  * @param outlooks of the settings, shortest first; they include the three above
  * @param byDowntime whether the expected yearly downtime chose the recommended setting
+ * @param own the result of the user's setting; empty without a configuration file
  */
 record FamilyAdvice(ProductFamily family, long rtt, Result byDefault, Result vendor, Optional<Result> recommended,
-        Optional<Result> withoutLoss, List<Outlook> outlooks, boolean byDowntime) {
+        Optional<Result> withoutLoss, List<Outlook> outlooks, boolean byDowntime, Optional<Result> own) {
     /** The default of {@code -Dobjective.spuriousPerDay}. */
     static final double MOST_PER_DAY = 1;
 
@@ -34,6 +35,12 @@ record FamilyAdvice(ProductFamily family, long rtt, Result byDefault, Result ven
      * passing setting with the lowest p99 time to leader.
      */
     static FamilyAdvice of(ProductFamily family, Screening screening, long rtt, boolean aggressive) {
+        return of(family, screening, rtt, aggressive, Optional.empty());
+    }
+
+    /** Also simulates the user's own setting, which does not change the recommendation. */
+    static FamilyAdvice of(ProductFamily family, Screening screening, long rtt, boolean aggressive,
+            Optional<Choice> own) {
         List<Choice> candidates = family.candidates(rtt, aggressive);
         Outlooks simulated = screening.outlooks();
         List<Outlook> all = simulated.hasDisturbances() || screening.isThorough()
@@ -62,12 +69,12 @@ record FamilyAdvice(ProductFamily family, long rtt, Result byDefault, Result ven
                 .flatMap(failed -> screening.withoutLoss(failed).stream()).filter(Result::passes).findFirst();
         List<Outlook> outlooks = Stream
                 .of(all.stream().map(Outlook::choice), Stream.of(family.defaultChoice(), vendor),
-                        recommended.map(Result::choice).stream())
+                        recommended.map(Result::choice).stream(), own.stream())
                 .flatMap(Function.identity()).distinct().sorted(Comparator.comparingLong(family::electionTimeout))
                 .map(simulated::of).toList();
         Function<Choice, Result> result = choice -> screening.result(choice).orFailing(excess.apply(choice));
         return new FamilyAdvice(family, rtt, result.apply(family.defaultChoice()), result.apply(vendor), recommended,
-                withoutLoss, outlooks, byDowntime);
+                withoutLoss, outlooks, byDowntime, own.map(result));
     }
 
     /** Elections that even the most tolerant setting has, such as those of long outages, count against none. */

@@ -55,9 +55,13 @@ final class FamilyText {
         return family.name();
     }
 
-    /** The default first, then the vendor's setting and the recommended one where they differ. */
+    /** The user's setting, the default, the vendor's setting and the recommended one, where they differ. */
     List<Row> rows() {
         List<Row> rows = new ArrayList<>();
+        advice.own().ifPresent(own -> {
+            boolean isDefault = own.choice().equals(family.defaultChoice());
+            add(rows, isDefault ? "Yours (default)" : "Yours", own);
+        });
         add(rows, "Default", advice.byDefault());
         add(rows, "Vendor", advice.vendor());
         advice.recommended().ifPresent(result -> add(rows, "Recommended", result));
@@ -74,6 +78,9 @@ final class FamilyText {
     /** The vendor's rule, and the reason for each failed row. */
     List<String> findings() {
         List<String> findings = new ArrayList<>(List.of(family.rule(advice.rtt())));
+        advice.own().filter(own -> !own.choice().equals(family.defaultChoice()))
+                .flatMap(own -> family.departure(own.choice(), advice.rtt()))
+                .ifPresent(text -> findings.add(text.replaceFirst("^This", "Your")));
         rows().forEach(row -> row.result().failure()
                 .ifPresent(why -> findings.add(Words.sentence(name(row.result().choice())) + " fails. " + why)));
         return findings;
@@ -114,7 +121,8 @@ final class FamilyText {
                 ? " until the links are fixed"
                 : isRaised() ? " until the disturbances are fixed" : "";
         return "Recommended" + until + ": "
-                + (choice.equals(family.defaultChoice()) ? "keep " : "") + name(choice) + ".";
+                + (choice.equals(advice.own().map(Result::choice).orElse(family.defaultChoice())) ? "keep " : "")
+                + name(choice) + ".";
     }
 
     List<Snippet> snippets() {
@@ -170,6 +178,9 @@ final class FamilyText {
     }
 
     private String name(Choice choice) {
+        if (advice.own().filter(own -> own.choice().equals(choice)).isPresent()) {
+            return "your setting";
+        }
         if (choice.equals(family.defaultChoice())) {
             return "the default";
         }

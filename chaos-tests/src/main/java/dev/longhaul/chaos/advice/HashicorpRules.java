@@ -1,5 +1,6 @@
 package dev.longhaul.chaos.advice;
 
+import dev.longhaul.results.record.Timeouts;
 import dev.longhaul.chaos.advice.TunedProduct.Choice;
 import dev.longhaul.chaos.system.SystemFiles;
 import dev.longhaul.chaos.system.Timing;
@@ -24,6 +25,11 @@ final class HashicorpRules implements ProductFamily {
     @Override
     public Choice defaultChoice() {
         return Choice.of(timing, timing.usual());
+    }
+
+    @Override
+    public Choice choice(Timeouts range) {
+        return Choice.of(timing, range);
     }
 
     @Override

@@ -1,5 +1,6 @@
 package dev.longhaul.chaos.advice;
 
+import dev.longhaul.results.record.Timeouts;
 import dev.longhaul.chaos.advice.TunedProduct.Choice;
 import java.util.List;
 import java.util.Optional;
@@ -25,6 +26,9 @@ interface ProductFamily {
 
     /** The setting of a product that nobody has tuned. */
     Choice defaultChoice();
+
+    /** The setting that has these timeouts, which the product must support. */
+    Choice choice(Timeouts range);
 
     /** The setting that the vendor's documentation leads to. */
     Choice vendorChoice(long rtt);

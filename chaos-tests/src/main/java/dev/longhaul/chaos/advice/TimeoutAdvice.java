@@ -1,5 +1,6 @@
 package dev.longhaul.chaos.advice;
 
+import dev.longhaul.chaos.advice.TunedProduct.Choice;
 import dev.longhaul.chaos.advice.FamilyText.Row;
 import dev.longhaul.chaos.advice.ProductFamily.Snippet;
 import dev.longhaul.regions.LinkId;
@@ -24,12 +25,17 @@ import java.util.stream.Stream;
  * The election timeouts that {@code longhaul advise} recommends for a topology, for the console and for the page.
  *
  * @param families empty if the layout cannot fail over with any setting, or is too large to simulate
+ * @param withSnippets false if the advice on a user's file says what to change
  */
-record TimeoutAdvice(World world, List<FamilyAdvice> families) {
+record TimeoutAdvice(World world, List<FamilyAdvice> families, boolean withSnippets) {
     private static final int LEAST_VOTES = 3;
     /** The simulation starts its nodes one by one, and gives up after a minute. */
     private static final int MOST_NODES = 60;
     private static final String INDENT = "  ";
+
+    TimeoutAdvice(World world, List<FamilyAdvice> families) {
+        this(world, families, true);
+    }
 
     /** Simulates the settings of every product family. The same seed gives the same advice. */
     static TimeoutAdvice of(World world, long seed, boolean aggressive) {
@@ -38,10 +44,25 @@ record TimeoutAdvice(World world, List<FamilyAdvice> families) {
 
     /** The same with a screening of this topology that has its own effort. */
     static TimeoutAdvice of(World world, Screening screening, boolean aggressive) {
-        return new TimeoutAdvice(world, noFailover(world).isPresent() || world.nodes().size() > MOST_NODES
+        return new TimeoutAdvice(world, simulate(world, screening, aggressive, ProductFamily.all(), Optional.empty()));
+    }
+
+    /** The advice for the product of a user's file, with the file's setting if the product accepts it. */
+    static TimeoutAdvice of(World world, Screening screening, boolean aggressive, ProductFamily family,
+            Optional<Choice> own) {
+        return new TimeoutAdvice(world, simulate(world, screening, aggressive, List.of(family), own), false);
+    }
+
+    private static List<FamilyAdvice> simulate(World world, Screening screening, boolean aggressive,
+            List<ProductFamily> families, Optional<Choice> own) {
+        return noFailover(world).isPresent() || world.nodes().size() > MOST_NODES
                 ? List.of()
-                : ProductFamily.all().parallelStream()
-                        .map(family -> FamilyAdvice.of(family, screening, rtt(world), aggressive)).toList());
+                : families.parallelStream()
+                        .map(family -> FamilyAdvice.of(family, screening, rtt(world), aggressive, own)).toList();
+    }
+
+    private List<Snippet> snippets(FamilyText text) {
+        return withSnippets ? text.snippets() : List.of();
     }
 
     /** Non-voters never start an election, so their distance does not bear on the timeouts. */
@@ -119,7 +140,7 @@ record TimeoutAdvice(World world, List<FamilyAdvice> families) {
             Stream.concat(text.findings().stream(), text.warnings().stream()).forEach(line -> wrap(lines, 2, line));
             lines.add("");
             wrap(lines, 2, text.recommendation());
-            for (Snippet snippet : text.snippets()) {
+            for (Snippet snippet : snippets(text)) {
                 wrap(lines, 2, snippet.instruction());
                 snippet.text().lines().forEach(line -> wrap(lines, 4, line));
             }
@@ -151,7 +172,7 @@ record TimeoutAdvice(World world, List<FamilyAdvice> families) {
             text.findings().forEach(section::text);
             text.warnings().forEach(warning -> section.warning(Prose.of(warning)));
             section.text(new Prose().strong(text.recommendation()));
-            text.snippets().forEach(snippet -> section.text(snippet.instruction()).code(snippet.text()));
+            snippets(text).forEach(snippet -> section.text(snippet.instruction()).code(snippet.text()));
             section.list(text.consequences().stream().map(Prose::of).toList());
             section.note("Sources: " + String.join(", ", text.sources()));
         }

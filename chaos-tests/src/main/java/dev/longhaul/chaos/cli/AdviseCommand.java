@@ -1,5 +1,11 @@
 package dev.longhaul.chaos.cli;
 
+import dev.longhaul.chaos.advice.ConfigurationAdvice;
+import dev.longhaul.chaos.system.ConfigurationFile;
+import picocli.CommandLine.Parameters;
+import dev.longhaul.chaos.scenario.RunProperties;
+import java.util.stream.Stream;
+import java.util.stream.Collectors;
 import dev.longhaul.chaos.advice.Advice;
 import dev.longhaul.chaos.cluster.Backend;
 import dev.longhaul.chaos.experiment.OutputDirectory;
@@ -31,6 +37,7 @@ import picocli.CommandLine.Option;
         "The command uses only simulation, and takes a minute or two."}, footer = {
                 "  longhaul advise --regions us-eu-ap",
                 "  longhaul advise --regions my-topology.yaml",
+                "  longhaul advise vault.hcl --regions us-eu-ap",
                 "  longhaul advise --sites aws:eu-central-1,gcp:europe-west4,azure:northeurope"})
 final class AdviseCommand implements Callable<Integer>, Flags.TakesProperties {
     private static final Setting<Long> SEED = Setting.of("Simulation", "seed", "N", Settings.SEED.parser())
@@ -41,6 +48,10 @@ final class AdviseCommand implements Callable<Integer>, Flags.TakesProperties {
     private static final String RUNS = "results/advice";
     private static final DateTimeFormatter NAME = DateTimeFormatter.ofPattern("uuuuMMdd-HHmmss")
             .withZone(ZoneOffset.UTC);
+
+    @Parameters(paramLabel = "FILE", arity = "0..1", description = "A product's configuration file, such as vault.hcl,"
+            + " etcd.conf.yml or patroni.yml, whose timing settings are checked.")
+    private Optional<Path> file = Optional.empty();
 
     @Mixin
     private PropertyOptions properties;
@@ -55,23 +66,35 @@ final class AdviseCommand implements Callable<Integer>, Flags.TakesProperties {
 
     @Override
     public Integer call() throws IOException {
-        refuseOthers("advise", properties.given, " Use 'longhaul run' for other properties.");
+        refuseOthers("advise", properties.given,
+                " To judge your own timeouts, pass the product's configuration file. Use 'longhaul run' for other properties.");
         if (properties.printHelp()) {
             return 0;
         }
         boolean aggressive = AGGRESSIVE.read(properties.given);
         RunConfig config = properties.run(Map.of(), Map.of("cluster", Backend.SIMULATED), SEED.read(properties.given));
         runs.ifPresent(directory -> Writable.directory("--runs", directory));
+        Optional<ConfigurationAdvice> own = file
+                .map(path -> new ConfigurationAdvice(ConfigurationFile.read(path), topologyOptions()));
         boolean first = true;
         for (World world : config.worlds()) {
             System.out.print(first ? "" : System.lineSeparator());
-            Document page = Advice.give(world, config.seed(), aggressive,
-                    world.builtIn() ? List.of() : TopologyText.lines(world), System.out::println);
+            List<String> topology = world.builtIn() ? List.of() : TopologyText.lines(world);
+            Document page = own.isPresent()
+                    ? own.get().give(world, config.seed(), aggressive, topology, System.out::println)
+                    : Advice.give(world, config.seed(), aggressive, topology, System.out::println);
             System.out.println();
             System.out.println(write(page, runs.orElse(Path.of(RUNS))));
             first = false;
         }
         return 0;
+    }
+
+    private String topologyOptions() {
+        Map<String, String> given = RunProperties.withReleasedNames(properties.given);
+        return Stream.of(Settings.REGIONS.name(), Settings.SITES.name()).filter(given::containsKey)
+                .map(name -> " --" + name + " " + ConfigurationFile.word(given.get(name)))
+                .collect(Collectors.joining());
     }
 
     /**

@@ -1,5 +1,6 @@
 package dev.longhaul.chaos.cli;
 
+import dev.longhaul.chaos.system.ConfigurationFile;
 import dev.longhaul.chaos.compose.ComposeProject;
 import dev.longhaul.chaos.compose.ComposeService;
 import dev.longhaul.chaos.compose.init.ChartDraft;
@@ -69,6 +70,10 @@ final class InitCommand implements Callable<Integer>, Flags.TakesProperties {
             + " Default: inferred from published ports and dependencies")
     private Optional<String> service = Optional.empty();
 
+    @Option(names = "--product", paramLabel = "NAME", description = "The product that the service runs, such as"
+            + " openbao, if its image and files do not reveal it.")
+    private Optional<String> product = Optional.empty();
+
     @Option(names = "--force", description = "Overwrites the file if it exists.")
     private boolean force;
 
@@ -109,12 +114,17 @@ final class InitCommand implements Callable<Integer>, Flags.TakesProperties {
             draft(release.get(), topology, regions);
             return 0;
         }
+        if (product.isPresent() && !Draft.products().contains(product.get())) {
+            throw new BadOption("--product", product.get(),
+                    "unknown product. Choose from " + String.join(", ", Draft.products()));
+        }
+        named.forEach(ConfigurationFile::refuse);
         List<Path> files = files();
         Path file = output.orElseGet(() -> files.get(0).resolveSibling(Draft.FILE));
         check(files, file);
         ComposeProject project = load(files);
         Draft draft = new Draft(project,
-                written(topology, file), regions, file, chosen(project));
+                written(topology, file), regions, file, chosen(project), product);
         Files.createDirectories(file.toAbsolutePath().getParent());
         Files.writeString(file, draft.text());
         print(draft.plan(), draft.hazards(), draft.gaps(), file, "");
@@ -126,7 +136,7 @@ final class InitCommand implements Callable<Integer>, Flags.TakesProperties {
     }
 
     private void draft(Release release, String topology, List<String> regions) throws IOException {
-        if (!named.isEmpty() || !profiles.isEmpty() || directory.isPresent()) {
+        if (!named.isEmpty() || !profiles.isEmpty() || directory.isPresent() || product.isPresent()) {
             throw new BadFile("--chart and --manifests cannot be combined with a Compose file or its options.");
         }
         Path file = output.orElse(Path.of(Draft.FILE));

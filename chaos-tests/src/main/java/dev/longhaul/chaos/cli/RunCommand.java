@@ -1,5 +1,8 @@
 package dev.longhaul.chaos.cli;
 
+import dev.longhaul.chaos.system.ConfigurationFile;
+import java.util.Optional;
+import java.nio.file.Files;
 import dev.longhaul.chaos.scenario.Mode;
 import dev.longhaul.chaos.scenario.RunConfig;
 import dev.longhaul.chaos.scenario.RunProperties;
@@ -19,12 +22,13 @@ import picocli.CommandLine.Parameters;
                         "  longhaul run --cluster simulated --regions us-eu-ap",
                         "  longhaul run --systems etcd --regions us-eu-ap --faults kill,partition --trials 10",
                         "  longhaul run --timeouts 150-300,1000-2000/100 --objective.timeToLeader 2s",
+                        "  longhaul run vault.hcl --regions us-eu-ap",
                         "  longhaul run my-scenario.yaml"})
 final class RunCommand extends RunOptions {
     @Parameters(paramLabel = "FILE", arity = "0..1", description = "A scenario file with a topology, timeouts,"
             + " a workload and a"
             + " fault schedule, or the file that 'longhaul init' wrote for a Compose project. Properties"
-            + " override the file.")
+            + " override the file. It can also be a product's configuration file, such as vault.hcl.")
     private Path scenario;
 
     @Mixin
@@ -33,6 +37,16 @@ final class RunCommand extends RunOptions {
     @Override
     SparkRun.Options spark() {
         return spark;
+    }
+
+    @Override
+    Optional<ConfigurationFile> configuration() {
+        Optional<ConfigurationFile> found = Optional.ofNullable(scenario).filter(Files::isRegularFile)
+                .flatMap(ConfigurationFile::find);
+        if (found.isPresent()) {
+            scenario = null;
+        }
+        return found;
     }
 
     @Override
@@ -58,12 +72,21 @@ final class RunCommand extends RunOptions {
                     "  longhaul decision --deployments all --budget 40m",
                     "  longhaul decision --existing-cluster my-cluster.yaml"})
     static final class Decision extends RunOptions {
+        @Parameters(paramLabel = "FILE", arity = "0..1", description = "A product's configuration file, such as"
+                + " vault.hcl, whose timing settings are tested.")
+        private Optional<Path> file = Optional.empty();
+
         @Mixin
         private SparkRun.Options spark;
 
         @Override
         SparkRun.Options spark() {
             return spark;
+        }
+
+        @Override
+        Optional<ConfigurationFile> configuration() {
+            return file.map(ConfigurationFile::read);
         }
 
         @Override

@@ -1,5 +1,7 @@
 package dev.longhaul.chaos.cli;
 
+import dev.longhaul.chaos.system.ConfigurationFile;
+import java.util.Optional;
 import dev.longhaul.chaos.cluster.Operator;
 import dev.longhaul.chaos.experiment.Experiment;
 import dev.longhaul.chaos.experiment.TopologyText;
@@ -35,6 +37,11 @@ abstract class RunOptions implements Callable<Integer>, Flags.TakesProperties {
         return List.of();
     }
 
+    /** The product's configuration file that the user has passed, if any. */
+    Optional<ConfigurationFile> configuration() {
+        return Optional.empty();
+    }
+
     SparkRun.Options spark() {
         return new SparkRun.Options();
     }
@@ -45,6 +52,7 @@ abstract class RunOptions implements Callable<Integer>, Flags.TakesProperties {
         if (properties.printHelp()) {
             return 0;
         }
+        configuration().ifPresent(file -> ConfigurationRun.apply(file, properties.given, System.out::println));
         if (SparkDriver.isHere() && !words().isEmpty()) {
             Writable.directory("--runs", runs);
             return new SparkRun(this, properties.given, spark(), runs).call();

@@ -19,9 +19,11 @@ import dev.longhaul.chaos.system.DescribedSystem;
 import dev.longhaul.chaos.system.ProcessKind;
 import dev.longhaul.chaos.system.SystemDescriptor;
 import dev.longhaul.chaos.system.SystemFiles;
+import dev.longhaul.chaos.system.Timing;
 import dev.longhaul.regions.ProfileException;
 import dev.longhaul.results.record.Cell;
 import dev.longhaul.results.record.FollowerTimer;
+import dev.longhaul.results.record.Timeouts;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -172,9 +174,8 @@ final class SystemsCommand implements Callable<Integer>, Flags.TakesProperties {
         SystemDescriptor told = system.descriptor();
         told.packaging().summary().ifPresentOrElse(summary -> tell(name, summary, here(system)),
                 () -> tell(name, told.title() + ", version " + told.version() + ", " + told.licence(),
-                        "default election timeout "
-                                + system.usual().map(usual -> usual.label() + " ms")
-                                        .orElse("not given in the descriptor")
+                        told.timing().map(SystemsCommand::timeouts)
+                                .orElse("default election timeout not given in the descriptor")
                                 + (told.tried() ? "; tested with Longhaul" : "; not yet tested with Longhaul")
                                 + told.timing().filter(timing -> timing.timer() != FollowerTimer.RESET)
                                         .map(timing -> "; " + timing.timer().text(timing.usual())).orElse(""),
@@ -188,6 +189,13 @@ final class SystemsCommand implements Callable<Integer>, Flags.TakesProperties {
             System.out.println("    needs libraries: a run fetches " + String.join(", ", told.toFetch()));
         }
         told.missing().ifPresent(what -> System.out.println("    missing: " + what));
+    }
+
+    private static String timeouts(Timing timing) {
+        Timeouts usual = timing.usual();
+        return usual.terms().isEmpty()
+                ? "default election timeout " + usual.text()
+                : "election timeout " + usual.range().text() + " (" + usual.terms() + ")";
     }
 
     private String here(DescribedSystem system) {

@@ -170,10 +170,10 @@ public final class RunSystems {
     private static SystemRecord record(DescribedSystem system, String images, String links, List<Timeouts> chosen) {
         SystemDescriptor of = system.descriptor();
         Map<String, String> settings = new TreeMap<>();
-        chosen.stream().filter(timeouts -> !timeouts.equals(system.usual().orElseThrow())).forEach(
+        chosen.stream().filter(timeouts -> !timeouts.equals(of.timing().orElseThrow().shipped())).forEach(
                 timeouts -> settings.put(timeouts.label(), of.timing().orElseThrow().words(timeouts)));
         return new SystemRecord(of.name(), of.title(), of.version(), of.licence(), images, links,
-                system.usual().orElseThrow(), of.roles().alone(), of.timing().orElseThrow().timer(), settings,
+                of.timing().orElseThrow().shipped(), of.roles().alone(), of.timing().orElseThrow().timer(), settings,
                 of.roles().leaderless()).withCategory(of.category());
     }
 

@@ -206,6 +206,9 @@ final class RunConfigReader {
         scenario.protection().ifPresent(protection -> values.defaultTo(Settings.PROTECTION, protection));
         Map<String, Scenario.Given> taken = new HashMap<>(scenario.properties());
         taken.keySet().removeIf(name -> values.has(Settings.named(name).orElseThrow()));
+        if (!testsOnlyBuiltInNode()) {
+            taken.remove(Settings.TIMEOUTS.name());
+        }
         taken.forEach((name, source) -> values.set(Settings.named(name).orElseThrow(), source.value()));
         return taken;
     }

@@ -118,7 +118,8 @@ public final class Settings {
             .help("Election timeouts in ms, as `MIN-MAX` or `MIN-MAX/HEARTBEAT`. HEARTBEAT defaults to half of MIN. "
                     + "`adaptive` makes the built-in Raft node derive its timeouts from the RTT. `default` selects the "
                     + "timeouts that each system ships with. Third-party products keep their own timeouts unless you "
-                    + "set this property."));
+                    + "set this property. They also take their own settings, such "
+                    + "as `performance_multiplier=1` or `ttl=60+loop_wait=20`."));
     public static final Setting<List<Map<String, String>>> SYSCTLS = add(SETUP, Setting
             .of(SUBJECT, "sysctls", "LIST", SysctlChoices::parse).shownDefault(SystemChoices.SHIPPED)
             .refusedIn(EXISTING_CLUSTER, FIXED_BY_CLUSTER)

@@ -157,7 +157,7 @@ public record SystemChoice(Optional<DescribedSystem> described, List<Timeouts> t
     public boolean hasElectionTimer() {
         return described.map(DescribedSystem::descriptor)
                 .map(system -> !system.roles().leaderless() && !system.isAboutRegions()
-                        && system.timing().filter(timing -> !timing.words(timing.usual()).isEmpty()).isPresent())
+                        && system.timing().filter(Timing::takesRanges).isPresent())
                 .orElse(true);
     }
 
@@ -195,8 +195,9 @@ public record SystemChoice(Optional<DescribedSystem> described, List<Timeouts> t
     public List<String> warnings() {
         Stream<String> timers = described.flatMap(system -> system.descriptor().timing()).stream()
                 .flatMap(timing -> timeouts.stream().flatMap(chosen -> timing.warning(name(), chosen).stream()));
-        return Stream.concat(timers, described.stream().flatMap(system -> system.descriptor().warnings().stream()))
-                .toList();
+        return Stream.of(timers, TermChoices.warning(name(), timeouts).stream(),
+                described.stream().flatMap(system -> system.descriptor().warnings().stream()))
+                .flatMap(lines -> lines).toList();
     }
 
     /** What of it shapes its trials. */

@@ -1,5 +1,6 @@
 package dev.longhaul.chaos.scenario;
 
+import dev.longhaul.chaos.tuning.Terms;
 import dev.longhaul.chaos.cluster.Backend;
 import dev.longhaul.chaos.system.DescribedSystem;
 import dev.longhaul.chaos.system.SystemFiles;
@@ -45,9 +46,12 @@ final class SystemChoices {
         names.forEach(name -> systems.add(of(name, timeouts)));
         refuseSameName(names, systems);
         values.find(Settings.OPTIONS).ifPresent(words -> systems.addAll(OptionChoices.of(words)));
+        TermChoices.apply(timeouts, systems);
         if (onlyDeployments) {
             values.ignore(Settings.SYSTEMS);
-            values.ignore(Settings.TIMEOUTS);
+            if (timeouts.stream().noneMatch(Terms::is)) {
+                values.ignore(Settings.TIMEOUTS);
+            }
         }
         List<SystemChoice> all = FillChoices.apply(values, SysctlChoices.apply(values, systems));
         Parsers.refuseDuplicates(PROPERTY, all.stream().map(SystemChoice::name).toList());
@@ -69,20 +73,24 @@ final class SystemChoices {
     /** Two words may be the same timeouts for one system, and different timeouts for the next. */
     private static SystemChoice of(String name, List<String> timeouts) {
         if (name.equals(Cell.OWN)) {
-            return SystemChoice.own(timeouts.stream()
+            return SystemChoice.own(TermChoices.words(Optional.empty(), timeouts).stream()
                     .map(word -> word.equals(SHIPPED) ? SystemChoice.OWN_SHIPPED : timeouts(TIMEOUTS, word)).distinct()
                     .toList());
         }
         DescribedSystem system = load(name);
         return new SystemChoice(Optional.of(system),
-                timeouts.stream().map(word -> setting(system, word)).distinct().toList());
+                TermChoices.words(Optional.of(system), timeouts).stream().map(word -> setting(system, word)).distinct()
+                        .toList());
     }
 
     /** Parses {@code -Dtimeouts}. The entries stay text, because each system interprets them for itself. */
     static List<String> timeoutWords(String name, String text) {
         List<String> words = Parsers.words(name, text);
         Parsers.refuseDuplicates(name,
-                words.stream().map(word -> word.equals(SHIPPED) ? word : timeouts(name, word).label()).toList());
+                words.stream().map(word -> word.equals(SHIPPED)
+                        ? word
+                        : Terms.is(word) ? Terms.text(TermChoices.parse(name, word)) : timeouts(name, word).label())
+                        .toList());
         return words;
     }
 
@@ -143,6 +151,16 @@ final class SystemChoices {
             throw new BadChoice(TIMEOUTS, word, "the timeouts of " + system.name() + " are in its own files. Use '"
                     + SHIPPED + "', or compare two copies of the project.");
         }
+        try {
+            Timeouts chosen = Terms.is(word) ? timing.ofTerms(system.name(), word) : range(system, timing, word);
+            system.descriptor().confirm(chosen);
+            return chosen;
+        } catch (IllegalArgumentException impossible) {
+            throw new BadChoice(TIMEOUTS, word, impossible.getMessage());
+        }
+    }
+
+    private static Timeouts range(DescribedSystem system, Timing timing, String word) {
         Timeouts wanted = timeouts(TIMEOUTS, word);
         if (wanted.adaptive()) {
             throw new BadChoice(TIMEOUTS, word, "only the built-in Raft node supports adaptive timeouts. For "
@@ -152,7 +170,10 @@ final class SystemChoices {
             return timing.of(system.name(), wanted);
         } catch (IllegalArgumentException impossible) {
             throw new BadChoice(TIMEOUTS, word, impossible.getMessage().replaceFirst("[.]$", "")
-                    + ", or '" + SHIPPED + "' for the vendor's settings.");
+                    + ", or '" + SHIPPED + "' for the vendor's settings."
+                    + (timing.takesRanges() || timing.settings().isPresent()
+                            ? ""
+                            : " Longhaul cannot change the timeouts of this system."));
         }
     }
 

@@ -1,5 +1,6 @@
 package dev.longhaul.chaos.schedule;
 
+import dev.longhaul.chaos.tuning.Terms;
 import dev.longhaul.chaos.cluster.Backend;
 import dev.longhaul.chaos.fault.Fault;
 import dev.longhaul.chaos.fault.FaultKind;
@@ -153,7 +154,7 @@ public final class ScheduleReader {
         if (worlds.isEmpty()) {
             world.ifPresent(worlds::add);
         }
-        Optional<Timeouts> setting = optional("timeouts", settings.timeouts());
+        Optional<Timeouts> setting = hasTerms() ? Optional.empty() : optional("timeouts", settings.timeouts());
         boolean ordered = withSteps
                 && fields.list("schedule", 1, MOST_STEPS, List.of()).stream().anyMatch(Procedure::isOperatorStep);
         Procedure procedure = ordered
@@ -183,8 +184,15 @@ public final class ScheduleReader {
                 optional("protection", settings.protection()), seed, properties());
     }
 
+    private boolean hasTerms() {
+        return fields.has("timeouts") && Terms.is(fields.words("timeouts"));
+    }
+
     private Map<String, Scenario.Given> properties() {
         Map<String, Scenario.Given> given = ApplicationForm.read(fields);
+        if (hasTerms()) {
+            given.put("timeouts", new Scenario.Given(fields.words("timeouts"), cure -> fields.error("timeouts", cure)));
+        }
         if (fields.has(REMEDY)) {
             Fields remedy = fields.fields(REMEDY, SYSTEM, "text");
             given.put(REMEDY, new Scenario.Given(remedy.text(SYSTEM) + ": " + remedy.text("text"),

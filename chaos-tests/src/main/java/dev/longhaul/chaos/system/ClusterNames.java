@@ -185,8 +185,7 @@ final class ClusterNames {
         values.putAll(lists(process));
         values.put(ComposeRequests.SERVICE, label(process));
         values.put(Snapshots.SHORT_LOG, system.procedures().text(shortLog.orElse(false)));
-        values.put("timeouts", system.timing().flatMap(timing -> timeouts.map(chosen -> timing.text()
-                .with(timing.values(chosen)))).orElse(""));
+        values.put("timeouts", system.timing().flatMap(timing -> timeouts.map(timing::fileText)).orElse(""));
         return values;
     }
 

@@ -105,10 +105,8 @@ final class DescribedDeployment extends DescribedNodes {
         ProcessKind kind = names.kind(process);
         Map<String, String> values = names.of(process);
         List<String> command = new ArrayList<>(kind.command().stream().map(word -> word.with(values)).toList());
-        names.timeouts().filter(chosen -> kind.equals(system.nodes())).ifPresent(chosen -> {
-            Timing timing = system.timing().orElseThrow();
-            timing.arguments().forEach(word -> command.add(word.with(timing.values(chosen))));
-        });
+        names.timeouts().filter(chosen -> kind.equals(system.nodes()))
+                .ifPresent(chosen -> command.addAll(system.timing().orElseThrow().commandArguments(chosen)));
         NodeRoleSetup role = names.roleSetup(process);
         role.arguments().forEach(word -> command.add(word.with(values)));
         if (kind.equals(system.nodes())) {

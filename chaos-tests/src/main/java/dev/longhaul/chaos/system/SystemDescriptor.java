@@ -1,5 +1,6 @@
 package dev.longhaul.chaos.system;
 
+import dev.longhaul.results.record.Timeouts;
 import dev.longhaul.chaos.system.Operation.Kind;
 import dev.longhaul.regions.NodeRole;
 import dev.longhaul.regions.Yaml;
@@ -149,7 +150,21 @@ public record SystemDescriptor(String name, String title, String version, String
         Stream<String> unseal = setUp.stream().filter(SetUpStep::repeatsUnseal).limit(1)
                 .map(step -> "the setup of " + name + " repeats the unseal request, which can cause"
                         + " split-brain. Move its 'where' to a following step that asks GET /v1/sys/seal-status.");
-        return Stream.concat(packaging().warnings().stream(), unseal).toList();
+        Stream<String> settings = timing.flatMap(Timing::settings).stream().flatMap(own -> own.warnings().stream());
+        return Stream.of(packaging().warnings().stream(), unseal, settings).flatMap(lines -> lines).toList();
+    }
+
+    /** @throws IllegalArgumentException if the descriptor's own text would keep the nodes from having these timeouts */
+    @API(status = API.Status.INTERNAL)
+    public void confirm(Timeouts chosen) {
+        NodeTiming.confirm(this, chosen);
+    }
+
+    /** Returns this descriptor as one that Longhaul's tests have not run. */
+    SystemDescriptor untried() {
+        return new SystemDescriptor(name, title, version, licence, false, processes, lists, secrets, timing, ready,
+                setUp, roles, operations, tokens, connect, program, requirements, steps, stay, spots, nodeRoles,
+                compose, procedures, category);
     }
 
     /** Returns the file from which this descriptor was read. */

@@ -54,10 +54,20 @@ public final class SystemFiles {
                 throw new ProfileException(nameOrPath + ": no such file in " + Path.of("").toAbsolutePath()
                         + " (built-in systems: " + String.join(", ", names()) + ")");
             }
+            ConfigurationFile.refuse(file);
             Yaml document = Yaml.read(file);
-            return ComposeFile.is(document)
-                    ? ComposeReader.read(nameOrPath, file, document)
-                    : read(nameOrPath, ProjectFiles.stem(file), document).in(file.toAbsolutePath().getParent());
+            if (ComposeFile.is(document)) {
+                return ComposeReader.read(nameOrPath, file, document);
+            }
+            SystemDescriptor system = read(nameOrPath, ProjectFiles.stem(file), document)
+                    .in(file.toAbsolutePath().getParent());
+            // Longhaul's tests have run the shipped descriptor, and not a user's variant of it.
+            return LikeDescriptor.is(document) && !((Yaml.Mapping) document).fields().containsKey("tried")
+                    ? system.untried()
+                    : system;
+        }
+        if (nameOrPath.contains(".")) {
+            ConfigurationFile.refuse(ProfileException.told(() -> UserPaths.find(nameOrPath)));
         }
         String name = Aliases.WORDS.resolve(nameOrPath, names());
         // A descriptor that a user has added to 'systems' keeps its name.

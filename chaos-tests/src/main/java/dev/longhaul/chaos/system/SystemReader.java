@@ -92,7 +92,8 @@ final class SystemReader {
         SystemDescriptor system = new SystemDescriptor(name, fields.text("title"), fields.text("version"),
                 fields.text("licence"),
                 Forms.yes(fields, "tried"), processes, forms.lists(), made,
-                Forms.optional(fields, "timeouts", key -> TimingForms.read(fields.fields(key, TimingForms.KEYS))),
+                Forms.optional(fields, "timeouts", key -> TimingForms.read(fields.fields(key, TimingForms.KEYS)))
+                        .map(timing -> NodeTiming.observe(name, timing, processes)),
                 ready,
                 List.copyOf(setUp), RoleForms.read(fields, known()),
                 operations(),

@@ -1,5 +1,7 @@
 package dev.longhaul.chaos.system;
 
+import dev.longhaul.chaos.tuning.Terms;
+import org.apiguardian.api.API;
 import dev.longhaul.raft.ElectionTimer;
 import dev.longhaul.results.record.FollowerTimer;
 import dev.longhaul.results.record.Timeouts;
@@ -25,10 +27,19 @@ import java.util.stream.Stream;
  * @param text stands for {@code ${timeouts}} in files where a range is chosen; nothing stands there else
  * @param timer how followers go by the range
  * @param unsupported what it takes beyond {@code longest}
+ * @param settings the product's own settings; empty if the descriptor declares none
  */
 public record Timing(Timeouts usual, long shortest, long longest, long step, double spread, double heartbeat,
         double leastHeartbeat, double mostHeartbeat, List<Template> arguments, Template text, FollowerTimer timer,
-        Optional<Unsupported> unsupported) {
+        Optional<Unsupported> unsupported, Optional<NodeTiming> settings) {
+    /** Creates the timing of a system that declares no settings of its own. */
+    public Timing(Timeouts usual, long shortest, long longest, long step, double spread, double heartbeat,
+            double leastHeartbeat, double mostHeartbeat, List<Template> arguments, Template text, FollowerTimer timer,
+            Optional<Unsupported> unsupported) {
+        this(usual, shortest, longest, step, spread, heartbeat, leastHeartbeat, mostHeartbeat, arguments, text, timer,
+                unsupported, Optional.empty());
+    }
+
     /** @deprecated say how followers go by the range, and what is unsupported */
     @Deprecated
     public Timing(Timeouts usual, long shortest, long longest, long step, double spread, double heartbeat,
@@ -57,6 +68,12 @@ public record Timing(Timeouts usual, long shortest, long longest, long step, dou
      * @throws IllegalArgumentException with the legal range and the nearest value, if it cannot have it
      */
     public Timeouts of(String system, Timeouts wanted) {
+        if (!wanted.terms().isEmpty()) {
+            return ofTerms(system, wanted.terms());
+        }
+        if (!takesRanges() && settings.isPresent() && !wanted.equals(usual)) {
+            return inTerms(system, wanted, settings.get());
+        }
         long stepped = Math.max(shortest, Math.round((double) wanted.min() / step) * step);
         long min = stepped <= longest || unsupported.filter(beyond -> stepped <= beyond.longest()).isPresent()
                 ? stepped
@@ -76,6 +93,60 @@ public record Timing(Timeouts usual, long shortest, long longest, long step, dou
         return timer == FollowerTimer.TICKS ? inHeartbeats(nearest) : nearest;
     }
 
+    /**
+     * Returns the timeouts for settings in the product's terms, such as {@code ttl=60}.
+     *
+     * @throws IllegalArgumentException if the system cannot have them
+     */
+    @API(status = API.Status.INTERNAL)
+    public Timeouts ofTerms(String system, String terms) {
+        return settings.orElseThrow(() -> new IllegalArgumentException("the descriptor of " + system + " declares no"
+                + " timing settings. " + (takesRanges() ? "Use MIN-MAX." : "Longhaul cannot change its timeouts.")))
+                .of(Terms.parse(terms));
+    }
+
+    /** A product that has only its own settings takes a range that some values of them give exactly. */
+    private static Timeouts inTerms(String system, Timeouts wanted, NodeTiming own) {
+        Timeouts nearest = own.of(own.tuning().ofRange(wanted));
+        if (nearest.min() != wanted.min() || nearest.max() != wanted.max()
+                || wanted.heartbeat() != wanted.min() / 2 && wanted.heartbeat() != nearest.heartbeat()) {
+            throw new IllegalArgumentException("no setting of " + system + " gives the range " + wanted.label()
+                    + ". The nearest one is " + nearest.label());
+        }
+        return nearest;
+    }
+
+    /** Whether the descriptor turns a range into a setting. */
+    @API(status = API.Status.INTERNAL)
+    public boolean takesRanges() {
+        return !arguments.isEmpty() || !text.text().isBlank();
+    }
+
+    /** The timeouts with the product's defaults. They differ from {@link #usual} if the descriptor sets others. */
+    @API(status = API.Status.INTERNAL)
+    public Timeouts shipped() {
+        return settings.map(NodeTiming::shipped).orElse(usual);
+    }
+
+    Timing with(Timeouts actual, NodeTiming own) {
+        return new Timing(actual, shortest, longest, step, spread, heartbeat, leastHeartbeat, mostHeartbeat, arguments,
+                text, timer, unsupported, Optional.of(own));
+    }
+
+    /** What stands for {@code ${timeouts}} in the files of nodes with these timeouts. */
+    String fileText(Timeouts chosen) {
+        return chosen.terms().isEmpty()
+                ? text.with(values(chosen))
+                : settings.orElseThrow().tuning().text(Terms.parse(chosen.terms()));
+    }
+
+    /** What is added to the command of nodes with these timeouts. */
+    List<String> commandArguments(Timeouts chosen) {
+        return chosen.terms().isEmpty()
+                ? arguments.stream().map(word -> word.with(values(chosen))).toList()
+                : settings.orElseThrow().tuning().arguments(Terms.parse(chosen.terms()));
+    }
+
     /** What the product makes of it: as many heartbeats as there is room for. */
     private Timeouts inHeartbeats(Timeouts setting) {
         long min = setting.min() / setting.heartbeat() * setting.heartbeat();
@@ -85,7 +156,8 @@ public record Timing(Timeouts usual, long shortest, long longest, long step, dou
     /** Returns the timeouts with which the built-in node's followers wait as long as this system's do. */
     public Timeouts builtInTimeouts(Timeouts setting) {
         return timer == FollowerTimer.TICKS
-                ? new Timeouts(timer.shortest(setting), timer.longest(setting), setting.heartbeat())
+                ? new Timeouts(timer.shortest(setting), timer.longest(setting), setting.heartbeat(), false,
+                        setting.terms())
                 : setting;
     }
 
@@ -97,7 +169,8 @@ public record Timing(Timeouts usual, long shortest, long longest, long step, dou
     /** What people have to know who chose this range. */
     public Optional<String> warning(String system, Timeouts chosen) {
         return unsupported.filter(beyond -> chosen.min() > longest)
-                .map(beyond -> "the vendor of " + system + " does not support an election timeout of " + chosen.label()
+                .map(beyond -> "the vendor of " + system + " does not support an election timeout of "
+                        + chosen.range().label()
                         + " ms: " + beyond.source() + ". The supported minimum timeout is " + milliseconds(shortest)
                         + " to " + milliseconds(longest) + " ms");
     }
@@ -125,7 +198,8 @@ public record Timing(Timeouts usual, long shortest, long longest, long step, dou
 
     /** What sets a chosen range, in the product's own words; empty where nothing does. */
     public String words(Timeouts chosen) {
-        return Stream.concat(arguments.stream(), Stream.of(text)).map(words -> words.with(values(chosen)).strip())
+        return Stream.concat(commandArguments(chosen).stream(), Stream.of(fileText(chosen)))
+                .map(words -> words.strip().replaceAll("\\s*\n\\s*", ", "))
                 .filter(words -> !words.isEmpty()).collect(Collectors.joining(" "));
     }
 

@@ -13,12 +13,12 @@ import java.util.stream.Stream;
 /** Reads how election timeouts map to a system's own settings. */
 final class TimingForms {
     static final String[] KEYS = {"usual", "shortest", "longest", "step", "spread", "heartbeat", "arguments", "text",
-            "timer", "unsupported"};
+            "timer", "unsupported", TuningFiles.KEY};
     private static final long MILLISECOND = 1_000_000;
     private static final long LONGEST = 3600_000_000_000L;
 
     /** All that is said of a system whose timeouts stay as they are. */
-    private static final List<String> FIXED = List.of("usual", "spread", "heartbeat", "timer");
+    private static final List<String> FIXED = List.of("usual", "spread", "heartbeat", "timer", TuningFiles.KEY);
     private static final Map<String, FollowerTimer> TIMERS = new TreeMap<>(Map.of("reset", FollowerTimer.RESET,
             "last-contact", FollowerTimer.LAST_CONTACT, "ticks", FollowerTimer.TICKS));
     private static final double USUAL_SPREAD = 2;
@@ -56,6 +56,12 @@ final class TimingForms {
     }
 
     static Timing read(Fields timing) {
+        Timing declared = ranges(timing);
+        return TuningFiles.read(timing).map(tuning -> declared.with(declared.usual(),
+                new NodeTiming(tuning, declared.usual(), tuning.defaults(), List.of()))).orElse(declared);
+    }
+
+    private static Timing ranges(Fields timing) {
         long usual = timing.duration("usual", MILLISECOND, LONGEST);
         double spread = timing.has("spread") ? timing.number("spread", 1, 10) : USUAL_SPREAD;
         if (Stream.of(KEYS).filter(timing::has).allMatch(FIXED::contains)) {

@@ -194,8 +194,9 @@ final class OlderLines {
 
     /** Written only where it is so. */
     private static void timeouts(JsonNode timeouts) {
-        if (timeouts instanceof ObjectNode fixed && !fixed.has(ADAPTIVE)) {
-            fixed.put(ADAPTIVE, false);
+        if (timeouts instanceof ObjectNode fixed) {
+            fixed.putIfAbsent(ADAPTIVE, fixed.booleanNode(false));
+            fixed.putIfAbsent("terms", fixed.textNode(""));
         }
     }
 }

@@ -142,6 +142,11 @@ final class RunFormat {
     /** Masks every text, so that a new field cannot leak. Masked keys could coincide, and fail a safety check. */
     private static final class MaskedText extends JsonSerializer<String> {
         @Override
+        public boolean isEmpty(SerializerProvider provider, String text) {
+            return text.isEmpty();
+        }
+
+        @Override
         public void serialize(String text, JsonGenerator out, SerializerProvider provider) throws IOException {
             out.writeString("key".equals(out.getOutputContext().getCurrentName()) ? text : Masking.apply(text));
         }
@@ -193,6 +198,8 @@ final class RunFormat {
     private abstract static class FixedUnlessSaid {
         @JsonInclude(JsonInclude.Include.NON_DEFAULT)
         boolean adaptive;
+        @JsonInclude(JsonInclude.Include.NON_EMPTY)
+        String terms;
     }
 
     /** Only a fault on whole sites, or with packet loss in percent, has these keys. */

@@ -1,11 +1,15 @@
 package dev.longhaul.results.record;
 
+import java.util.Objects;
+
 /**
  * Election timeout range and heartbeat of a setting, in nanoseconds; 0 < heartbeat < min <= max.
  *
  * @param adaptive whether the range holds only until a leader has measured its links, and follows these then
+ * @param terms the product's own settings that give this range, such as {@code ttl=60+loop_wait=20}; empty if the
+ *            range was chosen as such
  */
-public record Timeouts(long min, long max, long heartbeat, boolean adaptive) {
+public record Timeouts(long min, long max, long heartbeat, boolean adaptive, String terms) {
     /** What Longhaul's own node does when it is told to follow its links. */
     public static final Timeouts ADAPTIVE = new Timeouts(1_000_000_000, 2_000_000_000, 100_000_000, true);
     /** How it is called in settings. */
@@ -14,11 +18,17 @@ public record Timeouts(long min, long max, long heartbeat, boolean adaptive) {
     private static final int LEAST_HEARTBEATS = 3;
 
     public Timeouts {
+        Objects.requireNonNull(terms, "terms");
         if (heartbeat <= 0 || min <= heartbeat || max < min) {
             throw new IllegalArgumentException(
                     "invalid timeouts " + min + "-" + max + "/" + heartbeat
                             + " ns: expected 0 < heartbeat < min <= max");
         }
+    }
+
+    /** Creates timeouts that were chosen as a range. */
+    public Timeouts(long min, long max, long heartbeat, boolean adaptive) {
+        this(min, max, heartbeat, adaptive, "");
     }
 
     /** Ones that stay as they are. */
@@ -33,11 +43,26 @@ public record Timeouts(long min, long max, long heartbeat, boolean adaptive) {
 
     /** For sentences: the label, with its unit where it has numbers. */
     public String text() {
-        return label() + (adaptive ? "" : " ms");
+        return label() + (adaptive || !terms.isEmpty() ? "" : " ms");
     }
 
-    /** MIN-MAX in milliseconds, with /HEARTBEAT where that is not half the minimum; or "adaptive". */
+    /** Returns these timeouts without the product's terms. */
+    public Timeouts range() {
+        return new Timeouts(min, max, heartbeat, adaptive);
+    }
+
+    /** A sweep's fingerprint hashes this text, so it is unchanged for a range. */
+    @Override
+    public String toString() {
+        return "Timeouts[min=" + min + ", max=" + max + ", heartbeat=" + heartbeat + ", adaptive=" + adaptive
+                + (terms.isEmpty() ? "" : ", terms=" + terms) + "]";
+    }
+
+    /** MIN-MAX in milliseconds, with /HEARTBEAT where that is not half the minimum; "adaptive"; or the terms. */
     public String label() {
+        if (!terms.isEmpty()) {
+            return terms;
+        }
         if (adaptive) {
             return ADAPTIVE_TEXT;
         }

@@ -1,5 +1,7 @@
 package dev.longhaul.chaos.compose.init;
 
+import dev.longhaul.chaos.tuning.Source;
+import java.util.regex.Matcher;
 import dev.longhaul.chaos.engine.EngineException;
 import dev.longhaul.chaos.kubernetes.Kubernetes;
 import dev.longhaul.chaos.kubernetes.Manifests;
@@ -79,9 +81,12 @@ public final class ChartDraft {
                     .iterate(region + 1, number -> number <= workers, number -> number + regions.size())
                     .mapToObj(number -> "worker-" + number).toList()));
         }
+        long least = Kubernetes.FAILOVER.toSeconds();
+        String failover = "# Each fault lasts at least this long, so that Kubernetes notices a lost node.\n" + Failover
+                .of(recipe, new Source(server.name(), server.configuration()), least)
+                .orElse("failover: " + least + " s");
         return String.join("\n", lines) + "\n\n" + RecipeTemplate.fill(Recipe.resource(recipe.template()), values())
-                .replaceFirst("#.*\nfailover: .*", "# Each fault lasts at least this long, so that Kubernetes notices a"
-                        + " lost node.\nfailover: " + Kubernetes.FAILOVER.toSeconds() + " s")
+                .replaceFirst("#.*\nfailover: .*", Matcher.quoteReplacement(failover))
                 .replace("[SERVICE:PORT, SERVICE:PORT]", "[POD:PORT, POD:PORT]")
                 .replaceFirst("image: .*a service whose image", "image: IMAGE   # for RUN: an image that");
     }

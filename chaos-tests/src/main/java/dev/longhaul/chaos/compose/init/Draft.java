@@ -1,5 +1,6 @@
 package dev.longhaul.chaos.compose.init;
 
+import java.util.Optional;
 import dev.longhaul.chaos.compose.ComposeProject;
 import dev.longhaul.chaos.compose.ComposeService;
 import dev.longhaul.chaos.compose.ComposeStack;
@@ -36,17 +37,30 @@ public final class Draft {
      */
     public Draft(ComposeProject project, String topology, List<String> regions, Path output,
             List<ComposeService> chosen) {
+        this(project, topology, regions, output, chosen, Optional.empty());
+    }
+
+    /** @param productName one of {@link #products()}, which the service under test runs; empty to infer it */
+    public Draft(ComposeProject project, String topology, List<String> regions, Path output,
+            List<ComposeService> chosen, Optional<String> productName) {
         this.project = project;
-        layout = new Layout(project, chosen);
-        if (layout.groups().isEmpty()) {
+        Layout inferred = new Layout(project, chosen);
+        if (inferred.groups().isEmpty()) {
             throw new BadFile(project.source().files().get(0) + ": the project has no service to test. If its services"
                     + " have profiles, enable them with --profile NAME.");
         }
-        Subject subject = layout.groups().stream()
-                .filter(group -> group.services().stream().map(Evidence::service).anyMatch(chosen::contains))
-                .findFirst().map(group -> new Subject(group, List.of())).orElseGet(() -> Subject.of(layout));
+        Subject subject = subject(inferred, chosen);
+        if (productName.isPresent()) {
+            Recipe recipe = Recipe.named(productName.get()).orElseThrow();
+            Group group = subject.group();
+            layout = new Layout(project, chosen,
+                    group.names().stream().collect(Collectors.toMap(name -> name, name -> recipe)));
+            subject = new Subject(subject(layout, List.of(group.first().service())).group(), subject.rivals());
+        } else {
+            layout = inferred;
+        }
         product = subject.product();
-        requests = new Requests(project, layout, product);
+        requests = new Requests(project, layout, product, productName);
         placed = layout.spread(regions);
         addSource(output);
         lines.add("topology: " + YamlText.word(topology));
@@ -59,13 +73,27 @@ public final class Draft {
         comment("To replace an image, add: images: {SERVICE: IMAGE}");
         lines.add("");
         comment("Guess: the system to test is " + product() + "."
-                + (product.isKnown() ? "" : " Longhaul has no recipe for it."));
+                + (product.isKnown()
+                        ? ""
+                        : " Longhaul has no recipe for it. If it is a known product in your own image,"
+                                + " repeat 'longhaul init' with --force --product NAME."));
         if (!subject.rivals().isEmpty()) {
             comment("TODO: check the service under test, which could also be " + subject.rivals().stream()
                     .map(group -> group.first().name()).collect(Collectors.joining(" or "))
                     + ". To change it, repeat 'longhaul init' with --force --service NAME.");
         }
         lines.add(requests.text());
+    }
+
+    private static Subject subject(Layout layout, List<ComposeService> chosen) {
+        return layout.groups().stream()
+                .filter(group -> group.services().stream().map(Evidence::service).anyMatch(chosen::contains))
+                .findFirst().map(group -> new Subject(group, List.of())).orElseGet(() -> Subject.of(layout));
+    }
+
+    /** The products that have a recipe. */
+    public static List<String> products() {
+        return Recipe.ALL.stream().flatMap(recipe -> recipe.products().stream()).toList();
     }
 
     /** Sorts the nodes of a stack, by their ids, into groups that run the same program for the same purpose. */

@@ -1,5 +1,6 @@
 package dev.longhaul.chaos.compose.init;
 
+import dev.longhaul.chaos.tuning.Source;
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.longhaul.chaos.compose.ComposeProject;
 import dev.longhaul.chaos.compose.ComposeService;
@@ -30,6 +31,7 @@ final class Evidence {
     private static final int MAX_FILE_BYTES = 64 << 10;
     private static final int MAX_FILES = 40;
     private static final int MAX_DEPTH = 2;
+    private static final int MAX_CONFIGURATION_FILES = 3;
     private static final int MAX_PORT = 65_535;
     private static final Pattern INSTRUCTION = Pattern.compile("(?im)^[ \\t]*([a-z]+)[ \\t]+(?:--\\S+[ \\t]+)*+(.*)");
     private static final Pattern ARGUMENT = Pattern.compile("\\$\\{?(\\w+)}?");
@@ -45,6 +47,8 @@ final class Evidence {
     private final List<String> ports = new ArrayList<>();
     private final List<String> mountPoints = new ArrayList<>();
     private final StringBuilder files = new StringBuilder();
+    private final List<Source> sources = new ArrayList<>();
+    private final List<Source> configurations = new ArrayList<>();
     private final StringBuilder scripts = new StringBuilder();
     private final Map<Evidence, Boolean> addressed = new HashMap<>();
     private final Map<String, String> settings;
@@ -74,13 +78,15 @@ final class Evidence {
             JsonNode config = project.model().path("configs").path(use.path("source").asText());
             mountPoints.add(ComposeService.text(use.path("target")));
             String target = use.path("target").asText(use.path("source").asText());
-            addFile(ComposeService.text(config.path("content")), mentions(command, target));
+            addFile(target, ComposeService.text(config.path("content")), mentions(command, target), true);
             if (config.has("file")) {
                 addFiles("", ComposeService.text(config.get("file")), target);
             }
         }
-        definition.path("post_start").forEach(hook -> addFile(hook.path("command").toString().replace("\",\"", " "),
-                false));
+        definition.path("post_start").forEach(
+                hook -> addFile("post_start", hook.path("command").toString().replace("\",\"", " "), false, false));
+        sources.add(new Source("command", command));
+        environment().forEach((name, value) -> sources.add(Source.variable(name, value)));
         program = CommandText.program(command.replaceFirst("\n", " "));
         settings = CommandText.options(command);
         settings.putAll(environment());
@@ -112,7 +118,14 @@ final class Evidence {
                         build.path("args").path(name.group(1)).asText(arguments.getOrDefault(name.group(1), "")))));
                 case "CMD", "ENTRYPOINT" -> command += overridden ? "" : "\n" + String.join(" ", words);
                 case "EXPOSE" -> ports.addAll(words);
-                case "ENV" -> files.append(rest).append('\n');
+                case "ENV" -> {
+                    files.append(rest).append('\n');
+                    // The Compose file's variables override the image's.
+                    if (environment().keySet().stream()
+                            .noneMatch(name -> rest.matches(Pattern.quote(name) + "[= ].*"))) {
+                        sources.add(new Source("Dockerfile", rest));
+                    }
+                }
                 case "COPY", "ADD" -> words.subList(0, words.size() - 1).stream()
                         .filter(source -> !source.startsWith("/") && !source.contains(".."))
                         .forEach(source -> addFiles(context, source, source));
@@ -131,7 +144,8 @@ final class Evidence {
                 .toList();
         String script = named.stream().map(Evidence::read).collect(Collectors.joining("\n"));
         all.stream().filter(file -> named.isEmpty() || named.contains(file) || mentions(script, file.toString()))
-                .forEach(file -> addFile(read(file), named.contains(file)));
+                .forEach(file -> addFile(file.getFileName().toString(), read(file), named.contains(file),
+                        named.contains(file) || all.size() <= MAX_CONFIGURATION_FILES));
     }
 
     private static boolean mentions(String command, String path) {
@@ -139,7 +153,13 @@ final class Evidence {
         return !name.isEmpty() && (command.contains("/" + name) || name.contains(".") && command.contains(" " + name));
     }
 
-    private void addFile(String content, boolean inCommand) {
+    /** @param meant whether the file is there for this service, and not just part of a large directory */
+    private void addFile(String name, String content, boolean inCommand, boolean meant) {
+        Source source = new Source(name, content);
+        sources.add(source);
+        if (meant) {
+            configurations.add(source);
+        }
         files.append(content).append('\n');
         scripts.append(inCommand ? "\n" + content : "");
     }
@@ -178,6 +198,16 @@ final class Evidence {
     /** The command, and the files that it names. */
     String script() {
         return command + scripts;
+    }
+
+    /** The command, the variables and the files, one by one. */
+    List<Source> sources() {
+        return sources;
+    }
+
+    /** The files that are mounted for this service in particular. */
+    List<Source> configurations() {
+        return configurations;
     }
 
     /** See {@link CommandText#program}. */

@@ -47,6 +47,9 @@ record Fact(Pattern variables, Pattern find, boolean secret, boolean anywhere, S
         if (text.isEmpty() || isPublic(project, text)) {
             return text;
         }
+        if (text.startsWith("$(")) {
+            return composeSecret(service, text.replaceAll(".*/|[)\"']", ""));
+        }
         if (text.startsWith("$")) {
             String name = text.replaceAll("[${}]", "");
             return service.environment().containsKey(name)

@@ -21,10 +21,16 @@ final class Layout {
 
     /** @param chosen services that are servers, whatever they look like */
     Layout(ComposeProject project, List<ComposeService> chosen) {
+        this(project, chosen, Map.of());
+    }
+
+    /** @param recipes those that the user has chosen, by service name */
+    Layout(ComposeProject project, List<ComposeService> chosen, Map<String, Recipe> recipes) {
         all = project.services().stream().sorted(Comparator.comparing(service -> padded(service.name())))
                 .map(service -> new Evidence(project, service)).toList();
         roles = new Roles(project, all, all.stream().filter(one -> chosen.contains(one.service())).toList());
         Map<Evidence, Recipe> servers = roles.servers();
+        servers.replaceAll((one, found) -> recipes.getOrDefault(one.name(), found));
         Stream.concat(Recipe.ALL.stream(), Stream.of(Recipe.UNKNOWN)).forEach(recipe -> {
             List<Evidence> services = all.stream().filter(one -> servers.get(one) == recipe).toList();
             ReplicaSets.split(services, one -> purpose(recipe, one, services))

@@ -1,5 +1,6 @@
 package dev.longhaul.chaos.compose.init;
 
+import dev.longhaul.chaos.system.TuningFiles;
 import com.fasterxml.jackson.dataformat.yaml.YAMLMapper;
 import java.io.IOException;
 import java.io.InputStream;
@@ -16,11 +17,11 @@ import java.util.stream.Stream;
 /** An entry of {@code recipes.yaml}, which explains the keys. A pattern that the entry lacks is null. */
 record Recipe(String name, Role role, Pattern names, String command, Pattern images, Pattern variables, String locates,
         Pattern when, Pattern members, Pattern needs, int port, Pattern listen, Pattern sections,
-        Map<String, Fact> facts, String template) {
+        Map<String, Fact> facts, String template, String settings, List<String> products) {
     static final Recipe UNKNOWN = new Recipe("an unknown product", Role.PRODUCT, null, null, null, null, null, null,
-            null, null, 0, null, null, Map.of(), "unknown.txt");
+            null, null, 0, null, null, Map.of(), "unknown.txt", null, null);
     static final Recipe PROXY = new Recipe("a load balancer", Role.BALANCER, null, null, null, null, null, null, null,
-            null, 0, null, null, Map.of(), null);
+            null, 0, null, null, Map.of(), null, null, null);
     static final List<Recipe> ALL = load();
     /** Where a shell or an entry point script expects a program, so that a host name in an argument does not count. */
     private static final String PROGRAM = "(?m)(?:^|[;&|]|\\s-[a-z]*[cm]\\s|\\b(?:exec|until|do|then|gosu \\S+)\\s"
@@ -37,6 +38,7 @@ record Recipe(String name, Role role, Pattern names, String command, Pattern ima
 
     Recipe {
         facts = Objects.requireNonNullElse(facts, Map.of());
+        products = Objects.requireNonNullElse(products, List.of());
     }
 
     private static List<Recipe> load() {
@@ -64,9 +66,16 @@ record Recipe(String name, Role role, Pattern names, String command, Pattern ima
                         .filter(recipe -> recipe.role != Role.JOB || !service.service().definition().has("build"))
                         .findFirst())
                 .or(() -> first(recipe -> matches(recipe.variables, service.environment().keySet().stream())))
+                .or(() -> first(recipe -> recipe.settings != null
+                        && service.configurations().stream().anyMatch(TuningFiles.named(recipe.settings)::isFile)))
                 .orElse(UNKNOWN);
         return first(recipe -> found.name.equals(recipe.locates) && finds(recipe.when, service.identity()))
                 .orElse(found);
+    }
+
+    /** The recipe that {@code --product} names. */
+    static Optional<Recipe> named(String product) {
+        return first(recipe -> recipe.products.contains(product));
     }
 
     static Recipe with(Role role) {

@@ -18,10 +18,12 @@ final class Requests {
     private final Map<String, String> values = new HashMap<>();
     private List<String> connect;
 
-    Requests(ComposeProject project, Layout layout, Group product) {
+    /** @param named the product that the user has named, which counts as a fact */
+    Requests(ComposeProject project, Layout layout, Group product, Optional<String> named) {
         this.project = project;
         this.layout = layout;
         this.product = product;
+        named.ifPresent(name -> values.put(name, ""));
         describeNodes();
         describeClients();
     }
@@ -70,6 +72,7 @@ final class Requests {
     }
 
     private void addFacts(Group group) {
+        Failover.of(group).ifPresent(text -> values.put("failover", text));
         List<Evidence> needed = layout.neededBy(group);
         List<Evidence> related = layout.all().stream().filter(one -> !layout.roles().without().contains(one)
                 && (!needed.contains(one) || group.services().stream().anyMatch(one::addresses))).toList();

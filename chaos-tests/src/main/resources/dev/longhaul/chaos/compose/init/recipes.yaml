@@ -4,6 +4,8 @@
 #   command    matches a program of the entry point or the command.
 #   images     matches the last part of the image's repository, or of a FROM line's.
 #   variables  matches the name of an environment variable. Use only variables that clients do not have.
+#   settings   names a file in systems/settings, which recognizes a mounted configuration and gives 'failover'.
+# 'products' lists the values of --product that select the recipe.
 # The other patterns search the service's text: the lines name=... and image=..., the command, the environment as
 # NAME=VALUE, and the files that the service mounts or that its Dockerfile copies.
 #   role       PRODUCT, BALANCER, JOB, DASHBOARD, or LOCATOR for a service that tells clients where the primary is
@@ -22,6 +24,8 @@
 
 - name: OpenBao or Vault
   role: PRODUCT
+  products: [openbao, vault]
+  settings: openbao
   command: (bao|vault) server
   images: (openbao|vault)(-(enterprise|ubi|hsm|fips))*
   variables: (BAO|VAULT)_(LOCAL_CONFIG|CLUSTER_ADDR|RAFT_NODE_ID)
@@ -46,6 +50,8 @@
 
 - name: PostgreSQL
   role: PRODUCT
+  products: [postgresql, patroni]
+  settings: patroni
   command: postgres|patroni(\.py)?
   images: postgres(ql)?(-repmgr)?|postgis|timescaledb(-ha)?|pgvector|.*patroni.*|spilo.*
   variables: PATRONI_(NAME|SCOPE)|SPILO_\w+|PGDATA
@@ -54,7 +60,7 @@
   listen: (?m)^(?:PGPORT=|POSTGRESQL_PORT_NUMBER=|PATRONI_POSTGRESQL_LISTEN=.*:|port\s*=\s*)(\d+)|-c port=(\d+)
   template: postgres.txt
   facts:
-    patroni: {find: '(?i)patroni|spilo'}
+    patroni: {find: '(?i)patroni|spilo|loop_wait:|(?m)^restapi:'}
     synchronous: {find: '(?i)synchronous_mode\W+(?:true|on|quorum)'}
     user: {variables: PATRONI_SUPERUSER_USERNAME|PGUSER_SUPERUSER|POSTGRES_USER|POSTGRESQL_USERNAME, encoding: url}
     database: {variables: POSTGRES_DB|POSTGRESQL_DATABASE, encoding: url}
@@ -67,6 +73,7 @@
 
 - name: MariaDB or MySQL
   role: PRODUCT
+  products: [mariadb, mysql]
   command: mysqld(_safe)?|mariadbd
   images: (mariadb|mysql)(-server|-galera)?|.*galera.*|percona(-server|-xtradb-cluster)?
   variables: MARIADB_GALERA_\w+|WSREP_\w+
@@ -85,6 +92,7 @@
 
 - name: Valkey or Redis
   role: PRODUCT
+  products: [valkey, redis]
   command: (valkey|redis)-server
   images: (valkey|redis)(-cluster|-stack|-stack-server|-bundle)?
   port: 6379
@@ -96,11 +104,12 @@
     tls: {find: 'tls-port\W+[1-9]|_TLS_ENABLED=yes'}
     password:
       variables: (REDIS|VALKEY)_PASSWORD
-      find: 'requirepass\s+["'']?([^\s"'']+)'
+      find: 'requirepass\s+[\\"'']*(\$\((?:cat|<) *[^\s)]+\)|[^\s\\"'']+)'
       secret: true
 
 - name: Sentinel
   role: LOCATOR
+  settings: sentinel
   locates: Valkey or Redis
   when: sentinel
   command: (valkey|redis)-sentinel
@@ -109,14 +118,15 @@
   listen: (?m)(?:^port |["']port |--port |_SENTINEL_PORT_NUMBER=)(\d+)
   facts:
     primary: {variables: (REDIS_MASTER|VALKEY_PRIMARY)_SET, find: '(?i)sentinel monitor\s+([^\s"'']+)'}
-    quick: {find: '(?i)down.?after\w*(?:=|-milliseconds\s+\S+\s+)(?:\d{1,4}|10000)\b'}
     sentinelPassword:
       variables: (REDIS|VALKEY)_SENTINEL_PASSWORD
-      find: '(?m)(?:^|--)requirepass\s+["'']?([^\s"'']+)'
+      find: 'requirepass[\\"'']?[ \t]+[\\"'']*(\$\((?:cat|<) *[^\s)]+\)|[^\s\\"'']+)'
       secret: true
 
 - name: Consul
   role: PRODUCT
+  products: [consul]
+  settings: consul
   command: consul agent
   images: consul(-enterprise)?
   variables: CONSUL_(LOCAL_CONFIG|BIND_INTERFACE)
@@ -132,6 +142,8 @@
 
 - name: etcd
   role: PRODUCT
+  products: [etcd]
+  settings: etcd
   command: etcd
   images: etcd(-amd64|-arm64|-server)?
   variables: ETCD_(INITIAL_CLUSTER|LISTEN_CLIENT_URLS)

@@ -1,5 +1,6 @@
 package dev.longhaul.results.report.export;
 
+import dev.longhaul.results.record.Timeouts;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.core.util.DefaultIndenter;
 import com.fasterxml.jackson.core.util.DefaultPrettyPrinter;
@@ -77,15 +78,22 @@ public final class MetricsJson {
         }
     }
 
+    private static void timeoutForm(ObjectNode node, Timeouts timeouts) {
+        if (timeouts.adaptive()) {
+            node.put("adaptive", true);
+        }
+        if (!timeouts.terms().isEmpty()) {
+            node.put("terms", timeouts.terms());
+        }
+    }
+
     private static ObjectNode cell(Facts facts, CellResult cell) {
         ObjectNode node = NODES.objectNode();
         node.put("world", cell.cell().world()).put("system", cell.cell().system())
                 .put("timeoutMin", cell.cell().timeouts().min())
                 .put("timeoutMax", cell.cell().timeouts().max()).put("heartbeat", cell.cell().timeouts().heartbeat())
                 .put("protection", cell.cell().protection()).put("recommended", facts.isRecommended(cell.cell()));
-        if (cell.cell().timeouts().adaptive()) {
-            node.put("adaptive", true);
-        }
+        timeoutForm(node, cell.cell().timeouts());
         node.put("leaderless", cell.leaderless());
         node.put("toleratedPause", cell.toleratedPause());
         clock(node, cell.clockError());

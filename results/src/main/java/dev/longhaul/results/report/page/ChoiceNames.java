@@ -25,7 +25,8 @@ public final class ChoiceNames {
         boolean defaults = run.backendDescription().existingCluster() || run.leaderless(cell)
                 || !cell.own()
                         && run.system(cell).map(SystemRecord::shipped).filter(cell.timeouts()::equals).isPresent();
-        return system(cell) + (defaults ? "" : " at " + cell.timeouts().text());
+        return system(cell)
+                + (defaults ? "" : (cell.timeouts().terms().isEmpty() ? " at " : " with ") + cell.timeouts().text());
     }
 
     /** Returns the name that a configuration shares with those that differ only in their fill. */

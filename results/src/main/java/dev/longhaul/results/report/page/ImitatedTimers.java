@@ -29,7 +29,8 @@ public final class ImitatedTimers {
     public static List<String> settings(RunHeader run) {
         return run.systems().stream().filter(system -> run.imitatedProducts().containsKey(system.name()))
                 .flatMap(system -> system.settings().entrySet().stream().map(setting -> system.name() + " "
-                        + setting.getKey() + " ms imitates " + setting.getValue()).sorted())
+                        + setting.getKey() + (setting.getKey().contains("=") ? "" : " ms") + " imitates "
+                        + setting.getValue()).sorted())
                 .toList();
     }
 

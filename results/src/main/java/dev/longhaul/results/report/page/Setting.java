@@ -14,16 +14,16 @@ public record Setting(String system, Timeouts timeouts) {
 
     /** Returns "150-300" for the built-in node and "etcd 1000-2000/100" for a product, in milliseconds. */
     public String label() {
-        return label("");
+        return label(timeouts.label());
     }
 
     /** Returns the label with its unit. */
     public String text() {
-        return label(timeouts.adaptive() ? "" : " ms");
+        return label(timeouts.text());
     }
 
-    private String label(String unit) {
+    private String label(String setting) {
         String name = EarlierVariant.base(system);
-        return (Cell.OWN.equals(name) ? "" : name + " ") + timeouts.label() + unit + EarlierVariant.note(system);
+        return (Cell.OWN.equals(name) ? "" : name + " ") + setting + EarlierVariant.note(system);
     }
 }

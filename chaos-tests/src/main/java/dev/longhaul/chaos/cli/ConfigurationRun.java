@@ -1,0 +1,62 @@
+package dev.longhaul.chaos.cli;
+
+import java.util.List;
+import java.util.Map;
+import java.util.ArrayList;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import dev.longhaul.text.BadFile;
+import java.util.function.Consumer;
+import dev.longhaul.chaos.tuning.Terms;
+import dev.longhaul.chaos.system.ConfigurationFile;
+
+import dev.longhaul.chaos.scenario.RunProperties;
+import dev.longhaul.chaos.scenario.Settings;
+import dev.longhaul.text.WordList;
+import dev.longhaul.results.report.page.TerminalText;
+
+/** Turns a product's configuration file into the properties of a run. The run itself never sees the file. */
+final class ConfigurationRun {
+    private ConfigurationRun() {
+    }
+
+    /**
+     * Adds the file's system and timeouts to the given properties, and says what it took from the file.
+     *
+     * @throws BadFile if the product would not start with the file
+     */
+    static void apply(ConfigurationFile file, Map<String, String> given, Consumer<String> console) {
+        if (file.isRefused()) {
+            throw new BadFile(file.file() + ": " + String.join(" ", file.warnings()) + " Fix: "
+                    + String.join("; ", file.fixes()));
+        }
+        Map<String, String> named = RunProperties.withReleasedNames(given);
+        if (named.containsKey(Settings.INSTALLATION.name())) {
+            throw new BadFile(file.file() + ": an existing cluster keeps its own settings. Remove this file, or"
+                    + " remove -Dexisting-cluster.");
+        }
+        given.clear();
+        given.putAll(named);
+        boolean chosen = given.containsKey(Settings.SYSTEMS.name()) || given.containsKey(Settings.OPTIONS.name());
+        if (!chosen) {
+            given.put(Settings.SYSTEMS.name(), file.reading().system());
+        }
+        String terms = file.timeouts().terms();
+        // Spelled out, the defaults override a chosen system's own timeouts, and do not fit another product.
+        String own = !terms.isEmpty() ? terms : chosen ? Terms.text(file.reading().tuning().defaults()) : "default";
+        given.merge(Settings.TIMEOUTS.name(), own, (others, first) -> Stream
+                .concat(Stream.of(first), WordList.list(others).stream()).distinct()
+                .collect(Collectors.joining(",")));
+
+        List<String> lines = new ArrayList<>(
+                List.of("Read " + file.file() + " (" + file.reading().tuning().title() + "):"));
+        file.settings().forEach(setting -> lines.add("  " + setting));
+        file.warnings().forEach(warning -> lines.add("Warning: " + warning));
+        lines.add(file.unused());
+        lines.add("Testing these settings in Longhaul's own layout" + (chosen
+                ? "."
+                : " of " + file.reading().system()
+                        + ". To choose another system, use --systems."));
+        lines.forEach(line -> TerminalText.wrap(line, TerminalText.WIDTH).forEach(console));
+    }
+}

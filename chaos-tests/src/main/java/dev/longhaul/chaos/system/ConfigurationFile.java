@@ -1,0 +1,152 @@
+package dev.longhaul.chaos.system;
+
+import java.util.List;
+import java.util.Optional;
+import java.util.ArrayList;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import org.apiguardian.api.API;
+import dev.longhaul.regions.Yaml;
+import dev.longhaul.text.BadFile;
+import dev.longhaul.results.record.Timeouts;
+import java.nio.file.Path;
+import java.nio.file.Files;
+import dev.longhaul.regions.ProfileException;
+import dev.longhaul.text.TextFile;
+import dev.longhaul.chaos.tuning.Tuning;
+import dev.longhaul.chaos.tuning.Source;
+import dev.longhaul.chaos.tuning.TuningReading;
+
+/**
+ * A product's own configuration file, which a user passes to a command. Only its timing settings and the names of its
+ * other settings leave this class, and nothing connects to an address in it.
+ */
+@API(status = API.Status.INTERNAL)
+public final class ConfigurationFile {
+    /** Descriptors, scenarios and Compose files can embed a product's configuration. */
+    private static final Pattern OTHER_FILE = Pattern.compile("(?mi)(?:^|\\A\\s*+\\{?\\s*+)"
+            + "(?:title|like|compose|schedule|processes|services|regions|topology)[ \\t]*:"
+            + "|\"(?:like|compose|schedule|processes|regions)\"\\s*:|\"services\"\\s*:\\s*\\{");
+    private static final Pattern PRODUCT_NAME = Pattern.compile("(?i).*\\.(hcl|conf|cfg|env|service|j2|tm?pl|erb)");
+    private static final int MAX_UNUSED = 40;
+
+    private final Path file;
+    private final TuningReading reading;
+    private final Tuning tuning;
+
+    private ConfigurationFile(Path file, TuningReading reading) {
+        this.file = file;
+        this.reading = reading;
+        tuning = reading.tuning();
+        reading.inapplicable().ifPresent(why -> {
+            throw new BadFile(file + ": " + why);
+        });
+        try {
+            if (!isRefused()) {
+                timeouts();
+            }
+        } catch (IllegalArgumentException untestable) {
+            throw new BadFile(file + ": " + untestable.getMessage());
+        }
+    }
+
+    /** @throws BadFile if the file is not a known product's, is malformed, or is a template */
+    public static ConfigurationFile read(Path file) {
+        return find(file).orElseThrow(() -> unknown(file));
+    }
+
+    /** Like {@link #read}, but empty for a file that may be one of Longhaul's own. */
+    public static Optional<ConfigurationFile> find(Path file) {
+        String text = TextFile.read(file, Yaml.MOST_BYTES);
+        if (OTHER_FILE.matcher(text).find()) {
+            return Optional.empty();
+        }
+        List<Source> sources = List.of(new Source(file.toString(), text));
+        Optional<Tuning> tuning = TuningFiles.recognize(sources);
+        if (tuning.isEmpty() && PRODUCT_NAME.matcher(file.toString()).matches()) {
+            throw unknown(file);
+        }
+        return tuning.map(product -> new ConfigurationFile(file, TuningReading.ofFiles(product, sources)));
+    }
+
+    private static BadFile unknown(Path file) {
+        // A template may lack the very words that identify its product.
+        new Source(file.toString(), TextFile.read(file, Yaml.MOST_BYTES)).refuseTemplate(true);
+        return new BadFile(file + ": this is not a server configuration of OpenBao, Vault, Consul, etcd, Patroni,"
+                + " ZooKeeper or Sentinel. Pass the file that has the cluster's settings. For a topology, use --regions"
+                + " FILE. For a Compose project or a Helm chart, use 'longhaul init'.");
+    }
+
+    /** For commands that expect another kind of file, and whose errors could quote a credential from this one. */
+    public static void refuse(Path file) {
+        if (!Files.isRegularFile(file)) {
+            return;
+        }
+        String text = ProfileException.told(() -> TextFile.read(file, Yaml.MOST_BYTES));
+        if (!OTHER_FILE.matcher(text).find()) {
+            TuningFiles.recognize(List.of(new Source(file.toString(), text))).ifPresent(tuning -> {
+                throw new ProfileException(file + ": this is a configuration file of " + tuning.title() + ". Check it"
+                        + " with 'longhaul advise " + word(file.toString()) + "', or test it on real nodes with"
+                        + " 'longhaul run " + word(file.toString()) + "'.");
+            });
+        }
+    }
+
+    /** Quotes a text for a shell if it needs that. */
+    public static String word(String text) {
+        return text.matches("[\\w./][\\w./:,=+-]*") ? text : Template.shellWord(text);
+    }
+
+    public Path file() {
+        return file;
+    }
+
+    public TuningReading reading() {
+        return reading;
+    }
+
+    /** Whether the product does not start with this file. */
+    public boolean isRefused() {
+        return tuning.refuses(reading.values());
+    }
+
+    /** The timeouts that the product has with this file, unless it refuses the file. */
+    public Timeouts timeouts() {
+        return tuning.timeouts(tuning.effective(reading.values()), List.of());
+    }
+
+    /** Each setting, with its place and its default. */
+    public List<String> settings() {
+        List<String> lines = new ArrayList<>();
+        reading.values().forEach((name, value) -> {
+            long usual = tuning.defaults().get(name);
+            TuningReading.Found found = reading.found().get(name);
+            lines.add(found == null
+                    ? name + " is not set" + (value == 0 ? "" : ", so it is " + value)
+                    : "line " + found.line() + ": " + found.text() + " (default: " + usual + ")");
+        });
+        return lines;
+    }
+
+    /** Misplaced settings and broken rules. */
+    public List<String> warnings() {
+        String broken = String.join(" ", tuning.violations(reading.values()));
+        return Stream.concat(reading.warnings().stream(), Stream.of(broken).filter(text -> !text.isEmpty())).toList();
+    }
+
+    /** The changes that make the file follow the vendor's rules. */
+    public List<String> fixes() {
+        return reading.changes(tuning.fixed(reading.values()));
+    }
+
+    /** A sentence that names the settings that Longhaul does not use. */
+    public String unused() {
+        List<String> names = reading.unused();
+        if (names.isEmpty()) {
+            return "Longhaul uses nothing else from the file.";
+        }
+        return "Not used: " + String.join(", ", names.subList(0, Math.min(MAX_UNUSED, names.size())))
+                + (names.size() > MAX_UNUSED ? " and " + (names.size() - MAX_UNUSED) + " more" : "")
+                + ". Longhaul uses nothing else from the file, and contacts no address in it.";
+    }
+}

@@ -1,0 +1,122 @@
+package dev.longhaul.chaos.system;
+
+import java.util.List;
+import java.util.Map;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.apiguardian.api.API;
+import dev.longhaul.text.BadFile;
+import dev.longhaul.text.Nearest;
+import dev.longhaul.results.record.Timeouts;
+import dev.longhaul.chaos.tuning.Tuning;
+import dev.longhaul.chaos.tuning.Source;
+import dev.longhaul.chaos.tuning.TuningReading;
+import dev.longhaul.chaos.tuning.Terms;
+
+/**
+ * The timing settings that a descriptor's nodes have, in the product's terms.
+ *
+ * @param shipped the timeouts with the product's defaults
+ * @param values what the descriptor's own files, arguments and variables give the nodes
+ */
+@API(status = API.Status.INTERNAL)
+public record NodeTiming(Tuning tuning, Timeouts shipped, Map<String, Long> values, List<String> warnings) {
+    private static final String PLACEHOLDER = "${timeouts}";
+
+    /** Returns the timing with the timeouts that the processes really have, which a {@code change} may have set. */
+    static Timing observe(String system, Timing declared, List<ProcessKind> processes) {
+        if (declared.settings().isEmpty()) {
+            return declared;
+        }
+        Tuning tuning = declared.settings().get().tuning();
+        try {
+            TuningReading reading = read(tuning, processes, "", List.of());
+            Map<String, Long> values = tuning.effective(reading.values());
+            List<String> warnings = Stream
+                    .concat(reading.warnings().stream(), tuning.violations(reading.values()).stream())
+                    .map(text -> "Warning: " + system + ": " + text).toList();
+            return declared.with(tuning.changed(values).isEmpty() || tuning.refuses(values)
+                    ? declared.usual()
+                    : tuning.timeouts(values, List.of()), new NodeTiming(tuning, declared.usual(), values, warnings));
+        } catch (BadFile | IllegalArgumentException unclear) {
+            return declared.with(declared.usual(), new NodeTiming(tuning, declared.usual(), tuning.defaults(),
+                    List.of("Warning: the timeouts of " + system + " are unclear, so reports show 'timeouts.usual'. "
+                            + unclear.getMessage())));
+        }
+    }
+
+    private static TuningReading read(Tuning tuning, List<ProcessKind> processes, String text, List<String> arguments) {
+        List<ProcessKind> tuned = processes.stream()
+                .filter(kind -> kind.files().values().stream().anyMatch(file -> file.text().contains(PLACEHOLDER)))
+                .toList();
+        List<Source> sources = new ArrayList<>();
+        for (ProcessKind kind : tuned.isEmpty() ? processes : tuned) {
+            sources.add(new Source("command", Stream.concat(kind.command().stream().map(word -> filled(word, text)),
+                    arguments.stream()).collect(Collectors.joining(" "))));
+            kind.files().forEach((path, file) -> sources.add(new Source(path, filled(file, text))));
+            kind.environment().forEach((name, value) -> sources.add(Source.variable(name, filled(value, text))));
+        }
+        return TuningReading.ofContainer(tuning, sources);
+    }
+
+    /** A variable on a line of its own stands for further lines, and any other for a value. */
+    private static String filled(Template template, String timeouts) {
+        return template.text().replace(PLACEHOLDER, timeouts).replaceAll("(?m)^[ \\t]*\\$\\{[^}]*}$", "")
+                .replaceAll("\\$\\{[^}]*}", "x");
+    }
+
+    /**
+     * Returns the timeouts for settings such as {@code ttl=60}. Other settings keep the descriptor's values.
+     *
+     * @throws IllegalArgumentException if the product lacks a setting, or would not use the values
+     */
+    public Timeouts of(Map<String, Long> terms) {
+        Map<String, Long> chosen = new LinkedHashMap<>(values);
+        List<String> named = new ArrayList<>();
+        terms.forEach((spelling, value) -> {
+            String name = tuning.name(spelling).orElseThrow(() -> new IllegalArgumentException(tuning.title()
+                    + " has no timing setting '" + spelling + "'" + Nearest.hint(spelling, values.keySet()) + ". "
+                    + hint()));
+            named.add(name);
+            chosen.put(name, value);
+        });
+        if (tuning.refuses(chosen) || !tuning.effective(chosen).equals(chosen)) {
+            Map<String, Long> fixed = tuning.fixed(chosen);
+            fixed.keySet().removeIf(name -> !named.contains(name) && fixed.get(name).equals(values.get(name)));
+            throw new IllegalArgumentException(String.join(" ", tuning.violations(chosen)) + " A valid setting is "
+                    + Terms.text(fixed) + ".");
+        }
+        return tuning.timeouts(chosen, named);
+    }
+
+    /** Tells the user how to write timeouts in the product's terms. */
+    public String hint() {
+        return "Its settings and their defaults are " + Terms.text(tuning.defaults()) + ".";
+    }
+
+    /** @throws IllegalArgumentException if the descriptor's own text would keep the nodes from having these timeouts */
+    static void confirm(SystemDescriptor system, Timeouts chosen) {
+        Timing timing = system.timing().orElseThrow();
+        if (timing.settings().isEmpty() || chosen.equals(timing.usual())) {
+            return;
+        }
+        NodeTiming own = timing.settings().get();
+        String why;
+        try {
+            Map<String, Long> actual = own.tuning.effective(read(own.tuning, system.processes(),
+                    timing.fileText(chosen), timing.commandArguments(chosen)).values());
+            Map<String, Long> named = Terms.parse(chosen.terms());
+            Timeouts result = own.tuning.timeouts(actual, named.keySet());
+            if (named.isEmpty() ? result.min() == chosen.min() : result.equals(chosen)) {
+                return;
+            }
+            why = "its nodes would have " + Terms.text(actual);
+        } catch (BadFile conflict) {
+            why = "it sets " + Terms.text(own.tuning.changed(own.values)) + " itself";
+        }
+        throw new IllegalArgumentException("the descriptor of " + system.name() + " overrides this setting: " + why
+                + ". Remove the setting from the descriptor, or use 'default'.");
+    }
+}

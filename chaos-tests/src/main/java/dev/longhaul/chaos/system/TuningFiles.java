@@ -1,0 +1,50 @@
+package dev.longhaul.chaos.system;
+
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.apiguardian.api.API;
+import dev.longhaul.regions.Fields;
+import dev.longhaul.regions.Yaml;
+import dev.longhaul.chaos.tuning.Tuning;
+import dev.longhaul.chaos.tuning.Source;
+import dev.longhaul.chaos.tuning.TuningForms;
+
+import java.util.concurrent.ConcurrentHashMap;
+
+/** The shipped declarations of timing settings, which {@code timeouts.settings} can name. */
+@API(status = API.Status.INTERNAL)
+public final class TuningFiles {
+    static final String KEY = "settings";
+    /** Patroni's file can mention etcd and Consul, and OpenBao's can mention Consul. */
+    static final ProjectFiles SHIPPED = new ProjectFiles("systems/settings",
+            List.of("patroni", "openbao", "etcd", "zookeeper", "sentinel", "consul"));
+    private static final Map<String, Tuning> LOADED = new ConcurrentHashMap<>();
+
+    private TuningFiles() {
+    }
+
+    public static Tuning named(String name) {
+        return LOADED.computeIfAbsent(name, first -> TuningForms
+                .read(Fields.of(SHIPPED.file(name), "", SHIPPED.document(name).orElseThrow(), TuningForms.KEYS)));
+    }
+
+    /** Returns the first product that one of the sources configures. */
+    public static Optional<Tuning> recognize(List<Source> sources) {
+        return SHIPPED.packed().stream().map(TuningFiles::named)
+                .filter(tuning -> sources.stream().anyMatch(tuning::recognizes)).findFirst();
+    }
+
+    /** Reads the key: a mapping, the name of a shipped one, or {@code none}. */
+    static Optional<Tuning> read(Fields timing) {
+        if (!timing.has(KEY)) {
+            return Optional.empty();
+        }
+        if (!(timing.value(KEY) instanceof Yaml.Scalar)) {
+            return Optional.of(TuningForms.read(timing.fields(KEY, TuningForms.KEYS.toArray(String[]::new))));
+        }
+        return Optional.of(timing.word(KEY, Stream.concat(SHIPPED.packed().stream(), Stream.of("none")).toList()))
+                .filter(SHIPPED.packed()::contains).map(TuningFiles::named);
+    }
+}

@@ -1,0 +1,185 @@
+package dev.longhaul.chaos.tuning;
+
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.Collection;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import org.apiguardian.api.API;
+import dev.longhaul.results.record.Timeouts;
+
+/**
+ * The timing settings of one product, as {@code timeouts.settings} declares them. Values are whole numbers in the
+ * product's own units. Maps of values are in the order of the declaration.
+ */
+@API(status = API.Status.INTERNAL)
+public final class Tuning {
+    static final List<String> RANGE = List.of("min", "max", "heartbeat");
+    private static final long MILLISECOND = 1_000_000;
+    private static final long LONGEST_MILLIS = 3_600_000;
+
+    final Syntax syntax;
+    final Map<String, Knob> knobs;
+    private final About about;
+    private final List<Formula> range;
+    private final Formula failover;
+    private final List<Rule> rules;
+
+    /**
+     * One setting.
+     *
+     * @param absent the value if the product's file omits the setting
+     * @param variables patterns for the names of its environment variables, the usual name first
+     * @param ofRange its value for a range in milliseconds
+     */
+    record Knob(long usual, long absent, List<String> variables, Optional<Formula> ofRange) {}
+
+    /** @param systems the descriptors that test such a file, each with the patterns that select it */
+    record About(String title, String source, String note, Map<String, List<Pattern>> systems) {}
+
+    Tuning(About about, Syntax syntax, Map<String, Knob> knobs, List<Formula> range, Formula failover,
+            List<Rule> rules) {
+        this.about = about;
+        this.syntax = syntax;
+        this.knobs = knobs;
+        this.range = range;
+        this.failover = failover;
+        this.rules = rules;
+    }
+
+    public String title() {
+        return about.title();
+    }
+
+    /** The address of the vendor's documentation. */
+    public String source() {
+        return about.source();
+    }
+
+    /** What a user who changes these settings must know; may be empty. */
+    public String note() {
+        return about.note();
+    }
+
+    Map<String, List<Pattern>> systems() {
+        return about.systems();
+    }
+
+    /** Whether the text is a configuration file of this product. */
+    public boolean isFile(Source source) {
+        return syntax.file().matcher(source.code()).find();
+    }
+
+    /** Whether the text is such a file, or has the product's flags or variables. */
+    public boolean recognizes(Source source) {
+        return isFile(source) || syntax.command().filter(pattern -> pattern.matcher(source.code()).find()).isPresent();
+    }
+
+    public Map<String, Long> defaults() {
+        Map<String, Long> values = new LinkedHashMap<>();
+        knobs.forEach((name, knob) -> values.put(name, knob.usual()));
+        return values;
+    }
+
+    /** Returns the values that differ from the defaults. */
+    public Map<String, Long> changed(Map<String, Long> values) {
+        Map<String, Long> changed = new LinkedHashMap<>(values);
+        changed.entrySet().removeAll(defaults().entrySet());
+        return changed;
+    }
+
+    /** Returns a setting's declared name. Case, hyphens and underscores do not matter. */
+    public Optional<String> name(String spelling) {
+        return knobs.keySet().stream()
+                .filter(name -> name.replace('-', '_').equalsIgnoreCase(spelling.replace('-', '_')))
+                .findFirst();
+    }
+
+    /** Returns the values that the product really uses if it is given these. */
+    public Map<String, Long> effective(Map<String, Long> values) {
+        return Rule.apply(rules, values, Rule::otherwise);
+    }
+
+    /** Returns nearby values that follow all rules. */
+    public Map<String, Long> fixed(Map<String, Long> values) {
+        return Rule.apply(rules, values, Rule::fix);
+    }
+
+    /** Whether the product does not start with these values. */
+    public boolean refuses(Map<String, Long> values) {
+        return rules.stream().anyMatch(rule -> rule.effect() == Rule.Effect.REFUSED && rule.isBrokenBy(values));
+    }
+
+    /** The vendor's rules, as formulas. */
+    public List<String> rules() {
+        return rules.stream().filter(rule -> !rule.fix().isEmpty()).map(rule -> rule.require().text()).toList();
+    }
+
+    /** Returns sentences on each rule that the values break, and on what the product does then. */
+    public List<String> violations(Map<String, Long> values) {
+        List<String> texts = new ArrayList<>();
+        rules.stream().filter(rule -> !rule.fix().isEmpty() && rule.isBrokenBy(values))
+                .forEach(rule -> texts.add("The settings break the rule " + rule.require().text()
+                        + switch (rule.effect()) {
+                            case REFUSED -> ", so " + title() + " does not start.";
+                            case UNSUPPORTED -> ", so the vendor does not support them.";
+                            case ADJUSTED -> ".";
+                        }));
+        Map<String, Long> adjusted = effective(values);
+        adjusted.entrySet().removeAll(values.entrySet());
+        if (!adjusted.isEmpty()) {
+            texts.add(title() + " uses " + Terms.text(adjusted).replace("+", " and ") + " instead.");
+        }
+        return texts;
+    }
+
+    /**
+     * Returns the timeouts that these values give.
+     *
+     * @param named the settings that the label names even if they have their defaults
+     * @throws IllegalArgumentException if Longhaul cannot test them
+     */
+    public Timeouts timeouts(Map<String, Long> values, Collection<String> named) {
+        Map<String, Long> shown = new LinkedHashMap<>(values);
+        shown.keySet().removeIf(name -> !named.contains(name) && values.get(name) == knobs.get(name).usual());
+        List<Long> millis = range.stream().map(formula -> formula.at(values)).toList();
+        if (millis.get(1) > LONGEST_MILLIS || millis.get(2) < 1 || millis.get(0) <= millis.get(2)
+                || millis.get(1) < millis.get(0)) {
+            throw new IllegalArgumentException("Longhaul cannot test " + Terms.text(shown) + ". The timeout must be"
+                    + " longer than the heartbeat interval, and at most 1 hour.");
+        }
+        return new Timeouts(millis.get(0) * MILLISECOND, millis.get(1) * MILLISECOND, millis.get(2) * MILLISECOND,
+                false, Terms.text(shown));
+    }
+
+    /** Returns the values of the settings that follow from a range. */
+    public Map<String, Long> ofRange(Timeouts timeouts) {
+        Map<String, Long> millis = Map.of("min", timeouts.min() / MILLISECOND, "max", timeouts.max() / MILLISECOND,
+                "heartbeat", timeouts.heartbeat() / MILLISECOND);
+        Map<String, Long> values = new LinkedHashMap<>();
+        knobs.forEach((name, knob) -> knob.ofRange().ifPresent(formula -> values.put(name, formula.at(millis))));
+        return values;
+    }
+
+    /** Returns the seconds within which a failover should end, rounded up. */
+    public long failoverSeconds(Map<String, Long> values) {
+        return (failover.at(values) + 999) / 1000;
+    }
+
+    /** Returns the command-line flags that give a node these values; none if the product takes them in a file. */
+    public List<String> arguments(Map<String, Long> values) {
+        return syntax.flags() ? values.entrySet().stream().map(entry -> "--" + entry).toList() : List.of();
+    }
+
+    /** Returns the text that gives a node these values in its file; empty if the product takes them as flags. */
+    public String text(Map<String, Long> values) {
+        return syntax.flags()
+                ? ""
+                : values.entrySet().stream().map(entry -> syntax.write()
+                        .replace("${name}", entry.getKey()).replace("${value}", entry.getValue().toString()))
+                        .collect(Collectors.joining(syntax.between()));
+    }
+}

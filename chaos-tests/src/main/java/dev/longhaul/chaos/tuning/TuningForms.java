@@ -1,0 +1,112 @@
+package dev.longhaul.chaos.tuning;
+
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.LinkedHashMap;
+import java.util.Locale;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import org.apiguardian.api.API;
+import dev.longhaul.regions.Fields;
+import dev.longhaul.regions.Yaml;
+
+import dev.longhaul.chaos.tuning.Rule.Effect;
+import dev.longhaul.chaos.tuning.Syntax.Format;
+import java.util.regex.PatternSyntaxException;
+
+/** Reads the declaration of a product's timing settings. */
+@API(status = API.Status.INTERNAL)
+public final class TuningForms {
+    public static final List<String> KEYS = List.of("title", "source", "note", "systems", "format", "file", "command",
+            "blocks", "withoutBlock", "excerpt", "onlyFile", "flags", "write", "between", "names", "range", "failover",
+            "rules");
+    private static final int MAX_ENTRIES = 20;
+    private static final long MAX_VALUE = 999_999_999;
+
+    private TuningForms() {
+    }
+
+    public static Tuning read(Fields fields) {
+        Fields declared = fields.fields("names");
+        List<String> names = declared.keys();
+        if (names.isEmpty() || names.size() > MAX_ENTRIES
+                || !names.stream().allMatch(name -> name.matches("[A-Za-z][\\w-]{0,59}"))) {
+            throw fields.error("names", "declare 1 to " + MAX_ENTRIES + " settings, with names of letters, digits,"
+                    + " hyphens and underscores");
+        }
+        Map<String, Tuning.Knob> knobs = new LinkedHashMap<>();
+        names.forEach(name -> knobs.put(name, knob(declared.fields(name, "default", "absent", "variables", "range"))));
+        Fields range = fields.fields("range", Tuning.RANGE.toArray(String[]::new));
+        List<Rule> rules = fields.has("rules")
+                ? fields.list("rules", 1, MAX_ENTRIES, List.of("require", "otherwise", "fix")).stream()
+                        .map(rule -> rule(rule, names)).toList()
+                : List.of();
+        Map<String, List<Pattern>> systems = new LinkedHashMap<>();
+        if (fields.has("systems")) {
+            Fields selectors = fields.fields("systems");
+            selectors.keys().forEach(name -> systems.put(name, selectors.texts(name, 0, MAX_ENTRIES).stream()
+                    .map(text -> pattern(selectors, name, text)).toList()));
+        }
+        return new Tuning(new Tuning.About(fields.text("title"), text(fields, "source"), text(fields, "note"), systems),
+                syntax(fields), knobs, Tuning.RANGE.stream().map(key -> formula(range, key, names)).toList(),
+                fields.has("failover") ? formula(fields, "failover", names) : formula(range, "max", names), rules);
+    }
+
+    private static Syntax syntax(Fields fields) {
+        Format format = Format.valueOf(fields.word("format", List.of("hcl", "yaml", "properties", "sentinel"))
+                .toUpperCase(Locale.ROOT));
+        return new Syntax(format, pattern(fields, "file", fields.text("file")), pattern(fields, "command"),
+                fields.has("blocks") ? fields.texts("blocks", 1, MAX_ENTRIES) : List.of(""),
+                text(fields, "withoutBlock"), pattern(fields, "excerpt"), pattern(fields, "onlyFile"),
+                fields.has("flags") && fields.flag("flags"),
+                fields.has("write") ? fields.text("write") : "${name}" + format.separator + "${value}",
+                fields.has("between") && fields.value("between") instanceof Yaml.Scalar text ? text.text() : "\n");
+    }
+
+    private static Tuning.Knob knob(Fields knob) {
+        long usual = knob.whole("default", 0, MAX_VALUE);
+        List<String> variables = knob.has("variables") ? knob.texts("variables", 1, MAX_ENTRIES) : List.of();
+        variables.forEach(variable -> pattern(knob, "variables", variable));
+        return new Tuning.Knob(usual, knob.has("absent") ? knob.whole("absent", 0, MAX_VALUE) : usual, variables,
+                knob.has("range") ? Optional.of(formula(knob, "range", Tuning.RANGE)) : Optional.empty());
+    }
+
+    private static Rule rule(Fields rule, List<String> names) {
+        Effect effect = rule.value("otherwise") instanceof Yaml.Scalar
+                ? Effect.valueOf(rule.word("otherwise", List.of("refused", "unsupported")).toUpperCase(Locale.ROOT))
+                : Effect.ADJUSTED;
+        return new Rule(formula(rule, "require", names), effect,
+                effect == Effect.ADJUSTED ? assignments(rule, "otherwise", names) : Map.of(),
+                rule.has("fix") || effect != Effect.ADJUSTED ? assignments(rule, "fix", names) : Map.of());
+    }
+
+    private static Map<String, Formula> assignments(Fields rule, String key, List<String> names) {
+        Fields values = rule.fields(key, names.toArray(String[]::new));
+        return values.keys().stream().collect(Collectors.toMap(name -> name, name -> formula(values, name, names)));
+    }
+
+    private static Formula formula(Fields fields, String key, List<String> names) {
+        try {
+            return Formula.of(fields.text(key), names);
+        } catch (IllegalArgumentException wrong) {
+            throw fields.error(key, wrong.getMessage());
+        }
+    }
+
+    private static String text(Fields fields, String key) {
+        return fields.has(key) ? fields.text(key) : "";
+    }
+
+    private static Optional<Pattern> pattern(Fields fields, String key) {
+        return fields.has(key) ? Optional.of(pattern(fields, key, fields.text(key))) : Optional.empty();
+    }
+
+    private static Pattern pattern(Fields fields, String key, String text) {
+        try {
+            return Pattern.compile(text, Pattern.MULTILINE);
+        } catch (PatternSyntaxException wrong) {
+            throw fields.error(key, "invalid regular expression: " + wrong.getDescription());
+        }
+    }
+}

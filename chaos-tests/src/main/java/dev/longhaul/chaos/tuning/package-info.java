@@ -1,0 +1,8 @@
+/**
+ * A product's timing settings in its own terms: how a descriptor declares them, and how they are read from
+ * configuration files, flags and variables. Start at {@link dev.longhaul.chaos.tuning.Tuning}.
+ *
+ * <p>The files contain credentials and addresses. No message of this package quotes a value other than the number of
+ * a declared setting.
+ */
+package dev.longhaul.chaos.tuning;

@@ -1,0 +1,53 @@
+package dev.longhaul.chaos.advice;
+
+import java.util.List;
+import java.util.ArrayList;
+import java.nio.file.Path;
+import java.nio.file.Files;
+import java.io.IOException;
+import dev.longhaul.chaos.system.ConfigurationFile;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import static org.assertj.core.api.Assertions.assertThat;
+import dev.longhaul.chaos.advice.Screening.Effort;
+import dev.longhaul.regions.World;
+import org.junit.jupiter.api.Tag;
+
+class ConfigurationAdviceTest {
+    private static final Effort LITTLE = new Effort(20, 2000);
+
+    @TempDir
+    private Path folder;
+
+    private Path file(String text) throws IOException {
+        return Files.writeString(folder.resolve("own"), text);
+    }
+
+    private World world() {
+        return TimeoutAdviceTest.topology(folder, "[a, b, c]", "{a: {b: 41, c: 48}, b: {c: 44}}");
+    }
+
+    /** The console's text on one line, followed by the page. */
+    private String advice(String text) throws IOException {
+        List<String> lines = new ArrayList<>();
+        String page = new ConfigurationAdvice(ConfigurationFile.read(file(text)), " --regions r.yaml")
+                .give(world(), new Screening(world(), 1, LITTLE, LITTLE), 1, false, List.of(), lines::add).html();
+        return String.join(" ", lines).replaceAll(" +", " ") + page;
+    }
+
+    @Test
+    @Tag("long")
+    void theUsersSettingStandsBesideTheDefaultAndTheRecommendation() throws IOException {
+        assertThat(advice("api_addr = \"hunter2\"\nstorage \"raft\" {\n  performance_multiplier = 10\n}"))
+                .contains("line 3: performance_multiplier = 10 (default: 5)", "Not used: api_addr",
+                        "Yours multiplier 10", "Default multiplier 5", "own:3: performance_multiplier = 1 ",
+                        "own --regions r.yaml --timeouts performance_multiplier=1")
+                .doesNotContain("hunter2", "Keep your existing keys");
+    }
+
+    @Test
+    void aProductThatCannotBeSimulatedGetsItsRulesAndTheRunCommand() throws IOException {
+        assertThat(advice("loop_wait: 10\nttl: 30\nretry_timeout: 30")).contains("loop_wait + 2 * retry_timeout <= ttl",
+                "own:2: ttl: 70", "cannot simulate Patroni", "longhaul run " + folder.resolve("own") + " --regions");
+    }
+}

@@ -1,0 +1,148 @@
+package dev.longhaul.chaos.system;
+
+import java.util.List;
+import dev.longhaul.text.BadFile;
+import java.nio.file.Path;
+import java.nio.file.Files;
+import java.io.IOException;
+import dev.longhaul.chaos.tuning.Tuning;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Every secret and address in these files contains "hunter2". */
+class ConfigurationFileTest {
+    private static final String PATRONI = "scope: a~restapi: {listen: hunter2}~bootstrap:~  dcs:~";
+
+    @TempDir
+    private Path folder;
+
+    private ConfigurationFile read(String name, String lines) throws IOException {
+        return ConfigurationFile.read(Files.writeString(folder.resolve(name), lines.replace("~", "\n")));
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', quoteCharacter = '`', value = {
+            "vault.hcl | storage \"raft\" {~ # performance_multiplier = 2~ performance_multiplier = 10~}"
+                    + " | vault | performance_multiplier=10 | 10000-20000/1000",
+            "bao.hcl | /* storage \"raft\" { performance_multiplier = 9 } */ k = <<EOF~}{~EOF~"
+                    + "storage raft { path = \"//#\", \"performance_multiplier\" = \"2\" }"
+                    + " | openbao | performance_multiplier=2 | 2000-4000/200",
+            "v.json | {\"storage\": [{\"raft\": {\"performance_multiplier\": 1}}]} | vault | performance_multiplier=1"
+                    + " | 1000-2000/100",
+            "v.hcl | storage \"s3\" {}~ha_storage \"raft\" { performance_multiplier = 3 }~a = \"{{ GetPrivateIP }}\""
+                    + " | vault | performance_multiplier=3 | 3000-6000/300",
+            "v.hcl | storage \"raft\" {} | vault | `` | 5000-10000/500",
+            "c.hcl | server = true~performance = { raft_multiplier = 1 } | consul | raft_multiplier=1 | 1000-2000/100",
+            "e.yml | heartbeat-interval: 150~election-timeout: 950 | etcd"
+                    + " | heartbeat-interval=150+election-timeout=950 | 900-1800/150",
+            "etcd.env | #ETCD_HEARTBEAT_INTERVAL=5~ETCD_HEARTBEAT_INTERVAL=\"\"~ETCD_ELECTION_TIMEOUT=\"2500\" | etcd"
+                    + " | election-timeout=2500 | 2500-5000/100",
+            "etcd.service | Environment=T=3000~ExecStart=etcd --name ${N} \\~ --election-timeout ${T} | etcd"
+                    + " | election-timeout=3000 | 3000-6000/100",
+            "pod.yaml | args:~- --election-timeout~- \"4000\"~env:~- name: ETCD_HEARTBEAT_INTERVAL~  value: \"400\""
+                    + " | etcd | heartbeat-interval=400+election-timeout=4000 | 4000-8000/400",
+            "p.yml | x: &x {ttl: 90, loop_wait: 5}~" + PATRONI + "    ttl: 60~    <<: *x | patroni"
+                    + " | ttl=60+loop_wait=5 | 55000-60000/5000",
+            "p.yml | loop_wait: 10~ttl: 40~synchronous_mode: true | patroni-synchronous | ttl=40 | 30000-40000/10000",
+            "p.yml | " + PATRONI + "    ttl: 25 | patroni | ttl=25+loop_wait=5 | 20000-25000/5000",
+            "zoo.cfg | initLimit=10~syncLimit = 2 | zookeeper | tickTime=3000+syncLimit=2 | 6000-6000",
+            "zoo.env | ZOO_TICK_TIME=500 | zookeeper | tickTime=500 | 2500-2500/500",
+            "s.conf | sentinel monitor m hunter2 6379 2\r~SENTINEL down-after-milliseconds m 5000\r~ | valkey"
+                    + " | down-after-milliseconds=5000 | 5000-5000/1000"})
+    void readsTheSettingsThatTheProductUses(String name, String text, String system, String terms, String range)
+            throws IOException {
+        ConfigurationFile file = read(name, text);
+
+        assertThat(file.reading().system()).isEqualTo(system);
+        assertThat(file.timeouts().terms()).isEqualTo(terms);
+        assertThat(file.timeouts().range().label()).isEqualTo(range);
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', quoteCharacter = '`', value = {
+            "v.j2 | storage \"raft\" {~ path = \"{{ hunter2 }}\"~} | v.j2:2: this line has an unresolved template",
+            "v.j2 | a = 1~storage \"{{ hunter2 }}\" {} | v.j2:2: this line has an unresolved template",
+            "v.tpl | storage \"raft\" {~~ node_id = \"${hunter2}\"~} | v.tpl:3: this line has an unresolved template",
+            "p.yml | " + PATRONI + "{% if hunter2 %} | p.yml:5: this line has an unresolved template",
+            "e.sh | etcd --election-timeout=$hunter2 | e.sh:1: election-timeout has an unresolved variable",
+            "e.yml | election-timeout: hunter2 | e.yml:1: election-timeout must be a whole number",
+            "e.sh | ETCD_ELECTION_TIMEOUT=2000~etcd --election-timeout=3000 | is 2000 here, but 3000 at",
+            "e.sh | etcd --config-file e.yml --election-timeout=3000 | etcd ignores its flags and variables",
+            "v.hcl | storage \"raft\" {~ token = \"hunter2~} | v.hcl:2: invalid HCL",
+            "v.hcl | storage \"raft\" {~ hunter2 = 1 | v.hcl:2: invalid HCL or JSON: expected a key or '}'",
+            "p.yml | " + PATRONI + "    password: \"hunter2\" x | p.yml:5: invalid YAML",
+            "p.yml | " + PATRONI + "    ttl: 999999 | Longhaul cannot test ttl=999999",
+            "p.yml | " + PATRONI + "    a: &a [*a] | too deeply nested",
+            "v.hcl | listener \"tcp\" {}~storage \"consul\" { token = \"hunter2\" } | no storage \"raft\" block",
+            "join.sh | curl hunter2/v1/sys/storage/raft/join | not a server configuration",
+            "nomad.hcl | server { bootstrap_expect = 3 } | not a server configuration",
+            "map.yaml | data:~  p: >~    loop_wait: 20 | not a server configuration"})
+    void anErrorNamesTheLineAndQuotesNothing(String name, String text, String message) {
+        assertThatThrownBy(() -> read(name, text)).isInstanceOf(BadFile.class).hasMessageContaining(message)
+                .hasMessageNotContaining("hunter2").hasNoCause();
+    }
+
+    @Test
+    void deepNestingIsAnError() {
+        assertThatThrownBy(() -> read("v.hcl", "storage \"raft\" {}~a = " + "[".repeat(50_000)))
+                .hasMessageContaining("levels of nesting");
+    }
+
+    @Test
+    void aBrokenRuleIsReportedWithWhatPatroniDoesAndAFix() throws IOException {
+        ConfigurationFile file = read("p.yml", PATRONI + "    ttl: 30~    retry_timeout: 30");
+
+        assertThat(file.warnings()).containsExactly("The settings break the rule loop_wait + 2 * retry_timeout <= ttl."
+                + " Patroni uses loop_wait=1 and retry_timeout=14 instead.");
+        assertThat(file.fixes()).singleElement().asString().endsWith("p.yml:5: ttl: 70");
+    }
+
+    @Test
+    void aSettingThatStopsEtcdIsRefused() throws IOException {
+        ConfigurationFile file = read("e.yml", "heartbeat-interval: 250");
+
+        assertThat(file.isRefused()).isTrue();
+        assertThat(file.fixes()).containsExactly("add at the top level: election-timeout: 2500");
+    }
+
+    @Test
+    void aSettingOutsideItsBlockHasNoEffect() throws IOException {
+        ConfigurationFile file = read("v.hcl", "storage \"raft\" {}~performance_multiplier = 1");
+
+        assertThat(file.timeouts().label()).isEqualTo("5000-10000/500");
+        assertThat(file.warnings()).singleElement().asString()
+                .endsWith("v.hcl:2: performance_multiplier has no effect here. It belongs under storage.raft.");
+    }
+
+    @Test
+    void otherSettingsAreNamedWithoutValuesOrLabels() throws IOException {
+        assertThat(read("v.hcl", "seal \"hunter2\" { token = \"hunter2\" }~\"hunter2.example\" = 1~storage \"raft\" {"
+                + " performance_multiplier = 1 retry_join { hunter2 = 1 } }").unused())
+                .startsWith("Not used: seal, storage.raft.retry_join.");
+        assertThat(read("s.conf", "sentinel monitor hunter2 hunter2 1 2~requirepass hunter2~hunter2").unused())
+                .startsWith("Not used: monitor, requirepass.");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"systems/openbao.yaml", "systems/etcd.yaml", "compose/patroni/compose.yaml",
+            "scenarios/systems/openbao-audit.yaml", "scenarios/far-leader.yaml"})
+    void longhaulsOwnFilesAreNoConfiguration(String file) {
+        assertThat(ConfigurationFile.find(Path.of(file))).isEmpty();
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"openbao", "vault", "consul", "etcd", "patroni", "zookeeper", "valkey"})
+    void theDefaultsGiveTheShippedTimeouts(String system) {
+        SystemDescriptor descriptor = SystemFiles.load(system);
+        Timing timing = descriptor.timing().orElseThrow();
+        Tuning tuning = timing.settings().orElseThrow().tuning();
+
+        assertThat(tuning.timeouts(tuning.defaults(), List.of())).isEqualTo(timing.usual());
+        assertThat(descriptor.warnings()).isEmpty();
+    }
+}
