@@ -98,7 +98,10 @@ final class SystemChoices {
         try {
             return TimeoutText.parse(word);
         } catch (IllegalArgumentException wrong) {
-            throw new BadChoice(name, word, wrong.getMessage());
+            throw new BadChoice(name, word, wrong.getMessage() + (word.contains("-")
+                    ? ""
+                    : " A product also takes its own settings, such as performance_multiplier=1 or"
+                            + " election-timeout=900+heartbeat-interval=150."));
         }
     }
 

@@ -28,8 +28,7 @@ public final class TimeoutText {
         } catch (IllegalArgumentException wrong) {
             throw new IllegalArgumentException(
                     "invalid election timeout. Use MIN-MAX or MIN-MAX/HEARTBEAT in"
-                            + " milliseconds, for example 150-300/50, or 'adaptive'. A product also takes its own"
-                            + " settings, such as performance_multiplier=1 or election-timeout=900+heartbeat-interval=150.",
+                            + " milliseconds, for example 150-300/50, or 'adaptive'.",
                     wrong);
         }
         try {
