@@ -1,25 +1,24 @@
 package dev.longhaul.chaos.advice;
 
-import java.util.List;
-import java.util.Map;
-import java.util.Optional;
-import java.util.ArrayList;
-import java.util.stream.Stream;
-import org.apiguardian.api.API;
-import dev.longhaul.results.record.Timeouts;
-import java.util.function.Consumer;
-import dev.longhaul.chaos.tuning.Tuning;
-import dev.longhaul.chaos.tuning.Terms;
-import dev.longhaul.chaos.system.ConfigurationFile;
-
 import dev.longhaul.chaos.advice.ProductFamily.Snippet;
 import dev.longhaul.chaos.advice.TunedProduct.Choice;
+import dev.longhaul.chaos.system.ConfigurationFile;
 import dev.longhaul.chaos.system.SystemFiles;
+import dev.longhaul.chaos.tuning.Terms;
+import dev.longhaul.chaos.tuning.Tuning;
 import dev.longhaul.regions.World;
+import dev.longhaul.results.record.Timeouts;
 import dev.longhaul.results.report.page.Document;
 import dev.longhaul.results.report.page.Prose;
 import dev.longhaul.results.report.page.Section;
 import dev.longhaul.results.report.page.TerminalText;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Consumer;
+import java.util.stream.Stream;
+import org.apiguardian.api.API;
 
 /** The advice for a user's configuration file: what it sets, the vendor's rules, and the lines to change. */
 @API(status = API.Status.INTERNAL)

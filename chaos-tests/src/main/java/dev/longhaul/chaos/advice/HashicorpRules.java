@@ -1,10 +1,10 @@
 package dev.longhaul.chaos.advice;
 
-import dev.longhaul.results.record.Timeouts;
 import dev.longhaul.chaos.advice.TunedProduct.Choice;
 import dev.longhaul.chaos.system.SystemFiles;
 import dev.longhaul.chaos.system.Timing;
 import dev.longhaul.results.chart.Numbers;
+import dev.longhaul.results.record.Timeouts;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;

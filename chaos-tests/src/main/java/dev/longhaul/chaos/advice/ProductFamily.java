@@ -1,7 +1,7 @@
 package dev.longhaul.chaos.advice;
 
-import dev.longhaul.results.record.Timeouts;
 import dev.longhaul.chaos.advice.TunedProduct.Choice;
+import dev.longhaul.results.record.Timeouts;
 import java.util.List;
 import java.util.Optional;
 

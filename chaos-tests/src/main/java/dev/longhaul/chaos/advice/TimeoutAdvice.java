@@ -1,8 +1,8 @@
 package dev.longhaul.chaos.advice;
 
-import dev.longhaul.chaos.advice.TunedProduct.Choice;
 import dev.longhaul.chaos.advice.FamilyText.Row;
 import dev.longhaul.chaos.advice.ProductFamily.Snippet;
+import dev.longhaul.chaos.advice.TunedProduct.Choice;
 import dev.longhaul.regions.LinkId;
 import dev.longhaul.regions.NodeRole;
 import dev.longhaul.regions.RegionPair;

@@ -1,18 +1,15 @@
 package dev.longhaul.chaos.cli;
 
-import dev.longhaul.chaos.advice.ConfigurationAdvice;
-import dev.longhaul.chaos.system.ConfigurationFile;
-import picocli.CommandLine.Parameters;
-import dev.longhaul.chaos.scenario.RunProperties;
-import java.util.stream.Stream;
-import java.util.stream.Collectors;
 import dev.longhaul.chaos.advice.Advice;
+import dev.longhaul.chaos.advice.ConfigurationAdvice;
 import dev.longhaul.chaos.cluster.Backend;
 import dev.longhaul.chaos.experiment.OutputDirectory;
 import dev.longhaul.chaos.experiment.TopologyText;
 import dev.longhaul.chaos.scenario.RunConfig;
+import dev.longhaul.chaos.scenario.RunProperties;
 import dev.longhaul.chaos.scenario.Setting;
 import dev.longhaul.chaos.scenario.Settings;
+import dev.longhaul.chaos.system.ConfigurationFile;
 import dev.longhaul.regions.World;
 import dev.longhaul.results.chart.Picture;
 import dev.longhaul.results.report.page.AtomicFile;
@@ -27,9 +24,12 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.Callable;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
 
 /** {@code longhaul advise}: which failures a topology survives, what to change, and which timeouts to set. */
 @Command(name = "advise", mixinStandardHelpOptions = true, description = {

@@ -1,19 +1,18 @@
 package dev.longhaul.chaos.cli;
 
-import java.util.List;
-import java.util.Map;
-import java.util.ArrayList;
-import java.util.stream.Collectors;
-import java.util.stream.Stream;
-import dev.longhaul.text.BadFile;
-import java.util.function.Consumer;
-import dev.longhaul.chaos.tuning.Terms;
-import dev.longhaul.chaos.system.ConfigurationFile;
-
 import dev.longhaul.chaos.scenario.RunProperties;
 import dev.longhaul.chaos.scenario.Settings;
-import dev.longhaul.text.WordList;
+import dev.longhaul.chaos.system.ConfigurationFile;
+import dev.longhaul.chaos.tuning.Terms;
 import dev.longhaul.results.report.page.TerminalText;
+import dev.longhaul.text.BadFile;
+import dev.longhaul.text.WordList;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Consumer;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** Turns a product's configuration file into the properties of a run. The run itself never sees the file. */
 final class ConfigurationRun {

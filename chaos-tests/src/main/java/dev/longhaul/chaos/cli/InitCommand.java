@@ -1,6 +1,5 @@
 package dev.longhaul.chaos.cli;
 
-import dev.longhaul.chaos.system.ConfigurationFile;
 import dev.longhaul.chaos.compose.ComposeProject;
 import dev.longhaul.chaos.compose.ComposeService;
 import dev.longhaul.chaos.compose.init.ChartDraft;
@@ -13,6 +12,7 @@ import dev.longhaul.chaos.scenario.BadChoice;
 import dev.longhaul.chaos.scenario.RunProperties;
 import dev.longhaul.chaos.scenario.Setting;
 import dev.longhaul.chaos.scenario.Settings;
+import dev.longhaul.chaos.system.ConfigurationFile;
 import dev.longhaul.chaos.system.Template;
 import dev.longhaul.regions.World;
 import dev.longhaul.text.BadFile;

@@ -1,15 +1,15 @@
 package dev.longhaul.chaos.cli;
 
-import dev.longhaul.chaos.system.ConfigurationFile;
-import java.util.Optional;
-import java.nio.file.Files;
 import dev.longhaul.chaos.scenario.Mode;
 import dev.longhaul.chaos.scenario.RunConfig;
 import dev.longhaul.chaos.scenario.RunProperties;
 import dev.longhaul.chaos.scenario.Setting;
 import dev.longhaul.chaos.scenario.Settings;
+import dev.longhaul.chaos.system.ConfigurationFile;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Optional;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Parameters;

@@ -1,7 +1,5 @@
 package dev.longhaul.chaos.cli;
 
-import dev.longhaul.chaos.system.ConfigurationFile;
-import java.util.Optional;
 import dev.longhaul.chaos.cluster.Operator;
 import dev.longhaul.chaos.experiment.Experiment;
 import dev.longhaul.chaos.experiment.TopologyText;
@@ -10,6 +8,7 @@ import dev.longhaul.chaos.scenario.RunConfig;
 import dev.longhaul.chaos.scenario.RunProperties;
 import dev.longhaul.chaos.spark.ShardProcess;
 import dev.longhaul.chaos.spark.SparkDriver;
+import dev.longhaul.chaos.system.ConfigurationFile;
 import dev.longhaul.results.record.FileFailure;
 import java.io.BufferedReader;
 import java.io.IOException;
@@ -17,6 +16,7 @@ import java.io.InputStreamReader;
 import java.nio.charset.Charset;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;

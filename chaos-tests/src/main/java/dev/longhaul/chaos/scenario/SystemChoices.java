@@ -1,10 +1,10 @@
 package dev.longhaul.chaos.scenario;
 
-import dev.longhaul.chaos.tuning.Terms;
 import dev.longhaul.chaos.cluster.Backend;
 import dev.longhaul.chaos.system.DescribedSystem;
 import dev.longhaul.chaos.system.SystemFiles;
 import dev.longhaul.chaos.system.Timing;
+import dev.longhaul.chaos.tuning.Terms;
 import dev.longhaul.results.record.Cell;
 import dev.longhaul.results.record.SystemTrait;
 import dev.longhaul.results.record.Timeouts;

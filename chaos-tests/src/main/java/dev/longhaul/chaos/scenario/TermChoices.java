@@ -1,17 +1,16 @@
 package dev.longhaul.chaos.scenario;
 
+import dev.longhaul.chaos.system.DescribedSystem;
+import dev.longhaul.chaos.system.NodeTiming;
+import dev.longhaul.chaos.system.Timing;
+import dev.longhaul.chaos.tuning.Terms;
+import dev.longhaul.results.record.Timeouts;
+import dev.longhaul.text.Nearest;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
-import dev.longhaul.text.Nearest;
-import dev.longhaul.results.record.Timeouts;
-import dev.longhaul.chaos.tuning.Terms;
-
-import dev.longhaul.chaos.system.DescribedSystem;
-import dev.longhaul.chaos.system.NodeTiming;
-import dev.longhaul.chaos.system.Timing;
 
 /** The entries of {@code -Dtimeouts} in a product's own terms. Each applies to the systems that have its settings. */
 final class TermChoices {

@@ -1,12 +1,12 @@
 package dev.longhaul.chaos.schedule;
 
-import dev.longhaul.chaos.tuning.Terms;
 import dev.longhaul.chaos.cluster.Backend;
 import dev.longhaul.chaos.fault.Fault;
 import dev.longhaul.chaos.fault.FaultKind;
 import dev.longhaul.chaos.fault.Target;
 import dev.longhaul.chaos.fault.Which;
 import dev.longhaul.chaos.schedule.Schedule.Step;
+import dev.longhaul.chaos.tuning.Terms;
 import dev.longhaul.chaos.workload.Workload;
 import dev.longhaul.regions.CloudSites;
 import dev.longhaul.regions.Fields;
@@ -17,6 +17,7 @@ import dev.longhaul.results.record.Timeouts;
 import dev.longhaul.text.Aliases;
 import dev.longhaul.text.Nearest;
 import dev.longhaul.text.UserPaths;
+import dev.longhaul.text.Warnings;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.EnumMap;
@@ -165,7 +166,8 @@ public final class ScheduleReader {
         for (Fields step : withSteps && !ordered ? fields.list("schedule", 1, MOST_STEPS, STEP) : List.<Fields>of()) {
             steps.add(step(step));
             if (end(steps.get(steps.size() - 1)) > LONGEST) {
-                throw step.error("at", TOO_LONG);
+                // Releases ran such schedules, and a simulation finishes them quickly.
+                Warnings.add(step.error("at", TOO_LONG).getMessage());
             }
             if (lastsToTheEnd(step) && !fields.has("length")) {
                 throw step.error("for", "the fault lasts to the end, but the file does not say when that is. Add"

@@ -1,21 +1,21 @@
 package dev.longhaul.chaos.system;
 
+import dev.longhaul.chaos.tuning.Source;
+import dev.longhaul.chaos.tuning.Tuning;
+import dev.longhaul.chaos.tuning.TuningReading;
+import dev.longhaul.regions.ProfileException;
+import dev.longhaul.regions.Yaml;
+import dev.longhaul.results.record.Timeouts;
+import dev.longhaul.text.BadFile;
+import dev.longhaul.text.TextFile;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.ArrayList;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.apiguardian.api.API;
-import dev.longhaul.regions.Yaml;
-import dev.longhaul.text.BadFile;
-import dev.longhaul.results.record.Timeouts;
-import java.nio.file.Path;
-import java.nio.file.Files;
-import dev.longhaul.regions.ProfileException;
-import dev.longhaul.text.TextFile;
-import dev.longhaul.chaos.tuning.Tuning;
-import dev.longhaul.chaos.tuning.Source;
-import dev.longhaul.chaos.tuning.TuningReading;
 
 /**
  * A product's own configuration file, which a user passes to a command. Only its timing settings and the names of its

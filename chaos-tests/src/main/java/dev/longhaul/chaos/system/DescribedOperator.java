@@ -98,6 +98,9 @@ final class DescribedOperator implements OperatorRequests {
             throw step.error(ASK, system.name() + " has no other " + protocol.name()
                     + " request, so Longhaul cannot send one. Use 'run'.");
         }
+        RequestForms.invalidPath(step).ifPresent(wrong -> {
+            throw wrong;
+        });
         Map<String, JsonPointer> keep = new HashMap<>();
         Forms.optional(step, "keep", step::fields).ifPresent(named -> named.keys()
                 .forEach(name -> keep.put(name, RequestForms.placeOrBody(named, name).orElseThrow())));

@@ -1,19 +1,19 @@
 package dev.longhaul.chaos.system;
 
-import java.util.List;
-import java.util.Map;
+import dev.longhaul.chaos.tuning.Source;
+import dev.longhaul.chaos.tuning.Terms;
+import dev.longhaul.chaos.tuning.Tuning;
+import dev.longhaul.chaos.tuning.TuningReading;
+import dev.longhaul.results.record.Timeouts;
+import dev.longhaul.text.BadFile;
+import dev.longhaul.text.Nearest;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.apiguardian.api.API;
-import dev.longhaul.text.BadFile;
-import dev.longhaul.text.Nearest;
-import dev.longhaul.results.record.Timeouts;
-import dev.longhaul.chaos.tuning.Tuning;
-import dev.longhaul.chaos.tuning.Source;
-import dev.longhaul.chaos.tuning.TuningReading;
-import dev.longhaul.chaos.tuning.Terms;
 
 /**
  * The timing settings that a descriptor's nodes have, in the product's terms.

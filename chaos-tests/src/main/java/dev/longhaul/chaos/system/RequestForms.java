@@ -45,7 +45,8 @@ final class RequestForms {
         return ask;
     }
 
-    private static Optional<ProfileException> invalidPath(Fields fields) {
+    /** A descriptor only gets a warning, because a run may not need the request. */
+    static Optional<ProfileException> invalidPath(Fields fields) {
         try {
             if (protocol(fields).overTls()) {
                 new URI("http://host" + fields.text("ask").split(" ", 2)[1].strip().replaceAll("\\$\\{[^}]*}", "00"));
@@ -81,11 +82,7 @@ final class RequestForms {
         Protocol protocol = protocol(fields);
         Optional<String> itsBody = protocol.body(List.of());
         if (itsBody.isEmpty() || fields.has("headers")) {
-            Ask ask = request(fields, Map.of(), known);
-            invalidPath(fields).ifPresent(wrong -> {
-                throw wrong;
-            });
-            return ask;
+            return ask(fields, Map.of(), known);
         }
         String[] words = fields.text("ask").split(" ", 2);
         return new Ask(words[0], Forms.told(fields, "ask", fields.value("ask").place(),

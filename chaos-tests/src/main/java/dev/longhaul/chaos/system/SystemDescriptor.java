@@ -1,9 +1,9 @@
 package dev.longhaul.chaos.system;
 
-import dev.longhaul.results.record.Timeouts;
 import dev.longhaul.chaos.system.Operation.Kind;
 import dev.longhaul.regions.NodeRole;
 import dev.longhaul.regions.Yaml;
+import dev.longhaul.results.record.Timeouts;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;

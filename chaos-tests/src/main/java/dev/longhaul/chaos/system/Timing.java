@@ -1,7 +1,6 @@
 package dev.longhaul.chaos.system;
 
 import dev.longhaul.chaos.tuning.Terms;
-import org.apiguardian.api.API;
 import dev.longhaul.raft.ElectionTimer;
 import dev.longhaul.results.record.FollowerTimer;
 import dev.longhaul.results.record.Timeouts;
@@ -11,6 +10,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.apiguardian.api.API;
 
 /**
  * How a system's own settings express an election timeout range and a heartbeat. All times in nanoseconds.

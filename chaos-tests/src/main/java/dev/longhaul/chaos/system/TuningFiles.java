@@ -1,17 +1,16 @@
 package dev.longhaul.chaos.system;
 
+import dev.longhaul.chaos.tuning.Source;
+import dev.longhaul.chaos.tuning.Tuning;
+import dev.longhaul.chaos.tuning.TuningForms;
+import dev.longhaul.regions.Fields;
+import dev.longhaul.regions.Yaml;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Stream;
 import org.apiguardian.api.API;
-import dev.longhaul.regions.Fields;
-import dev.longhaul.regions.Yaml;
-import dev.longhaul.chaos.tuning.Tuning;
-import dev.longhaul.chaos.tuning.Source;
-import dev.longhaul.chaos.tuning.TuningForms;
-
-import java.util.concurrent.ConcurrentHashMap;
 
 /** The shipped declarations of timing settings, which {@code timeouts.settings} can name. */
 @API(status = API.Status.INTERNAL)

@@ -1,12 +1,12 @@
 package dev.longhaul.chaos.tuning;
 
-import java.util.List;
-import java.util.Map;
 import java.util.ArrayList;
 import java.util.Collection;
-import java.util.regex.Pattern;
-import java.util.regex.MatchResult;
+import java.util.List;
+import java.util.Map;
 import java.util.function.ToLongFunction;
+import java.util.regex.MatchResult;
+import java.util.regex.Pattern;
 
 /**
  * Integer arithmetic on a product's settings, such as {@code loop_wait + 2 * retry_timeout <= ttl}. A comparison

@@ -1,10 +1,10 @@
 package dev.longhaul.chaos.tuning;
 
-import java.util.List;
-import java.util.ArrayList;
-import java.util.regex.Pattern;
-import java.util.regex.Matcher;
 import dev.longhaul.text.BadFile;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 
 /**
  * Parses HCL 1 and its JSON form, which OpenBao, Vault and Consul read. hcl4j does not fit: it targets Terraform's

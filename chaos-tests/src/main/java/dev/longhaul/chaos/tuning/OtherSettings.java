@@ -1,9 +1,8 @@
 package dev.longhaul.chaos.tuning;
 
+import dev.longhaul.chaos.tuning.Syntax.Format;
 import java.util.List;
 import java.util.regex.Pattern;
-
-import dev.longhaul.chaos.tuning.Syntax.Format;
 
 /**
  * Names the settings that Longhaul does not use. Keys deep in a file can be host or user names, so only those at the

@@ -1,8 +1,8 @@
 package dev.longhaul.chaos.tuning;
 
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.LinkedHashMap;
 import java.util.function.Function;
 
 /**

@@ -1,9 +1,9 @@
 package dev.longhaul.chaos.tuning;
 
+import dev.longhaul.text.BadFile;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.apiguardian.api.API;
-import dev.longhaul.text.BadFile;
 
 /** A text that may configure a product: a file, a command line or a list of variables. It may contain secrets. */
 @API(status = API.Status.INTERNAL)

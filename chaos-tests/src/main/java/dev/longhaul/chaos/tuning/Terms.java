@@ -1,9 +1,9 @@
 package dev.longhaul.chaos.tuning;
 
-import java.util.Map;
 import java.util.LinkedHashMap;
-import java.util.regex.Pattern;
+import java.util.Map;
 import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import org.apiguardian.api.API;
 

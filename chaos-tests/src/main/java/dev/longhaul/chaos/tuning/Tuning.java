@@ -1,15 +1,15 @@
 package dev.longhaul.chaos.tuning;
 
+import dev.longhaul.results.record.Timeouts;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.ArrayList;
-import java.util.LinkedHashMap;
-import java.util.Collection;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import org.apiguardian.api.API;
-import dev.longhaul.results.record.Timeouts;
 
 /**
  * The timing settings of one product, as {@code timeouts.settings} declares them. Values are whole numbers in the

@@ -1,19 +1,18 @@
 package dev.longhaul.chaos.tuning;
 
-import java.util.List;
-import java.util.Map;
-import java.util.Optional;
-import java.util.LinkedHashMap;
-import java.util.Locale;
-import java.util.regex.Pattern;
-import java.util.stream.Collectors;
-import org.apiguardian.api.API;
-import dev.longhaul.regions.Fields;
-import dev.longhaul.regions.Yaml;
-
 import dev.longhaul.chaos.tuning.Rule.Effect;
 import dev.longhaul.chaos.tuning.Syntax.Format;
+import dev.longhaul.regions.Fields;
+import dev.longhaul.regions.Yaml;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.regex.Pattern;
 import java.util.regex.PatternSyntaxException;
+import java.util.stream.Collectors;
+import org.apiguardian.api.API;
 
 /** Reads the declaration of a product's timing settings. */
 @API(status = API.Status.INTERNAL)

@@ -1,18 +1,17 @@
 package dev.longhaul.chaos.tuning;
 
+import dev.longhaul.chaos.tuning.Syntax.Format;
+import dev.longhaul.text.BadFile;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.ArrayList;
-import java.util.LinkedHashMap;
-import java.util.regex.Pattern;
+import java.util.function.Function;
 import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import org.apiguardian.api.API;
-import dev.longhaul.text.BadFile;
-import java.util.function.Function;
-
-import dev.longhaul.chaos.tuning.Syntax.Format;
 
 /** The timing settings that some sources give one product. */
 @API(status = API.Status.INTERNAL)

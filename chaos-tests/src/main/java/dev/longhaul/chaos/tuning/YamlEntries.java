@@ -1,9 +1,8 @@
 package dev.longhaul.chaos.tuning;
 
-import java.util.List;
-import java.util.ArrayList;
-
 import java.io.StringReader;
+import java.util.ArrayList;
+import java.util.List;
 import org.yaml.snakeyaml.LoaderOptions;
 import org.yaml.snakeyaml.error.MarkedYAMLException;
 import org.yaml.snakeyaml.error.YAMLException;

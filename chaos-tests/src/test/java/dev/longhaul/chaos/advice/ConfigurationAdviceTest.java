@@ -1,17 +1,18 @@
 package dev.longhaul.chaos.advice;
 
-import java.util.List;
-import java.util.ArrayList;
-import java.nio.file.Path;
-import java.nio.file.Files;
-import java.io.IOException;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.longhaul.chaos.advice.Screening.Effort;
 import dev.longhaul.chaos.system.ConfigurationFile;
+import dev.longhaul.regions.World;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import static org.assertj.core.api.Assertions.assertThat;
-import dev.longhaul.chaos.advice.Screening.Effort;
-import dev.longhaul.regions.World;
-import org.junit.jupiter.api.Tag;
 
 class ConfigurationAdviceTest {
     private static final Effort LITTLE = new Effort(20, 2000);

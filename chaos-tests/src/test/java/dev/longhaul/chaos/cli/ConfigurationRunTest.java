@@ -1,21 +1,22 @@
 package dev.longhaul.chaos.cli;
 
-import org.junit.jupiter.api.Tag;
-import java.util.List;
-import java.util.Map;
-import java.util.ArrayList;
-import java.util.stream.Stream;
-import java.nio.file.Path;
-import java.nio.file.Files;
-import java.io.IOException;
-import dev.longhaul.chaos.system.ConfigurationFile;
-import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import dev.longhaul.chaos.system.ConfigurationFile;
 import dev.longhaul.chaos.system.SystemFiles;
-import java.util.TreeMap;
+import java.io.IOException;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 
 class ConfigurationRunTest {
     private static final String ETCD = "initial-cluster: a=http://hunter2:2380\nelection-timeout: 900\n";

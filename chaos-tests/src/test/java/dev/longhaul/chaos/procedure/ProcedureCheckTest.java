@@ -66,7 +66,6 @@ class ProcedureCheckTest {
             etcd    | {do: wait, for: 24h}, {do: wait, for: 1s}             | [2].do: this step ends more than 24 h
             etcd    | {at: 13h, do: stop, target: leader, for: 12h}         | more than 24 h
             etcd    | {do: wait, for: 13h}, {fault: kill, target: leader, for: 12h} | more than 24 h
-            etcd    | {at: 24h, fault: kill, target: leader, for: 1h}       | more than 24 h
             """)
     void aMistakeIsRefusedWithItsLineWhilePlanning(String system, String steps, String message) {
         assertThatThrownBy(() -> plan(system, "schedule: [" + steps + "]")).isInstanceOf(ProfileException.class)
@@ -98,6 +97,12 @@ class ProcedureCheckTest {
                 .hasMessageContainingAll("mine.yaml:4:", message);
         assertThat(plan(system, "schedule: [{do: heal}]").warnings()).singleElement().asString()
                 .contains("mine.yaml:4:", message);
+    }
+
+    @Test
+    void faultsAloneOnlyGetAWarningAfter24Hours() throws IOException {
+        assertThat(plan("etcd", "schedule: [{at: 24h, fault: kill, target: leader, for: 1h}]").warnings())
+                .singleElement().asString().contains("test.yaml:3:", "more than 24 h");
     }
 
     @Test

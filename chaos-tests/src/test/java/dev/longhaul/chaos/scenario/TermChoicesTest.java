@@ -1,19 +1,20 @@
 package dev.longhaul.chaos.scenario;
 
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import dev.longhaul.chaos.system.SystemDescriptor;
+import dev.longhaul.chaos.system.SystemFiles;
+import dev.longhaul.results.record.Timeouts;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
-import dev.longhaul.results.record.Timeouts;
-import java.nio.file.Path;
-import java.nio.file.Files;
-import java.io.IOException;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
-import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
-import dev.longhaul.chaos.system.SystemDescriptor;
-import dev.longhaul.chaos.system.SystemFiles;
 
 class TermChoicesTest {
     private static final String FAST = "like: openbao~change: [{from: 'autopilot_reconcile_interval = \"1s\"',"

@@ -1,17 +1,18 @@
 package dev.longhaul.chaos.system;
 
-import java.util.List;
-import dev.longhaul.text.BadFile;
-import java.nio.file.Path;
-import java.nio.file.Files;
-import java.io.IOException;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
 import dev.longhaul.chaos.tuning.Tuning;
+import dev.longhaul.text.BadFile;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
-import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Every secret and address in these files contains "hunter2". */

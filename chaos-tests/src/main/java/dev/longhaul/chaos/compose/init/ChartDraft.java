@@ -1,11 +1,10 @@
 package dev.longhaul.chaos.compose.init;
 
-import dev.longhaul.chaos.tuning.Source;
-import java.util.regex.Matcher;
 import dev.longhaul.chaos.engine.EngineException;
 import dev.longhaul.chaos.kubernetes.Kubernetes;
 import dev.longhaul.chaos.kubernetes.Manifests;
 import dev.longhaul.chaos.kubernetes.Release;
+import dev.longhaul.chaos.tuning.Source;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -14,6 +13,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.regex.Matcher;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.apiguardian.api.API;

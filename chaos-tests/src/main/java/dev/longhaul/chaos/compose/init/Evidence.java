@@ -1,10 +1,10 @@
 package dev.longhaul.chaos.compose.init;
 
-import dev.longhaul.chaos.tuning.Source;
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.longhaul.chaos.compose.ComposeProject;
 import dev.longhaul.chaos.compose.ComposeService;
 import dev.longhaul.chaos.compose.Hazards;
+import dev.longhaul.chaos.tuning.Source;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;

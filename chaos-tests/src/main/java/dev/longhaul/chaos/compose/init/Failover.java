@@ -1,15 +1,15 @@
 package dev.longhaul.chaos.compose.init;
 
+import dev.longhaul.chaos.system.TuningFiles;
 import dev.longhaul.chaos.tuning.Source;
-import java.util.List;
-import java.util.Optional;
-import java.util.ArrayList;
-import java.util.stream.Collectors;
-import java.util.stream.Stream;
-import dev.longhaul.text.BadFile;
 import dev.longhaul.chaos.tuning.Tuning;
 import dev.longhaul.chaos.tuning.TuningReading;
-import dev.longhaul.chaos.system.TuningFiles;
+import dev.longhaul.text.BadFile;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** Derives a draft's {@code failover} from the timing settings that the project gives its services. */
 final class Failover {

@@ -1,7 +1,7 @@
 package dev.longhaul.chaos.compose.init;
 
-import dev.longhaul.chaos.system.TuningFiles;
 import com.fasterxml.jackson.dataformat.yaml.YAMLMapper;
+import dev.longhaul.chaos.system.TuningFiles;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;

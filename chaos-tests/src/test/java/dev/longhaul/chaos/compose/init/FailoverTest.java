@@ -1,17 +1,18 @@
 package dev.longhaul.chaos.compose.init;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.longhaul.chaos.compose.ComposeProject;
 import dev.longhaul.chaos.tuning.Source;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
-import java.nio.file.Path;
-import java.nio.file.Files;
-import java.io.IOException;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
-import static org.assertj.core.api.Assertions.assertThat;
-import dev.longhaul.chaos.compose.ComposeProject;
 
 class FailoverTest {
     private static final String SERVERS = "db: {image: valkey/valkey, scale: 3}, ";

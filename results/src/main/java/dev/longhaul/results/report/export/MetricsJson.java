@@ -1,6 +1,5 @@
 package dev.longhaul.results.report.export;
 
-import dev.longhaul.results.record.Timeouts;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.core.util.DefaultIndenter;
 import com.fasterxml.jackson.core.util.DefaultPrettyPrinter;
@@ -23,6 +22,7 @@ import dev.longhaul.results.measure.TrafficRate;
 import dev.longhaul.results.measure.Verdict;
 import dev.longhaul.results.measure.WriteLatency;
 import dev.longhaul.results.record.LostRegion;
+import dev.longhaul.results.record.Timeouts;
 import dev.longhaul.results.report.VerdictFiles;
 import dev.longhaul.results.report.page.Facts;
 import java.util.List;
