@@ -16,6 +16,8 @@ import org.apiguardian.api.API;
 public final class ShardProcess {
     /** The system property that names the task's private directory. */
     static final String ROOT = "longhaul.task";
+    /** Its subdirectory for inputs, which may hold secrets. A shard that is stopped leaves its results instead. */
+    static final String INPUTS = "in";
     static final String WAITING = "Waiting for another shard on this container engine.";
     private static final int TERMINATED = 143;
     /** Stays open until the process ends, which releases the lock. */
@@ -46,7 +48,7 @@ public final class ShardProcess {
     private static void exitWithExecutor() {
         try {
             System.in.transferTo(OutputStream.nullOutputStream());
-            PackedFile.tree(Path.of(System.getProperty(ROOT))).stream().filter(Files::isRegularFile)
+            PackedFile.tree(Path.of(System.getProperty(ROOT), INPUTS)).stream().filter(Files::isRegularFile)
                     .forEach(file -> file.toFile().deleteOnExit());
         } catch (IOException gone) {
             throw new UncheckedIOException(gone);

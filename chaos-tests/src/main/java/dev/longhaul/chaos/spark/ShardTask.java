@@ -58,7 +58,7 @@ public final class ShardTask implements Serializable {
         Path root = Files.createTempDirectory("longhaul-shard-");
         boolean killed = true;
         try {
-            PackedFile.unpack(List.of(inputs), root.resolve("in"));
+            PackedFile.unpack(List.of(inputs), root.resolve(ShardProcess.INPUTS));
             int exit = await(start(shard, classPath, root));
             killed = exit > 128;
             Optional<Path> run = PackedFile.tree(Files.createDirectories(root.resolve("out"))).stream()
@@ -66,13 +66,15 @@ public final class ShardTask implements Serializable {
             if (killed || run.isEmpty()) {
                 List<String> lines = new String(Files.readAllBytes(root.resolve(LOG)), StandardCharsets.UTF_8).lines()
                         .toList();
-                throw new Failure("shard " + shard + " ended with exit code " + exit + " and no report",
+                throw new Failure("shard " + shard + " ended with exit code " + exit + " and no report"
+                        + (killed ? ". The worker keeps its partial run in " + root.resolve("out") : ""),
                         String.join("\n", lines.subList(Math.max(0, lines.size() - QUOTED_LINES), lines.size())));
             }
             Files.move(root.resolve(LOG), run.get().resolve(LOG));
             return PackedFile.pack(run.get(), PackedFile.tree(run.get()));
         } finally {
-            List<Path> files = PackedFile.tree(root);
+            List<Path> files = PackedFile
+                    .tree(killed ? Files.createDirectories(root.resolve(ShardProcess.INPUTS)) : root);
             for (int i = files.size() - 1; i >= 0; i--) {
                 // After a kill, the janitor starts a JVM, which needs its working directory.
                 if (!killed || !Files.isDirectory(files.get(i))) {
@@ -89,7 +91,8 @@ public final class ShardTask implements Serializable {
         line.addAll(List.of("-D" + Shard.SETTING + "=" + shard, "--runs=" + root.resolve("out")));
         ProcessBuilder builder = new ProcessBuilder(line).redirectErrorStream(true)
                 .redirectOutput(root.resolve(LOG).toFile())
-                .directory(Files.createDirectories(root.resolve("in").resolve(workingDirectory)).toFile());
+                .directory(
+                        Files.createDirectories(root.resolve(ShardProcess.INPUTS).resolve(workingDirectory)).toFile());
         builder.environment().putIfAbsent("TESTCONTAINERS_RYUK_DISABLED", "true");
         builder.environment().putAll(secrets);
         return builder.start();

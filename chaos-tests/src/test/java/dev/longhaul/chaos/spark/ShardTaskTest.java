@@ -2,15 +2,22 @@ package dev.longhaul.chaos.spark;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
 import dev.longhaul.results.record.RunReader;
 import dev.longhaul.results.record.Shard;
+import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.FutureTask;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -51,6 +58,37 @@ class ShardTaskTest {
         ShardTask.Failure failure = assertThrows(ShardTask.Failure.class, () -> run(task("hunter2: 1")));
         assertThat(failure.output).contains("hunter2");
         assertThat(failure.toString()).contains("exit code 2").doesNotContain("hunter2");
+    }
+
+    @Tag("long")
+    @Test
+    void aStoppedShardLeavesItsRunButNotItsInputsOnTheWorker() throws Exception {
+        Path input = Files.writeString(folder.resolve("input.txt"), "secret");
+        Path temporary = Path.of(System.getProperty("java.io.tmpdir"));
+        ShardTask endless = new ShardTask(List.of("dev.longhaul.chaos.cli.Main", "run", "-Dcluster=simulated",
+                "-Dregions=us-eu-ap", "-Dtimeouts=800-1200", "-Dfaults=kill", "-Dsuites=TimeToLeader", "-Dtrials=2000"),
+                List.of(input), Map.of());
+        Thread worker = new Thread(new FutureTask<>(() -> run(endless)));
+        worker.start();
+        Path root;
+        try {
+            root = await().atMost(Duration.ofMinutes(1))
+                    .until(() -> Stream.of(temporary.toFile().listFiles()).map(File::toPath)
+                            .filter(one -> Files.exists(one.resolve("in" + input))).findAny(), Optional::isPresent)
+                    .orElseThrow();
+            await().atMost(Duration.ofMinutes(1)).until(() -> PackedFile.tree(root).stream()
+                    .anyMatch(file -> file.endsWith("trials.ndjson") && file.toFile().length() > 0));
+        } finally {
+            worker.interrupt();
+            worker.join();
+        }
+
+        Path run = PackedFile.tree(root).stream().filter(file -> file.endsWith("run.json")).findAny().orElseThrow()
+                .getParent();
+        await().atMost(Duration.ofMinutes(1)).until(() -> Files.notExists(run.resolve("run.lock")));
+        assertThat(RunReader.read(run).trials()).isNotEmpty();
+        assertThat(root.resolve("in" + input)).doesNotExist();
+        Files.move(root, folder.resolve("removed"));
     }
 
     @Test
