@@ -52,7 +52,7 @@ public final class SparkTasks implements AutoCloseable {
 
     static Map<String, String> settings(Map<String, String> site, Map<String, String> defaults) {
         Map<String, String> all = new HashMap<>(defaults);
-        // the web page of an application listens on all interfaces unless Spark is told otherwise
+        // Spark's web UI listens on all interfaces by default.
         all.putAll(Map.of("spark.app.name", "longhaul", "spark.ui.enabled", "false", "spark.log.level", "WARN"));
         // Spark refuses to exclude nodes unless a task may fail more than twice.
         if (site.getOrDefault("spark.task.maxFailures", "").strip().matches("[12]")) {

@@ -34,7 +34,7 @@ public final class TuningReading {
     /**
      * A setting where it was read.
      *
-     * @param prefix what stands before the value, such as {@code --election-timeout=}
+     * @param prefix the text before the value, such as {@code --election-timeout=}
      */
     public record Found(String source, int line, String prefix, long value) {
         public String place() {

@@ -87,7 +87,8 @@ class UnfinishedRunTest {
         assertThat(RunReader.read(directory).faults()).filteredOn(fault -> fault.trial().equals("t999"))
                 .extracting(FaultRecord::healed).containsExactly(2 * SECOND, 0L);
         assertThat(run(2, "report", directory.toString())).contains(partial, "Trial t999 on cluster c99 has no result",
-                "2 faults (not healed: pause)", "The last write succeeded 8 s before its end");
+                "2 faults (not healed: pause)", "1 of 2 probe writes failed",
+                "The last write succeeded 8 s before its end");
         assertThat(directory.resolve("junit.xml")).content().containsPattern("<error [^>]*" + partial);
         assertThat(directory.resolve("report.md")).content().contains("Trial t999");
         assertThat(run(2, "recheck", directory.toString())).contains(partial);

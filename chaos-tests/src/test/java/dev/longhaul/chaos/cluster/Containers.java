@@ -16,8 +16,11 @@ import dev.longhaul.chaos.system.DescribedSystem;
 import dev.longhaul.chaos.system.ProcessKind;
 import dev.longhaul.chaos.system.SystemDescriptor;
 import dev.longhaul.chaos.system.SystemFiles;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Assumptions;
 import org.testcontainers.DockerClientFactory;
 
@@ -124,5 +127,10 @@ public final class Containers {
 
     private static boolean required() {
         return System.getProperty("containers", "").equals("required");
+    }
+
+    public static void requireHelm() {
+        require(Stream.of(System.getenv("PATH").split(":")).anyMatch(bin -> Files.isExecutable(Path.of(bin, "helm"))),
+                "Helm is not installed");
     }
 }

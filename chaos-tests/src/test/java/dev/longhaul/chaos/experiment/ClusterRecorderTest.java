@@ -7,6 +7,7 @@ import dev.longhaul.chaos.scenario.RunProperties;
 import dev.longhaul.results.record.Role;
 import dev.longhaul.results.record.Run;
 import dev.longhaul.results.record.RunEvent;
+import dev.longhaul.results.record.RunHeader;
 import dev.longhaul.results.record.RunReader;
 import dev.longhaul.results.record.RunWriter;
 import dev.longhaul.results.record.TrialRecord;
@@ -97,5 +98,23 @@ class ClusterRecorderTest {
         recorder.getInputStream().transferTo(told);
         assertEquals(0, recorder.waitFor(), () -> told.toString(StandardCharsets.UTF_8));
         assertTrue(told.toString(StandardCharsets.UTF_8).contains("2000000 lines"), told::toString);
+    }
+
+    @Test
+    void onlyAClusterThatFailsBeforeItsConfirmationStopsCounting(@TempDir Path base) throws IOException {
+        RunHeader plan = RunReader.header(Path.of("../results/src/test/resources/golden-run"));
+        try (RunWriter run = new RunWriter(base.resolve("run"), plan)) {
+            for (String cluster : List.of("confirmed", "misread")) {
+                ClusterRecorder lines = new ClusterRecorder(run, plan);
+                lines.accept(new RunEvent.Up(1, cluster, "", 0));
+                if (cluster.equals("confirmed")) {
+                    lines.confirm();
+                }
+                lines.failed(2, "no leader was read");
+            }
+        }
+
+        assertEquals(List.of("confirmed"),
+                RunReader.readOwn(base.resolve("run")).events().stream().map(RunEvent::cluster).toList());
     }
 }

@@ -39,9 +39,7 @@ final class ChartSession implements AutoCloseable {
     ChartSession(Path directory) throws IOException {
         Containers.system("etcd");
         Containers.requireCompose();
-        Containers.require(
-                Stream.of(System.getenv("PATH").split(":")).anyMatch(bin -> Files.isExecutable(Path.of(bin, "helm"))),
-                "Helm is not installed");
+        Containers.requireHelm();
         Containers.requireImage(Engine.find(), Kubernetes.NODE_IMAGES,
                 "no node image; chaos-tests/images/build kubernetes makes one");
         this.directory = directory;

@@ -56,8 +56,7 @@ class SystemInputsIT {
 
     @Test
     void aChartCountsByItsContent() throws IOException {
-        Containers.require(Stream.of(System.getenv("PATH").split(":"))
-                .anyMatch(bin -> Files.isExecutable(Path.of(bin, "helm"))), "Helm is not installed");
+        Containers.requireHelm();
         Map<String, Map<String, String>> first = chart("first", text -> text);
 
         assertThat(first).hasSize(2).isEqualTo(chart("second", text -> "# Ours\n" + text))

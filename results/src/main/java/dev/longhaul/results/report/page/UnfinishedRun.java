@@ -72,8 +72,17 @@ public final class UnfinishedRun {
         only(ManualStep.class, lines).max(Comparator.comparingLong(ManualStep::end)).ifPresent(
                 step -> sentences.add("The last step to " + (step.done() ? "finish" : "fail") + " was '" + step.step()
                         + "'."));
+        failedProbes(lines).ifPresent(sentences::add);
         lastWrite(lines, span.getMax()).ifPresent(sentences::add);
         return String.join(" ", sentences);
+    }
+
+    /** The last write alone would hide an outage that has ended, or that spared one region. */
+    private static Optional<String> failedProbes(List<RunLine> lines) {
+        List<Probe> writes = only(Probe.class, lines).filter(Probe::measuresService).filter(Probe::writes).toList();
+        long failed = writes.stream().filter(probe -> probe.result() == Probe.Result.FAILED).count();
+        return Optional.of(Numbers.count(failed) + " of " + Numbers.count(writes.size()) + " probe writes failed.")
+                .filter(any -> failed > 0);
     }
 
     private static Optional<String> lastWrite(List<RunLine> lines, long end) {
