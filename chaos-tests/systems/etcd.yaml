@@ -1,4 +1,5 @@
-# etcd with default settings. Keys: docs/reference/descriptor.md.
+# etcd with default settings, except those marked "Non-default".
+# Keys: docs/reference/descriptor.md.
 title: etcd, a key-value store on Raft
 category: key-value store
 version: 3.6.17
@@ -25,6 +26,8 @@ processes:
       - --initial-cluster-token=${run}
       - --logger=zap
       - --log-outputs=stderr
+    # Non-default: at 100 and 300 ms, etcd would log a warning for almost every request between regions.
+    environment: {ETCD_WARNING_APPLY_DURATION: 1s, ETCD_WARNING_UNARY_REQUEST_DURATION: 1s}
 
 # This must be identical on every node, because etcd derives member IDs from it.
 lists:

@@ -11,7 +11,6 @@ import java.util.Map;
 import java.util.function.Consumer;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import java.util.stream.Stream;
 
 /**
  * Puts the pieces of a container's log together to lines, each stream by itself, and leaves out what an earlier life has printed. The engine has to
@@ -35,7 +34,12 @@ final class PrintedLines extends ResultCallback.Adapter<Frame> {
     @Override
     public void onNext(Frame frame) {
         Line line = begun.computeIfAbsent(frame.getStreamType(), first -> new Line());
-        Stream.of(new String(frame.getPayload(), StandardCharsets.ISO_8859_1).split("(?<=\n)")).forEach(line::add);
+        String text = new String(frame.getPayload(), StandardCharsets.ISO_8859_1);
+        for (int from = 0, to; from < text.length(); from = to) {
+            int newline = text.indexOf('\n', from);
+            to = newline < 0 ? text.length() : newline + 1;
+            line.add(text.substring(from, to));
+        }
     }
 
     /**

@@ -65,6 +65,11 @@ final class ClusterLimit {
         return extra.maxTrials();
     }
 
+    /** Returns whether the limit follows the CPU load, so that many clusters may share few cores. */
+    boolean sharesCpus() {
+        return extra.ceiling() > 0;
+    }
+
     /** Returns the highest value that the limit can reach. */
     int ceiling() {
         return Math.max(ceiling, extra.ceiling());

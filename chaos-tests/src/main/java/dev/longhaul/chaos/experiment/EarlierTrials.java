@@ -1,5 +1,6 @@
 package dev.longhaul.chaos.experiment;
 
+import dev.longhaul.results.record.Measurement.SustainedLoad;
 import dev.longhaul.chaos.scenario.BadChoice;
 import dev.longhaul.chaos.scenario.TrialSettings;
 import dev.longhaul.results.record.Access;
@@ -50,7 +51,8 @@ import java.util.stream.Stream;
  * @param clusters how many names of clusters are taken
  * @param trials how many names of trials are taken
  */
-record EarlierTrials(Path directory, RunHeader header, long end, int clusters, int trials, List<TwinRecord> twins) {
+record EarlierTrials(Path directory, RunHeader header, long end, int clusters, int trials, List<TwinRecord> twins,
+        List<SustainedLoad> loads) {
     /** The property that names the directory. */
     static final String PROPERTY = "add";
     private static final Pattern NUMBERED = Pattern.compile("[ct](\\d{1,9})");
@@ -69,7 +71,17 @@ record EarlierTrials(Path directory, RunHeader header, long end, int clusters, i
         return new EarlierTrials(run.directory(), run.header(),
                 Math.max(run.header().wall(), most(run, EarlierTrials::end)) + 1,
                 (int) most(run, line -> number(line.cluster())), (int) most(run, line -> number(line.trial())),
-                run.twins());
+                run.twins(), run.measurements().stream().filter(SustainedLoad.class::isInstance)
+                        .map(SustainedLoad.class::cast).toList());
+    }
+
+    /** Gives a configuration the load that its earlier trials had, if the later ones will be pooled with them. */
+    void keepLoad(TrialQueue queue, RunHeader later) {
+        UnaryOperator<Cell> renamed = renaming(later);
+        Predicate<Cell> same = cell -> renamed.apply(cell).equals(queue.plan().cell());
+        if (header.cells().stream().map(PlannedCell::cell).anyMatch(same)) {
+            queue.load.keep(loads.stream().filter(load -> same.test(load.cell())).toList());
+        }
     }
 
     private static long most(Run run, ToLongFunction<RunLine> of) {

@@ -189,7 +189,7 @@ public final class Experiment {
                                 cell -> config.get(Settings.TWIN) == 0 || fellBack(backend));
                     }
                     failed = trials(backend, host, limit, systems, writer, header,
-                            earlier.map(EarlierTrials::trials).orElse(0), stop);
+                            earlier, stop);
                 } catch (IOException | UncheckedIOException lost) {
                     if (writer.failure().isEmpty()) {
                         throw lost;
@@ -305,9 +305,8 @@ public final class Experiment {
         }
     }
 
-    /** @param named how many trials the run has already */
     private boolean trials(Backend backend, HostMonitor host, ClusterLimit limit, RunSystems systems, RunWriter writer,
-            Header header, int named, ShutdownHook stop) throws IOException {
+            Header header, Optional<EarlierTrials> earlier, ShutdownHook stop) throws IOException {
         console.block(header.told(console.verbose()));
         List<String> unpolled = config.others().stream().map(DescribedSystem::descriptor)
                 .filter(one -> one.packaging().has(SystemTrait.HIDDEN_ELECTIONS) && one.roles().polls().isEmpty())
@@ -324,6 +323,8 @@ public final class Experiment {
                 ? OptionalLong.empty()
                 : OptionalLong.of(nanos));
         List<TrialQueue> queues = Scheduler.queues(plan, !simulated);
+        earlier.ifPresent(before -> queues.forEach(queue -> before.keepLoad(queue, header.own())));
+        int named = earlier.map(EarlierTrials::trials).orElse(0);
         RunProgress progress = new RunProgress(queues, limit,
                 simulated || budget.deadline() == Long.MAX_VALUE ? Long.MAX_VALUE : System.nanoTime() + nanos,
                 simulated);

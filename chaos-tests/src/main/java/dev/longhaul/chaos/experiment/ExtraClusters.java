@@ -16,9 +16,10 @@ final class ExtraClusters {
     /** Another cluster may open if the CPUs are then expected to be busy for less than this share of the time. */
     private static final double TARGET = 0.8;
     private static final double SATURATED = 0.85;
-    /** How far the median lag may rise above {@link #idleLag}. The calibration of links has the same tolerance. */
-    private static final long MAX_ADDED_LAG = 1_000_000;
-    private static final long MAX_P90_LAG = 5_000_000;
+    /** How far the median lag may rise above {@link #idleLag}. Write latency is measured without other clusters. */
+    private static final long MAX_ADDED_LAG = 3_000_000;
+    /** Half of what counts as a stall with the shortest election timeout that may share the host. */
+    private static final long MAX_P90_LAG = 25_000_000;
     /** In percent. A virtual machine with this much steal time delays links although it looks idle. */
     private static final int NOTABLE_STEAL = 5;
 
@@ -33,7 +34,7 @@ final class ExtraClusters {
     private CpuTicks ticks;
     private long sampled;
     /** The lowest median lag so far. The probe takes about 0.5 ms by itself, and fewer clusters cannot change that. */
-    private long idleLag = MAX_ADDED_LAG;
+    private long idleLag = 1_000_000;
 
     /**
      * Starts with no extra cluster.

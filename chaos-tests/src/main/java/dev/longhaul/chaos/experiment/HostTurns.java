@@ -95,6 +95,14 @@ final class HostTurns {
             }
         }
 
+        /** Announces that the cluster stays idle until {@link #mustPause} lets it go on. */
+        void pause() {
+            synchronized (HostTurns.this) {
+                loaded = false;
+                paused = true;
+            }
+        }
+
         /** Returns how many nanoseconds the latest work has waited for the other clusters. */
         long waited() {
             return waited;

@@ -1,5 +1,8 @@
 package dev.longhaul.chaos.experiment;
 
+import java.util.Map;
+import java.util.HashMap;
+import java.util.LongSummaryStatistics;
 import dev.longhaul.chaos.scenario.Plan.CellPlan;
 import dev.longhaul.chaos.scenario.Rounds;
 import dev.longhaul.chaos.scenario.TrialType;
@@ -41,6 +44,13 @@ final class Lane {
     boolean abandoned;
     /** The expected nanoseconds of the next trial. */
     long duration;
+    /** What the plan expected of each trial. */
+    final long estimate;
+    /** The nanoseconds of the finished trials: in total, and each without its watch. */
+    long spent;
+    final LongSummaryStatistics durations = new LongSummaryStatistics();
+    /** When each running trial began by its index, in {@link System#nanoTime()}. */
+    final Map<Integer, Long> starts = new HashMap<>();
 
     Lane(TrialType type, CellPlan plan, Trials trials) {
         this.first = plan.share().first().getOrDefault(type.kind(), 0);
@@ -51,6 +61,7 @@ final class Lane {
         // Endless schedules claim a large and equal amount of time in every configuration.
         this.likely = trials.likely(type.kind(), Short.MAX_VALUE);
         this.duration = is(Stage.STEADY_STATE) ? Trials.LEAST_QUIET : type.estimate(trials);
+        this.estimate = duration;
         this.trials = trials;
     }
 
@@ -87,11 +98,42 @@ final class Lane {
         onLeader -= index == TrialType.ON_LEADER ? 1 : 0;
     }
 
+    void finish(int index, long nanos, boolean isValid, boolean isPrecise) {
+        running--;
+        starts.remove(index);
+        valid += isValid ? 1 : 0;
+        held.removeIf(other -> !isValid && other == index);
+        precise += isPrecise ? 1 : 0;
+        long usual = Math.max(nanos / 4, nanos - watch(index));
+        if (!is(Stage.STEADY_STATE)) {
+            duration = taken == 1 ? usual : (duration + usual) / 2;
+        }
+        spent += nanos;
+        durations.accept(usual);
+    }
+
     void requeue(int index, boolean atHead) {
         pending++;
         taken -= atHead && taken > 0 ? 1 : 0;
         requeued.add(index);
         onLeader += index == TrialType.ON_LEADER ? 1 : 0;
+    }
+
+    /** A sample that is too small for a confidence interval needs only one precise trial. */
+    boolean lacksPreciseTrials() {
+        return precise + running + pending < (planned + elsewhere >= TrialQueue.SAMPLES_FOR_INTERVAL ? planned : 1);
+    }
+
+    /** Ends a trial that produced no result. */
+    void cancel(int index) {
+        running--;
+        starts.remove(index);
+        held.remove(index);
+    }
+
+    /** Returns the nanoseconds of the pending trials that are likely to run, beyond the first {@code skipped}. */
+    long beyond(int skipped) {
+        return Math.max(0, next(Math.min(pending, likely)) - next(skipped));
     }
 
     boolean is(Stage stage) {

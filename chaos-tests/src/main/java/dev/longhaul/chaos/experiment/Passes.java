@@ -20,6 +20,10 @@ record Passes(List<TrialQueue> queues, TimeBudget budget, ClusterLimit limit, Lo
 
     /** Returns the queues of the systems that the run judges. */
     List<TrialQueue> subjects() {
+        return subjects(queues);
+    }
+
+    static List<TrialQueue> subjects(List<TrialQueue> queues) {
         List<TrialQueue> products = queues.stream().filter(queue -> !queue.plan().cell().yardstick()).toList();
         return products.isEmpty() || !products.get(0).plan().in(products.get(0).topology()).isDecision()
                 ? queues

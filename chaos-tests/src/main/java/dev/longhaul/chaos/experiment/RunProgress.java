@@ -1,14 +1,22 @@
 package dev.longhaul.chaos.experiment;
 
+import java.util.Map;
+import java.util.NavigableMap;
+import java.util.TreeMap;
 import java.util.List;
 
 /** Counts the trials of a run and estimates the time left. */
 final class RunProgress {
+    private static final long SAMPLE = 5_000_000_000L;
+    /** Until this many nanoseconds have been observed, the cluster limit stands in for the rest. */
+    private static final long MIN_OBSERVED = 120_000_000_000L;
+
     private final List<TrialQueue> queues;
     private final ClusterLimit limit;
     private final long end;
     private final boolean simulated;
     private final long begun = System.nanoTime();
+    private final NavigableMap<Long, Work> history = new TreeMap<>(Map.of(begun, Work.NONE));
 
     /**
      * @param end when the budget ends, ns of {@link System#nanoTime()}; {@link Long#MAX_VALUE}: there is none
@@ -40,11 +48,24 @@ final class RunProgress {
         if (simulated || endless && end == Long.MAX_VALUE) {
             return byPace;
         }
-        long expected = queues.stream().mapToLong(queue -> queue.demand().total()).sum() / limit.get();
-        // The demand assumes that no cluster waits and no trial is repeated; the pace includes both.
-        long slower = Math.max(expected, byPace.left());
-        long left = Math.max(0, Math.min(slower, end == Long.MAX_VALUE ? Long.MAX_VALUE : end - now));
-        // The demand omits running trials, which may take minutes.
-        return new Progress("trials", finished, total, now - begun, expected == 0 ? Progress.UNKNOWN : left);
+        List<TrialQueue> subjects = Passes.subjects(queues);
+        Work work = Work.total(subjects, now);
+        long left = work.duration(parallelism(now, work))
+                + Work.total(queues.stream().filter(queue -> !subjects.contains(queue)).toList(), now).duration(1);
+        return new Progress("trials", finished, total, now - begun,
+                left == 0 ? Progress.UNKNOWN : end == Long.MAX_VALUE ? left : Math.max(0, Math.min(left, end - now)));
+    }
+
+    /** Returns how many trials ran at once in the later half of the run so far. Early on, clusters are still opening. */
+    private synchronized double parallelism(long now, Work work) {
+        if (now - history.lastKey() >= SAMPLE) {
+            history.put(now, work);
+        }
+        Map.Entry<Long, Work> then = history.floorEntry(Math.max(history.firstKey(), begun + (now - begun) / 2));
+        history.headMap(then.getKey()).clear();
+        long shared = Math.max(0, now - then.getKey() - (work.spentAlone() - then.getValue().spentAlone()));
+        long unseen = Math.max(0, MIN_OBSERVED - shared);
+        long spent = work.spent() - then.getValue().spent() + limit.get() * unseen;
+        return spent <= 0 ? limit.get() : (double) spent / (shared + unseen);
     }
 }

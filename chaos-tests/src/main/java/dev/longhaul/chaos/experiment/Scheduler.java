@@ -23,7 +23,7 @@ import java.util.function.LongSupplier;
  * {@link #run} ever waits, and it opens no more clusters than the {@link ClusterLimit} permits.
  *
  * <p>Every configuration gets one cluster first. Free capacity then goes to configurations that have trials left, even
- * if they still have an open cluster. The second open cluster of a product runs its long trials, and nothing else.
+ * if they still have an open cluster. The second open cluster of a product runs its long trials first.
  */
 final class Scheduler {
     /** A product gets a new cluster after this many faults, so that no single cluster shapes its figures. */
@@ -43,6 +43,7 @@ final class Scheduler {
     private final HostTurns host;
     /** When the limit last let at least half of the open clusters work. */
     private volatile long lastHadRoom;
+    private final LatencyTiming latency;
 
     /** The scheduling state of one queue. */
     private static final class Configuration {
@@ -83,6 +84,7 @@ final class Scheduler {
         this.limit = limit;
         this.clock = clock;
         this.log = log;
+        this.latency = new LatencyTiming(queues, budget, limit.sharesCpus());
         this.host = new HostTurns(limit, clock, changes::release);
     }
 
@@ -120,6 +122,10 @@ final class Scheduler {
             while (true) {
                 if (open.size() <= 2 * limit.get()) {
                     lastHadRoom = clock.getAsLong();
+                }
+                if (latency.becomesDue(clock.getAsLong(),
+                        configurations.stream().mapToLong(each -> each.opening).max().orElse(0))) {
+                    configurations.forEach(each -> each.exhausted = false);
                 }
                 boolean idle = open.isEmpty();
                 Optional<Configuration> next = open.size() < limit.get() && log.isWritable()
@@ -199,7 +205,8 @@ final class Scheduler {
     /** Returns the time that a new cluster would have. */
     private Allowance onceOpen(Configuration configuration) {
         long ready = clock.getAsLong() + configuration.opening;
-        return budget.allowance(new Claim(ready, configuration.demand()), load(), ready);
+        return budget.allowance(new Claim(ready, configuration.demand()), load(), ready)
+                .with(latency.of(configuration.queue, open.size()));
     }
 
     private long openClusters(Configuration configuration) {
@@ -280,9 +287,9 @@ final class Scheduler {
             return configuration.queue;
         }
 
-        /** Returns whether this cluster runs only long trials, whose partitions then delay no failover trial. */
+        /** Returns whether this cluster runs only long trials now, whose partitions then delay no failover trial. */
         boolean isForLongTrials() {
-            return forLongTrials;
+            return forLongTrials && queue().hasLongTrial(allowance());
         }
 
         Turn turn() {
@@ -343,7 +350,8 @@ final class Scheduler {
 
         /** Returns the time left for this cluster. After the limit has fallen, the oldest clusters make room. */
         Allowance allowance() {
-            Allowance time = budget.allowance(claim, load(), clock.getAsLong());
+            Allowance time = budget.allowance(claim, load(), clock.getAsLong())
+                    .with(latency.of(configuration.queue, open.size() - 1));
             List<Slot> slots = List.copyOf(open);
             boolean closes = slots.indexOf(this) < slots.size() - limit.withPaused() || isRedundant(slots, time.now());
             return closes ? time.requiredOnly() : time;
@@ -358,7 +366,7 @@ final class Scheduler {
 
         /** See {@link Turn#mustPause}. */
         boolean mustPause() {
-            return turn.mustPause(allowance(), forLongTrials);
+            return turn.mustPause(allowance(), isForLongTrials());
         }
 
         /** Records a trial, and returns whether the host was overloaded although no other cluster is open. */

@@ -54,6 +54,7 @@ final class TrialQueue {
     private final Set<Integer> measuredLeaders = new HashSet<>();
     private final Set<Integer> repeatedLeaders = new HashSet<>();
     private final LeaderRegions regions;
+    final SharedLoad load;
     private int finished;
     private int clusters;
 
@@ -62,6 +63,7 @@ final class TrialQueue {
         this.topology = topology;
         this.trials = plan.in(topology);
         this.regions = new LeaderRegions(topology);
+        this.load = new SharedLoad(trials);
         this.lanes = TrialTypes.all().stream().filter(type -> plan.trials().containsKey(type.kind()))
                 .map(type -> new Lane(type, plan, trials)).toList();
         lanes.stream().filter(lane -> lane.elsewhere > 0).forEach(this::leaveToOtherShards);
@@ -169,7 +171,7 @@ final class TrialQueue {
 
     private Optional<Lane> next(Allowance time, OptionalInt leader) {
         List<Lane> order = new ArrayList<>(pending(Stage.START).toList());
-        if (trials.hasLongLatencyWindows()) {
+        if (trials.hasLongLatencyWindows() || time.latency() == Allowance.Latency.NOW) {
             // Later, each window would wait minutes for the other clusters' faults to end.
             pending(Stage.WRITE_LATENCY).forEach(order::add);
         }
@@ -195,6 +197,9 @@ final class TrialQueue {
     }
 
     private boolean fits(Lane lane, Allowance time) {
+        if (lane.is(Stage.WRITE_LATENCY) && time.latency() == Allowance.Latency.LATER) {
+            return false;
+        }
         Priority priority = priority(lane);
         long duration = duration(lane);
         return time.fits(priority, priority == Priority.REQUIRED ? duration : duration + demand().required());
@@ -266,11 +271,9 @@ final class TrialQueue {
 
     /** Returns a trial that produced no result to the head of its lane. */
     synchronized void putBack(Entry entry) {
-        Lane lane = laneOf(entry);
-        lane.running--;
-        lane.held.remove(entry.index());
+        laneOf(entry).cancel(entry.index());
         count(entry, -1);
-        requeue(lane, entry, true);
+        requeue(laneOf(entry), entry, true);
     }
 
     /**
@@ -279,17 +282,9 @@ final class TrialQueue {
      * @param precise whether the measurement error is small enough for the trial's timing to be used
      */
     synchronized void finish(Entry entry, long nanos, boolean valid, boolean precise) {
-        Lane lane = laneOf(entry);
         finished++;
-        lane.running--;
         count(entry, valid ? 0 : -1);
-        lane.valid += valid ? 1 : 0;
-        lane.held.removeIf(index -> !valid && index == entry.index());
-        lane.precise += precise ? 1 : 0;
-        if (!lane.is(Stage.STEADY_STATE)) {
-            long usual = Math.max(nanos / 4, nanos - lane.watch(entry.index()));
-            lane.duration = lane.taken == 1 ? usual : (lane.duration + usual) / 2;
-        }
+        laneOf(entry).finish(entry.index(), nanos, valid, precise);
     }
 
     /**
@@ -307,9 +302,7 @@ final class TrialQueue {
         if (onlyTestOfItsFault && !valid && lane.repeats++ < lane.planned) {
             requeue(lane, entry, true);
         }
-        int wanted = lane.planned + lane.elsewhere >= SAMPLES_FOR_INTERVAL ? lane.planned : 1;
-        boolean needed = !valid || lane.precise + lane.running + lane.pending < wanted;
-        if (lane.isFault() && needed && entry.index() != TrialType.ON_LEADER && lane.repeats++ < lane.planned) {
+        if (lane.isFault() && (!valid || lane.lacksPreciseTrials()) && entry.index() != TrialType.ON_LEADER && lane.repeats++ < lane.planned) {
             // A type without any result goes first, because the time may end before its next turn.
             requeue(lane, entry, lane.repeats == 1 && lane.precise == 0);
         }
@@ -365,11 +358,18 @@ final class TrialQueue {
         long regular = 0;
         for (Lane lane : lanes) {
             required += lane.next(required(lane));
-            regular += isExtra(lane)
-                    ? 0
-                    : Math.max(0, lane.next(Math.min(lane.pending, lane.likely)) - lane.next(required(lane)));
+            regular += isExtra(lane) ? 0 : lane.beyond(required(lane));
         }
         return new Demand(required, regular);
+    }
+
+    /** Notes when a trial began. This instant and the next method's are those of {@link System#nanoTime()}. */
+    synchronized void begin(Entry entry, long now) {
+        laneOf(entry).starts.put(entry.index(), now);
+    }
+
+    synchronized Work work(long now) {
+        return Work.of(lanes, now);
     }
 
     synchronized int finished() {

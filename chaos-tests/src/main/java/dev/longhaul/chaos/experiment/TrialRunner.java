@@ -44,7 +44,7 @@ final class TrialRunner {
     private final Slot slot;
     private final TrialQueue queue;
     private final Cell cell;
-    private final Trials trials;
+    private Trials trials;
     private final Streams random;
     private final ClusterRecorder recorder;
     private final TrialLog log;
@@ -119,8 +119,12 @@ final class TrialRunner {
             // A shard has too few trials to make up for a first failover in the wrong region.
             cluster.await(cluster.now() + trials.leaderWait(), view -> servingLeader().isPresent());
         }
+        takeTrials();
+    }
+
+    private void takeTrials() {
         boolean afterElection = true;
-        while (placeCompanions()) {
+        while (placeCompanions() && settleLoad()) {
             Optional<Entry> meanwhile = pause();
             if (meanwhile.isEmpty() && !prepareTrial()) {
                 return;
@@ -150,6 +154,15 @@ final class TrialRunner {
             afterElection = ELECTIONS.contains(entry.type().stage());
             faults += entry.type().stage() == Stage.FAILOVER ? 1 : 0;
         }
+    }
+
+    /** Returns whether the cluster is still usable. A cold start is already under way, and needs no load. */
+    private boolean settleLoad() {
+        Optional<Trials> settled = started == 0 && queue.awaitsColdStart()
+                ? Optional.of(trials)
+                : queue.load.await(cluster, slot, this::placeCompanions, recorder::accept);
+        settled.ifPresentOrElse(loaded -> trials = loaded, slot::abandonCluster);
+        return settled.isPresent();
     }
 
     /** Waits until the host has room for another trial, or returns a trial that can run in the meantime. */
@@ -226,6 +239,7 @@ final class TrialRunner {
         };
         Turn turn = slot.turn();
         turn.expect(entry.duration());
+        queue.begin(entry, System.nanoTime());
         boolean shared = turn.sharesHost();
         TrialResult result;
         try {

@@ -32,6 +32,12 @@ final class ClientChoices {
             throw new BadChoice(Settings.WORKLOAD.name(), kind.text(),
                     lack + ". Workloads that all selected systems support: " + supported(systems));
         });
+        if (values.isIn(Mode.DEPLOYMENTS) && (values.isIn(Mode.SIMULATED) || !LoadLevel.mayAdapt(values)
+                && values.has(Settings.PROBE_RATE))) {
+            // Some deployments are easily overloaded, and no search will protect them.
+            values.defaultTo(Settings.CLIENT_RATE, "1");
+            values.defaultTo(Settings.PROBE_RATE, "1");
+        }
         if (systems.stream().flatMap(system -> system.running().stream())
                 .anyMatch(system -> system.descriptor().needsManyKeys())) {
             values.defaultTo(Settings.CLIENT_KEYS, "100");

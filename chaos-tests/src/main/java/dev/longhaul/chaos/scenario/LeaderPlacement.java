@@ -1,5 +1,6 @@
 package dev.longhaul.chaos.scenario;
 
+import java.util.function.BooleanSupplier;
 import dev.longhaul.chaos.cluster.Cluster;
 import dev.longhaul.chaos.fault.Fault;
 import dev.longhaul.chaos.fault.Target;
@@ -20,6 +21,7 @@ public final class LeaderPlacement {
     private final List<Integer> wanted;
     private final long deadline;
     private int attempts;
+    private BooleanSupplier needless = () -> false;
 
     /** How a move between two trials ended. */
     public enum Result {
@@ -40,8 +42,15 @@ public final class LeaderPlacement {
 
     /** Moves the leader outside any trial, so that the move is part of no figure. */
     public static Result betweenTrials(Cluster cluster, Trials trials, List<Integer> wanted, long deadline) {
+        return betweenTrials(cluster, trials, wanted, deadline, () -> false);
+    }
+
+    /** @param needless ends the attempts early */
+    static Result betweenTrials(Cluster cluster, Trials trials, List<Integer> wanted, long deadline,
+            BooleanSupplier needless) {
         LeaderPlacement placement = new LeaderPlacement(cluster, trials,
                 new TrialSteps(cluster, trials, cluster.now()), wanted, deadline);
+        placement.needless = needless;
         HealWatch.pause(cluster);
         placement.transfer(trials.settle());
         // A built-in node that cannot take over by a transfer would not win an election either.
@@ -84,7 +93,7 @@ public final class LeaderPlacement {
 
     /** Partitions each unwanted leader in turn. Returns false if a partition failed, or the cluster did not recover. */
     private boolean elect() {
-        while (attempts < maxAttempts() && cluster.now() < deadline && !leads()) {
+        while (attempts < maxAttempts() && cluster.now() < deadline && !leads() && !needless.getAsBoolean()) {
             attempts++;
             if (awaitLeader(0) && !leads() && !replaceLeader()) {
                 return false;

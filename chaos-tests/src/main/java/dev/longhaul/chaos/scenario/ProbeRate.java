@@ -19,10 +19,9 @@ final class ProbeRate {
 
     static Setting<Double> setting(String group) {
         return Setting.of(group, "probe.rate", "N", ProbeRate::parse).shownDefault(Integer.toString(BUILT_IN))
-                .defaultIn(Mode.DEPLOYMENTS, "1")
                 .help("[Probe](../explanation/probes.md) writes per second from each region, and as many reads: 0.5 to "
                         + "50, or `none`. The default is " + PRODUCT + " with products, and " + COSTLY
-                        + " if their clients use SQL or commands.");
+                        + " if their clients use SQL or commands. A decision run lowers it like `-Dclient.rate`.");
     }
 
     private static double parse(String name, String text) {
@@ -36,7 +35,7 @@ final class ProbeRate {
         return rate;
     }
 
-    /** Returns the default rate. All systems of a run share it, so that their figures can be compared. */
+    /** Returns the default rate, which all systems of a run share unless a {@link LoadSearch} lowers it. */
     static int of(Stream<DescribedSystem> products) {
         return products.mapToInt(product -> product.descriptor().connectsSlowly() ? COSTLY : PRODUCT).min()
                 .orElse(BUILT_IN);

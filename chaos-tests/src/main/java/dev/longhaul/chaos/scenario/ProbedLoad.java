@@ -40,7 +40,6 @@ record ProbedLoad(Load workload, Probes probes, List<String> regions) implements
     @Override
     public void throttle(boolean on) {
         workload.throttle(on);
-        probes.suspend(on);
     }
 
     @Override

@@ -222,9 +222,10 @@ public final class Settings {
                     + "an idle cluster."));
     public static final Setting<Double> CLIENT_RATE = add(SEPARATE, Setting
             .of(CLIENT, "client.rate", "N", ClientChoices::rate)
-            .byDefault("20").defaultIn(DEPLOYMENTS, "1")
+            .byDefault("20")
             .help("Requests per second from each client, 0.1 to 1000. With a Compose project, with operator "
-                    + "steps or in a decision run, the default is 5."));
+                    + "steps or in a decision run, the default is 5. A decision run lowers it for a product that "
+                    + "[cannot sustain it](../explanation/probes.md#sustained-load)."));
     /** The value is empty if each region has its own keys. */
     public static final Setting<OptionalInt> CLIENT_KEYS = add(SEPARATE, Setting
             .of(CLIENT, "client.keys", "N", ClientChoices::keys).byDefault("4").defaultIn(DEPLOYMENTS, "100")

@@ -89,7 +89,9 @@ record WritesTrial(Trials trials, String name, int leader, long until, HostReser
             share = Math.max(share, Math.min(ALL_WINDOWS, wanted));
         }
         if (trials.hasLongLatencyWindows()) {
-            return Math.max(share, (long) ((FULL_WRITES + 1) * Trials.SECOND / rate(trials)));
+            // A rate that Longhaul has lowered does not prolong the pause of all other clusters.
+            boolean given = trials.settings().has(Settings.LATENCY_RATE) || trials.settings().has(Settings.CLIENT_RATE);
+            return Math.max(share, (long) ((FULL_WRITES + 1) * Trials.SECOND / Math.max(given ? 0 : 1, rate(trials))));
         }
         // Deployments are tested with slow clients, which would send only three writes in that time.
         long enough = (long) Math.min(MAX_WINDOW, MIN_WRITES * Trials.SECOND / rate(trials));

@@ -97,7 +97,7 @@ final class DescribedWatch implements Watch {
         told.clock(clock.offset(), clock.error() + Math.max(gap, stamps));
     }
 
-    /** Polls are a large part of a cluster's CPU load, and long timeouts do not need frequent ones. */
+    /** Long timeouts do not need frequent polls. */
     private long interval(Poll poll) {
         long timeout = cluster.names.timeouts().or(() -> cluster.system().timing().map(Timing::usual))
                 .map(Timeouts::least).orElse(0L);
@@ -172,10 +172,12 @@ final class DescribedWatch implements Watch {
             while (!cluster.system().roles().polls().isEmpty() && (responded && !process.ending() || process.alive())) {
                 for (Poll poll : cluster.system().roles().polls()) {
                     long begun = System.nanoTime();
-                    Optional<HttpAnswer> response = cluster.ask(node, poll, POLL_WITHIN);
-                    responded = response.isPresent();
-                    response.flatMap(answer -> poll.leader().map(answer::text))
-                            .ifPresent(leader -> story.polled(cluster.named(leader), System.nanoTime()));
+                    if (!responded || story.needsPoll()) {
+                        Optional<HttpAnswer> response = cluster.ask(node, poll, POLL_WITHIN);
+                        responded = response.isPresent();
+                        response.flatMap(answer -> poll.leader().map(answer::text))
+                                .ifPresent(leader -> story.polled(cluster.named(leader), System.nanoTime()));
+                    }
                     Thread.sleep(Math.max(1, (interval(poll) - (System.nanoTime() - begun)) / 1_000_000));
                 }
             }

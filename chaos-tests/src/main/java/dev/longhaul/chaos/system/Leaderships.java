@@ -1,5 +1,6 @@
 package dev.longhaul.chaos.system;
 
+import java.util.Set;
 import java.util.Map;
 import java.util.OptionalLong;
 import java.util.concurrent.ConcurrentHashMap;
@@ -45,6 +46,11 @@ final class Leaderships {
     /** The node has become leader. */
     void won(int node, long term) {
         terms.merge(node, term, Math::max);
+    }
+
+    /** Returns the nodes that have been leader. */
+    Set<Integer> winners() {
+        return terms.keySet();
     }
 
     /** The latest term that a node has led, as far as its log has been read. */

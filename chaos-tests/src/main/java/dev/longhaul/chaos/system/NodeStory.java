@@ -81,12 +81,23 @@ final class NodeStory {
 
     /** It has named another node as the one that leads; -1 for none. */
     synchronized void polled(int named, long at) {
+        if (isNews(named)) {
+            long won = leaderships.term(named).orElseThrow();
+            term = Math.max(term, won);
+            follows(named, won, at);
+        }
+    }
+
+    /** Returns whether any answer to a poll could change what is known of this node. */
+    synchronized boolean needsPoll() {
+        return leaderships.winners().stream().anyMatch(this::isNews);
+    }
+
+    private boolean isNews(int named) {
         OptionalLong won = leaderships.term(named);
         boolean ledBriefly = leaderships.areCounted() && leaderships.term(node).orElse(0) == term;
-        if (named != node && leader != node && won.isPresent() && (won.getAsLong() >= term || ledBriefly)) {
-            term = Math.max(term, won.getAsLong());
-            follows(named, won.getAsLong(), at);
-        }
+        return named != node && leader != node && won.isPresent() && (won.getAsLong() >= term || ledBriefly)
+                && (named != leader || won.getAsLong() != leaderTerm);
     }
 
     private void follows(int named, long inTerm, long at) {

@@ -29,6 +29,7 @@ final class Client {
     /** Netty rounds timers up to whole milliseconds. That slack is ours, so it must not count as latency. */
     private static final long TIMER_SLACK = 2_000_000;
     private static final int THROTTLE = 10;
+    private static final long MAX_SEARCH_PAUSE = 100_000_000;
 
     private final LoadSite site;
     private final ClientSite mine;
@@ -39,6 +40,7 @@ final class Client {
     private final Processes processes;
     private final NodeChooser aim;
     private final Map<String, Long> newest;
+    private final Set<String> written;
     private final Deque<ClientOperation> waiting = new ArrayDeque<>();
     private final Set<ClientOperation> open = new LinkedHashSet<>();
     private final long interval;
@@ -53,11 +55,13 @@ final class Client {
     /**
      * @param firstStart intended start of the first operation, ns since the run's origin
      * @param newest the greatest acknowledged version of each key; all clients of the load share it
+     * @param written the keys that any client of the load has tried to write
      */
     Client(int number, LoadSite site, Workload workload, Transport.Maker transports, OperationPlan plan,
             ClientTally tally,
-            long firstStart, Map<String, Long> newest) {
+            long firstStart, Map<String, Long> newest, Set<String> written) {
         this.newest = newest;
+        this.written = written;
         this.site = site;
         mine = site.clients().get(number);
         this.workload = workload;
@@ -69,7 +73,12 @@ final class Client {
         // A load balancer closes idle connections, which is no reason to leave it.
         transport = transports.of(number, mine.fixed() ? node -> {} : this::lost);
         aim = NodeChooser.of(site, number, transport,
-                new NodeChooser.Search(Scouts.PAUSE, LeaderAim.AVOID, transport::full), this::dispatchWaiting);
+                new NodeChooser.Search(searchPause(), LeaderAim.AVOID, transport::full), this::dispatchWaiting);
+    }
+
+    /** At full speed, a slow client would send a product far more status requests than operations. */
+    private long searchPause() {
+        return site.patient() ? Math.max(Scouts.PAUSE, Math.min(MAX_SEARCH_PAUSE, interval / 2)) : Scouts.PAUSE;
     }
 
     void start() {
@@ -97,6 +106,10 @@ final class Client {
     void readBack(Runnable quiet) {
         long now = transport.now();
         for (int key = 0; key < workload.keys(); key++) {
+            // A burst of reads of unused keys proves nothing, and can overload a slow product.
+            if (site.patient() && !written.contains(plan.key(key))) {
+                continue;
+            }
             ClientOperation op = plan.read(key, now, site.trial().get(), processes.take());
             op.last = true;
             issue(op);
@@ -145,6 +158,9 @@ final class Client {
     private void issue(ClientOperation op) {
         open.add(op);
         tally.started();
+        if (op.writes()) {
+            written.add(op.key);
+        }
         op.leader = site.leader().getAsInt();
         site.history()
                 .accept(new Invocation(op.start, site.cluster(), op.trial, mine.region(), op.process, name(op),

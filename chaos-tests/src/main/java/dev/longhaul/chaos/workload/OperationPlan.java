@@ -106,14 +106,18 @@ final class OperationPlan {
         return new What(next, key, holder, next == Type.ACQUIRE ? holder : "", seen.version());
     }
 
+    String key(int number) {
+        return workload.keyPrefix() + number;
+    }
+
     /** A read through the log of the key of this number. */
     ClientOperation read(int key, long start, String trial, int process) {
-        return new ClientOperation(what(Share.GET, workload.keyPrefix() + key), issued++, start, trial, process);
+        return new ClientOperation(what(Share.GET, key(key)), issued++, start, trial, process);
     }
 
     /** A write of the key of this number. */
     ClientOperation write(int key, long start, String trial, int process) {
-        return new ClientOperation(what(Share.PUT, workload.keyPrefix() + key), issued++, start, trial, process);
+        return new ClientOperation(what(Share.PUT, key(key)), issued++, start, trial, process);
     }
 
     /** Told of each operation that has ended, and of its last answer. */

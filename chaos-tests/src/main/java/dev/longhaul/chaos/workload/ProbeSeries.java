@@ -26,7 +26,6 @@ final class ProbeSeries {
     private final Consumer<Probe> sink;
     private final NavigableMap<Long, Probe> recent = new TreeMap<>();
     private volatile long lastServed = -1;
-    private volatile boolean suspended;
     private volatile double speed = 1;
     private long due;
     private long issued;
@@ -60,10 +59,6 @@ final class ProbeSeries {
         return List.copyOf(recent.tailMap(time).values());
     }
 
-    void suspend(boolean on) {
-        suspended = on;
-    }
-
     void accelerate(double factor) {
         speed = factor;
     }
@@ -80,16 +75,13 @@ final class ProbeSeries {
         if (whenDrained != null) {
             return;
         }
-        if (!suspended || latestFailed()) {
-            sendNext();
-        }
+        sendNext();
         // A system that fails or is slow gets no extra load, which could prolong its outage.
         boolean healthy = client.now() - lastServed < PROMPT && !latestFailed();
         due += Math.round(plan.interval() / 2 / (healthy ? speed : 1));
         client.schedule(due - client.now(), this::issue);
     }
 
-    /** An outage must be followed to its end, or it would seem to last for the whole suspension. */
     private synchronized boolean latestFailed() {
         return recent.descendingMap().values().stream().limit(2)
                 .anyMatch(probe -> probe.result() == Result.FAILED && probe.end() != Probes.OPEN);

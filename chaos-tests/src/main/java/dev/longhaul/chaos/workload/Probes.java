@@ -59,9 +59,9 @@ public final class Probes {
             return Math.round(1e9 / rate);
         }
 
-        /** Returns the concurrency of each region's read-back. Systems with costly requests have a low rate. */
+        /** Returns the concurrency of each region's read-back. More could overload a system that needs a low rate. */
         int readers() {
-            return (int) Math.min(32, Math.max(4, rate * rate));
+            return (int) Math.min(32, Math.max(1, rate * rate));
         }
     }
 
@@ -120,11 +120,6 @@ public final class Probes {
     /** Multiplies the rate of some regions for as long as their probes succeed promptly. */
     public void accelerate(Predicate<String> regions, double factor) {
         series.stream().filter(one -> regions.test(one.region())).forEach(one -> one.accelerate(factor));
-    }
-
-    /** While suspended, a region sends probes only if its latest write or read has failed. */
-    public void suspend(boolean on) {
-        series.forEach(region -> region.suspend(on));
     }
 
     /** Returns the regions with a successful write that was due since a time, or a read if the probes only read. */

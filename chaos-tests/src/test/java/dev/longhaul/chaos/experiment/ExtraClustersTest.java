@@ -57,25 +57,25 @@ class ExtraClustersTest {
     @Test
     void lateLinksPauseClustersEvenIfTheCpusAreIdle() {
         after(20, 5);
-        lag = new Lag(200_000, 6_000_000);
+        lag = new Lag(200_000, 26_000_000);
 
         assertThat(after(10, 5)).isEqualTo(1);
     }
 
     @Test
-    void clustersMayAddOneMillisecondToTheLowestMedianLag() {
+    void clustersMayAddThreeMillisecondsToTheLowestMedianLag() {
         lag = new Lag(600_000, 1_000_000);
         after(1, 5);
-        lag = new Lag(1_600_000, 3_000_000);
+        lag = new Lag(3_600_000, 9_000_000);
         assertThat(after(20, 5)).isEqualTo(5);
 
-        lag = new Lag(1_700_000, 3_000_000);
+        lag = new Lag(3_700_000, 9_000_000);
         assertThat(after(20, 5)).isEqualTo(1);
     }
 
     @Test
     void aHostThatIsLateFromTheStartGetsNoExtraCluster() {
-        lag = new Lag(2_100_000, 3_000_000);
+        lag = new Lag(4_100_000, 9_000_000);
 
         assertThat(after(20, 5)).isEqualTo(1);
     }

@@ -1,5 +1,6 @@
 package dev.longhaul.chaos.experiment;
 
+import static org.assertj.core.api.Assertions.withinPercentage;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.longhaul.chaos.scenario.Plan;
@@ -75,6 +76,8 @@ class ProgressLinesTest {
                 false);
 
         TrialQueue first = queues.get(0);
+        double rest = (double) (queues.get(1).demand().total() + queues.get(2).demand().total())
+                / first.demand().total();
         while (first.hasTrial(Allowance.unlimited(0))) {
             TrialQueue.Entry entry = first.poll(Allowance.unlimited(0), OptionalInt.empty(), OptionalInt.empty())
                     .orElseThrow();
@@ -82,7 +85,7 @@ class ProgressLinesTest {
         }
 
         // One of three configurations took an hour.
-        assertThat(Duration.ofNanos(unlimited.at(later).left())).isCloseTo(Duration.ofHours(2), Duration.ofMinutes(5));
+        assertThat(unlimited.at(later).left() / 3600e9).isCloseTo(rest, withinPercentage(15));
         assertThat(limited.at(later).text()).endsWith(", 30:00 left");
     }
 

@@ -260,4 +260,24 @@ class SchedulerTest {
         assertThat(Scheduler.queues(plan, true)).extracting(queue -> queue.plan().cell().label()).containsExactly(
                 "three-az 800-1200", "three-az 150-300", "three-az 50-100", "three-az 150-300 protection=none");
     }
+
+    @Test
+    void clustersThatShareTheCpusMeasureWriteLatencyLast() throws Exception {
+        AtomicLong time = new AtomicLong();
+        ClusterLimit limit = ClusterLimit.fixed(2).plus(new ExtraClusters(2,
+                () -> new CpuTicks(time.get(), time.get(), 0, 0), since -> lag, time::get, line -> {}));
+        AtomicInteger opened = new AtomicInteger();
+        AtomicInteger closed = new AtomicInteger();
+        run(new RunProperties(Map.of("systems", "etcd,openbao", "suites", "TimeToLeader,WriteLatency", "trials", "2"))
+                .decision(1), limit, slot -> {
+                    int number = opened.incrementAndGet();
+                    // The first cluster runs all that it can while the second has yet to begin.
+                    await().until(() -> opened.get() >= 2 && (number == 1 || closed.get() > 0));
+                    drain(slot);
+                    closed.incrementAndGet();
+                });
+
+        assertThat(finished).hasSize(18);
+        assertThat(finished.subList(0, 7)).doesNotContain(TrialKind.WRITES);
+    }
 }

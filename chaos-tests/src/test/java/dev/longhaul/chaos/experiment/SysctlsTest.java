@@ -121,8 +121,8 @@ class SysctlsTest {
         RunHeader later = header("systems", "etcd");
         RunHeader first = withKernel(later, Map.of("version", "5.15", "tcp_retries2", "15"));
 
-        RunHeader both = new EarlierTrials(folder, first, 0, 0, 0, List.of()).with(later);
-        RunHeader three = new EarlierTrials(folder, both, 0, 0, 0, List.of()).with(later);
+        RunHeader both = new EarlierTrials(folder, first, 0, 0, 0, List.of(), List.of()).with(later);
+        RunHeader three = new EarlierTrials(folder, both, 0, 0, 0, List.of(), List.of()).with(later);
 
         assertThat(three.systems().get(0).kernel()).isEqualTo(Map.of("version", "5.15, 6.1", "tcp_retries2", "15"));
     }

@@ -146,4 +146,20 @@ class NodeStoryTest {
 
         assertEquals(List.of(new RoleChanged(90, "c", "", 1, Role.Follower, 4)), events);
     }
+
+    @Test
+    void onlyANodeThatHasYetToFollowTheLatestLeaderIsPolled() {
+        NodeStory follower = story(0);
+        NodeStory leader = story(1);
+        assertEquals(false, follower.needsPoll());
+
+        leader.logged(role(Role.Leader, 4, 1), 10);
+        assertEquals(List.of(true, false), List.of(follower.needsPoll(), leader.needsPoll()));
+
+        follower.polled(1, 20);
+        assertEquals(false, follower.needsPoll());
+
+        leader.logged(role(Role.Leader, 5, 1), 30);
+        assertEquals(true, follower.needsPoll());
+    }
 }

@@ -437,4 +437,22 @@ class ClientGroupTest {
         nodes.runTo(10 * SECOND);
         assertEquals(before, history.size());
     }
+
+    @Test
+    void aProductsFinalReadsCoverExactlyTheWrittenKeys() {
+        patient = true;
+        nodes.behaviour = this::healthy;
+        ClientGroup group = start(2, puts(1).onKeys(100));
+        nodes.runTo(5 * SECOND + SECOND / 100);
+        group.stop(() -> {});
+        nodes.runTo(6 * SECOND);
+        List<String> written = history.stream().map(Operation::key).distinct().sorted().toList();
+        history.clear();
+
+        group.readBack(() -> {});
+        nodes.runTo(7 * SECOND);
+
+        assertFalse(written.isEmpty());
+        assertEquals(written, history.stream().map(Operation::key).sorted().toList());
+    }
 }

@@ -194,15 +194,4 @@ class ReadBackTest {
         readsFail = true;
         assertThat(check(probes.readAllBack(SECOND)).undecided()).isEqualTo(30);
     }
-
-    @Test
-    void suspendedProbesStillFollowAnOutageToItsEnd() {
-        readsFail = true;
-        probe(1, true);
-        probes.suspend(true);
-        runWhile(() -> now < 3 * SECOND);
-        readsFail = false;
-        runWhile(() -> now < 9 * SECOND);
-        assertThat(recorded).last().matches(probe -> probe.result() == Result.OK && probe.t() / SECOND == 3);
-    }
 }

@@ -93,8 +93,7 @@ public record Ranking(String topology, List<Assessment> products, List<Assessmen
             return passing.stream().filter(one -> one == fastest(passing, conditions(one))).toList();
         }
         return passing.stream()
-                .filter(one -> !clearlyShorter(fastest(passing, conditions(one)).rankedDowntime(),
-                        one.rankedDowntime()))
+                .filter(one -> !clearlyShorter(fastest(passing, conditions(one)), one))
                 .toList();
     }
 
@@ -122,10 +121,13 @@ public record Ranking(String topology, List<Assessment> products, List<Assessmen
                 && timed.stream().map(cell -> cell.timeouts().min()).distinct().count() > 1;
     }
 
-    private static boolean clearlyShorter(Sample first, Sample second) {
+    private static boolean clearlyShorter(Assessment one, Assessment other) {
+        Sample first = one.rankedDowntime();
+        Sample second = other.rankedDowntime();
         if (first.isEmpty() || second.isEmpty()) {
             return !first.isEmpty();
         }
-        return new MedianDifference(first, second).clear();
+        return new MedianDifference(first, second,
+                one.figures().disruptions().biasAgainst(other.figures().disruptions())).clear();
     }
 }

@@ -45,6 +45,11 @@ public record Disruptions(List<Downtime> trials, List<Timeline> timelines) {
         return probed().mapToLong(Downtime::interval).max().orElse(0);
     }
 
+    /** Returns by how many nanoseconds the two resolutions alone can make equal downtimes differ. */
+    public long biasAgainst(Disruptions other) {
+        return interval() == 0 || other.interval() == 0 ? 0 : Math.abs(interval() - other.interval());
+    }
+
     /** Returns the outages of all regions that have one of these causes, the longest first. */
     public List<Outage> outages(Cause.Type... causes) {
         return timelines.stream().flatMap(timeline -> timeline.outages().stream())

@@ -10,11 +10,17 @@ import org.apiguardian.api.API;
  *
  * @param shorter not empty
  * @param longer not empty
+ * @param bias the nanoseconds that different resolutions of the samples can add to the difference, or hide
  */
 @API(status = API.Status.INTERNAL)
-public record MedianDifference(Sample shorter, Sample longer) {
+public record MedianDifference(Sample shorter, Sample longer, long bias) {
     /** Without a confidence interval, a smaller ratio of two medians does not count as a difference. */
     private static final double CLEAR_LEAD = 1.25;
+
+    /** Compares samples of the same resolution. */
+    public MedianDifference(Sample shorter, Sample longer) {
+        this(shorter, longer, 0);
+    }
 
     /** Returns the difference in nanoseconds. It is a lower bound if the longer median is one. */
     public long value() {
@@ -27,13 +33,15 @@ public record MedianDifference(Sample shorter, Sample longer) {
         Quantile b = median(longer);
         return Double.isFinite(a.interval().high()) && (b.interval().low() > 0 || b.interval().bounded())
                 ? Optional.of(difference(a.value(), a.interval(), b.value(), b.interval()))
+                        .map(plain -> new Interval(plain.low() - bias, plain.high() + bias))
                 : Optional.empty();
     }
 
     /** Returns whether the interval excludes 0 or, without an interval, whether the samples lie far apart. */
     public boolean clear() {
         return interval().map(interval -> interval.low() > 0).orElseGet(() -> shorter.censoredCount() == 0
-                && LongStream.concat(longer.observed(), longer.censored()).allMatch(time -> time > shorter.longest())
+                && LongStream.concat(longer.observed(), longer.censored())
+                        .allMatch(time -> time > shorter.longest() + bias)
                 && CLEAR_LEAD * median(shorter).value() < median(longer).value());
     }
 

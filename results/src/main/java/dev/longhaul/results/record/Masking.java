@@ -29,9 +29,10 @@ public final class Masking {
     private static final boolean[] FILTER = new boolean[FILTER_SIZE];
     private static final String LONG = "(?![A-Z_]+\\b|\\.?/[a-z/_.-]+(?![\\w+/=]))([\\w+/=.-]{16,})";
     private static final List<Shape> SHAPES = List.of(
-            new Shape("pass secret token key accessor", "(?i:password|passwd|passphrase|secret(?:[_-]?id)?|token"
-                    + "|accessor|(?:api|access|secret|private|master)[_-]?key|(?:unseal|recovery) key \\d{0,3})"
-                    + "\\\\?[\"']? ?[:=] {0,9}\\\\?[\"']?" + LONG),
+            new Shape("pass secret token access apikey api_key api-key private master unseal recovery",
+                    "(?i:password|passwd|passphrase|secret(?:[_-]?id)?|token"
+                            + "|accessor|(?:api|access|secret|private|master)[_-]?key|(?:unseal|recovery) key \\d{0,3})"
+                            + "\\\\?[\"']? ?[:=] {0,9}\\\\?[\"']?" + LONG),
             new Shape("bearer basic", "\\b(?:Bearer|Basic) " + LONG),
             new Shape("://", "://[^\\s:/@\"]*:(?!\\$\\{)([^\\s/,\"]+)@"),
             // The tokens of OpenBao and Vault.

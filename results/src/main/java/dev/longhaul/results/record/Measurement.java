@@ -1,11 +1,13 @@
 package dev.longhaul.results.record;
 
+import java.util.List;
+import java.util.Optional;
 import com.fasterxml.jackson.annotation.JsonSubTypes;
 import com.fasterxml.jackson.annotation.JsonTypeInfo;
 import org.apiguardian.api.API;
 
 /**
- * A summary of an application's requests, or the result of one disturbance. {@code t} is when the measurement
+ * A summary of an application's requests, of one disturbance or of a load check. {@code t} is when the measurement
  * began. All other times are durations in nanoseconds, and rates are requests per second of all regions together.
  */
 @API(status = API.Status.INTERNAL)
@@ -14,7 +16,8 @@ import org.apiguardian.api.API;
         @JsonSubTypes.Type(value = Measurement.LoadStep.class, name = "load_step"),
         @JsonSubTypes.Type(value = Measurement.Expiry.class, name = "expiry"),
         @JsonSubTypes.Type(value = Measurement.Impact.class, name = "impact"),
-        @JsonSubTypes.Type(value = Measurement.Injection.class, name = "injection")})
+        @JsonSubTypes.Type(value = Measurement.Injection.class, name = "injection"),
+        @JsonSubTypes.Type(value = Measurement.SustainedLoad.class, name = "sustained_load")})
 public sealed interface Measurement extends RunLine {
 
     /** The name of the load that has all operations of the mix. */
@@ -119,4 +122,36 @@ public sealed interface Measurement extends RunLine {
      */
     record Injection(long t, String cluster, String trial, long length, DisturbanceKind disturbance, long size,
             boolean election, boolean inferred, long downtime) implements Measurement {}
+
+    /**
+     * The load that a configuration's trials used, as found before them.
+     *
+     * @param leader the leader's region; empty if none is known
+     * @param probeRate of each region, as {@code -Dprobe.rate} counts it
+     * @param clientRate of each region
+     * @param attempts in the order in which they ran
+     */
+    record SustainedLoad(long t, String cluster, String trial, Cell cell, String leader, double probeRate,
+            double clientRate, List<Attempt> attempts) implements Measurement {
+
+        /**
+         * Some seconds at one rate.
+         *
+         * @param served the requests that succeeded in that time, whenever they were sent
+         * @param hostBusy whether the host's CPUs were saturated, so that a failure proves nothing about the product
+         */
+        public record Attempt(double rate, long sent, long served, boolean hostBusy) {
+            private static final double MIN_SERVED = 0.85;
+
+            public boolean sustained() {
+                return served >= MIN_SERVED * sent;
+            }
+        }
+
+        /** Returns the attempt that limited the load; empty if the trials had the default load. */
+        public Optional<Attempt> limit() {
+            return attempts.stream().skip(Math.max(0, attempts.size() - 1)).filter(last -> !last.sustained())
+                    .findFirst();
+        }
+    }
 }

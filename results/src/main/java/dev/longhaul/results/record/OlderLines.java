@@ -30,7 +30,8 @@ final class OlderLines {
     /** Whether lines of this type have had fields added. */
     static boolean concern(Class<?> type) {
         return type == TrialRecord.class || type == TwinRecord.class || type == SimulatedCell.class
-                || type == FaultRecord.class || type == ManualStep.class || type == Probe.class;
+                || type == FaultRecord.class || type == ManualStep.class || type == Probe.class
+                || type == Measurement.class;
     }
 
     /**
@@ -55,7 +56,7 @@ final class OlderLines {
                 older.putIfAbsent("one_way", older.booleanNode(false));
                 older.putIfAbsent("provisional", older.booleanNode(false));
                 noLoss(older, "loss");
-            } else if (!older.has(LostRegion.FIELD)) {
+            } else if (type != Measurement.class && !older.has(LostRegion.FIELD)) {
                 older.putArray(LostRegion.FIELD);
             }
         }

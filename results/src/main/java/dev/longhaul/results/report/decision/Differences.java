@@ -49,7 +49,8 @@ final class Differences {
         }
 
         MedianDifference difference() {
-            return new MedianDifference(shorter.downtime(), longer.downtime());
+            return new MedianDifference(shorter.downtime(), longer.downtime(),
+                    shorter.product.figures().disruptions().biasAgainst(longer.product.figures().disruptions()));
         }
 
         String amount() {

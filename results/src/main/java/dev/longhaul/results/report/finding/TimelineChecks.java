@@ -1,5 +1,6 @@
 package dev.longhaul.results.report.finding;
 
+import dev.longhaul.results.report.page.LoadText;
 import dev.longhaul.results.report.page.TimelineText;
 import java.util.List;
 import java.util.Optional;
@@ -11,6 +12,7 @@ final class TimelineChecks {
 
     static List<Check> of(Subject subject) {
         TimelineText text = new TimelineText(subject.facts(), subject.cell());
+        LoadText load = new LoadText(subject.facts(), subject.cell());
         long trials = subject.assessment().figures().disruptions().probed().count();
         return List.of(
                 check("outage-after-heal", trials, text.afterHeal(), "Outage after the heal",
@@ -20,7 +22,9 @@ final class TimelineChecks {
                 check("degraded-latency", trials, text.degraded(), "Degraded latency",
                         "Look for a cold cache or a backlog, and allow for this latency in the clients’ timeouts."),
                 check("background-errors", trials, text.background(), "Requests fail without a fault",
-                        "Check the system’s rate limits and the clients’ timeout, or lower -Dprobe.rate."));
+                        "Check the system’s rate limits and the clients’ timeout, or lower -Dprobe.rate."),
+                check("low-capacity", load.conclusive(), load.finding(), "Overloaded by a light load",
+                        "Keep the leader near its storage, or size the load for the worst region."));
     }
 
     private static Check check(String name, long trials, Optional<String> evidence, String title, String remedy) {

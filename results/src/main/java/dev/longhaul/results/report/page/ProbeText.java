@@ -75,7 +75,9 @@ public final class ProbeText {
     /** Returns sentences about what the run could and could not detect. */
     public static String limits(Facts facts) {
         List<FigureSet> all = facts.analysis.cells().stream().map(one -> facts.figures(one.cell())).toList();
-        long interval = all.stream().mapToLong(figures -> figures.disruptions().interval()).max().orElse(0);
+        LongSummaryStatistics intervals = all.stream().mapToLong(figures -> figures.disruptions().interval())
+                .filter(nanos -> nanos > 0).summaryStatistics();
+        long interval = Math.max(0, intervals.getMax());
         long unchecked = all.stream().mapToLong(figures -> figures.lossCoverage().unchecked()).sum();
         long skipped = facts.analysis.run().probes().stream().filter(probe -> probe.result() == Probe.Result.SKIPPED)
                 .count();
@@ -83,7 +85,9 @@ public final class ProbeText {
                 .count();
         List<String> sentences = new ArrayList<>();
         if (interval > 0) {
-            sentences.add("Probes measure downtime with a resolution of " + Numbers.duration(interval)
+            String finest = Numbers.duration(intervals.getMin());
+            sentences.add("Probes measure downtime with a resolution of "
+                    + (finest.equals(Numbers.duration(interval)) ? "" : finest + " to ") + Numbers.duration(interval)
                     + ". They detect an outage of a tenth of the keys if it lasts "
                     + Numbers.duration(PartialOutage.PROBES_TO_DETECT * interval) + ".");
         }

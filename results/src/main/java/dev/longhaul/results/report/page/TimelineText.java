@@ -30,7 +30,8 @@ public record TimelineText(Facts facts, Cell cell) {
     public static List<String> warnings(Facts facts) {
         return facts.featured().stream().map(one -> new TimelineText(facts, one.cell()))
                 .flatMap(text -> Stream.of(text.afterHeal(), text.unexplained(), text.discarded(), text.degraded(),
-                        text.background(), text.missedLeader()).flatMap(Optional::stream)
+                        text.background(), text.missedLeader(), new LoadText(facts, text.cell).warning())
+                        .flatMap(Optional::stream)
                         .map(sentence -> facts.analysis.cells().size() > 1
                                 ? facts.label(text.cell) + ": " + sentence
                                 : sentence))

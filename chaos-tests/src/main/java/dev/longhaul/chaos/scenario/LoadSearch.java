@@ -1,0 +1,137 @@
+package dev.longhaul.chaos.scenario;
+
+import dev.longhaul.chaos.cluster.Cluster;
+import dev.longhaul.chaos.workload.CpuTicks;
+import dev.longhaul.chaos.workload.Load;
+import dev.longhaul.chaos.workload.LoadReport;
+import dev.longhaul.chaos.workload.Workload;
+import dev.longhaul.regions.LinkId;
+import dev.longhaul.regions.NodeRole;
+import dev.longhaul.regions.World;
+import dev.longhaul.results.record.Cell;
+import dev.longhaul.results.record.Measurement.LoadStep;
+import dev.longhaul.results.record.Measurement.SustainedLoad;
+import dev.longhaul.results.record.Measurement.SustainedLoad.Attempt;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.OptionalInt;
+import java.util.function.BooleanSupplier;
+import java.util.function.Supplier;
+import org.apiguardian.api.API;
+
+/**
+ * Finds the highest {@link LoadLevel} that a product sustains with its leader in the worst region. Any failover can put
+ * the leader there, and an overload would then count as downtime.
+ */
+@API(status = API.Status.INTERNAL)
+public final class LoadSearch {
+    private static final long FIRST_WINDOW = 3 * Trials.SECOND;
+    private static final long MIN_WINDOW = 6 * Trials.SECOND;
+    private static final int MIN_REQUESTS = 60;
+    /** Trials also read writes back and probe recoveries, so an attempt sends this multiple of a level's rate. */
+    private static final double HEADROOM = 1.5;
+    /** The lowest level gets further attempts, because the backlog of the first overload may still be draining. */
+    private static final int ATTEMPTS_AT_LOWEST = 3;
+    private static final long MAX_MOVE = 120 * Trials.SECOND;
+    /** Like the probes, the requests rarely meet on one key. */
+    private static final int KEYS = 1000;
+
+    private final Cluster cluster;
+    private final Trials trials;
+    private final HostReservation host;
+    private final Supplier<CpuTicks> cpu;
+    private final List<Attempt> attempts = new ArrayList<>();
+
+    public LoadSearch(Cluster cluster, Trials trials, HostReservation host, Supplier<CpuTicks> cpu) {
+        this.cluster = cluster;
+        this.trials = trials;
+        this.host = host;
+        this.cpu = cpu;
+    }
+
+    /**
+     * Tries to move the leader to the worst region, and returns whether the cluster is still usable.
+     *
+     * @param needless ends the attempts, once another cluster has got there first
+     */
+    public boolean placeLeader(long deadline, BooleanSupplier needless) {
+        return !trials.rotatesLeader() || LeaderPlacement.betweenTrials(cluster, trials, worstLeaders(),
+                Math.min(deadline, cluster.now() + MAX_MOVE), needless) != LeaderPlacement.Result.DAMAGED;
+    }
+
+    /** The worst region is the farthest from the database if Longhaul places one, and else from a quorum. */
+    private List<Integer> worstLeaders() {
+        World world = cluster.world();
+        int database = cluster.placement().map(placed -> world.nodes().indexOf(placed.region())).orElse(-1);
+        List<Integer> voters = world.nodesWith(NodeRole.VOTER);
+        int worst = voters.stream().max(Comparator.comparingLong(node -> database < 0
+                ? world.commitBound(node)
+                : node == database ? 0 : world.roundTrip(LinkId.nodes(node, database)))).orElseThrow();
+        return voters.stream().filter(node -> world.nodes().get(node).equals(world.nodes().get(worst))).toList();
+    }
+
+    /** Tries the default load. Only if that fails does it work upward from the lowest level, on an idle host. */
+    public SustainedLoad run(Cell cell) {
+        long begun = cluster.now();
+        new TrialSteps(cluster, trials, begun).warm();
+        OptionalInt leader = cluster.view().recognisedLeader();
+        List<LoadLevel> levels = LoadLevel.choices(trials);
+        LoadLevel chosen = levels.get(levels.size() - 1);
+        if (!sustains(chosen, FIRST_WINDOW)) {
+            host.request();
+            try {
+                WritesTrial.awaitIdleHost(cluster, host, new TrialSteps(cluster, trials, begun), 0);
+                chosen = ascend(levels);
+            } finally {
+                host.release();
+            }
+        }
+        return new SustainedLoad(begun, cluster.id(), "", cell,
+                leader.isPresent() ? cluster.world().nodes().get(leader.getAsInt()) : "", chosen.probeRate(),
+                chosen.clientRate(), List.copyOf(attempts));
+    }
+
+    private LoadLevel ascend(List<LoadLevel> levels) {
+        int passed = 0;
+        for (int failures = 0; passed < levels.size() && failures < (passed == 0 ? ATTEMPTS_AT_LOWEST : 1);) {
+            LoadLevel level = levels.get(passed);
+            if (sustains(level, Math.max(MIN_WINDOW, (long) (MIN_REQUESTS * Trials.SECOND / total(level))))) {
+                passed++;
+                failures = 0;
+            } else {
+                failures++;
+            }
+        }
+        return levels.get(Math.max(0, passed - 1));
+    }
+
+    private double total(LoadLevel level) {
+        return HEADROOM * level.requestRate() * cluster.world().clients().size();
+    }
+
+    /** After the warm-up, a system that keeps up answers as many requests as arrive, however long each takes. */
+    private boolean sustains(LoadLevel level, long window) {
+        Load load = cluster
+                .start(Workload.mixed(HEADROOM * level.requestRate(), "load" + attempts.size() + "-").onKeys(KEYS)
+                        .withOpTimeout(trials.workload().opTimeout()));
+        try {
+            cluster.await(cluster.now() + window, view -> load.everyClientAcknowledgedSince(0));
+            cluster.advanceTo(cluster.now() + window / 2);
+            LoadReport before = load.report();
+            CpuTicks ticks = cpu.get();
+            cluster.advanceTo(cluster.now() + window);
+            LoadReport after = load.report();
+            attempts.add(new Attempt(total(level), after.started() - before.started(),
+                    after.acknowledged() - before.acknowledged(), isBusy(cpu.get().since(ticks))));
+        } finally {
+            load.close();
+        }
+        return attempts.get(attempts.size() - 1).sustained();
+    }
+
+    /** Without {@code /proc}, there are no ticks. */
+    private static boolean isBusy(CpuTicks spent) {
+        return spent.total() > 0 && spent.busy() > LoadStep.SATURATED;
+    }
+}

@@ -1,0 +1,132 @@
+package dev.longhaul.chaos.calibration;
+
+import dev.longhaul.regions.World;
+import dev.longhaul.chaos.Schemas;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.longhaul.chaos.random.Streams;
+import dev.longhaul.chaos.scenario.LoadLevel;
+import dev.longhaul.chaos.scenario.LoadSearch;
+import dev.longhaul.chaos.scenario.HostReservation;
+import dev.longhaul.chaos.scenario.Plan;
+import dev.longhaul.chaos.scenario.RunConfig;
+import dev.longhaul.chaos.scenario.RunProperties;
+import dev.longhaul.chaos.scenario.TrialResult;
+import dev.longhaul.chaos.scenario.Trials;
+import dev.longhaul.chaos.workload.CpuTicks;
+import dev.longhaul.chaos.workload.Workload;
+import dev.longhaul.results.measure.Analysis;
+import dev.longhaul.results.record.Measurement.SustainedLoad;
+import dev.longhaul.results.record.RunReader;
+import dev.longhaul.results.record.RunWriter;
+import dev.longhaul.results.record.TrialKind;
+import dev.longhaul.results.report.finding.FindingList;
+import dev.longhaul.results.report.page.Facts;
+import dev.longhaul.results.report.page.TimelineText;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** Searches for the load of a store with a planted capacity, and then measures a planted outage at that load. */
+class LoadSearchTest {
+    private static final long SECOND = Plant.SECOND;
+    private static final long OUTAGE = 8 * SECOND;
+
+    @TempDir
+    private Path folder;
+    private final Map<String, String> given = new HashMap<>(Map.of("systems", "etcd", "watch", "1s"));
+    private double hostLoad = 0.1;
+    private Facts facts;
+
+    private Plan.CellPlan plan() {
+        return Plan.of(new RunProperties(given).decision(1)).cells().get(0);
+    }
+
+    private SustainedLoad search(long capacity) throws IOException {
+        RunConfig config = new RunProperties(given).decision(1);
+        VirtualCase spec = new VirtualCase(1, new Plant(Behavior.DOWN, Plant.Symptom.ERROR, OUTAGE, 0, 0),
+                VirtualCase.Style.LEADER, "us-eu-ap", TrialKind.KILL, false, Workload.Kind.MIXED, 1);
+        Plan.CellPlan plan = plan();
+        Trials planned = plan.in(spec.world());
+        SustainedLoad found;
+        try (RunWriter writer = new RunWriter(folder.resolve("run"),
+                spec.header(plan.cell(), Map.of(TrialKind.KILL, 1), config.objectives()));
+                VirtualCluster cluster = new VirtualCluster(spec, writer::accept, line -> {})) {
+            cluster.plant(capacity, 3600, hostLoad);
+            found = new LoadSearch(cluster, planned, HostReservation.NONE,
+                    () -> new CpuTicks(cluster.now(), (long) (cluster.now() * (1 - hostLoad)), 0, 0)).run(plan.cell());
+            writer.accept(found);
+            cluster.advanceTo(cluster.now() + 10 * SECOND);
+            Trials trials = new LoadLevel(found.probeRate(), found.clientRate()).applyTo(planned);
+            cluster.trial("t1");
+            TrialResult result = trials.fault(TrialKind.KILL, "t1").run(cluster, new Streams(1));
+            result.faults(cluster, "t1").forEach(writer::accept);
+            writer.accept(result.record(cluster, "t1", plan.cell(), TrialKind.KILL, List.of(), 1, OUTAGE));
+        }
+        Schemas.check("measurements", folder.resolve("run/measurements.ndjson"));
+        facts = new Facts(Analysis.of(RunReader.read(folder.resolve("run"))));
+        return found;
+    }
+
+    private List<String> findings() {
+        return FindingList.of(facts, Optional.empty()).entries().stream().map(FindingList.Entry::finding)
+                .filter(finding -> finding.id().endsWith("/low-capacity")).map(finding -> finding.evidence()).toList();
+    }
+
+    @ParameterizedTest
+    @CsvSource({"0, 5, 5", "200, 5, 5", "50, 2, 1", "25, 2, 1", "15, 1, 0.2", "10, 1, 0.2", "7, 0.5, 0.1"})
+    void theHighestLoadWithinTheCapacityIsChosen(long capacity, double probes, double clients) throws IOException {
+        SustainedLoad found = search(capacity);
+
+        assertThat(new LoadLevel(found.probeRate(), found.clientRate())).isEqualTo(new LoadLevel(probes, clients));
+        assertThat(findings()).hasSize(probes < 5 ? 1 : 0);
+        assertThat(facts.figures(found.cell()).disruptions().interval()).isEqualTo(Math.round(SECOND / probes));
+        assertThat(facts.figures(found.cell()).writeDowntime(TrialKind.KILL).longest())
+                .isBetween(OUTAGE - Math.round(SECOND / probes), OUTAGE + SECOND + Math.round(SECOND / probes));
+    }
+
+    @Test
+    void aStoreThatSustainsNoLoadSaysSo() throws IOException {
+        assertThat(search(1).probeRate()).isEqualTo(0.5);
+        assertThat(findings()).singleElement().asString().contains("at 4.95", "No load passed", "resolution of 2");
+    }
+
+    @Test
+    void aSaturatedHostIsNoFindingAgainstTheProduct() throws IOException {
+        hostLoad = 0.95;
+
+        assertThat(search(30).probeRate()).isEqualTo(2);
+        assertThat(findings()).isEmpty();
+        assertThat(TimelineText.warnings(facts)).anyMatch(warning -> warning.contains("CPUs were saturated"));
+    }
+
+    @Test
+    void aGivenRateIsNeverLowered() throws IOException {
+        given.put("probe.rate", "1");
+        SustainedLoad found = search(15);
+        assertThat(new LoadLevel(found.probeRate(), found.clientRate())).isEqualTo(new LoadLevel(1, 1));
+
+        given.put("client.rate", "7");
+        assertThat(LoadLevel.choices(plan().in(World.load("us-eu-ap")))).containsExactly(new LoadLevel(1, 7));
+    }
+
+    @Test
+    void onlyDecisionRunsWithProbesSearch() {
+        World world = World.load("us-eu-ap");
+        assertThat(LoadLevel.choices(Plan.of(new RunProperties(given).run(1)).cells().get(0).in(world))).hasSize(1);
+
+        given.remove("systems");
+        given.put("deployments", "stretched");
+        assertThat(LoadLevel.choices(plan().in(world))).hasSize(4).endsWith(new LoadLevel(5, 5));
+
+        given.put("probe.rate", "none");
+        assertThat(LoadLevel.choices(plan().in(world))).containsExactly(new LoadLevel(0, 1));
+    }
+}

@@ -1,0 +1,55 @@
+package dev.longhaul.results.report.page;
+
+import dev.longhaul.results.chart.Numbers;
+import dev.longhaul.results.record.Cell;
+import dev.longhaul.results.record.Measurement.SustainedLoad;
+import dev.longhaul.results.record.Measurement.SustainedLoad.Attempt;
+import java.util.Comparator;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.apiguardian.api.API;
+
+/** Says why a configuration's trials had less than the default load. */
+@API(status = API.Status.INTERNAL)
+public record LoadText(Facts facts, Cell cell) {
+    private static final double SECOND = 1e9;
+
+    private Stream<SustainedLoad> searches() {
+        return facts.analysis.run().measurements().stream().filter(SustainedLoad.class::isInstance)
+                .map(SustainedLoad.class::cast).filter(load -> load.cell().equals(cell));
+    }
+
+    /** Each shard of a run has a search of its own. */
+    private Optional<SustainedLoad> lowest() {
+        return searches().filter(load -> load.limit().isPresent())
+                .min(Comparator.comparingDouble(load -> load.limit().orElseThrow().rate()));
+    }
+
+    /** Returns how many searches could have shown a limit of the product. */
+    public long conclusive() {
+        return searches().filter(load -> load.limit().filter(Attempt::hostBusy).isEmpty()).count();
+    }
+
+    /** Returns the sentences about a lowered load, unless the host is to blame. */
+    public Optional<String> finding() {
+        return lowest().filter(load -> !load.limit().orElseThrow().hostBusy()).map(LoadText::describe);
+    }
+
+    /** Returns the sentences about a lowered load. */
+    Optional<String> warning() {
+        return lowest().map(LoadText::describe);
+    }
+
+    private static String describe(SustainedLoad load) {
+        Attempt limit = load.limit().orElseThrow();
+        return (load.leader().isEmpty() ? "Only " : "With the leader in " + load.leader() + ", only ")
+                + limit.served() + " of " + limit.sent() + " requests were served at "
+                + Numbers.significant(limit.rate()) + " a second"
+                + (limit.hostBusy() ? ", while the host's CPUs were saturated" : "")
+                + ". The trials had a lower load, and a resolution of "
+                + Numbers.duration(Math.round(SECOND / load.probeRate())) + "."
+                + (load.attempts().stream().anyMatch(Attempt::sustained)
+                        ? ""
+                        : " No load passed the check, so overload may still lengthen their downtime.");
+    }
+}
