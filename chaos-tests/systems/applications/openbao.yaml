@@ -101,7 +101,7 @@ renewal: renew
 
 # From client.go and lifetime_watcher.go of github.com/openbao/openbao/api/v2 2.7.1. Those of
 # github.com/hashicorp/vault/api 1.23.0 have the same values.
-client: {timeout: 60 s, retries: 2, backoff: "linear:1s..1.5s", renewAfter: 73 %}
+client: {timeout: 60 s, retries: 2, backoff: "linear:1s..1.5s", renewAfter: 73 %, retryOn: [412, 429, 503]}
 
 # This level still logs the candidacies, but no requests.
 quietLogs: {from: log_level = "trace", to: log_level = "debug"}

@@ -18,18 +18,20 @@ import org.apiguardian.api.API;
  * @param sendOnce the operations that are retried only if they cannot have reached a node
  * @param waitForNode whether an attempt that finds no connection is free, as with gRPC's wait-for-ready
  * @param renewAfter the share of its TTL after which a lease is renewed
+ * @param retryOn the HTTP statuses that are retried even as refusals, and whose Retry-After replaces the backoff
  */
 @API(status = API.Status.INTERNAL)
 public record ClientPolicy(long timeout, long attemptTimeout, int retries, Backoff backoff, long lifetime,
         Set<String> sendOnce,
-        boolean waitForNode, double renewAfter) {
+        boolean waitForNode, double renewAfter, Set<Integer> retryOn) {
 
     public static final long UNLIMITED = Long.MAX_VALUE;
     public static final long MAX_TIMEOUT = 300_000_000_000L;
     public static final int MAX_RETRIES = 1000;
+    private static final int TOO_MANY_REQUESTS = 429;
     public static final ClientPolicy DEFAULT = new ClientPolicy(10_000_000_000L, UNLIMITED, 2, Backoff.parse("1s"),
             UNLIMITED,
-            Set.of(), false, 0.5);
+            Set.of(), false, 0.5, Set.of());
     static final ClientPolicy ONCE = of(DEFAULT.timeout, 0);
 
     /** How the pause changes from one retry to the next. */
@@ -76,14 +78,15 @@ public record ClientPolicy(long timeout, long attemptTimeout, int retries, Backo
         }
     }
 
-    /** Returns the default policy with another timeout and number of retries. */
+    /** Returns a policy for Longhaul's own requests, which wait for a rate limit if they have retries. */
     static ClientPolicy of(long timeout, int retries) {
         return new ClientPolicy(timeout, UNLIMITED, retries, DEFAULT.backoff, UNLIMITED, Set.of(), false,
-                DEFAULT.renewAfter);
+                DEFAULT.renewAfter, Set.of(TOO_MANY_REQUESTS));
     }
 
     ClientPolicy onNewConnections() {
-        return new ClientPolicy(timeout, attemptTimeout, retries, backoff, 0, sendOnce, waitForNode, renewAfter);
+        return new ClientPolicy(timeout, attemptTimeout, retries, backoff, 0, sendOnce, waitForNode, renewAfter,
+                retryOn);
     }
 
     /** Describes the policy for a report. */
@@ -94,6 +97,10 @@ public record ClientPolicy(long timeout, long attemptTimeout, int retries, Backo
                 + backoff.growth.name().toLowerCase(Locale.ROOT) + " backoff of " + Numbers.duration(backoff.min)
                 + (backoff.min == backoff.max ? "" : " to " + Numbers.duration(backoff.max))
                 + (lifetime == UNLIMITED ? "" : ", connection lifetime " + Numbers.duration(lifetime))
+                + (retryOn.isEmpty()
+                        ? ""
+                        : retryOn.stream().sorted().map(String::valueOf)
+                                .collect(Collectors.joining("/", ", also after status ", "")))
                 + sendOnce.stream().sorted().map(name -> ", no retry of a sent " + name).collect(Collectors.joining());
     }
 }

@@ -20,6 +20,7 @@ final class Disruption implements RegionClient.Observer {
     private final long slow;
     private final Map<String, OperationGap> gaps = new TreeMap<>();
     private final Set<Request> open = new HashSet<>();
+    private final Map<String, Long> rejected = new TreeMap<>();
     private long fault;
     private long requests;
     private long failed;
@@ -69,6 +70,9 @@ final class Disruption implements RegionClient.Observer {
             hung += request.hung() && !request.unsent() ? 1 : 0;
             requests += request.unsent() ? 0 : 1;
             failed += request.unsent() || request.succeeded() ? 0 : 1;
+            if (request.isRejected()) {
+                rejected.merge(request.status(), 1L, Long::sum);
+            }
         }
     }
 
@@ -154,6 +158,10 @@ final class Disruption implements RegionClient.Observer {
 
     long failed() {
         return failed;
+    }
+
+    Map<String, Long> rejected() {
+        return new TreeMap<>(rejected);
     }
 
     long hung() {

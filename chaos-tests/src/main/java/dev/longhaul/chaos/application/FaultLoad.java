@@ -93,7 +93,7 @@ public final class FaultLoad {
     private CompletableFuture<Void> hold(Region region, int index) {
         return Lease.take(region.client, plan.ttl).thenAccept(lease -> {
             region.leases.add(lease);
-            lease.keepAlive(renewalInterval() * index / LEASES, renewalInterval());
+            lease.hold(plan.grantedTtl, renewalInterval() * index / LEASES, renewalInterval());
         });
     }
 
@@ -182,7 +182,7 @@ public final class FaultLoad {
         return leases(region, budget, needed).thenApply(leases -> new Impact(firstFault, host.site().cluster(),
                 host.site().trial().get(), region.name(), isolated, plan.rate, policy.text(), seen.requests(),
                 seen.failed(), seen.hung(), seen.retries(), budget, needed, backlog, leases, silence, storm,
-                seen.limited() || saturatedSeconds > MAX_SATURATED_SECONDS));
+                seen.limited() || saturatedSeconds > MAX_SATURATED_SECONDS, seen.rejected()));
     }
 
     private long storm(Disruption seen, long healed) {

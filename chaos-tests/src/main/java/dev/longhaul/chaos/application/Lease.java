@@ -6,7 +6,10 @@ import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 
-/** One lease or token. It counts as expired only if the system says so. */
+/**
+ * One lease or token. It has expired if the system says so. A held lease has also expired after a TTL without a
+ * successful renewal, because a real client then gives up its locks even if the system extends the lease.
+ */
 final class Lease {
 
     /** After a renewal has failed with all its retries. */
@@ -20,11 +23,16 @@ final class Lease {
     private long due;
     private long longestDelay;
     private boolean expired;
+    /** When the latest successful renewal was answered. */
+    private long confirmed;
+    private long ttl = Long.MAX_VALUE;
+    private boolean givenUp;
 
     private Lease(Request renewal) {
         client = renewal.client;
         values = renewal.values;
         renewed = renewal.sent();
+        confirmed = client.now();
     }
 
     /** Takes a lease and renews it at once, because some systems set the TTL only then. */
@@ -38,8 +46,13 @@ final class Lease {
                 .thenApply(Lease::new);
     }
 
-    /** Renews the lease after a delay, and then at an interval, until it expires. */
-    void keepAlive(long delay, long interval) {
+    /** Renews the lease after a delay, and then at an interval, until the system reports that it has expired. */
+    void hold(long grantedTtl, long delay, long interval) {
+        ttl = grantedTtl;
+        keepAlive(delay, interval);
+    }
+
+    private void keepAlive(long delay, long interval) {
         client.schedule(delay, () -> {
             due = due == 0 ? client.now() : due;
             renew(client.application().policy()).thenAccept(request -> {
@@ -58,7 +71,11 @@ final class Lease {
         CompletableFuture<Request> ended = new CompletableFuture<>();
         client.request(client.application().renewal().orElseThrow(), policy).with(values).start(request -> {
             expired |= request.answer().kind() == Answer.Kind.ABSENT;
-            renewed = request.succeeded() ? request.sent() : renewed;
+            if (request.succeeded()) {
+                givenUp = isGivenUp();
+                renewed = request.sent();
+                confirmed = client.now();
+            }
             ended.complete(request);
         });
         return ended;
@@ -66,7 +83,10 @@ final class Lease {
 
     /** Asks on a new connection whether the lease is still valid, and returns whether its fate is known. */
     CompletableFuture<Boolean> check() {
-        return expired
+        // The check itself may take long, which must not count against the lease.
+        givenUp = isGivenUp();
+        ttl = Long.MAX_VALUE;
+        return hasExpired()
                 ? CompletableFuture.completedFuture(true)
                 : renew(CHECK).thenApply(one -> one.answer().ofTheKey());
     }
@@ -84,7 +104,11 @@ final class Lease {
         return due == 0 ? 0 : client.now() - due;
     }
 
+    private boolean isGivenUp() {
+        return givenUp || client.now() - confirmed > ttl;
+    }
+
     boolean hasExpired() {
-        return expired;
+        return expired || isGivenUp();
     }
 }

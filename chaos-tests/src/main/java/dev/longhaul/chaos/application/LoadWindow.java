@@ -120,7 +120,7 @@ public final class LoadWindow {
         boolean ours = result != LoadStep.Result.PASSED && late > issued / 100;
         return new LoadStep(from, host.site().cluster(), host.site().trial().get(), load, Math.round(plan.rate),
                 plan.length, requests, plan.limits.p99, plan.limits.errors, cpu,
-                ours ? LoadStep.Result.CLIENT : result);
+                ours ? LoadStep.Result.CLIENT : result, (aborted ? withWarmUp : measured).failures());
     }
 
     private LoadStep.Result result(Requests requests) {

@@ -1,5 +1,6 @@
 package dev.longhaul.chaos.application;
 
+import dev.longhaul.results.record.Measurement;
 import dev.longhaul.chaos.workload.Answer;
 import dev.longhaul.chaos.workload.Belief;
 import dev.longhaul.chaos.workload.Transport;
@@ -103,13 +104,15 @@ final class Request implements Transport.Exchange {
                 client.variables().keep(this, given.body());
             }
             end();
-        } else if (given.kind() == Answer.Kind.REFUSED) {
+        } else if (isRejected()) {
             end();
+        } else if (given.kind() == Answer.Kind.REFUSED) {
+            retry(false, given);
         } else if (client.leave(node, sent, given) && !redirected && given.kind() == Answer.Kind.NOT_LEADER) {
             redirected = true;
             resendAfter(0);
         } else {
-            retry(given.kind() == Answer.Kind.UNKNOWN);
+            retry(given.kind() == Answer.Kind.UNKNOWN, given);
         }
     }
 
@@ -119,7 +122,7 @@ final class Request implements Transport.Exchange {
         client.leave(node, sent, Answer.NONE);
         hung = client.now() - sent > policy.timeout() / 2 && remaining() <= 0;
         if (reached) {
-            retry(true);
+            retry(true, Answer.NONE);
         } else {
             unreached();
         }
@@ -129,15 +132,16 @@ final class Request implements Transport.Exchange {
         if (policy.waitForNode()) {
             resendAfter(RECONNECT_PAUSE);
         } else {
-            retry(false);
+            retry(false, Answer.NONE);
         }
     }
 
-    private void retry(boolean mayHaveRun) {
+    private void retry(boolean mayHaveRun, Answer failure) {
         if (retries >= policy.retries() || mayHaveRun && policy.sendOnce().contains(operation)) {
             end();
         } else {
-            resendAfter(policy.backoff().pause(++retries, client.random().nextDouble()));
+            long backoff = policy.backoff().pause(++retries, client.random().nextDouble());
+            resendAfter(policy.retryOn().contains(failure.httpStatus()) ? failure.retryAfter().orElse(backoff) : backoff);
         }
     }
 
@@ -177,6 +181,18 @@ final class Request implements Transport.Exchange {
         return answer.done() || answer.kind() == Answer.Kind.CONFLICT
                 || answer.kind() == Answer.Kind.ABSENT && !operation.equals(Application.WRITE)
                         && client.application().isPlain(operation);
+    }
+
+    /** Returns whether the latest answer was a refusal that the policy never retries. */
+    boolean isRejected() {
+        return answer.kind() == Answer.Kind.REFUSED && !policy.retryOn().contains(answer.httpStatus());
+    }
+
+    /** Returns the HTTP status of the latest answer, or else a word for its outcome. */
+    String status() {
+        return answer.httpStatus() > 0
+                ? Integer.toString(answer.httpStatus())
+                : answer.kind() == Answer.Kind.REFUSED ? Measurement.REFUSED : Measurement.NO_STATUS;
     }
 
     /** Returns whether the request timed out mostly in one attempt, so that more retries would not have helped. */

@@ -1,5 +1,7 @@
 package dev.longhaul.chaos.application;
 
+import java.util.Map;
+import java.util.TreeMap;
 import dev.longhaul.results.record.Measurement.Requests;
 import org.HdrHistogram.Histogram;
 
@@ -7,13 +9,13 @@ import org.HdrHistogram.Histogram;
 final class Tally {
 
     private final Histogram latencies = new Histogram(3);
-    private long failed;
+    private final Map<String, Long> failures = new TreeMap<>();
 
     void add(Request request) {
         if (request.succeeded()) {
             add(request.age());
         } else if (!request.unsent()) {
-            failed++;
+            failures.merge(request.status(), 1L, Long::sum);
         }
     }
 
@@ -25,7 +27,13 @@ final class Tally {
         return latencies.getMean();
     }
 
+    /** Returns the failed requests by their status. */
+    Map<String, Long> failures() {
+        return new TreeMap<>(failures);
+    }
+
     Requests summary() {
+        long failed = failures.values().stream().mapToLong(Long::longValue).sum();
         return new Requests(latencies.getTotalCount(), failed, latencies.getValueAtPercentile(50),
                 latencies.getValueAtPercentile(99));
     }

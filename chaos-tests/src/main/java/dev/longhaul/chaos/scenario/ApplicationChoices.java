@@ -176,7 +176,7 @@ final class ApplicationChoices {
                         values.find(ATTEMPT_TIMEOUT).orElse(policy.attemptTimeout()),
                         values.find(RETRIES).map(Long::intValue).orElse(policy.retries()),
                         values.find(BACKOFF).orElse(policy.backoff()), values.find(LIFETIME).orElse(policy.lifetime()),
-                        policy.sendOnce(), policy.waitForNode(), policy.renewAfter()),
+                        policy.sendOnce(), policy.waitForNode(), policy.renewAfter(), policy.retryOn()),
                 own.renewal(), own.watch()));
     }
 }

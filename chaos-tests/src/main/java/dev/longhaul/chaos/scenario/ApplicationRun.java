@@ -1,5 +1,6 @@
 package dev.longhaul.chaos.scenario;
 
+import dev.longhaul.results.figure.Capacity;
 import dev.longhaul.chaos.application.Application;
 import dev.longhaul.chaos.application.CapacitySearch;
 import dev.longhaul.chaos.application.ClientHost;
@@ -18,7 +19,6 @@ import dev.longhaul.results.record.RunEvent;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.List;
-import java.util.LongSummaryStatistics;
 import java.util.Map;
 import java.util.OptionalLong;
 import java.util.concurrent.CompletableFuture;
@@ -37,6 +37,8 @@ final class ApplicationRun implements AutoCloseable {
     private static final long MAX_STRETCHED_STEP = 15 * Trials.SECOND;
     /** Under a light load, only a timeout ends the measurement early. */
     private static final LoadWindow.Limits NO_LIMITS = new LoadWindow.Limits(10 * Trials.SECOND, 1);
+    /** The confirmation of a capacity lasts as long as this many steps. */
+    private static final int CONFIRMATION_STEPS = 3;
     private static final long POLL = 20_000_000;
     /** Longer than any task. It keeps a bug from hanging the run. */
     private static final long MAX_WAIT = 1800 * Trials.SECOND;
@@ -111,27 +113,29 @@ final class ApplicationRun implements AutoCloseable {
 
     /** Returns the highest sustained rate of a load, and records each step. */
     long measureCapacity(String load) {
+        long step = settings.get(ApplicationSettings.STEP);
+        return CapacitySearch.run(ApplicationChoices.cap(settings), rate -> step(load, rate, step),
+                rate -> step(load, rate, CONFIRMATION_STEPS * step));
+    }
+
+    private LoadStep step(String load, long rate, long shortest) {
         Map<String, Double> mix = mix(application, load);
         LoadWindow.Limits limits = new LoadWindow.Limits(settings.get(ApplicationSettings.P99),
                 settings.get(ApplicationSettings.ERRORS));
-        return CapacitySearch.run(ApplicationChoices.cap(settings), rate -> {
-            long length = Math.max(settings.get(ApplicationSettings.STEP),
-                    Math.min(MAX_STRETCHED_STEP, MIN_REQUESTS * Trials.SECOND / rate));
-            LoadStep step = await(session.load(new LoadWindow.Plan(mix, rate, length, limits, false))).asStep(load);
-            host.record(step);
-            if (!step.passed() && !await(session.recover(mix.keySet()))) {
-                throw new Session.Unusable("the cluster did not recover from " + rate + " requests per second of "
-                        + load + ", so the search ended early");
-            }
-            return step.passed();
-        });
+        long length = Math.max(shortest, Math.min(MAX_STRETCHED_STEP, MIN_REQUESTS * Trials.SECOND / rate));
+        LoadStep step = await(session.load(new LoadWindow.Plan(mix, rate, length, limits, false))).asStep(load);
+        host.record(step);
+        if (!step.passed() && !await(session.recover(mix.keySet()))) {
+            throw new Session.Unusable("the cluster did not recover from " + rate + " requests per second of " + load
+                    + ", so the search ended early");
+        }
+        return step;
     }
 
     /** Returns the capacity for the mix, which is measured once for each cluster. */
     long capacity() {
-        LongSummaryStatistics earlier = measured(LoadStep.class).filter(step -> step.load().equals(Measurement.MIX))
-                .mapToLong(step -> step.passed() ? step.rate() : 0).summaryStatistics();
-        long capacity = earlier.getCount() > 0 ? earlier.getMax() : measureCapacity(Measurement.MIX);
+        List<LoadStep> earlier = measured(LoadStep.class).filter(step -> step.load().equals(Measurement.MIX)).toList();
+        long capacity = !earlier.isEmpty() ? Capacity.rate(earlier) : measureCapacity(Measurement.MIX);
         if (capacity == 0) {
             throw new Session.Unusable("no rate met the limits, so there is no capacity to take a share of. Increase"
                     + " -Dapp.p99 or -Dapp.errors");

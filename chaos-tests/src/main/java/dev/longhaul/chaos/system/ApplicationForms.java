@@ -194,7 +194,7 @@ final class ApplicationForms {
         }
         Fields own = fields.fields("client", "timeout", "attemptTimeout", "retries", "backoff", "connectionLifetime",
                 "sendOnce",
-                "waitForNode", "renewAfter");
+                "waitForNode", "renewAfter", "retryOn");
         List<String> sendOnce = ComposePlacement.oneOrMore(own, "sendOnce");
         sendOnce.forEach(name -> requireKnown(own, "sendOnce", name, names));
         return new ClientPolicy(
@@ -205,6 +205,14 @@ final class ApplicationForms {
                         () -> ClientPolicy.Backoff.parse(own.text(key)))).orElse(usual.backoff()),
                 own.has("connectionLifetime") ? own.duration("connectionLifetime", 0, HOUR) : usual.lifetime(),
                 Set.copyOf(sendOnce), Forms.yes(own, "waitForNode"),
-                own.has("renewAfter") ? own.share("renewAfter", 0.05, 0.95) : usual.renewAfter());
+                own.has("renewAfter") ? own.share("renewAfter", 0.05, 0.95) : usual.renewAfter(), statuses(own));
+    }
+
+    private static Set<Integer> statuses(Fields client) {
+        List<String> statuses = ComposePlacement.oneOrMore(client, "retryOn");
+        statuses.stream().filter(status -> !status.matches("[45]\\d\\d")).findFirst().ifPresent(status -> {
+            throw client.error("retryOn", "'" + status + "' is no error status. Use numbers from 400 to 599.");
+        });
+        return statuses.stream().map(Integer::valueOf).collect(Collectors.toUnmodifiableSet());
     }
 }

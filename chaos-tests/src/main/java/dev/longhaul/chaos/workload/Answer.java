@@ -1,5 +1,6 @@
 package dev.longhaul.chaos.workload;
 
+import java.util.OptionalLong;
 import org.apiguardian.api.API;
 
 /**
@@ -10,8 +11,11 @@ import org.apiguardian.api.API;
  * @param leader whom it names as leader, {@link Belief#NOBODY} if nobody, {@link Belief#SOMEBODY} if it is not known which node that is
  * @param version read or written, or that for which it was refused, 0 for none
  * @param body what a read found, or the sum of what was added
+ * @param httpStatus of a product's response; 0 if there is none
+ * @param retryAfter the nanoseconds for which the response asks the client to wait
  */
-public record Answer(Kind kind, long term, int leader, long version, String body) {
+public record Answer(Kind kind, long term, int leader, long version, String body, int httpStatus,
+        OptionalLong retryAfter) {
     /** What became of what was asked. */
     public enum Kind {
         /** Done, or found. */
@@ -26,6 +30,17 @@ public record Answer(Kind kind, long term, int leader, long version, String body
         NOT_LEADER,
         /** It may have been done, or be done yet. */
         UNKNOWN
+    }
+
+    /** An answer without an HTTP status. */
+    public Answer(Kind kind, long term, int leader, long version, String body) {
+        this(kind, term, leader, version, body, 0, OptionalLong.empty());
+    }
+
+    /** Returns this answer as that of an HTTP response. */
+    @API(status = API.Status.INTERNAL)
+    public Answer ofHttp(int status, OptionalLong wait) {
+        return new Answer(kind, term, leader, version, body, status, wait);
     }
 
     /** @deprecated say what became of what was asked */

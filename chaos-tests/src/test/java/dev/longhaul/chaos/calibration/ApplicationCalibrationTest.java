@@ -1,5 +1,10 @@
 package dev.longhaul.chaos.calibration;
 
+import java.util.function.Consumer;
+import java.util.Optional;
+import java.util.OptionalLong;
+import dev.longhaul.chaos.workload.Answer;
+import dev.longhaul.chaos.workload.Belief;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.within;
 import static org.assertj.core.api.Assertions.withinPercentage;
@@ -55,6 +60,7 @@ class ApplicationCalibrationTest {
     private long maxTtl = 3600;
     private double hostLoad = 0.1;
     private int runs;
+    private Consumer<VirtualCluster> setUp = cluster -> {};
     private Analysis analysis;
 
     /** Runs one trial with the operations and the client policy of etcd. */
@@ -72,6 +78,7 @@ class ApplicationCalibrationTest {
                 spec.header(plan.cell(), Map.of(kind, 1), config.objectives()));
                 VirtualCluster cluster = new VirtualCluster(spec, writer::accept, line -> {})) {
             cluster.plant(capacity, maxTtl, hostLoad);
+            setUp.accept(cluster);
             cluster.trial("t1");
             TrialResult result = trials.fault(kind, "t1").run(cluster, new Streams(1));
             result.faults(cluster, "t1").forEach(writer::accept);
@@ -100,10 +107,61 @@ class ApplicationCalibrationTest {
         assertThat(found.limit()).isEqualTo(Capacity.Limit.CLUSTER);
     }
 
+    private void reject(int status, OptionalLong retryAfter) {
+        setUp = setUp.andThen(cluster -> cluster.rejection = Optional
+                .of(new Answer(Answer.Kind.REFUSED, 0, Belief.NOBODY, 0, "").ofHttp(status, retryAfter)));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"1200, 0.1", "1200, 0.95", "40, 0.95"})
+    void aRateLimitIsTheProductsLimitWhateverItsBurstAndTheHostsLoad(double burst, double busy) throws IOException {
+        hostLoad = busy;
+        setUp = cluster -> cluster.store().limits.plantQuota(120, burst);
+        reject(429, OptionalLong.empty());
+
+        Capacity found = search("objective.throughput=200");
+
+        assertThat(found.rate()).isCloseTo(120, withinPercentage(10));
+        assertThat(found.limit()).isEqualTo(Capacity.Limit.REJECTIONS);
+        assertThat(Summary.of(analysis).replaceAll("\\s+", " ")).contains("with status 429", "200/s: missed")
+                .doesNotContain("did not recover");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"429, 5, -1, false", "412, 5, -1, false", "429, 1, -1, true", "429, 1, 9, false"})
+    void aRejectionIsRetriedAsOpenBaosClientDoes(int status, int retries, long retryAfter, boolean fails)
+            throws IOException {
+        reject(status, retryAfter < 0 ? OptionalLong.empty() : OptionalLong.of(retryAfter * SECOND));
+
+        Impacts seen = fault(OUTAGE, "systems=openbao timeouts=1000-2000 app.mix=write app.retries=" + retries);
+
+        assertThat(seen.failed().count() > 0).isEqualTo(fails);
+        assertThat(seen.rejected()).isEmpty();
+    }
+
+    @Test
+    void rejectionsThatAreNeverRetriedGetNoAdviceToRetry() throws IOException {
+        reject(400, OptionalLong.empty());
+
+        Impacts seen = fault(OUTAGE, "systems=openbao timeouts=1000-2000 app.mix=write app.retries=5");
+
+        assertThat(seen.failed().count()).isCloseTo(8 * 60, withinPercentage(2));
+        assertThat(new ApplicationText(new Facts(analysis)).advice()).singleElement().asString()
+                .contains("with status 400", "more retries would not help").doesNotContain("retry budget");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"5s, 30", "20s, 0"})
+    void aLeaseThatTheStoreExtendsIsLostIfTheClientGivesItUp(String ttl, long lost) throws IOException {
+        setUp = cluster -> cluster.store().limits.extendLeases();
+
+        assertThat(fault(OUTAGE, "app.ttl=" + ttl).expired().count()).isEqualTo(lost);
+    }
+
     @Test
     void theRateCapEndsTheSearchWithALowerBound() throws IOException {
         Capacity found = search("app.max-rate=130");
-        assertThat(found.steps()).map(Measurement.LoadStep::rate).containsExactly(50L, 100L, 130L);
+        assertThat(found.steps()).map(Measurement.LoadStep::rate).containsExactly(50L, 100L, 130L, 130L);
         assertThat(found.limit()).isEqualTo(Capacity.Limit.RATE_CAP);
         assertThat(Summary.of(analysis)).contains("over 130/s (limit: rate cap)");
     }

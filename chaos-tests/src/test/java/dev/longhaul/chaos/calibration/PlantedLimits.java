@@ -16,6 +16,11 @@ final class PlantedLimits {
     private long maxTtl = Long.MAX_VALUE;
     private long busyUntil = Long.MIN_VALUE;
     private int granted;
+    private double quota;
+    private double burst;
+    private double tokens;
+    private long refilled;
+    private boolean extendsLeases;
 
     PlantedLimits(LongSupplier clock) {
         this.clock = clock;
@@ -25,6 +30,23 @@ final class PlantedLimits {
     synchronized void plant(long capacity, long ttl) {
         cost = capacity == 0 ? 0 : Plant.SECOND / capacity;
         maxTtl = ttl;
+    }
+
+    /** Sets a token bucket, which starts full. */
+    synchronized void plantQuota(double perSecond, double saved) {
+        quota = perSecond;
+        burst = saved;
+        tokens = saved;
+        refilled = clock.getAsLong();
+    }
+
+    synchronized boolean exceedsQuota() {
+        long now = clock.getAsLong();
+        tokens = Math.min(burst, tokens + quota * (now - refilled) / Plant.SECOND);
+        refilled = now;
+        boolean exceeds = quota > 0 && tokens < 1;
+        tokens -= exceeds ? 0 : 1;
+        return exceeds;
     }
 
     /** Queues a request, and returns the nanoseconds until its answer. */
@@ -37,6 +59,11 @@ final class PlantedLimits {
     synchronized String grant(long ttl) {
         leases.put("lease" + ++granted, new long[]{clock.getAsLong(), Math.min(ttl, maxTtl) * Plant.SECOND});
         return "lease" + granted;
+    }
+
+    /** From now on, no lease expires, as with etcd after a failover. */
+    synchronized void extendLeases() {
+        extendsLeases = true;
     }
 
     synchronized boolean renew(String lease) {
@@ -57,6 +84,6 @@ final class PlantedLimits {
     }
 
     private boolean hasExpired(long[] renewedAndTtl) {
-        return clock.getAsLong() - renewedAndTtl[0] > renewedAndTtl[1];
+        return !extendsLeases && clock.getAsLong() - renewedAndTtl[0] > renewedAndTtl[1];
     }
 }

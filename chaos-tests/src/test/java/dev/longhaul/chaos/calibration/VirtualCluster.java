@@ -1,5 +1,6 @@
 package dev.longhaul.chaos.calibration;
 
+import dev.longhaul.chaos.workload.Answer;
 import dev.longhaul.chaos.application.ClientHost;
 import dev.longhaul.chaos.cluster.Backend;
 import dev.longhaul.chaos.cluster.Calibration;
@@ -68,6 +69,8 @@ final class VirtualCluster implements Cluster {
     private Optional<PlantedThreshold> threshold = Optional.empty();
     private int heals;
     private long term;
+    /** What the store answers in place of an error with an unknown outcome. */
+    Optional<Answer> rejection = Optional.empty();
 
     VirtualCluster(VirtualCase spec, RunSink sink, Consumer<String> truth) {
         this.spec = spec;

@@ -122,7 +122,9 @@ final class VirtualTransport implements Transport {
 
         private void enqueue() {
             long wait = call instanceof Call.Status ? 0 : store.limits.enqueue();
-            if (!(call instanceof Call.Status) && !cluster.isolates(client) && store.rejects()) {
+            if (!(call instanceof Call.Status) && store.limits.exceedsQuota()) {
+                respond(Answer.Kind.UNKNOWN, store.latest(""));
+            } else if (!(call instanceof Call.Status) && !cluster.isolates(client) && store.rejects()) {
                 respond(Answer.Kind.REFUSED, store.latest(""));
             } else if (!(call instanceof Call.Status) && store.isIn(Program.Effect.SLOW, now())) {
                 next = schedule(Program.SLOW_LATENCY, this::arrive);
@@ -135,12 +137,12 @@ final class VirtualTransport implements Transport {
             }
         }
 
-        /** Serves the operations of etcd's shipped application. */
+        /** Serves the leases of etcd's and OpenBao's shipped applications. */
         private void lease(Call.Named named) {
-            boolean grants = named.operation().equals("lease");
+            boolean grants = Set.of("lease", "login").contains(named.operation());
             String lease = grants
                     ? store.limits.grant(Long.parseLong(named.values().get("ttl")))
-                    : named.values().get("lease");
+                    : named.values().getOrDefault("lease", named.values().get("token"));
             respond(store.limits.renew(lease) ? Answer.Kind.DONE : Answer.Kind.ABSENT,
                     new CalibrationStore.Entry("", lease, 0, 0));
         }
@@ -184,7 +186,8 @@ final class VirtualTransport implements Transport {
 
         private void respond(Answer.Kind kind, CalibrationStore.Entry entry) {
             ClusterView view = cluster.view();
-            Answer answer = new Answer(kind, view.recognisedTerm(), view.leader(), entry.version(), entry.value());
+            Answer answer = cluster.rejection.filter(any -> kind == Answer.Kind.UNKNOWN)
+                    .orElse(new Answer(kind, view.recognisedTerm(), view.leader(), entry.version(), entry.value()));
             next = schedule(oneWay, () -> {
                 close();
                 idle[node] += keepAlive ? 1 : 0;

@@ -1,5 +1,9 @@
 package dev.longhaul.results.figure;
 
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import dev.longhaul.results.measure.Sample;
 import dev.longhaul.results.record.Measurement.Impact;
 import dev.longhaul.results.record.Measurement.Period;
@@ -36,6 +40,16 @@ public record Impacts(List<Impact> all) {
 
     public FigureValue failed() {
         return FigureValue.counted(of(Impact::failed).getSum(), of(Impact::requests).getSum());
+    }
+
+    /** Returns the failed requests that the client never retries, by their status. */
+    public Map<String, Long> rejected() {
+        return sum(all.stream().map(Impact::statuses));
+    }
+
+    static Map<String, Long> sum(Stream<Map<String, Long>> counts) {
+        return counts.flatMap(each -> each.entrySet().stream())
+                .collect(Collectors.toMap(Map.Entry::getKey, Map.Entry::getValue, Long::sum, TreeMap::new));
     }
 
     public FigureValue expired() {

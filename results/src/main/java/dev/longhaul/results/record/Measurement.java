@@ -1,5 +1,6 @@
 package dev.longhaul.results.record;
 
+import java.util.Map;
 import java.util.List;
 import java.util.Optional;
 import com.fasterxml.jackson.annotation.JsonSubTypes;
@@ -22,6 +23,10 @@ public sealed interface Measurement extends RunLine {
 
     /** The name of the load that has all operations of the mix. */
     String MIX = "mix";
+    /** In place of an HTTP status: a refusal in another protocol. */
+    String REFUSED = "refused";
+    /** In place of an HTTP status: a timeout, a broken connection or another protocol's error. */
+    String NO_STATUS = "none";
 
     /** The percentiles are those of the successful requests, from their intended send time. */
     record Requests(long succeeded, long failed, long p50, long p99) {
@@ -57,9 +62,10 @@ public sealed interface Measurement extends RunLine {
      *
      * @param load an operation, or {@link #MIX}
      * @param hostCpu the busy share of the host's CPUs in the busiest second; -1 if unknown
+     * @param statuses the failed requests by their status
      */
     record LoadStep(long t, String cluster, String trial, String load, long rate, long length, Requests requests,
-            long p99Limit, double errorLimit, double hostCpu, Result result) implements Measurement {
+            long p99Limit, double errorLimit, double hostCpu, Result result, Map<String, Long> statuses) implements Measurement {
 
         /** Above this share, requests mostly wait for a core. */
         public static final double SATURATED = 0.8;
@@ -107,10 +113,12 @@ public sealed interface Measurement extends RunLine {
      * @param watchSilence the longest time between two events; 0 without a watch
      * @param storm for how long retries kept the cluster overloaded after the heal; 0 if they did not
      * @param limited whether Longhaul's client or the host's CPUs were at their limit
+     * @param statuses the failed requests that the client never retries, by their status
      */
     record Impact(long t, String cluster, String trial, String client, boolean isolated, long rate, String policy,
             long requests, long failed, long hung, long retries, Period retryBudget, long retriesNeeded, Period backlog,
-            Leases leases, Period watchSilence, long storm, boolean limited) implements Measurement {}
+            Leases leases, Period watchSilence, long storm, boolean limited,
+            Map<String, Long> statuses) implements Measurement {}
 
     /**
      * One disturbance of a tolerance search. The simulation that follows a run has no trial name.

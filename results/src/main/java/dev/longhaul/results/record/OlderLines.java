@@ -56,7 +56,11 @@ final class OlderLines {
                 older.putIfAbsent("one_way", older.booleanNode(false));
                 older.putIfAbsent("provisional", older.booleanNode(false));
                 noLoss(older, "loss");
-            } else if (type != Measurement.class && !older.has(LostRegion.FIELD)) {
+            } else if (type == Measurement.class) {
+                if (List.of("load_step", "impact").contains(older.path("type").asText())) {
+                    older.putIfAbsent("statuses", older.objectNode());
+                }
+            } else if (!older.has(LostRegion.FIELD)) {
                 older.putArray(LostRegion.FIELD);
             }
         }

@@ -1,5 +1,9 @@
 package dev.longhaul.chaos.system.http;
 
+import java.util.OptionalLong;
+import java.util.Date;
+import java.util.concurrent.TimeUnit;
+import io.netty.handler.codec.DateFormatter;
 import dev.longhaul.chaos.system.Ask.HttpAsked;
 import dev.longhaul.chaos.system.Dialect;
 import dev.longhaul.chaos.workload.Answer;
@@ -31,6 +35,21 @@ record HttpCalls(Dialect dialect) implements HttpDialect {
     @Override
     public Answer answer(Call call, int node, FullHttpResponse response) {
         return dialect.answer(call, node, response.status().code(),
-                response.content().toString(StandardCharsets.UTF_8));
+                response.content().toString(StandardCharsets.UTF_8))
+                .ofHttp(response.status().code(), retryAfter(response.headers().get(HttpHeaderNames.RETRY_AFTER, "")));
+    }
+
+    /** Returns the nanoseconds of a Retry-After header, which is a number of seconds or a date. */
+    static OptionalLong retryAfter(String header) {
+        if (header.isEmpty()) {
+            return OptionalLong.empty();
+        }
+        if (header.matches("\\d{1,9}")) {
+            return OptionalLong.of(TimeUnit.SECONDS.toNanos(Long.parseLong(header)));
+        }
+        Date date = DateFormatter.parseHttpDate(header);
+        return date == null
+                ? OptionalLong.empty()
+                : OptionalLong.of(TimeUnit.MILLISECONDS.toNanos(Math.max(0, date.getTime() - System.currentTimeMillis())));
     }
 }

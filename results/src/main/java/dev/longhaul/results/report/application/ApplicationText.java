@@ -83,6 +83,7 @@ public record ApplicationText(Facts facts) {
         return "limit: " + switch (capacity.limit()) {
             case NETWORK -> "network";
             case CLUSTER -> "network or product";
+            case REJECTIONS -> "rejections";
             case HOST -> "host CPUs";
             case CLIENT -> "Longhaul's client";
             case RATE_CAP -> "rate cap";
@@ -124,13 +125,29 @@ public record ApplicationText(Facts facts) {
         if (impacts.minimumTtl().measured()) {
             enough.add("a TTL of " + FigureText.value(Figures.MINIMUM_TTL, impacts.minimumTtl()));
         }
+        String cure = open
+                ? "Not every outage ended, so clients need " + Words.list(enough)
+                : Words.sentence(Words.list(enough)) + " would cover every measured fault";
+        Map<String, Long> rejected = impacts.rejected();
+        long hopeless = rejected.values().stream().mapToLong(Long::longValue).sum();
+        if (hopeless > 0) {
+            cure = "The client never retries the rejections (" + statuses(rejected) + ")"
+                    + (hopeless == impacts.failed().count()
+                            ? ", so more retries would not help"
+                            : ". " + cure + " apart from those");
+        }
         return name(cell) + ": " + share(impacts.failed()) + " requests failed"
                 + (impacts.expired().measured() ? " and " + share(impacts.expired()) + " leases expired" : "")
-                + " in the connected regions. "
-                + (open
-                        ? "Not every outage ended, so clients need " + Words.list(enough)
-                        : Words.sentence(Words.list(enough)) + " would cover every measured fault")
-                + " (n = " + impacts.trials() + ").";
+                + " in the connected regions. " + cure + " (n = " + impacts.trials() + ").";
+    }
+
+    /** Returns "1,204 with status 429 and 3 without a status". */
+    private static String statuses(Map<String, Long> counts) {
+        return Words.list(counts.entrySet().stream().map(count -> Numbers.count(count.getValue()) + switch (count.getKey()) {
+            case Measurement.NO_STATUS -> " without a status";
+            case Measurement.REFUSED -> " refused";
+            default -> " with status " + count.getKey();
+        }).toList());
     }
 
     private static String share(FigureValue value) {
@@ -155,8 +172,11 @@ public record ApplicationText(Facts facts) {
                         + ", so its times may be too long and its counts too low."
                         + " Lower -Dapp.rate.");
             }
+            figures(cell).capacities().stream().filter(capacity -> !capacity.statuses().isEmpty())
+                    .forEach(capacity -> warnings.add(name(cell) + ": in the throughput search for " + capacity.load()
+                            + ", requests failed: " + statuses(capacity.statuses()) + "."));
             figures(cell).lines(Measurement.Expiry.class).filter(life -> life.expired() == 0).limit(1)
-                    .forEach(life -> warnings.add(expiry(cell, life) + " So no expiry may show during faults."));
+                    .forEach(life -> warnings.add(expiry(cell, life) + " So only leases that the client gives up can show during faults."));
             figures(cell).slowest().filter(ApplicationFigures::failsOften)
                     .ifPresent(one -> warnings.add(name(cell) + ": "
                             + one.operation() + " from " + one.client() + " failed under a light load ("
