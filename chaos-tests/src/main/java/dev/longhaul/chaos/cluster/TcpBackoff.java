@@ -10,6 +10,8 @@ public final class TcpBackoff {
     /** Covers the first retransmission timeout, and the kernel's coarse timers. */
     private static final long MARGIN = 2_000_000_000L;
     private static final long POLL = 250_000_000L;
+    private static final long MAX_POLL = 1_500_000_000L;
+    private static final int WAIT_PER_POLL = 4;
 
     private TcpBackoff() {
     }
@@ -21,8 +23,11 @@ public final class TcpBackoff {
 
     /** Waits until no connection between nodes is in backoff, or until the deadline. */
     public static void await(Cluster cluster, long deadline) {
+        long begun = cluster.now();
         while (cluster.now() < deadline && cluster.retransmits()) {
-            cluster.advanceTo(Math.min(deadline, cluster.now() + POLL));
+            // Each poll starts processes in the pods, and walks the kernel's whole table of connections.
+            long pause = Math.max(POLL, Math.min(MAX_POLL, (cluster.now() - begun) / WAIT_PER_POLL));
+            cluster.advanceTo(Math.min(deadline, cluster.now() + pause));
         }
     }
 }

@@ -1,5 +1,9 @@
 package dev.longhaul.chaos.engine;
 
+import java.nio.ByteBuffer;
+import java.util.zip.CRC32;
+import java.util.zip.CRC32C;
+import java.util.zip.Checksum;
 import com.github.dockerjava.api.DockerClient;
 import com.github.dockerjava.api.command.BuildImageCmd;
 import com.github.dockerjava.api.model.Image;
@@ -134,11 +138,21 @@ enum BuiltImage {
         try {
             MessageDigest digest = MessageDigest.getInstance("SHA-256");
             digest.update(base.id().getBytes(StandardCharsets.US_ASCII));
-            files.values().forEach(digest::update);
+            files.values().stream().map(BuiltImage::checksums).forEach(digest::update);
             return repository() + ":" + HexFormat.of().formatHex(digest.digest()).substring(0, DIGITS);
         } catch (NoSuchAlgorithmException e) {
             throw new IllegalStateException(e);
         }
+    }
+
+    /** Without the optimizing compiler, SHA-256 needs seconds for the harness's jar. These two need milliseconds. */
+    private static byte[] checksums(byte[] file) {
+        ByteBuffer sums = ByteBuffer.allocate(3 * Long.BYTES).putLong(file.length);
+        for (Checksum sum : List.of(new CRC32(), new CRC32C())) {
+            sum.update(file);
+            sums.putLong(sum.getValue());
+        }
+        return sums.array();
     }
 
     /** Calls the engine directly, because Testcontainers would pull the base under a name of its own choice. */

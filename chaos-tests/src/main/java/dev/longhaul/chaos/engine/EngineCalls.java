@@ -1,5 +1,6 @@
 package dev.longhaul.chaos.engine;
 
+import java.util.Optional;
 import java.util.List;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
@@ -38,5 +39,13 @@ final class EngineCalls {
         List<CompletableFuture<R>> begun = these.stream().map(one -> begin(() -> call.apply(one))).toList();
         CompletableFuture.allOf(begun.toArray(CompletableFuture[]::new)).exceptionally(failed -> null).join();
         return begun.stream().map(CompletableFuture::join).toList();
+    }
+
+    /** Like {@link #each(List, Function)}, but with a {@code pace}, it makes one call at a time after running that. */
+    static <T, R> List<R> each(List<T> these, Function<T, R> call, Optional<Runnable> pace) {
+        return pace.isEmpty() ? each(these, call) : these.stream().map(one -> {
+            pace.get().run();
+            return each(List.of(one), call).get(0);
+        }).toList();
     }
 }

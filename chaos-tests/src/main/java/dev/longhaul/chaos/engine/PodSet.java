@@ -1,5 +1,6 @@
 package dev.longhaul.chaos.engine;
 
+import org.apiguardian.api.API;
 import com.github.dockerjava.api.model.ContainerNetwork;
 import dev.longhaul.links.packet.RouterClient;
 import dev.longhaul.regions.Site;
@@ -58,6 +59,12 @@ public final class PodSet implements PacketEnds, AutoCloseable {
 
     /** Creates the networks, the pods and the gateway. A failure leaves nothing behind. */
     public void open() {
+        open(Optional.empty());
+    }
+
+    /** @param pace if present, the pods start one at a time, each after a call of it */
+    @API(status = API.Status.INTERNAL)
+    public void open(Optional<Runnable> pace) {
         String name = owner.cluster();
         List<Integer> nodes = IntStream.range(0, shape.nodes()).boxed().toList();
         CompletableFuture<UnreapedContainer> starting = CompletableFuture.completedFuture(null);
@@ -65,9 +72,9 @@ public final class PodSet implements PacketEnds, AutoCloseable {
             networks = EngineException.translating("creating the networks of " + name, () -> createNetworks(nodes));
             starting = EngineCalls.begin(this::startGateway);
             pods = EngineException.translating("starting the pods of " + name,
-                    () -> EngineCalls.each(nodes, this::startPod));
+                    () -> EngineCalls.each(nodes, this::startPod, pace));
             clientPods = EngineException.translating("starting the client pods of " + name, () -> EngineCalls
-                    .each(IntStream.range(0, shape.clientPods().orElse(0)).boxed().toList(), this::startClientPod));
+                    .each(IntStream.range(0, shape.clientPods().orElse(0)).boxed().toList(), this::startClientPod, pace));
             gateway = EngineException.translating("starting the gateway of " + name, starting::get);
             boolean sharedHere = !shape.direct()
                     || EngineException.translating("connecting the nodes of " + name, this::connectPods).isHere();

@@ -1,5 +1,6 @@
 package dev.longhaul.chaos.runtime;
 
+import dev.longhaul.chaos.workload.HostLoad;
 import dev.longhaul.chaos.cluster.place.Layout;
 import dev.longhaul.chaos.engine.EngineException;
 import dev.longhaul.chaos.engine.ImageNames;
@@ -211,7 +212,7 @@ public final class ContainerProvider implements RuntimeProvider {
         creating.incrementAndGet();
         try {
             PodSet pods = new PodSet(setup.engine(), setup.images(), run.label(), cluster, shape);
-            pods.open();
+            pods.open(shape.carriesPackets() && HostLoad.isShared() ? Optional.of(HostLoad::awaitRoom) : Optional.empty());
             return pods;
         } finally {
             creating.decrementAndGet();

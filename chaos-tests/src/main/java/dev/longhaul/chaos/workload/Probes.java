@@ -1,5 +1,6 @@
 package dev.longhaul.chaos.workload;
 
+import java.util.function.BooleanSupplier;
 import dev.longhaul.results.record.Probe;
 import dev.longhaul.results.timeline.LiveProbes;
 import java.util.ArrayList;
@@ -38,6 +39,7 @@ public final class Probes {
     private LoadSite site;
     private Plan plan;
     private volatile boolean running;
+    private BooleanSupplier hostIsBusy = () -> false;
 
     /**
      * What each region sends.
@@ -78,6 +80,12 @@ public final class Probes {
         this.thread = thread;
         this.sink = sink;
         keys = new ProbeKeys(keyPrefix);
+    }
+
+    /** Slows the read-backs down whenever the host is busy. Call this method before the probes start. */
+    public Probes yielding(BooleanSupplier busy) {
+        hostIsBusy = busy;
+        return this;
     }
 
     /** Returns what the cluster's earlier trials have shown. */
@@ -176,7 +184,7 @@ public final class Probes {
     }
 
     private CompletableFuture<Void> readBack(List<String> wanted, long patience) {
-        return new ReadBack(List.copyOf(clients), site, plan, keys, sink).start(wanted, patience);
+        return new ReadBack(List.copyOf(clients), site, plan, keys, sink, hostIsBusy).start(wanted, patience);
     }
 
     /** Disconnects. Open requests leave no record. */

@@ -1,5 +1,6 @@
 package dev.longhaul.chaos.workload;
 
+import java.util.function.BooleanSupplier;
 import dev.longhaul.results.record.Probe;
 import dev.longhaul.results.record.Probe.Kind;
 import dev.longhaul.results.record.Probe.Result;
@@ -42,6 +43,7 @@ final class ReadBack {
     private final Probes.Plan plan;
     private final ProbeKeys keys;
     private final Consumer<Probe> sink;
+    private final BooleanSupplier hostIsBusy;
     private final Set<String> included = new HashSet<>();
     /** The keys without an answer. Whichever region is free reads the next one. */
     private final Deque<String> unread = new ArrayDeque<>();
@@ -60,7 +62,9 @@ final class ReadBack {
     private int unreadInRound;
     private int running;
 
-    ReadBack(List<ProbeClient> clients, LoadSite site, Probes.Plan plan, ProbeKeys keys, Consumer<Probe> sink) {
+    ReadBack(List<ProbeClient> clients, LoadSite site, Probes.Plan plan, ProbeKeys keys, Consumer<Probe> sink,
+            BooleanSupplier hostIsBusy) {
+        this.hostIsBusy = hostIsBusy;
         regions = clients.stream().map(Region::new).toList();
         this.site = site;
         this.plan = plan;
@@ -171,6 +175,19 @@ final class ReadBack {
             misses.keySet().stream().limit(converged ? misses.size() : REREADS_WHILE_WAITING).forEach(due::add);
         }
 
+        /** A reader near its node could use a whole core. */
+        private void readSoon() {
+            if (unreadInRound <= 0 || !hostIsBusy.getAsBoolean()) {
+                readNext();
+                return;
+            }
+            running++;
+            client.schedule(PAUSE, () -> {
+                readNext();
+                requestEnded();
+            });
+        }
+
         /** A reader that gets an error rests until the next round, and leaves the keys to the others. */
         void readNext() {
             boolean first = due.isEmpty();
@@ -190,7 +207,7 @@ final class ReadBack {
                     } else if (present) {
                         seenMarkers.add(key);
                     }
-                    readNext();
+                    readSoon();
                 } else if (first) {
                     unanswered.add(key);
                     unread.add(key);

@@ -1,5 +1,6 @@
 package dev.longhaul.chaos.cluster.real;
 
+import dev.longhaul.chaos.workload.HostLoad;
 import dev.longhaul.chaos.application.ClientHost;
 import dev.longhaul.chaos.cluster.Backend;
 import dev.longhaul.chaos.cluster.Cluster;
@@ -179,8 +180,8 @@ public abstract class RealTimeCluster implements Cluster {
         if (probes == null && !closed) {
             probeThread = OpenLoopLoad.thread(id + "-probes").next();
             probes = new Probes(this::site, () -> transports(probeThread), task -> runOn(probeThread, task),
-                    backend.mark(),
-                    journal::publish);
+                    backend.mark(), journal::publish)
+                    .yielding(() -> deployment().answersLate() && HostLoad.isSaturated());
         }
         return Optional.ofNullable(probes);
     }
