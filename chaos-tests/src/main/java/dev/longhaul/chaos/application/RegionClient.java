@@ -158,6 +158,11 @@ final class RegionClient {
         observer.served(request);
     }
 
+    /** A node that refuses a request does not hang, so a health check would keep it. */
+    void refused() {
+        unansweredSince = Long.MAX_VALUE;
+    }
+
     /** Reports a failed attempt, and returns whether its answer has named another node. */
     boolean leave(int failed, long sent, Answer answer) {
         // An attempt from an outage can time out long after it.

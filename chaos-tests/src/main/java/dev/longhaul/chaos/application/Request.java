@@ -104,10 +104,13 @@ final class Request implements Transport.Exchange {
                 client.variables().keep(this, given.body());
             }
             end();
-        } else if (isRejected()) {
-            end();
         } else if (given.kind() == Answer.Kind.REFUSED) {
-            retry(false, given);
+            client.refused();
+            if (isRejected()) {
+                end();
+            } else {
+                retry(false, given);
+            }
         } else if (client.leave(node, sent, given) && !redirected && given.kind() == Answer.Kind.NOT_LEADER) {
             redirected = true;
             resendAfter(0);
@@ -141,7 +144,8 @@ final class Request implements Transport.Exchange {
             end();
         } else {
             long backoff = policy.backoff().pause(++retries, client.random().nextDouble());
-            resendAfter(policy.retryOn().contains(failure.httpStatus()) ? failure.retryAfter().orElse(backoff) : backoff);
+            resendAfter(
+                    policy.retryOn().contains(failure.httpStatus()) ? failure.retryAfter().orElse(backoff) : backoff);
         }
     }
 

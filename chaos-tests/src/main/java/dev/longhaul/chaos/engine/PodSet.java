@@ -74,7 +74,8 @@ public final class PodSet implements PacketEnds, AutoCloseable {
             pods = EngineException.translating("starting the pods of " + name,
                     () -> EngineCalls.each(nodes, this::startPod, pace));
             clientPods = EngineException.translating("starting the client pods of " + name, () -> EngineCalls
-                    .each(IntStream.range(0, shape.clientPods().orElse(0)).boxed().toList(), this::startClientPod, pace));
+                    .each(IntStream.range(0, shape.clientPods().orElse(0)).boxed().toList(), this::startClientPod,
+                            pace));
             gateway = EngineException.translating("starting the gateway of " + name, starting::get);
             boolean sharedHere = !shape.direct()
                     || EngineException.translating("connecting the nodes of " + name, this::connectPods).isHere();

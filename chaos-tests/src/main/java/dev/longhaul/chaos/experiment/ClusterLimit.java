@@ -60,9 +60,9 @@ final class ClusterLimit {
         return limit + extra.peak();
     }
 
-    /** Returns how many clusters may be opening or running a trial. The others wait for their nodes. */
-    int maxTrials() {
-        return extra.maxTrials();
+    /** Returns whether a cluster may open or begin a trial beside so many that are opening or running one. */
+    boolean admits(long others) {
+        return others == 0 || others < extra.maxTrials() && extra.hasRoom();
     }
 
     /** Returns whether the limit follows the CPU load, so that many clusters may share few cores. */

@@ -1,5 +1,8 @@
 package dev.longhaul.chaos.experiment;
 
+import java.util.NavigableMap;
+import java.util.TreeMap;
+import java.util.Optional;
 import dev.longhaul.chaos.workload.CpuTicks;
 import java.util.Locale;
 import java.util.function.Consumer;
@@ -16,6 +19,9 @@ final class ExtraClusters {
     /** Another cluster may open if the CPUs are then expected to be busy for less than this share of the time. */
     private static final double TARGET = 0.8;
     private static final double SATURATED = 0.85;
+    /** A cluster that is opening or resting hides its load from the window, so each trial needs room of its own. */
+    private static final long RECENT = 3_000_000_000L;
+    private static final double MAX_BUSY_FOR_TRIAL = 0.75;
     /** How far the median lag may rise above {@link #idleLag}. Write latency is measured without other clusters. */
     private static final long MAX_ADDED_LAG = 3_000_000;
     /** Half of what counts as a stall with the shortest election timeout that may share the host. */
@@ -33,8 +39,10 @@ final class ExtraClusters {
     private volatile int peak;
     private CpuTicks ticks;
     private long sampled;
-    /** The lowest median lag so far. The probe takes about 0.5 ms by itself, and fewer clusters cannot change that. */
-    private long idleLag = 1_000_000;
+    private final NavigableMap<Long, CpuTicks> recent = new TreeMap<>();
+    private volatile boolean room = true;
+    /** The lowest median lag since there was no extra cluster. Fewer clusters cannot change that part. */
+    private long idleLag;
 
     /**
      * Starts with no extra cluster.
@@ -73,6 +81,11 @@ final class ExtraClusters {
         return extra;
     }
 
+    /** Returns whether the CPUs had room for a further trial in the last seconds. */
+    boolean hasRoom() {
+        return room;
+    }
+
     /** Returns the highest number so far. */
     int peak() {
         return peak;
@@ -90,17 +103,22 @@ final class ExtraClusters {
      */
     void update(int open, int base) {
         long now = clock.getAsLong();
+        CpuTicks current = cpu.get();
+        recent.put(now, current);
+        Optional.ofNullable(recent.floorEntry(now - RECENT)).ifPresent(then -> {
+            recent.headMap(then.getKey()).clear();
+            room = current.since(then.getValue()).busy() <= MAX_BUSY_FOR_TRIAL;
+        });
         if (now - sampled < WINDOW) {
             return;
         }
-        CpuTicks current = cpu.get();
         CpuTicks spent = current.since(ticks);
         double busy = spent.busy();
         Lag lag = lagSince.apply(sampled);
         ticks = current;
         sampled = now;
         int limit = base + extra;
-        idleLag = lag.equals(Lag.NONE) ? idleLag : Math.min(idleLag, lag.usual());
+        idleLag = extra == 0 ? lag.usual() : Math.min(idleLag, lag.usual());
         if (busy > SATURATED || lag.usual() - idleLag > MAX_ADDED_LAG || lag.often() > MAX_P90_LAG) {
             // While too many clusters are still running, the previous reduction has not taken effect yet.
             if (extra > 0 && open <= limit) {

@@ -29,7 +29,8 @@ final class HostMonitor implements AutoCloseable {
 
     /** With more clusters than this, their bursts of work would coincide even if the mean load is low. */
     private static final int MAX_CLUSTERS_PER_CORE = 4;
-    private static final int MAX_TRIALS_PER_CORE = 3;
+    /** With more, their timeouts and retries can keep an overload going for minutes. */
+    private static final int MAX_TRIALS_PER_CORE = 2;
     /** Each cluster needs a container network, and Docker has addresses for about 30. */
     private static final int MAX_CLUSTERS = 16;
     /** From this RTT on, the milliseconds that clusters cost each other are small beside a write between regions. */

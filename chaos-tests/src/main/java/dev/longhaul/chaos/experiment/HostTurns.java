@@ -46,7 +46,7 @@ final class HostTurns {
     }
 
     private boolean isFull() {
-        return turns.stream().filter(turn -> turn.loaded).count() >= limit.maxTrials();
+        return !limit.admits(turns.stream().filter(turn -> turn.loaded).count());
     }
 
     private boolean isReserved() {

@@ -178,9 +178,13 @@ final class Scheduler {
                 : Optional.of(Skip.NO_TIME);
     }
 
+    /** A product that opens slowly keeps its turn. Otherwise, a quicker one would take all clusters for good. */
     private Optional<Configuration> nextUnfinished() {
-        return configurations.stream().filter(this::gainsFromCluster).min(Comparator
-                .comparingDouble(this::supply).thenComparingInt(configuration -> configuration.queue.finished()));
+        return configurations.stream()
+                .filter(each -> gainsFromCluster(each)
+                        || each.isCheapProduct() && !each.opened && openClusters(each) > 0)
+                .min(Comparator.comparingDouble(this::supply).thenComparingInt(each -> each.queue.finished()))
+                .filter(this::gainsFromCluster);
     }
 
     /** Products get clusters in proportion to their remaining work, so that a slow product gets as many trials. */

@@ -201,8 +201,7 @@ final class TrialQueue {
             return false;
         }
         Priority priority = priority(lane);
-        long duration = duration(lane);
-        return time.fits(priority, priority == Priority.REQUIRED ? duration : duration + demand().required());
+        return time.fits(priority, duration(lane) + (priority == Priority.REQUIRED ? 0 : demand().required()));
     }
 
     private Priority priority(Lane lane) {
@@ -302,7 +301,8 @@ final class TrialQueue {
         if (onlyTestOfItsFault && !valid && lane.repeats++ < lane.planned) {
             requeue(lane, entry, true);
         }
-        if (lane.isFault() && (!valid || lane.lacksPreciseTrials()) && entry.index() != TrialType.ON_LEADER && lane.repeats++ < lane.planned) {
+        if (lane.isFault() && (!valid || lane.lacksPreciseTrials()) && entry.index() != TrialType.ON_LEADER
+                && lane.repeats++ < lane.planned) {
             // A type without any result goes first, because the time may end before its next turn.
             requeue(lane, entry, lane.repeats == 1 && lane.precise == 0);
         }
@@ -363,7 +363,7 @@ final class TrialQueue {
         return new Demand(required, regular);
     }
 
-    /** Notes when a trial began. This instant and the next method's are those of {@link System#nanoTime()}. */
+    /** Notes when a trial began, in {@link System#nanoTime()}. */
     synchronized void begin(Entry entry, long now) {
         laneOf(entry).starts.put(entry.index(), now);
     }

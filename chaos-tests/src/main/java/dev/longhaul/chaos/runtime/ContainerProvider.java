@@ -212,7 +212,9 @@ public final class ContainerProvider implements RuntimeProvider {
         creating.incrementAndGet();
         try {
             PodSet pods = new PodSet(setup.engine(), setup.images(), run.label(), cluster, shape);
-            pods.open(shape.carriesPackets() && HostLoad.isShared() ? Optional.of(HostLoad::awaitRoom) : Optional.empty());
+            pods.open(shape.carriesPackets() && HostLoad.isShared()
+                    ? Optional.of(HostLoad::awaitRoom)
+                    : Optional.empty());
             return pods;
         } finally {
             creating.decrementAndGet();

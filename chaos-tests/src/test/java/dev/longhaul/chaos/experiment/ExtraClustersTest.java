@@ -70,14 +70,14 @@ class ExtraClustersTest {
         assertThat(after(20, 5)).isEqualTo(5);
 
         lag = new Lag(3_700_000, 9_000_000);
-        assertThat(after(20, 5)).isEqualTo(1);
+        assertThat(after(4, 5)).isEqualTo(1);
     }
 
     @Test
-    void aHostThatIsLateFromTheStartGetsNoExtraCluster() {
+    void lagThatNoExtraClusterHasCausedHoldsNoneBack() {
         lag = new Lag(4_100_000, 9_000_000);
 
-        assertThat(after(20, 5)).isEqualTo(1);
+        assertThat(after(20, 5)).isEqualTo(5);
     }
 
     @Test
@@ -86,6 +86,21 @@ class ExtraClustersTest {
         assertThat(after(20, 90)).isEqualTo(1);
 
         assertThat(after(1, 45)).isEqualTo(2);
+    }
+
+    @Test
+    void aFewBusySecondsHoldBackTheNextTrialUnlessItWouldRunAlone() {
+        ClusterLimit limit = ClusterLimit.fixed(1).plus(extra);
+        List<Boolean> admitted = new ArrayList<>();
+        for (int idle : List.of(50, 50, 50, 50, 10, 10, 60, 60)) {
+            ticks = new CpuTicks(ticks.total() + 100, ticks.idle() + idle, 0, 0);
+            now += WINDOW / 10;
+            limit.update(1);
+            admitted.add(limit.admits(1));
+            assertThat(limit.admits(0)).isTrue();
+        }
+
+        assertThat(admitted).containsExactly(true, true, true, true, true, false, true, true);
     }
 
     @Test

@@ -280,4 +280,21 @@ class SchedulerTest {
         assertThat(finished).hasSize(18);
         assertThat(finished.subList(0, 7)).doesNotContain(TrialKind.WRITES);
     }
+
+    @Test
+    void aProductThatOpensSlowlyStillGetsItsShareOfTheClusters() throws Exception {
+        List<String> opened = new CopyOnWriteArrayList<>();
+        run(new RunProperties(Map.of("systems", "etcd,openbao", "suites", "TimeToLeader")).decision(1), 4, slot -> {
+            opened.add(slot.queue().plan().cell().system());
+            if (slot.number() == 1 && slot.queue().plan().cell().system().equals("openbao")) {
+                // The scheduler looks for work at least once a second.
+                await().pollDelay(Duration.ofMillis(1500)).until(() -> true);
+            }
+            slot.clusterReady();
+            await().until(() -> opened.size() >= 4);
+            drain(slot);
+        });
+
+        assertThat(opened.subList(0, 4)).containsExactlyInAnyOrder("etcd", "openbao", "openbao", "openbao");
+    }
 }

@@ -31,9 +31,9 @@ class OptionsTest {
     }
 
     @Test
-    void clientsOfOptionsAskSeldomAndWaitLongUnlessToldOtherwise() {
+    void clientsOfOptionsUseManyKeysAndWaitLongUnlessToldOtherwise() {
         Workload clients = decision("one-database").workload();
-        assertEquals(1, clients.rate());
+        assertEquals(5, clients.rate());
         assertEquals(100, clients.keys());
         assertEquals(10_000_000_000L, clients.opTimeout());
         assertEquals(20,

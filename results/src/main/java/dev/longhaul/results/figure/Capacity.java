@@ -42,8 +42,10 @@ public record Capacity(String load, long rate, Limit limit, List<LoadStep> steps
         double last = NEARBY * above.stream().mapToLong(LoadStep::rate).min().orElse(0);
         List<Limit> causes = above.stream().filter(step -> step.rate() <= last).map(step -> limit(step, stalled))
                 .toList();
-        return new Capacity(steps.get(0).load(), rate, Stream.of(Limit.REJECTIONS, Limit.HOST, Limit.CLIENT, Limit.UNKNOWN, Limit.CLUSTER)
-                .filter(causes::contains).findFirst().orElse(Limit.RATE_CAP), steps);
+        return new Capacity(steps.get(0).load(), rate,
+                Stream.of(Limit.REJECTIONS, Limit.HOST, Limit.CLIENT, Limit.UNKNOWN, Limit.CLUSTER)
+                        .filter(causes::contains).findFirst().orElse(Limit.RATE_CAP),
+                steps);
     }
 
     /** Returns the highest rate that passed, unless a later step failed at that rate or a lower one. */

@@ -65,7 +65,8 @@ public sealed interface Measurement extends RunLine {
      * @param statuses the failed requests by their status
      */
     record LoadStep(long t, String cluster, String trial, String load, long rate, long length, Requests requests,
-            long p99Limit, double errorLimit, double hostCpu, Result result, Map<String, Long> statuses) implements Measurement {
+            long p99Limit, double errorLimit, double hostCpu, Result result,
+            Map<String, Long> statuses) implements Measurement {
 
         /** Above this share, requests mostly wait for a core. */
         public static final double SATURATED = 0.8;

@@ -50,6 +50,7 @@ record HttpCalls(Dialect dialect) implements HttpDialect {
         Date date = DateFormatter.parseHttpDate(header);
         return date == null
                 ? OptionalLong.empty()
-                : OptionalLong.of(TimeUnit.MILLISECONDS.toNanos(Math.max(0, date.getTime() - System.currentTimeMillis())));
+                : OptionalLong
+                        .of(TimeUnit.MILLISECONDS.toNanos(Math.max(0, date.getTime() - System.currentTimeMillis())));
     }
 }

@@ -143,11 +143,12 @@ public record ApplicationText(Facts facts) {
 
     /** Returns "1,204 with status 429 and 3 without a status". */
     private static String statuses(Map<String, Long> counts) {
-        return Words.list(counts.entrySet().stream().map(count -> Numbers.count(count.getValue()) + switch (count.getKey()) {
-            case Measurement.NO_STATUS -> " without a status";
-            case Measurement.REFUSED -> " refused";
-            default -> " with status " + count.getKey();
-        }).toList());
+        return Words.list(
+                counts.entrySet().stream().map(count -> Numbers.count(count.getValue()) + switch (count.getKey()) {
+                    case Measurement.NO_STATUS -> " without a status";
+                    case Measurement.REFUSED -> " refused";
+                    default -> " with status " + count.getKey();
+                }).toList());
     }
 
     private static String share(FigureValue value) {
@@ -176,7 +177,8 @@ public record ApplicationText(Facts facts) {
                     .forEach(capacity -> warnings.add(name(cell) + ": in the throughput search for " + capacity.load()
                             + ", requests failed: " + statuses(capacity.statuses()) + "."));
             figures(cell).lines(Measurement.Expiry.class).filter(life -> life.expired() == 0).limit(1)
-                    .forEach(life -> warnings.add(expiry(cell, life) + " So only leases that the client gives up can show during faults."));
+                    .forEach(life -> warnings.add(
+                            expiry(cell, life) + " So only leases that the client gives up can show during faults."));
             figures(cell).slowest().filter(ApplicationFigures::failsOften)
                     .ifPresent(one -> warnings.add(name(cell) + ": "
                             + one.operation() + " from " + one.client() + " failed under a light load ("
