@@ -1,5 +1,4 @@
-# etcd with default settings, except those marked "Non-default".
-# Keys: docs/reference/descriptor.md.
+# etcd with default settings except those marked "Non-default". Keys: docs/reference/descriptor.md.
 title: etcd, a key-value store on Raft
 category: key-value store
 version: 3.6.17

@@ -78,7 +78,9 @@ final class Client {
 
     /** At full speed, a slow client would send a product far more status requests than operations. */
     private long searchPause() {
-        return site.patient() ? Math.max(Scouts.PAUSE, Math.min(MAX_SEARCH_PAUSE, interval / 2)) : Scouts.PAUSE;
+        return site.hasProductLeader()
+                ? Math.max(Scouts.PAUSE, Math.min(MAX_SEARCH_PAUSE, interval / 2))
+                : Scouts.PAUSE;
     }
 
     void start() {
@@ -107,7 +109,7 @@ final class Client {
         long now = transport.now();
         for (int key = 0; key < workload.keys(); key++) {
             // A burst of reads of unused keys proves nothing, and can overload a slow product.
-            if (site.patient() && !written.contains(plan.key(key))) {
+            if (site.hasProductLeader() && !written.contains(plan.key(key))) {
                 continue;
             }
             ClientOperation op = plan.read(key, now, site.trial().get(), processes.take());

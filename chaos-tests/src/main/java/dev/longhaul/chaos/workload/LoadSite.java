@@ -131,4 +131,9 @@ public record LoadSite(String cluster, List<ClientSite> clients, LongSupplier no
     public LoadSite {
         clients = List.copyOf(clients);
     }
+
+    /** Whether a burst can overload its leader. This is never true in a simulation, whose seeds must not change. */
+    boolean hasProductLeader() {
+        return patient && !leaderless;
+    }
 }

@@ -62,8 +62,8 @@ public final class Probes {
         }
 
         /** Returns the concurrency of each region's read-back. More could overload a system that needs a low rate. */
-        int readers() {
-            return (int) Math.min(32, Math.max(1, rate * rate));
+        int readers(LoadSite site) {
+            return (int) Math.min(32, Math.max(site.hasProductLeader() ? 1 : 4, rate * rate));
         }
     }
 

@@ -98,7 +98,7 @@ final class ReadBack {
         if (regions.stream().anyMatch(Region::waitsForMarkers) && waitingRounds++ % ROUNDS_PER_MARKERS == 0) {
             writeMarkers();
         }
-        for (int reader = 0; reader < plan.readers() * regions.size(); reader++) {
+        for (int reader = 0; reader < plan.readers(site) * regions.size(); reader++) {
             region(reader).readNext();
         }
         requestEnded();

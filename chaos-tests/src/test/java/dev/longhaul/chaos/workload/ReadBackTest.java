@@ -194,4 +194,19 @@ class ReadBackTest {
         readsFail = true;
         assertThat(check(probes.readAllBack(SECOND)).undecided()).isEqualTo(30);
     }
+
+    @Test
+    void aBusyHostSlowsTheReadBackDownAndEveryKeyIsStillRead() {
+        probes.yielding(() -> true);
+        probe(30, true);
+        finish();
+        recorded.clear();
+        long begun = now;
+
+        check(probes.readAllBack(SECOND));
+
+        assertThat(recorded).hasSize(300).allMatch(probe -> probe.result() == Result.OK);
+        // 32 readers pause for half a second after each key.
+        assertThat(now - begun).isBetween(4 * SECOND, 6 * SECOND);
+    }
 }
