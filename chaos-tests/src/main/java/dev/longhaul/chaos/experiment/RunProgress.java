@@ -8,7 +8,7 @@ import java.util.List;
 /** Counts the trials of a run and estimates the time left. */
 final class RunProgress {
     private static final long SAMPLE = 5_000_000_000L;
-    /** Until this many nanoseconds have been observed, the cluster limit stands in for the rest. */
+    /** Parallelism is averaged over at least this many nanoseconds. The cluster limit is assumed for missing time. */
     private static final long MIN_OBSERVED = 120_000_000_000L;
 
     private final List<TrialQueue> queues;

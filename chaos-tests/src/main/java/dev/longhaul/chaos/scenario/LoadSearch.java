@@ -82,7 +82,8 @@ public final class LoadSearch {
             host.request();
             try {
                 WritesTrial.awaitIdleHost(cluster, host, new TrialSteps(cluster, trials, begun), 0);
-                chosen = ascend(levels);
+                LoadLevel lower = ascend(levels);
+                chosen = SustainedLoad.limit(attempts).isPresent() ? lower : chosen;
             } finally {
                 host.release();
             }

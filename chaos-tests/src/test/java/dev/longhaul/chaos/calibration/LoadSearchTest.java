@@ -43,6 +43,7 @@ class LoadSearchTest {
     private Path folder;
     private final Map<String, String> given = new HashMap<>(Map.of("systems", "etcd", "watch", "1s"));
     private double hostLoad = 0.1;
+    private double errorShare;
     private Facts facts;
 
     private Plan.CellPlan plan() {
@@ -60,9 +61,11 @@ class LoadSearchTest {
                 spec.header(plan.cell(), Map.of(TrialKind.KILL, 1), config.objectives()));
                 VirtualCluster cluster = new VirtualCluster(spec, writer::accept, line -> {})) {
             cluster.plant(capacity, 3600, hostLoad);
+            cluster.store().limits.plantErrors(errorShare);
             found = new LoadSearch(cluster, planned, HostReservation.NONE,
                     () -> new CpuTicks(cluster.now(), (long) (cluster.now() * (1 - hostLoad)), 0, 0)).run(plan.cell());
             writer.accept(found);
+            cluster.store().limits.plantErrors(0);
             cluster.advanceTo(cluster.now() + 10 * SECOND);
             Trials trials = new LoadLevel(found.probeRate(), found.clientRate()).applyTo(planned);
             cluster.trial("t1");
@@ -96,6 +99,14 @@ class LoadSearchTest {
     void aStoreThatSustainsNoLoadSaysSo() throws IOException {
         assertThat(search(1).probeRate()).isEqualTo(0.5);
         assertThat(findings()).singleElement().asString().contains("at 4.95", "No load passed", "resolution of 2");
+    }
+
+    @Test
+    void steadyErrorsAreNoOverload() throws IOException {
+        errorShare = 0.3;
+
+        assertThat(search(0).probeRate()).isEqualTo(5);
+        assertThat(findings()).isEmpty();
     }
 
     @Test

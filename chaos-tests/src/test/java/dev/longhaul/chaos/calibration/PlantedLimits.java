@@ -21,6 +21,8 @@ final class PlantedLimits {
     private double tokens;
     private long refilled;
     private boolean extendsLeases;
+    private double errorShare;
+    private double owedErrors;
 
     PlantedLimits(LongSupplier clock) {
         this.clock = clock;
@@ -38,6 +40,18 @@ final class PlantedLimits {
         burst = saved;
         tokens = saved;
         refilled = clock.getAsLong();
+    }
+
+    /** Fails this share of the requests, at any load. */
+    synchronized void plantErrors(double share) {
+        errorShare = share;
+    }
+
+    synchronized boolean failsAnyway() {
+        owedErrors += errorShare;
+        boolean fails = owedErrors >= 1;
+        owedErrors -= fails ? 1 : 0;
+        return fails;
     }
 
     synchronized boolean exceedsQuota() {

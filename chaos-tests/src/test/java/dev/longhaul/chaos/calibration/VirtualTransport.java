@@ -122,7 +122,9 @@ final class VirtualTransport implements Transport {
 
         private void enqueue() {
             long wait = call instanceof Call.Status ? 0 : store.limits.enqueue();
-            if (!(call instanceof Call.Status) && store.limits.exceedsQuota()) {
+            if (!(call instanceof Call.Status) && store.limits.failsAnyway()) {
+                respond(Answer.Kind.REFUSED, store.latest(""));
+            } else if (!(call instanceof Call.Status) && store.limits.exceedsQuota()) {
                 respond(Answer.Kind.UNKNOWN, store.latest(""));
             } else if (!(call instanceof Call.Status) && !cluster.isolates(client) && store.rejects()) {
                 respond(Answer.Kind.REFUSED, store.latest(""));

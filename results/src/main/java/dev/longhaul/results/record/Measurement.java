@@ -142,6 +142,7 @@ public sealed interface Measurement extends RunLine {
      */
     record SustainedLoad(long t, String cluster, String trial, Cell cell, String leader, double probeRate,
             double clientRate, List<Attempt> attempts) implements Measurement {
+        private static final double MOSTLY_SERVED = 0.5;
 
         /**
          * Some seconds at one rate.
@@ -155,12 +156,23 @@ public sealed interface Measurement extends RunLine {
             public boolean sustained() {
                 return served >= MIN_SERVED * sent;
             }
+
+            private double share() {
+                return (double) served / Math.max(1, sent);
+            }
         }
 
         /** Returns the attempt that limited the load; empty if the trials had the default load. */
         public Optional<Attempt> limit() {
-            return attempts.stream().skip(Math.max(0, attempts.size() - 1)).filter(last -> !last.sustained())
-                    .findFirst();
+            return limit(attempts);
+        }
+
+        /** If the default load is mostly served and the lowest load fails too, the cause is not an overload. */
+        public static Optional<Attempt> limit(List<Attempt> attempts) {
+            boolean steadyErrors = !attempts.isEmpty() && attempts.stream().noneMatch(Attempt::sustained)
+                    && attempts.get(0).share() >= MOSTLY_SERVED;
+            return attempts.stream().skip(Math.max(0, attempts.size() - 1))
+                    .filter(last -> !last.sustained() && !steadyErrors).findFirst();
         }
     }
 }
