@@ -1,6 +1,5 @@
 package dev.longhaul.chaos.system;
 
-import com.fasterxml.jackson.core.JsonPointer;
 import dev.longhaul.chaos.application.Application;
 import dev.longhaul.chaos.application.ClientPolicy;
 import dev.longhaul.chaos.workload.Answer;
@@ -123,12 +122,12 @@ final class ApplicationForms {
         Ask ask = RequestForms.ask(sameProtocol(own), Forms.templatesByName(clients, "headers", secrets), known);
         List<String> used = ask.names().toList();
         List<String> sources = keepers.keySet().stream().filter(used::contains).map(keepers::get).distinct().toList();
-        Map<String, JsonPointer> keep = new LinkedHashMap<>();
+        Map<String, Capture> keep = new LinkedHashMap<>();
         Forms.optional(own, "keep", own::fields).ifPresent(kept -> kept.keys().forEach(variable -> {
             if (known.contains(variable) || !NAME.matcher(variable).matches()) {
                 throw kept.error(variable, "this variable is invalid or already defined. Choose another word.");
             }
-            keep.put(variable, RequestForms.placeOrBody(kept, variable).orElseThrow());
+            keep.put(variable, Capture.read(kept, variable));
             keepers.put(variable, name);
             ofRevoke.add(variable);
         }));

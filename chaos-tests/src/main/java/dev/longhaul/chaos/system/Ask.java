@@ -15,7 +15,7 @@ public record Ask(String method, Template path, Map<String, Template> headers, T
     /** The request with these values. */
     public HttpAsked with(Map<String, String> values) {
         Map<String, String> filled = new java.util.LinkedHashMap<>();
-        headers.forEach((name, value) -> filled.put(name, value.with(values)));
+        headers.forEach((name, value) -> filled.put(name, value.with(values).strip()));
         return new HttpAsked(method, path.with(values), filled, body.with(values));
     }
 

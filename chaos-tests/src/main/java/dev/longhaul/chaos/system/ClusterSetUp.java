@@ -157,12 +157,11 @@ final class ClusterSetUp {
             try {
                 HttpAnswer answer = sender.send(node, asked,
                         Duration.ofNanos(Math.min(left, LONGEST_REQUEST)));
-                if (step.until().holds(answer, values)) {
-                    step.keep().forEach((name, place) -> names.keep(name, answer.text(place)));
+                if (step.accept(answer, values, names)) {
                     return;
                 }
                 answered = true;
-                last = step.keep().isEmpty() ? shown(answer) : "status " + answer.status();
+                last = step.keep().isEmpty() ? shown(answer) : step.outline(answer);
             } catch (IOException silent) {
                 // an answer that the end of the time cut off says less than the one before
                 if (!answered || System.nanoTime() - begun < step.within()) {

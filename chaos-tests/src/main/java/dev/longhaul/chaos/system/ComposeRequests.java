@@ -10,7 +10,6 @@ import dev.longhaul.chaos.workload.Answer;
 import dev.longhaul.regions.Fields;
 import java.util.ArrayList;
 import java.util.HashMap;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -76,20 +75,16 @@ final class ComposeRequests {
         } else {
             stepTargets.add(clientNodes.stream().map(node -> new Endpoint(node, ComposeStack.CLIENT_PORT)).toList());
         }
-        Map<String, JsonPointer> keep = new LinkedHashMap<>();
-        if (step.has("keep")) {
-            Fields named = step.fields("keep");
-            named.keys().forEach(name -> keep.put(name, RequestForms.placeOrBody(named, name).orElseThrow()));
-        }
+        Map<String, Capture> keep = Capture.all(step);
         Set<String> known = known(SERVICE);
         steps.add(new SetUpStep(step.has(AT) ? SetUpStep.At.EACH : SetUpStep.At.ANY, Forms.yes(step, "restart"),
                 Forms.yes(step, "restored"), RequestForms.step(step, known), success(step, known),
-                step.has("within") ? Forms.within(step) : STEP_TIMEOUT, keep));
+                step.has("within") ? Forms.within(step) : STEP_TIMEOUT, keep, 0));
         keep.keySet().forEach(name -> secrets.add(ClusterNames.SECRET + name));
     }
 
     static boolean runsInService(Fields request) {
-        return request.text("ask").startsWith(Command.IN_SERVICE + " ");
+        return !RequestForms.isCurl(request) && request.text("ask").startsWith(Command.IN_SERVICE + " ");
     }
 
     /** Commands and client programs find a service by its node id. */

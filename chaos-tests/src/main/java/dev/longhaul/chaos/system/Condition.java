@@ -35,12 +35,12 @@ public record Condition(List<Statuses> statuses, Optional<Pattern> text, List<Js
     }
 
     private boolean holdsOfJson(HttpAnswer answer, Map<String, String> values) {
-        return has.stream().noneMatch(place -> isNothing(answer.json().at(place)))
+        return has.stream().noneMatch(place -> isNothing(answer.at(place)))
                 && where.entrySet().stream()
                         .allMatch(one -> answer.text(one.getKey()).equals(one.getValue().with(values)))
                 && same.stream().map(answer::text).distinct().count() <= 1
                 && same.stream().map(answer::text).noneMatch(String::isEmpty)
-                && sizes.entrySet().stream().allMatch(one -> Integer.toString(answer.json().at(one.getKey()).size())
+                && sizes.entrySet().stream().allMatch(one -> Integer.toString(answer.at(one.getKey()).size())
                         .equals(one.getValue().with(values)));
     }
 

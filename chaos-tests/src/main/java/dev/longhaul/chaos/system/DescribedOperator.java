@@ -1,6 +1,5 @@
 package dev.longhaul.chaos.system;
 
-import com.fasterxml.jackson.core.JsonPointer;
 import dev.longhaul.chaos.cluster.ClusterFailure;
 import dev.longhaul.chaos.cluster.OperatorRequests;
 import dev.longhaul.chaos.engine.LaunchChange;
@@ -101,11 +100,8 @@ final class DescribedOperator implements OperatorRequests {
         RequestForms.invalidPath(step).ifPresent(wrong -> {
             throw wrong;
         });
-        Map<String, JsonPointer> keep = new HashMap<>();
-        Forms.optional(step, "keep", step::fields).ifPresent(named -> named.keys()
-                .forEach(name -> keep.put(name, RequestForms.placeOrBody(named, name).orElseThrow())));
         return new SetUpStep(SetUpStep.At.FIRST, false, false, RequestForms.step(step, values.keySet()),
-                RequestForms.condition(step, SystemReader.GOOD, values.keySet()), 0, keep);
+                RequestForms.condition(step, SystemReader.GOOD, values.keySet()), 0, Capture.all(step), 0);
     }
 
     private static List<String> command(Fields step, Map<String, String> values) {
@@ -156,13 +152,12 @@ final class DescribedOperator implements OperatorRequests {
         try {
             HttpAnswer answer = cluster.connector.ask(members.getOrDefault(node, cluster.nodes.get(node)),
                     step.ask().with(values), timeout);
-            if (step.until().holds(answer, values)) {
-                step.keep().forEach((name, place) -> names.keep(name, answer.text(place)));
+            if (step.accept(answer, values, names)) {
                 return Optional.empty();
             }
             // A response that the step would keep may have a secret that Longhaul does not know yet.
             return Optional.of(name(node) + " responded with "
-                    + (step.keep().isEmpty() ? cluster.setUp.shown(answer) : "status " + answer.status()));
+                    + (step.keep().isEmpty() ? cluster.setUp.shown(answer) : step.outline(answer)));
         } catch (IOException silent) {
             return Optional.of(name(node) + " did not respond ("
                     + cluster.shown(Objects.toString(silent.getMessage(), silent.toString())) + ")");

@@ -12,6 +12,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.ToIntFunction;
 import java.util.stream.IntStream;
+import org.apiguardian.api.API;
 
 /**
  * How clients speak to one cluster of a system: each call a request, each answer an outcome. It does no input or output, and keeps the secrets
@@ -60,7 +61,18 @@ public final class Dialect {
 
     /** What a node's answer to the call says. */
     public Answer answer(Call call, int node, int status, String body) {
-        HttpAnswer said = HttpAnswer.of(status, body);
+        return answer(call, node, HttpAnswer.of(status, body));
+    }
+
+    /** Whether the call keeps a part of its response, which may be a header. */
+    @API(status = API.Status.INTERNAL)
+    public boolean keepsFrom(Call call) {
+        return call instanceof Call.Named one && !declared(one).keep().isEmpty();
+    }
+
+    /** Returns the outcome of a call, given its whole response. */
+    @API(status = API.Status.INTERNAL)
+    public Answer answer(Call call, int node, HttpAnswer said) {
         if (!(call instanceof Call.Named one)) {
             return firstMatch(operation(call).answers(), said, values(call), node);
         }

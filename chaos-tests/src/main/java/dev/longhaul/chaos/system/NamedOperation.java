@@ -1,6 +1,5 @@
 package dev.longhaul.chaos.system;
 
-import com.fasterxml.jackson.core.JsonPointer;
 import dev.longhaul.chaos.workload.Answer;
 import dev.longhaul.chaos.workload.Belief;
 import dev.longhaul.chaos.workload.Transport.Call;
@@ -17,7 +16,7 @@ import java.util.Optional;
  * @param teardown undoes the setup on an existing cluster
  * @param revoke undoes one successful request on an existing cluster
  */
-record NamedOperation(Ask ask, List<Meaning> answers, Map<String, JsonPointer> keep, List<SetUpStep> setup,
+record NamedOperation(Ask ask, List<Meaning> answers, Map<String, Capture> keep, List<SetUpStep> setup,
         List<SetUpStep> teardown, Optional<SetUpStep> revoke) {
 
     /** Completes an answer as {@link Call.Named} defines it. A response may have secrets, so no failure quotes it. */
@@ -37,7 +36,7 @@ record NamedOperation(Ask ask, List<Meaning> answers, Map<String, JsonPointer> k
 
     Map<String, String> kept(HttpAnswer response) {
         Map<String, String> kept = new LinkedHashMap<>();
-        keep.forEach((name, place) -> kept.put(name, response.text(place).strip()));
+        keep.forEach((name, place) -> kept.put(name, place.from(response).strip()));
         return kept;
     }
 }

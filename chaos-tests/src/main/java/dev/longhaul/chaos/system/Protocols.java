@@ -36,6 +36,7 @@ final class Protocols {
     static String help() {
         return "must be a method followed by a request, such as "
                 + ALL.stream().map(Protocol::example).collect(Collectors.joining(" or ")) + " (valid methods: "
-                + ALL.stream().flatMap(protocol -> protocol.methods().stream()).collect(Collectors.joining(", ")) + ")";
+                + ALL.stream().flatMap(protocol -> protocol.methods().stream()).collect(Collectors.joining(", "))
+                + "), or a curl command";
     }
 }

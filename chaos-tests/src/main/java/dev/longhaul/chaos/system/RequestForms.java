@@ -40,6 +40,10 @@ final class RequestForms {
 
     /** {@code ask} with its headers and body, and those that all requests have. */
     static Ask ask(Fields fields, Map<String, Template> always, Collection<String> known) {
+        if (isCurl(fields)) {
+            return new CurlCommand(fields, known,
+                    Forms.optional(fields, "body", key -> Forms.template(fields, key, known))).read(always);
+        }
         Ask ask = request(fields, always, known);
         invalidPath(fields).ifPresent(wrong -> Warnings.add(wrong.getMessage()));
         return ask;
@@ -47,15 +51,24 @@ final class RequestForms {
 
     /** A descriptor only gets a warning, because a run may not need the request. */
     static Optional<ProfileException> invalidPath(Fields fields) {
-        try {
-            if (protocol(fields).overTls()) {
-                new URI("http://host" + fields.text("ask").split(" ", 2)[1].strip().replaceAll("\\$\\{[^}]*}", "00"));
-            }
+        if (isCurl(fields) || !protocol(fields).overTls() || isPath(fields.text("ask").split(" ", 2)[1].strip())) {
             return Optional.empty();
-        } catch (URISyntaxException invalid) {
-            return Optional.of(fields.error("ask", "this path cannot be sent. Percent-encode spaces, quotes and braces,"
-                    + " as in %20, and put a request's body under 'body'."));
         }
+        return Optional.of(fields.error("ask", "this path cannot be sent. Percent-encode spaces, quotes and braces,"
+                + " as in %20, and put a request's body under 'body'."));
+    }
+
+    static boolean isPath(String template) {
+        try {
+            new URI("http://host" + template.replaceAll("\\$\\{[^}]*}", "00"));
+            return true;
+        } catch (URISyntaxException invalid) {
+            return false;
+        }
+    }
+
+    static boolean isCurl(Fields fields) {
+        return CurlCommand.is(fields.value("ask"));
     }
 
     private static Ask request(Fields fields, Map<String, Template> always, Collection<String> known) {
@@ -94,6 +107,13 @@ final class RequestForms {
 
     /** In which a request is. */
     static Protocol protocol(Fields fields) {
+        if (isCurl(fields)) {
+            return Protocols.of("GET");
+        }
+        if (fields.text("ask").matches("(?s)(\\$ |export )*\\w+=\"?(\\$\\(|`) *curl\\s.*")) {
+            throw fields.error("ask", "Longhaul runs no shell. Write only the curl command, and save its result with"
+                    + " 'keep: {NAME: body}' or 'keep: {NAME: /FIELD}'.");
+        }
         String[] words = fields.text("ask").split(" ", 2);
         if (words.length < 2 || !Protocols.take(words[0], words[1])) {
             throw fields.error("ask", fields.value("ask").place(), Protocols.help());

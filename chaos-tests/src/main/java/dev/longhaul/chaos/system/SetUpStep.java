@@ -1,7 +1,10 @@
 package dev.longhaul.chaos.system;
 
 import com.fasterxml.jackson.core.JsonPointer;
+import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
+import java.util.stream.Collectors;
 
 /**
  * A request that is made once, after the nodes of a new cluster have started, and again until it is answered as it should be.
@@ -11,10 +14,43 @@ import java.util.Map;
  * @param restored whether it is asked again when a fault is over: the next one waits for the answer
  * @param until which answer ends it
  * @param within nanoseconds until the set-up has failed
- * @param keep what of the answer later texts have as {@code ${secret.NAME}}, by name
+ * @param captures what of the answer later texts have as {@code ${secret.NAME}}, by name
+ * @param every nanoseconds after which a login is repeated; 0 for never
  */
 public record SetUpStep(At at, boolean restart, boolean restored, Ask ask, Condition until, long within,
-        Map<String, JsonPointer> keep) {
+        Map<String, Capture> captures, long every) {
+    /** A step that keeps only JSON fields, and has no interval. */
+    public SetUpStep(At at, boolean restart, boolean restored, Ask ask, Condition until, long within,
+            Map<String, JsonPointer> keep) {
+        this(at, restart, restored, ask, until, within, keep.keySet().stream()
+                .collect(Collectors.toMap(name -> name, name -> new Capture(keep.get(name)))), 0);
+    }
+
+    /** Returns the place of each kept value, which is the whole response unless the value is a JSON field. */
+    public Map<String, JsonPointer> keep() {
+        Map<String, JsonPointer> places = new LinkedHashMap<>();
+        captures.forEach((name, capture) -> places.put(name, capture.pointer().orElse(JsonPointer.empty())));
+        return places;
+    }
+
+    /** If a response ends this step, keeps its values. Released files may rely on a JSON field being optional. */
+    boolean accept(HttpAnswer answer, Map<String, String> values, ClusterNames names) {
+        boolean matches = until.holds(answer, values) && captures.values().stream()
+                .allMatch(capture -> capture.pointer().isPresent() || !capture.from(answer).isEmpty());
+        if (matches) {
+            captures.forEach((name, capture) -> names.keep(name, capture.from(answer)));
+        }
+        return matches;
+    }
+
+    /** Describes a response without its body, which may have a secret that Longhaul does not know yet. */
+    String outline(HttpAnswer answer) {
+        List<String> missing = captures.keySet().stream()
+                .filter(name -> answer.status() / 100 == 2 && captures.get(name).from(answer).isEmpty()).toList();
+        return "status " + answer.status()
+                + (missing.isEmpty() ? "" : ", with no value for " + String.join(", ", missing) + " under 'keep'");
+    }
+
     /** Who is asked. */
     public enum At {
         /** The first voter. */
@@ -35,6 +71,6 @@ public record SetUpStep(At at, boolean restart, boolean restored, Ask ask, Condi
 
     /** Returns this step with at least so many nanoseconds. */
     SetUpStep withinAtLeast(long nanos) {
-        return new SetUpStep(at, restart, restored, ask, until, Math.max(within, nanos), keep);
+        return new SetUpStep(at, restart, restored, ask, until, Math.max(within, nanos), captures, every);
     }
 }

@@ -5,6 +5,7 @@ import dev.longhaul.regions.Yaml;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 
@@ -69,7 +70,10 @@ final class SnapshotForms {
         if (RequestForms.protocol(request) != Protocols.of("GET")) {
             throw request.error("ask", "only HTTP can carry a backup. Use a request such as GET /snapshot.");
         }
-        return RequestForms.step(request, known);
+        // In an upload, curl's @FILE is the backup.
+        return RequestForms.isCurl(request) && !request.has("body")
+                ? new CurlCommand(request, known, Optional.of(Template.of("", known))).read(Map.of())
+                : RequestForms.step(request, known);
     }
 
     private List<SetUpStep> steps(Fields fields, String key, List<String> keys) {

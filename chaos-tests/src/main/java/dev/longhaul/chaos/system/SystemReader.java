@@ -227,15 +227,9 @@ final class SystemReader {
     static SetUpStep step(Fields step, Set<String> known) {
         SetUpStep.At at = step.has("at") ? Forms.constant(step, "at", SetUpStep.At.class) : SetUpStep.At.FIRST;
         long within = Forms.within(step);
-        Map<String, com.fasterxml.jackson.core.JsonPointer> keep = new LinkedHashMap<>();
-        if (step.has("keep")) {
-            Fields named = step.fields("keep");
-            named.keys().forEach(name -> keep.put(name, Forms.pointer(named, name)));
-        }
         return new SetUpStep(at, Forms.yes(step, "restart"), Forms.yes(step, "restored"),
                 RequestForms.step(step, known),
-                RequestForms.condition(step, GOOD, known), within,
-                keep);
+                RequestForms.condition(step, GOOD, known), within, Capture.all(step), 0);
     }
 
     private Map<Kind, Operation> operations() {

@@ -30,6 +30,8 @@ public record Template(String text, List<Part> parts) {
         record Words(String text) implements Part {}
 
         record Name(String name, UnaryOperator<String> spelling) implements Part {}
+
+        record Encoded(Template inner, UnaryOperator<String> spelling) implements Part {}
     }
 
     /**
@@ -66,7 +68,7 @@ public record Template(String text, List<Part> parts) {
         return name;
     }
 
-    private static UnaryOperator<String> spelling(String name) {
+    static UnaryOperator<String> spelling(String name) {
         if (name == null) {
             return UnaryOperator.identity();
         }
@@ -89,6 +91,8 @@ public record Template(String text, List<Part> parts) {
                     throw new IllegalStateException("the variable ${" + name.name() + "} has no value yet");
                 }
                 filled.append(name.spelling().apply(value));
+            } else if (part instanceof Part.Encoded encoded) {
+                filled.append(encoded.spelling().apply(encoded.inner().with(values)));
             }
         }
         return filled.toString();
@@ -96,12 +100,23 @@ public record Template(String text, List<Part> parts) {
 
     /** A JSON object whose only field is this text as a string. */
     Template asJsonField(String field) {
-        List<Part> quoted = new ArrayList<>(List.of(new Part.Words("{\"" + field + "\":\"")));
-        parts.forEach(part -> quoted.add(part instanceof Part.Name name
-                ? new Part.Name(name.name(), value -> json(name.spelling().apply(value)))
-                : new Part.Words(json(((Part.Words) part).text()))));
-        quoted.add(new Part.Words("\"}"));
-        return new Template(text, List.copyOf(quoted));
+        return new Template(text, List.of(new Part.Words("{\"" + field + "\":\""),
+                new Part.Encoded(this, Template::json), new Part.Words("\"}")));
+    }
+
+    /** Returns a template that is encoded as a whole, once its variables are filled in. */
+    Template encoded(UnaryOperator<String> encoding) {
+        StringBuilder shown = new StringBuilder();
+        int end = 0;
+        for (Matcher name = NAME.matcher(text); name.find(); end = name.end()) {
+            shown.append(encoding.apply(text.substring(end, name.start()))).append(name.group());
+        }
+        return new Template(shown + encoding.apply(text.substring(end)), List.of(new Part.Encoded(this, encoding)));
+    }
+
+    Template join(String separator, Template next) {
+        return new Template(text + separator + next.text, Stream
+                .of(parts, List.<Part>of(new Part.Words(separator)), next.parts).flatMap(List::stream).toList());
     }
 
     /** A value in every spelling. */
@@ -111,7 +126,9 @@ public record Template(String text, List<Part> parts) {
 
     /** The names that it uses. */
     Stream<String> names() {
-        return parts.stream().filter(Part.Name.class::isInstance).map(part -> ((Part.Name) part).name());
+        return parts.stream().flatMap(part -> part instanceof Part.Encoded encoded
+                ? encoded.inner().names()
+                : part instanceof Part.Name name ? Stream.of(name.name()) : Stream.empty());
     }
 
     /** The secrets in it, by name. */

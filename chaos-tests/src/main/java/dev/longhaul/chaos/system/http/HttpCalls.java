@@ -1,16 +1,14 @@
 package dev.longhaul.chaos.system.http;
 
-import java.util.OptionalLong;
-import java.util.Date;
-import java.util.concurrent.TimeUnit;
-import io.netty.handler.codec.DateFormatter;
 import dev.longhaul.chaos.system.Ask.HttpAsked;
 import dev.longhaul.chaos.system.Dialect;
+import dev.longhaul.chaos.system.HttpAnswer;
 import dev.longhaul.chaos.workload.Answer;
 import dev.longhaul.chaos.workload.HttpDialect;
 import dev.longhaul.chaos.workload.Transport.Call;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
+import io.netty.handler.codec.DateFormatter;
 import io.netty.handler.codec.http.DefaultFullHttpRequest;
 import io.netty.handler.codec.http.FullHttpRequest;
 import io.netty.handler.codec.http.FullHttpResponse;
@@ -18,6 +16,10 @@ import io.netty.handler.codec.http.HttpHeaderNames;
 import io.netty.handler.codec.http.HttpMethod;
 import io.netty.handler.codec.http.HttpVersion;
 import java.nio.charset.StandardCharsets;
+import java.util.Date;
+import java.util.OptionalLong;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.Collectors;
 
 /** A {@link Dialect} on the clients' connections. */
 record HttpCalls(Dialect dialect) implements HttpDialect {
@@ -34,8 +36,12 @@ record HttpCalls(Dialect dialect) implements HttpDialect {
 
     @Override
     public Answer answer(Call call, int node, FullHttpResponse response) {
-        return dialect.answer(call, node, response.status().code(),
-                response.content().toString(StandardCharsets.UTF_8))
+        HttpAnswer said = HttpAnswer.of(response.status().code(), response.content().toString(StandardCharsets.UTF_8));
+        if (dialect.keepsFrom(call)) {
+            said = said.withHeaders(response.headers().names().stream()
+                    .collect(Collectors.toMap(name -> name, response.headers()::getAll)));
+        }
+        return dialect.answer(call, node, said)
                 .ofHttp(response.status().code(), retryAfter(response.headers().get(HttpHeaderNames.RETRY_AFTER, "")));
     }
 

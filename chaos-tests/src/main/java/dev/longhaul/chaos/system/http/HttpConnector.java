@@ -107,9 +107,15 @@ final class HttpConnector implements Connector {
 
     private HttpResponse<InputStream> send(InetSocketAddress node, HttpAsked asked, BodyPublisher body, Duration within)
             throws IOException, InterruptedException {
-        HttpRequest.Builder request = HttpRequest.newBuilder(address(node, asked)).timeout(within)
-                .method(asked.method(), body);
-        asked.headers().forEach(request::header);
+        HttpRequest.Builder request = HttpRequest.newBuilder().timeout(within).method(asked.method(), body);
+        try {
+            request.uri(address(node, asked));
+            asked.headers().forEach(request::header);
+        } catch (IllegalArgumentException invalid) {
+            // Its message quotes the value, which may be a secret.
+            throw new IOException("the path or a header cannot be sent. Encode its variables, as in ${NAME|url} or"
+                    + " ${NAME|base64}, and remove headers such as Host");
+        }
         return client.send(request.build(), BodyHandlers.ofInputStream());
     }
 
@@ -118,7 +124,7 @@ final class HttpConnector implements Connector {
     }
 
     private static HttpAnswer read(HttpResponse<InputStream> response) throws IOException {
-        return read(response.statusCode(), response.body());
+        return read(response.statusCode(), response.body()).withHeaders(response.headers().map());
     }
 
     private static HttpAnswer read(int status, InputStream body) throws IOException {
