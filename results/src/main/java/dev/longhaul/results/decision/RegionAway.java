@@ -13,6 +13,7 @@ import dev.longhaul.results.record.TrialRecord;
 import dev.longhaul.results.timeline.Downtime;
 import dev.longhaul.results.timeline.Timelines;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -28,7 +29,8 @@ import org.apiguardian.api.API;
  *
  * @param unresumed the trials in which a surviving region could not write until the lost region returned
  * @param before includes the fault-free trials, because a fault follows the warm-up almost at once
- * @param failover until every surviving region has had a write acknowledged
+ * @param failover until every surviving region has had a write acknowledged. It includes each client's first
+ *            request after the fault, however late, because a client learns of the fault only from that request.
  * @param after from then until the lost region begins to return
  */
 @API(status = API.Status.INTERNAL)
@@ -99,8 +101,10 @@ public record RegionAway(int trials, int unresumed, Period before, Period failov
             unresumed += resumed == heal ? 1 : 0;
             away.forEach(one -> survivors.add(one.client()));
             before.addAll(due(own, trial.phases().warm(), fault.t() - MARGIN));
+            Collection<Operation> first = away.stream().collect(Collectors.toMap(Operation::client, one -> one,
+                    (one, other) -> one.t() <= other.t() ? one : other)).values();
             failover.addAll(due(own, fault.inEffect(), resumed));
-            after.addAll(due(own, resumed, heal - MARGIN));
+            due(own, resumed, heal - MARGIN).forEach(one -> (first.contains(one) ? failover : after).add(one));
         }
         all.stream().map(TrialResult::trial)
                 .filter(trial -> trial.kind() == TrialKind.QUIET || trial.kind() == TrialKind.WRITES)

@@ -117,17 +117,31 @@ class TestRecordTest {
         assertHas(text(kills(new Drill(), 500)), "Not measured for store: no valid region-loss trial");
     }
 
-    @Test
-    void probesEndTheFailoverIfASlowClientDoesNotWriteAgain() {
-        Run run = new Drill().trial(TrialKind.REGION_LOSS).write("ap", 1100, 3000, Outcome.UNKNOWN)
-                .read("ap", 7000, 7100, Outcome.OK).run();
+    /** The probes show that writes from ap resume at 4 s. */
+    private static RegionAway probed(Drill drill) {
+        Run run = drill.run();
         TrialRecord trial = run.trials().get(0);
         List<Probe> probes = Stream.of(4000, 6000).map(ms -> trial.t() + ms * Drill.MS)
                 .flatMap(due -> Stream.of(Probe.Kind.WRITE, Probe.Kind.READ).map(kind -> new Probe(due,
                         trial.cluster(), trial.trial(), "ap", kind, "p" + due, false, Probe.Result.OK, due + 1, 1)))
                 .toList();
 
-        RegionAway away = RegionAway.of(Analysis.of(run.withProbes(probes))).get(trial.cell());
+        return RegionAway.of(Analysis.of(run.withProbes(probes))).get(trial.cell());
+    }
+
+    @Test
+    void theRequestWithWhichASlowClientNoticesTheFaultBelongsToTheFailover() {
+        RegionAway away = probed(new Drill().trial(TrialKind.REGION_LOSS).write("ap", 5000, 5500, Outcome.UNKNOWN)
+                .write("ap", 6000, 6100, Outcome.OK).write("ap", 7000, 7500, Outcome.UNKNOWN));
+
+        assertEquals(List.of(1, 1, 2),
+                List.of(away.failover().failed(), away.after().failed(), away.after().requests()));
+    }
+
+    @Test
+    void probesEndTheFailoverIfASlowClientDoesNotWriteAgain() {
+        RegionAway away = probed(new Drill().trial(TrialKind.REGION_LOSS).write("ap", 1100, 3000, Outcome.UNKNOWN)
+                .read("ap", 7000, 7100, Outcome.OK));
 
         assertEquals(0, away.unresumed());
         assertEquals(1, away.after().requests());

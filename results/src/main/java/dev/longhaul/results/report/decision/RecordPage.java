@@ -179,7 +179,8 @@ public final class RecordPage {
         List<Subject> measured = subjects.stream().filter(subject -> away.get(subject.cell()).trials() > 0).toList();
         if (!measured.isEmpty()) {
             section.text("The figures cover the clients in the surviving regions. “During the failover” runs from the "
-                    + "fault until a write has succeeded in every surviving region. “Before the fault” covers the time "
+                    + "fault until a write has succeeded in every surviving region, and includes each client’s first "
+                    + "request after the fault. “Before the fault” covers the time "
                     + "before each fault, plus the trials that had no fault. The figures for “Before the fault” are "
                     + "not limited to one leader region. Latency covers successful requests only, and includes the "
                     + "time spent on retries. A p99 needs at least "
