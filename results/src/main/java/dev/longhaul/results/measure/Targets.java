@@ -147,6 +147,23 @@ public record Targets(List<Target> targets, List<String> clients, List<TargetTri
                 .toList();
     }
 
+    /** Returns the trials whose outage lasted until the heal. */
+    public List<TargetTrial> lasting() {
+        return faults.stream().filter(TargetTrial::stoppedWrites).toList();
+    }
+
+    /**
+     * Returns whether the lasting outages follow the leader's role, and no service: the role moved, and of each kind
+     * of fault that caused one, exactly the trials that hit the leader did.
+     */
+    public boolean failsWithLeader() {
+        List<TargetTrial> lasting = lasting();
+        return lasting.stream().anyMatch(
+                one -> !one.target().wholeRegion() && one.leadership().timeToLeader().observedCount() > 0)
+                && lasting.stream().allMatch(one -> onLeader(one.kind()).contains(one) && onLeader(one.kind()).stream()
+                        .filter(TargetTrial::conclusive).allMatch(TargetTrial::stoppedWrites));
+    }
+
     private Set<String> stopped(Target target) {
         return of(target).stream().flatMap(fault -> fault.stopped().stream()).collect(Collectors.toSet());
     }

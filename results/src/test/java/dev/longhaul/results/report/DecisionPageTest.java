@@ -187,7 +187,7 @@ class DecisionPageTest {
     @Test
     void aMissedRtoIsMarkedAndExplainedOnTheFirstScreen() {
         assertHas(firstScreen(page(quick().objective(Goals.RTO, 1000 * MS).run())), "store missed an objective",
-                KILL + " ! 2 s", "waited 2 s after a leader kill; the RTO is 1 s");
+                KILL + " ! 2 s", "waited 3 s after a leader partition; the RTO is 1 s");
     }
 
     @Test

@@ -6,17 +6,20 @@ import dev.longhaul.results.decision.Choice;
 import dev.longhaul.results.decision.Goals;
 import dev.longhaul.results.decision.ManualWork;
 import dev.longhaul.results.decision.Withdrawn;
+import dev.longhaul.results.evaluation.Confidence.Claim;
 import dev.longhaul.results.evaluation.Criterion;
 import dev.longhaul.results.evaluation.Evaluation;
 import dev.longhaul.results.evaluation.Status;
 import dev.longhaul.results.measure.summary.ScenarioFigures;
 import dev.longhaul.results.record.TrialKind;
 import dev.longhaul.results.report.page.ObjectiveText;
+import dev.longhaul.results.report.page.ServiceText;
 import dev.longhaul.results.report.page.VerdictWords;
 import dev.longhaul.results.report.page.Words;
 import dev.longhaul.results.report.recovery.SlowRecovery;
 import dev.longhaul.results.report.size.DataSizeText;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.stream.Stream;
 
@@ -36,9 +39,9 @@ final class Reasons {
             reasons.add(0, Words.sentence(VerdictWords.reason(product.facts(), choice.cell())) + ".");
         }
         product.assessment().claims(Criterion.RTO).stream().filter(claim -> claim.misses() > 0)
-                .forEach(claim -> reasons.add("Clients waited " + Words.longest(claim.observed()) + " "
-                        + product.after(claim.kinds().get(0)) + "; the RTO is " + Numbers.duration(goals.service())
-                        + "."));
+                .sorted(Comparator.comparingLong(claim -> -claim.observed().longest()))
+                .forEach(claim -> reasons
+                        .add(outage(product, claim) + "; the RTO is " + Numbers.duration(goals.service()) + "."));
         product.assessment().slowestRevocations().stream()
                 .filter(one -> product.assessment().misses(one))
                 .forEach(one -> reasons.add(revocation(one)));
@@ -57,6 +60,13 @@ final class Reasons {
             reasons.add("An operator must act " + Words.list(manual.stream().map(product::after).toList()) + ".");
         }
         return reasons;
+    }
+
+    private static String outage(Product product, Claim rto) {
+        TrialKind fault = rto.kinds().get(0);
+        return ServiceText.partial(product.choice().cell().targets(), fault, rto.observed())
+                .map(ServiceText::worstCase)
+                .orElse("Clients waited " + Words.longest(rto.observed()) + " " + product.after(fault));
     }
 
     private static List<String> violations(Product product, boolean promoted) {

@@ -18,13 +18,13 @@ import dev.longhaul.results.measure.RecoveryTimes;
 import dev.longhaul.results.measure.Sample;
 import dev.longhaul.results.measure.SplitBrain;
 import dev.longhaul.results.measure.TargetTrial;
-import dev.longhaul.results.measure.Targets;
 import dev.longhaul.results.measure.TrialResult;
 import dev.longhaul.results.record.TransferRecord;
 import dev.longhaul.results.record.TransferRecord.Keys;
 import dev.longhaul.results.record.TrialCause;
 import dev.longhaul.results.record.TrialKind;
 import dev.longhaul.results.record.TrialRecord;
+import dev.longhaul.results.report.page.DeadPod;
 import dev.longhaul.results.report.page.Facts;
 import dev.longhaul.results.report.page.ObjectiveText;
 import dev.longhaul.results.report.page.ServiceText;
@@ -38,6 +38,7 @@ import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -67,7 +68,7 @@ final class Checks {
                 .ifPresent(clients -> Stream.of(TrialKind.values())
                         .forEach(kind -> checks.safety(clients.safety(), kind)));
         Stream.of(TrialKind.values()).filter(TrialKind::movesData).forEach(checks::lostKeys);
-        checks.singlePoints(checks.choice.cell().targets());
+        checks.all.addAll(TargetChecks.of(subject));
         checks.verdict();
         checks.dependency();
         Stream.concat(Assessment.FAULTS.stream(), Stream.of(TrialKind.values())).distinct().forEach(checks::rto);
@@ -165,23 +166,6 @@ final class Checks {
                         "Correct the procedure, and make it compare the data before a node serves clients."));
     }
 
-    private void singlePoints(Targets project) {
-        project.targets().forEach(target -> Targets.KINDS.forEach(kind -> {
-            List<TargetTrial> faults = project.of(target, kind).stream().filter(TargetTrial::conclusive).toList();
-            List<TargetTrial> stopped = faults.stream().filter(TargetTrial::stoppedWrites).toList();
-            Check check = Check.of(name("single-point-" + target.name(), kind), faults.size());
-            all.add(Targets.worst(stopped).map(worst -> check.found(
-                    "Single point of failure: " + ServiceText.fault(worst),
-                    "Writes stopped until the heal in " + stopped.size() + " of " + trials(faults.size())
-                            + ". Worst case: " + ServiceText.worstCase(worst) + ".",
-                    target.wholeRegion()
-                            ? "Place a quorum and an instance of every service outside " + target.name() + "."
-                            : "Run a second instance of " + target.name() + " in another region, and make its "
-                                    + "clients fail over to that instance."))
-                    .orElse(check));
-        }));
-    }
-
     /** Covers a failed verdict that no earlier check explains. */
     private void verdict() {
         long valid = trials.values().stream().filter(TrialRecord::valid).count();
@@ -219,10 +203,25 @@ final class Checks {
             all.add(!missedRto(fault)
                     ? check
                     : check.found("RTO missed: " + subject.kind(fault),
-                            "Clients waited longer than the RTO of " + Numbers.duration(limit) + " in " + claim.misses()
-                                    + " of " + trials(claim.trials()) + ". Longest wait: " + Words.longest(waits) + ".",
-                            rtoRemedy(fault, waits)));
+                            (partial(fault, waits).isPresent() ? "Some requests failed for" : "Clients waited")
+                                    + " longer than the RTO of " + Numbers.duration(limit) + " in " + claim.misses()
+                                    + " of " + trials(claim.trials()) + ". " + longest(fault, waits),
+                            deadPod(fault, waits).orElseGet(() -> rtoRemedy(fault, waits))));
         });
+    }
+
+    private Optional<TargetTrial> partial(TrialKind fault, Sample waits) {
+        return ServiceText.partial(choice.cell().targets(), fault, waits);
+    }
+
+    private String longest(TrialKind fault, Sample waits) {
+        return partial(fault, waits).map(worst -> "Worst case: " + ServiceText.worstCase(worst))
+                .orElse("Longest wait: " + Words.longest(waits)) + ".";
+    }
+
+    private Optional<String> deadPod(TrialKind fault, Sample waits) {
+        return partial(fault, waits).flatMap(worst -> DeadPod.of(subject.facts(), subject.cell(), worst))
+                .map(DeadPod::text);
     }
 
     private boolean missedRto(TrialKind fault) {
@@ -253,10 +252,13 @@ final class Checks {
         if (open.isEmpty()) {
             all.add(check);
         } else if (times.longest() >= SlowRecovery.SLOW && !missedRto(fault)) {
-            all.add(check.found("Writes did not resume: " + subject.kind(fault),
-                    "Clients still could not write when the observation ended in " + open.size() + " of "
-                            + trials(waits.size()) + ". Longest wait: " + Words.longest(times) + ".",
-                    "Check that a quorum survives this fault, and that clients try the surviving nodes."));
+            boolean some = partial(fault, times).isPresent();
+            all.add(check.found((some ? "Some writes" : "Writes") + " did not resume: " + subject.kind(fault),
+                    (some ? "Some writes still failed" : "Clients still could not write")
+                            + " when the observation ended in " + open.size() + " of " + trials(waits.size()) + ". "
+                            + longest(fault, times),
+                    deadPod(fault, times).orElse(
+                            "Check that a quorum survives this fault, and that clients try the surviving nodes.")));
         }
     }
 

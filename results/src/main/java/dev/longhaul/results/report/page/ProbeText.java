@@ -5,6 +5,7 @@ import dev.longhaul.results.figure.FigureSet;
 import dev.longhaul.results.measure.Proportion;
 import dev.longhaul.results.measure.Sample;
 import dev.longhaul.results.measure.summary.ScenarioFigures;
+import dev.longhaul.results.record.Cell;
 import dev.longhaul.results.record.Probe;
 import dev.longhaul.results.record.TrialCause;
 import dev.longhaul.results.timeline.Downtime;
@@ -14,6 +15,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.LongSummaryStatistics;
 import java.util.Map;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.apiguardian.api.API;
@@ -38,6 +40,12 @@ public final class ProbeText {
 
     /** Says which connections the longest partial outage hit, or nothing if there was none. */
     public static String connections(Facts facts, FigureSet figures) {
+        // A command or a client program decides by itself when to connect, whatever a probe asks for.
+        String system = Cell.withoutFill(figures.result().cell().system());
+        if (Pattern.compile("(^|; )" + Pattern.quote(system) + "[:+ ]")
+                .matcher(facts.header().backendFacts().getOrDefault("added_by_client_programs", "")).find()) {
+            return "";
+        }
         return figures.disruptions().partialOutages().stream()
                 .filter(outage -> outage.partial().orElseThrow().share() < NEARLY_ALL)
                 .max(Comparator.comparingLong(outage -> outage.length().most())).map(outage -> {

@@ -12,6 +12,8 @@ import dev.longhaul.results.measure.Targets;
 import dev.longhaul.results.record.TrialKind;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Optional;
+import java.util.stream.Collectors;
 import org.apiguardian.api.API;
 
 /** The words for the figures of {@link Targets}, shared by all pages and the console. */
@@ -22,6 +24,8 @@ public final class ServiceText {
             + "Isolated clients are excluded.";
 
     private static final long NOTABLE_READ_DOWNTIME = 1_000_000_000;
+    /** Reads and writes see the ends of one partial outage a few probes apart. */
+    private static final double SAME_OUTAGE = 0.9;
 
     private ServiceText() {
     }
@@ -59,6 +63,15 @@ public final class ServiceText {
     /** Returns "single points of failure: lb and us-east-1 (because of lb)", or how sure it is that there is none. */
     public static String singlePoints(Targets project) {
         int found = project.singlePoints().size();
+        if (project.failsWithLeader()) {
+            return (onlyPartial(project) ? "some writes" : "writes") + " keep failing after a "
+                    + project.lasting().stream().map(one -> kind(one.kind())).distinct()
+                            .collect(Collectors.joining(" or "))
+                    + " of the leader";
+        }
+        if (found > 0 && onlyPartial(project)) {
+            return "some writes keep failing after " + (found == 1 ? "a failure of " : "failures of ") + names(project);
+        }
         if (found > 0) {
             return (found == 1 ? "single point" : "single points") + " of failure: " + names(project);
         }
@@ -68,8 +81,21 @@ public final class ServiceText {
                         + (untested(project).isEmpty() ? "" : ", but " + untested(project));
     }
 
+    private static boolean onlyPartial(Targets project) {
+        return project.lasting().stream().allMatch(one -> one.partial().isPresent());
+    }
+
+    /** Returns the worst trial of a fault, if its partial outage accounts for the longest of these downtimes. */
+    public static Optional<TargetTrial> partial(Targets project, TrialKind kind, Sample downtimes) {
+        return Targets.worst(project.faults().stream().filter(one -> one.kind() == kind).toList()).filter(
+                worst -> worst.partial().isPresent() && worst.writes().longest() >= SAME_OUTAGE * downtimes.longest());
+    }
+
     /** Returns "lb and us-east-1 (because of lb)". */
     public static String names(Targets project) {
+        if (project.failsWithLeader()) {
+            return "the leader";
+        }
         return Words.list(project.singlePoints().stream().map(point -> point.target().name()
                 + (point.causes().isEmpty() ? "" : " (because of " + Words.list(point.causes()) + ")")).toList());
     }
@@ -115,9 +141,11 @@ public final class ServiceText {
 
     /** Explains what a single point of failure means in this run, or returns nothing if there is none. */
     public static String lowerBound(Targets project) {
-        return project.faults().stream().filter(TargetTrial::stoppedWrites).map(TargetTrial::length)
-                .max(Long::compare)
-                .map(waited -> "Writes stayed down until Longhaul ended the fault, after up to "
+        return project.lasting().stream().map(TargetTrial::length).max(Long::compare)
+                .map(waited -> (onlyPartial(project)
+                        ? "Some writes succeeded, but others failed"
+                        : "Writes stayed down")
+                        + " until Longhaul ended the fault, after up to "
                         + Numbers.duration(waited) + ". These downtimes are lower bounds.")
                 .orElse("");
     }

@@ -29,7 +29,8 @@ public record TimelineText(Facts facts, Cell cell) {
     /** Returns the warnings about the configurations of the first screen. */
     public static List<String> warnings(Facts facts) {
         return facts.featured().stream().map(one -> new TimelineText(facts, one.cell()))
-                .flatMap(text -> Stream.of(text.afterHeal(), text.unexplained(), text.discarded(), text.degraded(),
+                .flatMap(text -> Stream.of(DeadPod.of(facts, text.cell).map(DeadPod::text), text.afterHeal(),
+                        text.unexplained(), text.discarded(), text.degraded(),
                         text.background(), text.missedLeader(), new LoadText(facts, text.cell).warning())
                         .flatMap(Optional::stream)
                         .map(sentence -> facts.analysis.cells().size() > 1

@@ -1,0 +1,45 @@
+package dev.longhaul.results.report.finding;
+
+import dev.longhaul.results.measure.TargetTrial;
+import dev.longhaul.results.measure.Targets;
+import dev.longhaul.results.report.page.DeadPod;
+import dev.longhaul.results.report.page.Facts;
+import dev.longhaul.results.report.page.ServiceText;
+import dev.longhaul.results.report.page.Words;
+import java.util.List;
+
+/** The checks for outages that last until the heal, one for each target and fault. Their names must never change. */
+final class TargetChecks {
+    private TargetChecks() {
+    }
+
+    static List<Check> of(Subject subject) {
+        Targets project = subject.assessment().choice().cell().targets();
+        return project.targets().stream().flatMap(target -> Targets.KINDS.stream().map(kind -> {
+            List<TargetTrial> faults = project.of(target, kind).stream().filter(TargetTrial::conclusive).toList();
+            List<TargetTrial> stopped = faults.stream().filter(TargetTrial::stoppedWrites).toList();
+            Check check = Check.of("single-point-" + target.name() + "-" + Facts.slug(kind.name()), faults.size());
+            return Targets.worst(stopped).map(worst -> found(subject, check, worst, stopped.size())).orElse(check);
+        })).toList();
+    }
+
+    private static Check found(Subject subject, Check check, TargetTrial worst, int stopped) {
+        boolean partial = worst.partial().isPresent();
+        return check.found((partial ? "Partial outage: " : "Single point of failure: ") + ServiceText.fault(worst),
+                (partial ? "Some writes failed" : "Writes stopped") + " until the heal in " + stopped + " of "
+                        + Words.count(check.trials(), "trial", "trials") + ". Worst case: "
+                        + ServiceText.worstCase(worst) + ".",
+                DeadPod.of(subject.facts(), subject.cell(), worst).map(DeadPod::text)
+                        .orElseGet(() -> remedy(subject, worst.target())));
+    }
+
+    private static String remedy(Subject subject, TargetTrial.Target target) {
+        if (subject.assessment().choice().cell().targets().failsWithLeader()) {
+            return "Check that clients and load balancers drop the failed leader, and find the new one.";
+        }
+        return target.wholeRegion()
+                ? "Place a quorum and an instance of every service outside " + target.name() + "."
+                : "Run a second instance of " + target.name() + " in another region, and make its clients fail over "
+                        + "to that instance.";
+    }
+}
