@@ -6,8 +6,6 @@ import dev.longhaul.chaos.compose.init.ChartDraft;
 import dev.longhaul.chaos.compose.init.ComposeFiles;
 import dev.longhaul.chaos.compose.init.Draft;
 import dev.longhaul.chaos.engine.EngineException;
-import dev.longhaul.chaos.kubernetes.Manifests;
-import dev.longhaul.chaos.kubernetes.Release;
 import dev.longhaul.chaos.scenario.BadChoice;
 import dev.longhaul.chaos.scenario.RunProperties;
 import dev.longhaul.chaos.scenario.Setting;
@@ -26,6 +24,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.function.Function;
+import java.util.stream.Stream;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -67,7 +66,7 @@ final class InitCommand implements Callable<Integer>, Flags.TakesProperties {
     private Optional<Path> output = Optional.empty();
 
     @Option(names = "--service", paramLabel = "NAME", description = "The service to test, or one of its replicas."
-            + " Default: inferred from published ports and dependencies")
+            + " For a chart, a StatefulSet or a Deployment. Default: inferred from ports and references")
     private Optional<String> service = Optional.empty();
 
     @Option(names = "--product", paramLabel = "NAME", description = "The product that the service runs, such as"
@@ -109,14 +108,13 @@ final class InitCommand implements Callable<Integer>, Flags.TakesProperties {
             throw new BadChoice(TOPOLOGY.name(), topology, "name one topology. A run can use others with -Dregions.");
         }
         List<String> regions = worlds.get(0).nodes().stream().distinct().toList();
-        Optional<Release> release = kubernetes.release();
-        if (release.isPresent()) {
-            draft(release.get(), topology, regions);
-            return 0;
-        }
         if (product.isPresent() && !Draft.products().contains(product.get())) {
             throw new BadOption("--product", product.get(),
                     "unknown product. Choose from " + String.join(", ", Draft.products()));
+        }
+        if (kubernetes.isUsed()) {
+            draftRelease(topology, regions);
+            return 0;
         }
         named.forEach(ConfigurationFile::refuse);
         List<Path> files = files();
@@ -135,26 +133,26 @@ final class InitCommand implements Callable<Integer>, Flags.TakesProperties {
         return UserPaths.isPath(topology) ? "./" + Draft.relative(UserPaths.find(topology), file) : topology;
     }
 
-    private void draft(Release release, String topology, List<String> regions) throws IOException {
-        if (!named.isEmpty() || !profiles.isEmpty() || directory.isPresent() || product.isPresent()) {
+    private void draftRelease(String topology, List<String> regions) throws IOException {
+        if (!named.isEmpty() || !profiles.isEmpty() || directory.isPresent()) {
             throw new BadFile("--chart and --manifests cannot be combined with a Compose file or its options.");
         }
         Path file = output.orElse(Path.of(Draft.FILE));
-        for (Path input : release.inputs()) {
-            if (Files.exists(file) && Files.exists(input) && Files.isSameFile(input, file)) {
-                throw new BadOption(OUTPUT, file.toString(), "that file is part of the release. Choose another name.");
+        for (Path target : Stream.concat(Stream.of(file), kubernetes.valuesFile(file).stream()).toList()) {
+            for (Path input : kubernetes.inputs()) {
+                if (Files.exists(target) && Files.exists(input) && Files.isSameFile(input, target)) {
+                    throw new BadOption(OUTPUT, file.toString(),
+                            target + " is part of the release. Choose another name.");
+                }
             }
+            check(List.of(), target);
         }
-        check(List.of(), file);
         try {
-            Manifests manifests = release.render();
-            ChartDraft draft = new ChartDraft(release, manifests, service);
+            ChartDraft draft = kubernetes.draft(file, service, product);
             String text = draft.text(written(topology, file), regions, file);
             Files.createDirectories(file.toAbsolutePath().getParent());
             Files.writeString(file, text);
-            print(draft.plan(),
-                    manifests.privileged().stream().map(pods -> pods + " could take control of the host.").toList(),
-                    Draft.gaps(text), file, " -Dprivileged");
+            print(draft.plan(), draft.hazards(), Draft.gaps(text), file, " -Dprivileged");
         } catch (EngineException rejected) {
             throw new BadFile(rejected.getMessage());
         }

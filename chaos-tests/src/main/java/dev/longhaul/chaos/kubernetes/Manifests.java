@@ -10,7 +10,6 @@ import dev.longhaul.chaos.engine.EngineException;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Base64;
-import java.util.Comparator;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
@@ -52,7 +51,7 @@ public final class Manifests {
         return object.at("/metadata/annotations/helm.sh~1hook").asText();
     }
 
-    List<JsonNode> objects() {
+    public List<JsonNode> objects() {
         return objects;
     }
 
@@ -122,34 +121,6 @@ public final class Manifests {
         return service.at("/spec/clusterIP").asText().equals("None") || service.path("spec").has("externalName");
     }
 
-    /**
-     * A StatefulSet or Deployment, for {@code longhaul init}.
-     *
-     * @param domain the Service under which its pods have DNS names
-     * @param servicePorts each {@code SERVICE:PORT} that leads to it, the narrowest selector first
-     * @param configuration its commands, variables and ConfigMaps; may contain secrets
-     */
-    public record Server(String name, String image, List<String> pods, String domain, List<String> servicePorts,
-            String configuration) {}
-
-    /** StatefulSets come first. */
-    public List<Server> servers() {
-        return Stream.concat(of(STATEFUL_SET), of("Deployment")).map(one -> new Server(name(one),
-                podSpec(one).at("/containers/0/image").asText(), pods(one), one.at("/spec/serviceName").asText(),
-                of("Service").filter(service -> selects(service, one.at("/spec/template/metadata/labels")))
-                        .sorted(Comparator.comparingInt(service -> -service.at("/spec/selector").size()))
-                        .flatMap(Manifests::ports).toList(),
-                configuration(one))).toList();
-    }
-
-    /** A pod may add labels while it runs, such as one for its role. */
-    private static boolean selects(JsonNode service, JsonNode labels) {
-        List<Boolean> matches = service.at("/spec/selector").properties().stream()
-                .filter(one -> labels.has(one.getKey()))
-                .map(one -> one.getValue().equals(labels.get(one.getKey()))).toList();
-        return !matches.isEmpty() && !matches.contains(false);
-    }
-
     private String configuration(JsonNode workload) {
         List<String> used = podSpec(workload).findValuesAsText("name");
         return Stream.concat(containers(workload).flatMap(container -> Stream.concat(
@@ -169,7 +140,7 @@ public final class Manifests {
         return values;
     }
 
-    static Map<String, String> values(JsonNode secret) {
+    public static Map<String, String> values(JsonNode secret) {
         Map<String, String> values = new TreeMap<>();
         secret.path("data").properties()
                 .forEach(one -> values.put(name(secret) + "." + one.getKey(), decoded(one.getValue().asText(""))));

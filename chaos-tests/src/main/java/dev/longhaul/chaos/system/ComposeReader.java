@@ -228,9 +228,18 @@ final class ComposeReader {
         }
         require("image", Command.IN_REGION, "the name of a service whose image has the command");
         List<String> images = project.named(clients.text("image")).stream().findFirst().map(this::images)
-                .orElse(List.of(clients.text("image")));
+                .orElseGet(() -> replaced(clients.text("image")));
         return Optional.of(new ClientProgram(List.of("/bin/sh"), Forms.templatesByName(clients, "environment", secrets),
                 Optional.empty(), spots.at("clients.image"), images, ProgramForms.copied(clients)));
+    }
+
+    /** Clients that use an image of a release also use its replacement. */
+    private List<String> replaced(String image) {
+        return kubernetes.flatMap(release -> Forms.optional(file, "images", file::fields))
+                .flatMap(named -> named.keys().stream()
+                        .filter(key -> image.matches(Pattern.quote(key) + "([:@][^/]*)?")).findFirst()
+                        .map(key -> ComposePlacement.oneOrMore(named, key)))
+                .orElse(List.of(image));
     }
 
     private void require(String key, String method, String example) {

@@ -53,7 +53,6 @@ class ManifestsTest {
         assertThat(manifests.images()).containsExactly("db:1", "busybox");
         assertThat(manifests.pods()).containsExactly("db-0", "db-1");
         assertThat(manifests.servicePorts()).containsExactly("db:80", "primary:80", "other:80");
-        assertThat(manifests.servers().get(0).servicePorts()).containsExactly("primary:80", "db:80");
         assertThat(manifests.privileged()).containsExactly("StatefulSet db (privileged, hostPath /sys)");
     }
 

@@ -44,8 +44,8 @@ class KubernetesFileTest {
               template:
                 metadata: {labels: {app: bao}}
                 spec:
-                  containers: [{image: "openbao/openbao:2.4.0"}]
-                  volumes: [{configMap: {name: config}}, {hostPath: {path: /data}}]
+                  containers: [{image: "openbao/openbao:2.4.0", volumeMounts: [{name: config}]}]
+                  volumes: [{name: config, configMap: {name: config}}, {hostPath: {path: /data}}]
             """;
 
     private Path file;

@@ -1,67 +1,126 @@
 package dev.longhaul.chaos.compose.init;
 
+import dev.longhaul.chaos.compose.init.Recipe.Role;
+import dev.longhaul.chaos.compose.init.Workload.Kind;
 import dev.longhaul.chaos.engine.EngineException;
-import dev.longhaul.chaos.kubernetes.Kubernetes;
 import dev.longhaul.chaos.kubernetes.Manifests;
 import dev.longhaul.chaos.kubernetes.Release;
-import dev.longhaul.chaos.tuning.Source;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.Comparator;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
-import java.util.regex.Matcher;
 import java.util.stream.IntStream;
-import java.util.stream.Stream;
 import org.apiguardian.api.API;
 
-/** Drafts {@code longhaul.yaml} for a Helm chart or for plain manifests, with the recipes of Compose projects. */
+/** Writes {@code longhaul.yaml} for a Helm chart or for plain manifests, around what {@link Inference} finds. */
 @API(status = API.Status.INTERNAL)
 public final class ChartDraft {
-    /** The other recipes need credentials or commands that only a Compose project reveals. */
-    private static final List<String> TEMPLATES = List.of("vault.txt", "etcd.txt");
+    private static final int MAX_WORKERS = 20;
+    private static final int MAX_SECRETS = 20;
 
     private final Release release;
-    private final Manifests.Server server;
-    private final Recipe recipe;
-    private final String connect;
+    private final Manifests manifests;
+    private final ChartModel model;
+    private final Inference inference;
+    private final Group product;
+    private final List<String> doubts;
+
+    public ChartDraft(Release release, Manifests manifests, Optional<String> chosen) {
+        this(release, manifests, release.name(), chosen, Optional.empty());
+    }
 
     /**
-     * @param chosen the name of the StatefulSet or Deployment to test
-     * @throws EngineException if the release has no such server
+     * @param chart the chart's own name
+     * @param chosen the name of the workload to test; empty to infer it
+     * @param productName one of {@link Draft#products()}, which that workload runs; empty to infer it
+     * @throws EngineException if the release has no such workload
      */
-    public ChartDraft(Release release, Manifests manifests, Optional<String> chosen) {
+    public ChartDraft(Release release, Manifests manifests, String chart, Optional<String> chosen,
+            Optional<String> productName) {
         this.release = release;
-        server = manifests.servers().stream().filter(one -> chosen.orElse(one.name()).equals(one.name()))
-                .min(Comparator.comparing(one -> recipe(one) == Recipe.UNKNOWN))
-                .orElseThrow(() -> new EngineException("the release has no StatefulSet or Deployment"
-                        + chosen.map(name -> " called " + name).orElse("") + ". Check its values"));
-        recipe = recipe(server);
-        connect = server.servicePorts().stream()
-                .min(Comparator.comparing((String port) -> port.matches(".*-(standby|replicas?|read|ui|metrics):.*"))
-                        .thenComparing(port -> !port.endsWith(":" + recipe.port())))
-                .orElse("SERVICE:PORT");
+        this.manifests = manifests;
+        model = new ChartModel(manifests, chart, chosen);
+        List<String> valid = model.candidates().stream().map(ChartObject::name).toList();
+        if (valid.isEmpty()) {
+            throw new EngineException("the release has no StatefulSet, Deployment or custom resource with a replica."
+                    + " Check its values");
+        }
+        if (chosen.isPresent() && !valid.contains(chosen.get())) {
+            throw new EngineException("--service " + chosen.get() + ": the release has no such workload. Choose from "
+                    + String.join(", ", valid));
+        }
+        List<String> names = model.workloads().stream()
+                .filter(one -> one.kind() == Kind.SERVER && chosen.equals(Optional.of(one.set()))).map(Workload::name)
+                .toList();
+        inference = new Inference(model, new Layout(model, names, Map.of()), names, productName);
+        product = inference.product();
+        doubts = Prerequisites.of(model, product, release.namespace());
+        // The inference passes over workloads without a Service, and the chart may be all about one of them.
+        if (chosen.isEmpty() && !product.isEponymous()) {
+            inference.layout().roles().jobs().stream()
+                    .filter(one -> valid.contains(one.set()) && !one.set().equals(product.first().set())
+                            && (one.refersTo(product.first()) || one.workload().image().eponymous())
+                            && !model.owner(product).isCustom())
+                    .findFirst().ifPresent(user -> doubts.add("check that " + product + " is not just the store of "
+                            + user.set() + ". To test that, repeat 'longhaul init' with --force --service NAME."));
+        }
     }
 
-    private static Recipe recipe(Manifests.Server server) {
-        String repository = server.image().replaceAll(".*/|[:@][^/]*$", "");
-        return Recipe.ALL.stream().filter(one -> one.template() != null && TEMPLATES.contains(one.template())
-                && !server.pods().isEmpty() && Recipe.matches(one.images(), Stream.of(repository)))
-                .findFirst().orElse(Recipe.UNKNOWN);
-    }
-
+    /** The choices of this draft, as lines for the console. */
     public List<String> plan() {
-        return List.of("  Under test: " + server.name() + " (" + recipe.name() + ")",
-                "  Clients connect to: " + connect);
+        List<String> plan = new ArrayList<>();
+        Draft.addRows(plan, "Release", List.of(release.name() + ", in the namespace " + release.namespace()));
+        Draft.addRows(plan, "Service under test", List.of(inference.title()));
+        Draft.addRows(plan, "Clients connect to", inference.endpoints());
+        Draft.addRows(plan, "Replicas", model.candidates().stream().filter(ChartObject::keepsRunning)
+                .map(one -> one + ": " + (one.is("DaemonSet") ? "1 per worker" : model.replicas(one))).toList());
+        return plan;
+    }
+
+    /** What will keep the release from running or from failing over, and what endangers the host. */
+    public List<String> hazards() {
+        List<String> found = new ArrayList<>();
+        ChartObject owner = model.owner(product);
+        if (!product.isReplicated() && !owner.isCustom() && !model.isController(owner)) {
+            found.add(product + " has 1 replica, so there is no failover to measure. Set the chart's"
+                    + " high-availability values with --values or --set.");
+        }
+        inference.layout().groups().stream()
+                .filter(group -> !group.isReplicated() && !group.first().set().equals(owner.name()))
+                .filter(group -> product.uses(group) || group.recipe().role() == Role.BALANCER && group.uses(product))
+                .forEach(group -> found.add(group + " has 1 replica, so it may be a single point of failure."));
+        manifests.privileged().forEach(pods -> found.add(pods + " could take control of the host."));
+        return found;
     }
 
     /** @param file where the text will be written */
     public String text(String topology, List<String> regions, Path file) {
-        List<String> lines = new ArrayList<>(
-                List.of("# Experimental. Keys: docs/guides/kubernetes.md.", "kubernetes:"));
+        List<String> lines = new ArrayList<>(List.of("# Experimental. Keys: docs/guides/kubernetes.md."));
+        doubts.forEach(doubt -> lines.add(YamlText.comment("", "TODO: " + doubt)));
+        addSource(lines, file);
+        lines.addAll(List.of("topology: " + YamlText.word(topology),
+                "# The control plane and DNS survive every fault, unless you add control-plane to a region.",
+                "regions:"));
+        // Anti-affinity may need a worker for each replica.
+        int workers = Math.max(regions.size(), Math.min(MAX_WORKERS, model.candidates().stream()
+                .filter(one -> !one.is("DaemonSet")).mapToInt(model::replicas).max().orElse(0)));
+        for (int region = 0; region < regions.size(); region++) {
+            lines.add("  " + YamlText.word(regions.get(region)) + ": " + YamlText.list(IntStream
+                    .iterate(region + 1, number -> number <= workers, number -> number + regions.size())
+                    .mapToObj(number -> "worker-" + number).toList()));
+        }
+        addList(lines, "Images, which 'images' can replace", manifests.images());
+        addList(lines, "Secrets for requests",
+                model.values().keySet().stream().filter(name -> !name.matches(".*\\.(crt|pem|tls\\.key)"))
+                        .limit(MAX_SECRETS)
+                        .map(name -> "${secret." + name + "}").toList());
+        return String.join("\n", lines) + "\n\n" + inference.text();
+    }
+
+    private void addSource(List<String> lines, Path file) {
+        lines.add("kubernetes:");
         release.chart().ifPresent(chart -> lines.add("  chart: " + YamlText.word(chart.startsWith("/")
                 ? Draft.relative(Path.of(chart), file).replaceFirst("^(?!\\.\\./)", "./")
                 : chart)));
@@ -72,49 +131,15 @@ public final class ChartDraft {
                         + YamlText.list(paths.stream().map(path -> Draft.relative(path, file)).toList()));
             }
         });
-        lines.addAll(List.of("  release: " + YamlText.word(release.name()), "topology: " + YamlText.word(topology),
-                "# The control plane and DNS survive every fault, unless you add control-plane to a region.",
-                "regions:"));
-        int workers = Math.max(regions.size(), server.pods().size());
-        for (int region = 0; region < regions.size(); region++) {
-            lines.add("  " + YamlText.word(regions.get(region)) + ": " + YamlText.list(IntStream
-                    .iterate(region + 1, number -> number <= workers, number -> number + regions.size())
-                    .mapToObj(number -> "worker-" + number).toList()));
+        lines.add("  release: " + YamlText.word(release.name()));
+        if (!release.namespace().equals("default")) {
+            lines.add("  namespace: " + YamlText.word(release.namespace()));
         }
-        long least = Kubernetes.FAILOVER.toSeconds();
-        String failover = "# Each fault lasts at least this long, so that Kubernetes notices a lost node.\n" + Failover
-                .of(recipe, new Source(server.name(), server.configuration()), least)
-                .orElse("failover: " + least + " s");
-        return String.join("\n", lines) + "\n\n" + RecipeTemplate.fill(Recipe.resource(recipe.template()), values())
-                .replaceFirst("#.*\nfailover: .*", Matcher.quoteReplacement(failover))
-                .replace("[SERVICE:PORT, SERVICE:PORT]", "[POD:PORT, POD:PORT]")
-                .replaceFirst("image: .*a service whose image", "image: IMAGE   # for RUN: an image that");
     }
 
-    private Map<String, String> values() {
-        Map<String, String> values = new HashMap<>();
-        values.put("connect", (server.servicePorts().isEmpty()
-                ? "  # TODO: add a Service with a cluster IP under 'manifests'."
-                : YamlText.comment("  ", "Guess: one of " + String.join(", ", server.servicePorts()) + "."))
-                + "\n  connect: " + YamlText.word(connect));
-        recipe.facts().forEach((name, fact) -> {
-            if (fact.find() != null && !fact.secret()) {
-                Evidence.captures(fact.find(), server.configuration()).findFirst()
-                        .ifPresent(text -> values.put(name, text));
-            }
-        });
-        int port = recipe.listeners(server.configuration()).stream()
-                .min(Comparator.comparing(one -> one != recipe.port())).orElse(recipe.port());
-        List<String> pods = server.pods().stream().map(pod -> pod + ":" + port).toList();
-        if (!pods.isEmpty()) {
-            values.putAll(Map.of("nodes", YamlText.list(pods), "first", YamlText.word(pods.get(0)), "firstName",
-                    server.pods().get(0), "firstAddress", server.pods().get(0) + "." + server.domain() + ":" + port,
-                    "count", Integer.toString(pods.size())));
+    private static void addList(List<String> lines, String label, List<String> items) {
+        if (!items.isEmpty()) {
+            lines.add(YamlText.comment("", label + ": " + String.join(", ", items)));
         }
-        if (pods.size() > 1) {
-            values.putAll(Map.of("others", YamlText.list(pods.subList(1, pods.size())), "replicated", "",
-                    "inOrder", String.join(" ", pods.subList(1, pods.size()))));
-        }
-        return values;
     }
 }

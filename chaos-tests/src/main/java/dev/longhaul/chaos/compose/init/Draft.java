@@ -23,8 +23,7 @@ public final class Draft {
 
     private final ComposeProject project;
     private final Layout layout;
-    private final Group product;
-    private final Requests requests;
+    private final Inference inference;
     private final Map<String, List<String>> placed;
     private final List<String> lines = new ArrayList<>();
 
@@ -44,23 +43,15 @@ public final class Draft {
     public Draft(ComposeProject project, String topology, List<String> regions, Path output,
             List<ComposeService> chosen, Optional<String> productName) {
         this.project = project;
-        Layout inferred = new Layout(project, chosen);
+        Model model = new ComposeModel(project);
+        List<String> names = chosen.stream().map(ComposeService::name).toList();
+        Layout inferred = new Layout(model, names, Map.of());
         if (inferred.groups().isEmpty()) {
             throw new BadFile(project.source().files().get(0) + ": the project has no service to test. If its services"
                     + " have profiles, enable them with --profile NAME.");
         }
-        Subject subject = subject(inferred, chosen);
-        if (productName.isPresent()) {
-            Recipe recipe = Recipe.named(productName.get()).orElseThrow();
-            Group group = subject.group();
-            layout = new Layout(project, chosen,
-                    group.names().stream().collect(Collectors.toMap(name -> name, name -> recipe)));
-            subject = new Subject(subject(layout, List.of(group.first().service())).group(), subject.rivals());
-        } else {
-            layout = inferred;
-        }
-        product = subject.product();
-        requests = new Requests(project, layout, product, productName);
+        inference = new Inference(model, inferred, names, productName);
+        layout = inference.layout();
         placed = layout.spread(regions);
         addSource(output);
         lines.add("topology: " + YamlText.word(topology));
@@ -72,23 +63,7 @@ public final class Draft {
                 + " services or test clients. They do not run.");
         comment("To replace an image, add: images: {SERVICE: IMAGE}");
         lines.add("");
-        comment("Guess: the system to test is " + product() + "."
-                + (product.isKnown()
-                        ? ""
-                        : " Longhaul has no recipe for it. If it is a known product in your own image,"
-                                + " repeat 'longhaul init' with --force --product NAME."));
-        if (!subject.rivals().isEmpty()) {
-            comment("TODO: check the service under test, which could also be " + subject.rivals().stream()
-                    .map(group -> group.first().name()).collect(Collectors.joining(" or "))
-                    + ". To change it, repeat 'longhaul init' with --force --service NAME.");
-        }
-        lines.add(requests.text());
-    }
-
-    private static Subject subject(Layout layout, List<ComposeService> chosen) {
-        return layout.groups().stream()
-                .filter(group -> group.services().stream().map(Evidence::service).anyMatch(chosen::contains))
-                .findFirst().map(group -> new Subject(group, List.of())).orElseGet(() -> Subject.of(layout));
+        lines.add(inference.text());
     }
 
     /** The products that have a recipe. */
@@ -98,8 +73,7 @@ public final class Draft {
 
     /** Sorts the nodes of a stack, by their ids, into groups that run the same program for the same purpose. */
     public static List<List<Integer>> groups(ComposeStack stack) {
-        return new Layout(stack.project(), stack.nodes().stream().map(ComposeStack.Node::service).toList()).groups()
-                .stream()
+        return new Layout(new ComposeModel(stack.project()), stack.names(), Map.of()).groups().stream()
                 .map(group -> group.names().stream().map(stack.names()::indexOf).filter(id -> id >= 0).toList())
                 .filter(ids -> !ids.isEmpty()).toList();
     }
@@ -143,7 +117,8 @@ public final class Draft {
         if (group.recipe().role() == Role.BALANCER) {
             return " is a single load balancer, so it and its region will be single points of failure.";
         }
-        boolean used = group.equals(product) || layout.groups().stream().anyMatch(other -> other.refersTo(group));
+        boolean used = group.equals(inference.product())
+                || layout.groups().stream().anyMatch(other -> other.refersTo(group));
         return " has no replica, so it runs in the first region."
                 + (used ? "" : " If the cluster does not need it, move it to 'without'.");
     }
@@ -166,7 +141,7 @@ public final class Draft {
 
     /** The product that the requests go to, and its services. */
     public String product() {
-        return product.isKnown() ? product.recipe().name() + " (" + product + ")" : product.toString();
+        return inference.title();
     }
 
     /** The choices of this draft, as lines for the console. */
@@ -174,7 +149,7 @@ public final class Draft {
         List<String> plan = new ArrayList<>();
         List<String> sets = layout.sets().stream().filter(set -> set.size() > 1).map(Draft::joined).toList();
         addRows(plan, "Service under test", List.of(product()));
-        addRows(plan, "Clients connect to", List.of(joined(requests.endpoints())));
+        addRows(plan, "Clients connect to", List.of(joined(inference.endpoints())));
         addRows(plan, "Replica groups", sets.isEmpty() ? List.of("none") : sets);
         addRows(plan, "Regions",
                 placed.entrySet().stream().map(region -> region.getKey() + ": " + joined(region.getValue())).toList());
@@ -186,7 +161,7 @@ public final class Draft {
         return plan;
     }
 
-    private static void addRows(List<String> plan, String label, List<String> rows) {
+    static void addRows(List<String> plan, String label, List<String> rows) {
         for (int row = 0; row < rows.size(); row++) {
             plan.add(String.format("  %-20s%s", row == 0 ? label + ":" : "", rows.get(row)));
         }
@@ -215,7 +190,8 @@ public final class Draft {
         List<String> found = new ArrayList<>();
         for (Evidence one : Stream.concat(layout.groups().stream().flatMap(group -> group.services().stream()),
                 layout.roles().jobs().stream()).toList()) {
-            ComposeService service = one.service();
+            ComposeService service = project.services().stream().filter(each -> each.name().equals(one.name()))
+                    .findFirst().orElseThrow();
             Hazards.refusal(service).ifPresent(why -> found.add(service.name() + " cannot be stretched: " + why
                     + ". Override that key in a second Compose file, or list the service under 'without'."));
             List<String> privileges = Hazards.privileges(service);

@@ -1,6 +1,5 @@
 package dev.longhaul.chaos.compose.init;
 
-import dev.longhaul.chaos.compose.ComposeProject;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -16,10 +15,11 @@ record Fact(Pattern variables, Pattern find, boolean secret, boolean anywhere, S
     /** Stands for a value that cannot be written. The file's reader then names the line. */
     static final String MISSING = "${secret.TODO}";
     private static final Pattern WORD = Pattern.compile("\\w[\\w.-]{0,127}");
+    private static final Pattern CREDENTIAL = Pattern.compile("(?i)pass|auth|token");
     private static final String FILE = "_FILE";
 
     /** Returns the value for the first service that has one. A pattern without a group yields an empty text. */
-    Optional<String> in(ComposeProject project, List<Evidence> services) {
+    Optional<String> in(Model project, List<Evidence> services) {
         return services.stream().flatMap(service -> Stream.concat(fromVariables(project, service),
                 find == null
                         ? Stream.empty()
@@ -27,54 +27,59 @@ record Fact(Pattern variables, Pattern find, boolean secret, boolean anywhere, S
                 .findFirst();
     }
 
-    private Stream<String> fromVariables(ComposeProject project, Evidence service) {
+    private Stream<String> fromVariables(Model project, Evidence service) {
         return new TreeMap<>(service.environment()).entrySet().stream().filter(entry -> !entry.getValue().isEmpty()
                 && Recipe.matches(variables, Stream.of(entry.getKey().replaceAll(FILE + "$", ""))))
                 .map(entry -> entry.getKey().endsWith(FILE)
-                        ? composeSecret(service, entry.getValue().replaceAll(".*/", ""))
+                        ? ownSecret(service, entry.getValue().replaceAll(".*/", ""))
                         : fromVariable(project, service, entry.getKey()));
     }
 
-    private String fromVariable(ComposeProject project, Evidence service, String name) {
+    private String fromVariable(Model project, Evidence service, String name) {
         String value = service.environment().get(name);
         if (isPublic(project, value)) {
             return value;
         }
-        return placeholder(value.equals(project.values().get(name)) ? name : service.service().service() + "." + name);
+        return placeholder(service.configuration().reference(name));
     }
 
-    private String fromText(ComposeProject project, Evidence service, String text) {
+    private String fromText(Model project, Evidence service, String text) {
         if (text.isEmpty() || isPublic(project, text)) {
             return text;
         }
-        if (text.startsWith("$(")) {
-            return composeSecret(service, text.replaceAll(".*/|[)\"']", ""));
+        if (text.startsWith("$(") && !text.matches("\\$\\(\\w+\\)")) {
+            return ownSecret(service, text.replaceAll(".*/|[)\"']", ""));
         }
-        if (text.startsWith("$")) {
-            String name = text.replaceAll("[${}]", "");
+        if (text.startsWith("$") || text.equals("%s")) {
+            String name = text.replaceAll("[${}()]", "");
             return service.environment().containsKey(name)
                     ? fromVariable(project, service, name)
-                    : composeSecret(service, name);
+                    : ownSecret(service, name);
         }
         return new TreeMap<>(project.values()).entrySet().stream().filter(entry -> entry.getValue().equals(text))
-                .map(Map.Entry::getKey).findFirst().map(this::placeholder).orElse(MISSING);
+                .map(Map.Entry::getKey).findFirst().map(this::placeholder).orElseGet(() -> substitute(service));
+    }
+
+    /** A start script may replace a dummy password in a file with the only variable that comes from a secret. */
+    private String substitute(Evidence service) {
+        List<String> variables = service.configuration().secrets().values().stream()
+                .filter(service.environment()::containsKey).filter(CREDENTIAL.asPredicate()).toList();
+        return secret && variables.size() == 1
+                ? placeholder(service.configuration().reference(variables.get(0)))
+                : MISSING;
     }
 
     /** Finds the service's secret with this name or file name, or else its only secret if this fact is one. */
-    private String composeSecret(Evidence service, String name) {
-        List<String> sources = service.service().definition().path("secrets").findValuesAsText("source");
-        for (var use : service.service().definition().path("secrets")) {
-            String source = use.path("source").asText();
-            if (source.equalsIgnoreCase(name) || ("/" + use.path("target").asText()).endsWith("/" + name)
-                    || secret && sources.size() == 1) {
-                return placeholder(source);
-            }
-        }
-        return MISSING;
+    private String ownSecret(Evidence service, String name) {
+        Map<String, String> secrets = service.configuration().secrets();
+        return secrets.keySet().stream()
+                .filter(source -> source.equalsIgnoreCase(name) || ("/" + secrets.get(source)).endsWith("/" + name)
+                        || secret && secrets.size() == 1)
+                .findFirst().map(this::placeholder).orElse(MISSING);
     }
 
-    private boolean isPublic(ComposeProject project, String value) {
-        return !secret && WORD.matcher(value).matches() && !project.secrets().contains(value);
+    private boolean isPublic(Model project, String value) {
+        return !secret && WORD.matcher(value).matches() && !project.isSecret(value);
     }
 
     private String placeholder(String name) {

@@ -16,17 +16,12 @@ final class Failover {
     private Failover() {
     }
 
-    /** Returns the key with its comment; empty if the services keep the product's defaults. */
-    static Optional<String> of(Group group) {
+    /** Returns the key with its comment, and with at least these seconds; empty if the services keep the defaults. */
+    static Optional<String> of(Group group, long least) {
+        List<List<Source>> sources = group.services().stream().map(one -> one.configuration().sources()).toList();
         return Optional.ofNullable(group.recipe().settings()).map(TuningFiles::named)
-                .or(() -> group.isKnown() ? Optional.empty() : TuningFiles.recognize(group.first().sources()))
-                .flatMap(tuning -> of(tuning, group.services().stream().map(Evidence::sources).toList(), 0));
-    }
-
-    /** The same for the configuration of a release's pods, with a lower limit in seconds. */
-    static Optional<String> of(Recipe recipe, Source configuration, long least) {
-        return Optional.ofNullable(recipe.settings()).map(TuningFiles::named)
-                .flatMap(tuning -> of(tuning, List.of(List.of(configuration)), least));
+                .or(() -> group.isKnown() ? Optional.empty() : TuningFiles.recognize(sources.get(0)))
+                .flatMap(tuning -> of(tuning, sources, least));
     }
 
     /** The slowest service decides, because any of them may have to replace the leader. */

@@ -1,11 +1,23 @@
 package dev.longhaul.chaos.compose.init;
 
 import java.util.List;
+import java.util.function.Function;
+import java.util.stream.Collectors;
 
 /** Services that run the same program for the same purpose. They form one replica set, or one for each shard. */
 record Group(Recipe recipe, List<Evidence> services) {
     List<String> names() {
-        return services.stream().map(Evidence::name).toList();
+        return services.stream().map(Evidence::name).distinct().toList();
+    }
+
+    /** Each member with its most likely port, or with 0. The pods of a Deployment share one name. */
+    List<String> endpoints(Function<Evidence, List<Integer>> ports) {
+        return services.stream().map(one -> one.host() + ":" + ports.apply(one).stream().findFirst().orElse(0))
+                .distinct().toList();
+    }
+
+    boolean isEponymous() {
+        return first().workload().image().eponymous();
     }
 
     Evidence first() {
@@ -39,6 +51,6 @@ record Group(Recipe recipe, List<Evidence> services) {
 
     @Override
     public String toString() {
-        return String.join(", ", names());
+        return services.stream().map(Evidence::label).distinct().collect(Collectors.joining(", "));
     }
 }

@@ -1,8 +1,7 @@
 package dev.longhaul.chaos.compose.init;
 
-import dev.longhaul.chaos.compose.ComposeProject;
-import dev.longhaul.chaos.compose.ComposeService;
 import dev.longhaul.chaos.compose.init.Recipe.Role;
+import dev.longhaul.chaos.compose.init.Workload.Kind;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
@@ -19,16 +18,14 @@ final class Layout {
     private final Roles roles;
     private final List<Group> groups = new ArrayList<>();
 
-    /** @param chosen services that are servers, whatever they look like */
-    Layout(ComposeProject project, List<ComposeService> chosen) {
-        this(project, chosen, Map.of());
-    }
-
-    /** @param recipes those that the user has chosen, by service name */
-    Layout(ComposeProject project, List<ComposeService> chosen, Map<String, Recipe> recipes) {
-        all = project.services().stream().sorted(Comparator.comparing(service -> padded(service.name())))
-                .map(service -> new Evidence(project, service)).toList();
-        roles = new Roles(project, all, all.stream().filter(one -> chosen.contains(one.service())).toList());
+    /**
+     * @param chosen the names of workloads that are servers, whatever they look like
+     * @param recipes those that the user has chosen, by workload name
+     */
+    Layout(Model model, List<String> chosen, Map<String, Recipe> recipes) {
+        all = model.workloads().stream().sorted(Comparator.comparing(one -> padded(one.name()))).map(Evidence::new)
+                .toList();
+        roles = new Roles(all, all.stream().filter(one -> chosen.contains(one.name())).toList());
         Map<Evidence, Recipe> servers = roles.servers();
         servers.replaceAll((one, found) -> recipes.getOrDefault(one.name(), found));
         Stream.concat(Recipe.ALL.stream(), Stream.of(Recipe.UNKNOWN)).forEach(recipe -> {
@@ -46,6 +43,10 @@ final class Layout {
 
     /** Returns a value that is equal for the services of one group. */
     private Object purpose(Recipe recipe, Evidence one, List<Evidence> peers) {
+        if (one.is(Kind.SERVER) && (recipe == Recipe.UNKNOWN || peers.stream().noneMatch(
+                other -> !other.set().equals(one.set()) && (one.refersTo(other) || other.refersTo(one))))) {
+            return one.set();
+        }
         if (recipe == Recipe.UNKNOWN) {
             // The first node of a cluster often has a command of its own.
             Evidence last = peers.stream().filter(other -> other.hasImageOf(one) && other.stem().equals(one.stem()))

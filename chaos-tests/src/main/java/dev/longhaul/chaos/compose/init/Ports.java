@@ -24,6 +24,10 @@ final class Ports {
                 .filter(ports -> !ports.isEmpty()).findFirst().orElse(List.of());
     }
 
+    static String doubt(Group target, List<?> found) {
+        return "check the port for clients. " + target.first().label() + " has " + found + ".";
+    }
+
     private static List<Integer> own(Group group, Evidence one, List<Evidence> all) {
         List<Integer> used = Evidence.ports(all.stream().filter(other -> !group.services().contains(other))
                 .flatMap(other -> one.portsIn(other.text())));

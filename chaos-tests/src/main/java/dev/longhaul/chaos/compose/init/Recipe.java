@@ -1,6 +1,7 @@
 package dev.longhaul.chaos.compose.init;
 
 import com.fasterxml.jackson.dataformat.yaml.YAMLMapper;
+import dev.longhaul.chaos.compose.init.Workload.Kind;
 import dev.longhaul.chaos.system.TuningFiles;
 import java.io.IOException;
 import java.io.InputStream;
@@ -63,13 +64,15 @@ record Recipe(String name, Role role, Pattern names, String command, Pattern ima
                 .or(() -> first(recipe -> recipe.isRunBy(service.program())))
                 .or(() -> service.repositories().stream()
                         .flatMap(image -> first(recipe -> matches(recipe.images, Stream.of(image))).stream())
-                        .filter(recipe -> recipe.role != Role.JOB || !service.service().definition().has("build"))
+                        .filter(recipe -> recipe.role != Role.JOB || !service.workload().image().built())
                         .findFirst())
                 .or(() -> first(recipe -> matches(recipe.variables, service.environment().keySet().stream())))
                 .or(() -> first(recipe -> recipe.settings != null
-                        && service.configurations().stream().anyMatch(TuningFiles.named(recipe.settings)::isFile)))
+                        && service.configuration().ownFiles().stream()
+                                .anyMatch(TuningFiles.named(recipe.settings)::isFile)))
                 .orElse(UNKNOWN);
-        return first(recipe -> found.name.equals(recipe.locates) && finds(recipe.when, service.identity()))
+        return first(
+                recipe -> found.name.equals(recipe.locates) && finds(recipe.when, service.configuration().identity()))
                 .orElse(found);
     }
 
@@ -83,7 +86,7 @@ record Recipe(String name, Role role, Pattern names, String command, Pattern ima
     }
 
     static boolean isNamedLike(Role role, Evidence service) {
-        return finds(with(role).names, service.service().service());
+        return finds(with(role).names, service.set());
     }
 
     /** A locator may be a mode of its product's program. */
@@ -116,7 +119,10 @@ record Recipe(String name, Role role, Pattern names, String command, Pattern ima
 
     /** The port for clients; 0 if it is unknown. */
     int portOf(Evidence service) {
-        List<Integer> found = listeners(service.text());
+        // The containers of a pod may share their files, but each declares its own ports.
+        List<Integer> found = listeners(service.text()).stream().filter(
+                one -> !service.is(Kind.SERVER) || !service.ports().contains(port) || service.ports().contains(one))
+                .toList();
         return found.isEmpty() || found.contains(port) ? port : found.get(0);
     }
 }

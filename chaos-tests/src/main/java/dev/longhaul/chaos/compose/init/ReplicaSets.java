@@ -52,7 +52,7 @@ record ReplicaSets(List<List<Evidence>> sets, Optional<String> doubt) {
             return doubtful(sets, "check that " + group + " are one replica set. If they form shards, give the"
                     + " members of each shard different regions.");
         }
-        boolean scaled = split(members, one -> one.service().service()).size() == 1;
+        boolean scaled = split(members, Evidence::set).size() == 1;
         boolean usedTogether = all.stream().anyMatch(user -> members.stream().allMatch(user::refersTo));
         return scaled || (byName.size() == 1
                 ? usedTogether || areLinked(members, all)

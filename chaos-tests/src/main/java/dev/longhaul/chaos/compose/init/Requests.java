@@ -1,6 +1,5 @@
 package dev.longhaul.chaos.compose.init;
 
-import dev.longhaul.chaos.compose.ComposeProject;
 import dev.longhaul.chaos.compose.init.Recipe.Role;
 import java.util.HashMap;
 import java.util.List;
@@ -9,21 +8,23 @@ import java.util.Optional;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /** Writes the product's part of a draft: {@code failover}, {@code clients}, {@code setup} and the requests. */
 final class Requests {
-    private final ComposeProject project;
+    private final Model model;
     private final Layout layout;
     private final Group product;
     private final Map<String, String> values = new HashMap<>();
     private List<String> connect;
 
     /** @param named the product that the user has named, which counts as a fact */
-    Requests(ComposeProject project, Layout layout, Group product, Optional<String> named) {
-        this.project = project;
+    Requests(Model model, Layout layout, Group product, Optional<String> named) {
+        this.model = model;
         this.layout = layout;
         this.product = product;
         named.ifPresent(name -> values.put(name, ""));
+        values.putAll(model.templateValues(product));
         describeNodes();
         describeClients();
     }
@@ -35,23 +36,28 @@ final class Requests {
 
     String text() {
         String text = RecipeTemplate.fill(Recipe.resource(product.recipe().template()), values);
-        return (text.contains(Fact.MISSING)
-                ? YamlText.comment("", "TODO: replace " + Fact.MISSING + " below. The value is in no environment"
-                        + " variable and no Compose secret, and Longhaul never copies a secret into this file.") + "\n"
+        return (text.replace("|sh}", "}").contains(Fact.MISSING)
+                ? YamlText.comment("", "TODO: replace " + Fact.MISSING + " below. " + (values.containsKey("pods")
+                        ? "Write ${secret.NAME.KEY} for a Secret that has the value, or add one under 'manifests'."
+                        : "The value is in no environment variable and no Compose secret, and Longhaul never copies a"
+                                + " secret into this file."))
+                        + "\n"
                 : "") + text;
     }
 
     private void describeNodes() {
-        List<String> nodes = endpoints(product, ports(product));
-        int count = nodes.size();
+        List<String> nodes = product.endpoints(ports(product));
+        int count = product.services().size();
         values.put("nodes", YamlText.list(nodes));
+        values.put("nodeExample", YamlText.list(nodes).replaceAll(":\\d+", ":PORT"));
         values.put("names", YamlText.list(product.names()));
         values.put("first", YamlText.word(nodes.get(0)));
         values.put("firstName", YamlText.word(product.names().get(0)));
-        values.put("firstAddress", nodes.get(0));
+        values.put("firstAddress", nodes.get(0).replace(":", values.getOrDefault("domain", "") + ":"));
         values.put("count", Integer.toString(count));
         if (count > 1) {
-            values.put("others", YamlText.list(nodes.subList(1, count)));
+            values.put("others", YamlText.list(nodes.subList(1, nodes.size())));
+            values.put("otherWords", String.join(" ", nodes.subList(1, nodes.size())));
             values.put("replicas", Integer.toString(count - 1));
             values.put("tooFewReplicas", below(count - 1));
         }
@@ -63,6 +69,9 @@ final class Requests {
         if (layout.groups().stream().anyMatch(Group::isReplicated)) {
             values.put("replicated", "");
         }
+        if (layout.groups().stream().anyMatch(product::refersTo)) {
+            values.put("backed", "");
+        }
         addFacts(product);
     }
 
@@ -72,13 +81,13 @@ final class Requests {
     }
 
     private void addFacts(Group group) {
-        Failover.of(group).ifPresent(text -> values.put("failover", text));
+        Failover.of(group, model.leastFailover()).ifPresent(text -> values.put("failover", text));
         List<Evidence> needed = layout.neededBy(group);
         List<Evidence> related = layout.all().stream().filter(one -> !layout.roles().without().contains(one)
                 && (!needed.contains(one) || group.services().stream().anyMatch(one::addresses))).toList();
         group.recipe().facts().forEach((name, fact) -> fact
-                .in(project, fact.anywhere() ? related : group.services())
-                .ifPresent(value -> values.put(name, value)));
+                .in(model, fact.anywhere() ? related : group.services())
+                .ifPresent(value -> values.putAll(Map.of(name, value, name + "Sh", value.replace("}", "|sh}")))));
     }
 
     private void describeClients() {
@@ -86,7 +95,8 @@ final class Requests {
                 .filter(group -> group.recipe().locates().equals(product.recipe().name())).findFirst();
         locators.ifPresent(group -> {
             addFacts(group);
-            values.put("locators", YamlText.list(endpoints(group, ports(group))));
+            values.put("locators", YamlText.list(group.endpoints(ports(group))));
+            values.put("locatorNames", YamlText.list(group.names()));
             values.put("locatorPort", Integer.toString(group.recipe().portOf(group.first())));
             values.put("tooFewLocators", below(group.services().size()));
         });
@@ -95,27 +105,28 @@ final class Requests {
             if (balancer.endsTls()) {
                 values.put("balancerTls", "");
             }
-            connect(balancer.group(), service -> balancer.ports(), balancer.proven()
+            connect(model.access(balancer.group(), service -> balancer.ports()), balancer.proven()
                     ? "Guess: clients go through " + balancer.group().recipe().name() + "."
                     : "TODO: check that " + balancer.group() + " forwards to " + product + ". No file says so.");
-        }, () -> connect(locators.orElse(product), ports(locators.orElse(product)),
-                "Guess: clients connect to this port directly. No load balancer for these services was found."));
+        }, () -> {
+            // A locator answers with a pod's address, which clients cannot reach.
+            Group target = locators.filter(group -> !values.containsKey("pods")).orElse(product);
+            Model.Access access = model.access(target, ports(target));
+            connect(access, "Guess: " + access.guess());
+        });
     }
 
-    /** Without a port, {@code connect} stays undefined. */
-    private void connect(Group target, Function<Evidence, List<Integer>> ports, String comment) {
-        connect = endpoints(target, ports);
-        String key = "connect: " + YamlText.oneOrList(connect);
-        values.put("connectExample", key.replaceAll(":0\\b", ":PORT"));
-        if (connect.stream().anyMatch(endpoint -> endpoint.endsWith(":0"))) {
+    private void connect(Model.Access access, String comment) {
+        connect = access.endpoints();
+        access.traits().forEach(trait -> values.put(trait, ""));
+        String key = ("connect: " + YamlText.oneOrList(connect)).replaceAll(":0\\b", ":PORT");
+        values.put("connectExample", key);
+        if (key.contains(":PORT") && access.doubts().isEmpty()) {
             return;
         }
-        List<Integer> found = ports.apply(target.first());
-        String doubt = found.size() == 1
-                ? ""
-                : YamlText.comment("  ", "TODO: check the port for clients. " + target.first() + " has " + found + ".")
-                        + "\n";
-        values.put("connect", YamlText.comment("  ", comment) + "\n" + doubt + "  " + key);
+        values.put("connect", Stream.concat(Stream.of(comment).filter(guess -> !key.contains(":PORT")),
+                access.doubts().stream().map(doubt -> "TODO: " + doubt))
+                .map(text -> YamlText.comment("  ", text) + "\n").collect(Collectors.joining()) + "  " + key);
         if (values.containsKey("balancerTls") || connect.get(0).matches(".*:\\d?443")
                 || layout.all().stream().anyMatch(one -> one.text().contains("https://" + connect.get(0)))) {
             values.put("https", "");
@@ -124,10 +135,5 @@ final class Requests {
 
     private Function<Evidence, List<Integer>> ports(Group group) {
         return member -> Ports.of(group, member, layout.all());
-    }
-
-    private static List<String> endpoints(Group group, Function<Evidence, List<Integer>> ports) {
-        return group.services().stream()
-                .map(service -> service.name() + ":" + ports.apply(service).stream().findFirst().orElse(0)).toList();
     }
 }

@@ -1,7 +1,7 @@
 package dev.longhaul.chaos.compose.init;
 
-import dev.longhaul.chaos.compose.ComposeProject;
 import dev.longhaul.chaos.compose.init.Recipe.Role;
+import dev.longhaul.chaos.compose.init.Workload.Kind;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -14,7 +14,6 @@ import java.util.stream.Stream;
  * project's structure, and a choice that rests on one sign alone is recorded as a doubt.
  */
 final class Roles {
-    private final ComposeProject project;
     private final List<Evidence> all;
     private final Map<Evidence, Recipe> recipes = new LinkedHashMap<>();
     private final List<Evidence> jobs = new ArrayList<>();
@@ -22,28 +21,27 @@ final class Roles {
     private final List<String> doubts = new ArrayList<>();
 
     /** @param chosen the services that the user wants to test */
-    Roles(ComposeProject project, List<Evidence> all, List<Evidence> chosen) {
-        this.project = project;
+    Roles(List<Evidence> all, List<Evidence> chosen) {
         this.all = all;
         all.forEach(one -> recipes.put(one, Recipe.of(one)));
         List<Evidence> free = all.stream().filter(one -> !isAttached(one)
                 && chosen.stream().noneMatch(other -> other.runsTheSameAs(one) && other.stem().equals(one.stem())))
                 .toList();
-        free.stream().filter(this::isUnneeded).forEach(without::add);
-        free.stream().filter(one -> !without.contains(one) && isJob(one)).forEach(jobs::add);
+        free.stream().filter(one -> !one.workload().image().eponymous() && isUnneeded(one)).forEach(without::add);
+        free.stream().filter(one -> !without.contains(one) && !one.is(Kind.SERVER) && isJob(one)).forEach(jobs::add);
         // A project that has nothing else is a cluster of the very things that would be left out.
         if (servers().keySet().stream().allMatch(this::isAttached)) {
             Stream.of(jobs, without, doubts).forEach(List::clear);
         }
         for (Evidence one : all.stream().filter(this::isAttached).toList()) {
             boolean orphan = without.stream()
-                    .anyMatch(other -> one.service().sidecarOf().equals(Optional.of(other.service().service())));
+                    .anyMatch(other -> one.workload().references().sidecarOf().equals(Optional.of(other.set())));
             (orphan || is(one, Role.DASHBOARD) ? without : jobs).add(one);
         }
     }
 
     private boolean isAttached(Evidence one) {
-        return project.isAwaited(one.service()) || one.service().sidecarOf().isPresent();
+        return one.is(Kind.HELPER);
     }
 
     private boolean is(Evidence one, Role role) {
@@ -73,14 +71,13 @@ final class Roles {
     }
 
     private boolean isJob(Evidence one) {
-        boolean serves = !is(one, Role.JOB) && recipes.get(one).isRunBy(one.script());
-        boolean client = Recipe.with(Role.JOB).isRunBy(one.script());
+        boolean serves = !is(one, Role.JOB) && recipes.get(one).isRunBy(one.configuration().script());
+        boolean client = Recipe.with(Role.JOB).isRunBy(one.configuration().script());
         if (serves || !one.published().isEmpty() || others(one).anyMatch(other -> other.addresses(one))) {
             return false;
         }
         boolean named = Recipe.isNamedLike(Role.JOB, one);
-        boolean lasts = one.service().restartsAfter(0, 0) || one.service().definition().at("/healthcheck").has("test")
-                || one.service().definition().has("expose");
+        boolean lasts = one.is(Kind.LASTING);
         if (hasTwin(one) && !client && !(named && others(one).filter(one::runsTheSameAs)
                 .allMatch(twin -> Recipe.isNamedLike(Role.JOB, twin)))) {
             return false;

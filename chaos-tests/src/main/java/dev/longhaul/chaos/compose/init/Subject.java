@@ -1,6 +1,7 @@
 package dev.longhaul.chaos.compose.init;
 
 import dev.longhaul.chaos.compose.init.Recipe.Role;
+import dev.longhaul.chaos.compose.init.Workload.Kind;
 import java.util.Comparator;
 import java.util.List;
 import java.util.stream.Stream;
@@ -18,7 +19,8 @@ record Subject(Group group, List<Group> rivals) {
         }
         List<Group> backing = products.stream()
                 .filter(back -> products.stream().anyMatch(front -> fronts(layout, front, back))).toList();
-        Group best = products.stream().min(Comparator.<Group, Boolean>comparing(backing::contains)
+        Group best = products.stream().min(Comparator.<Group, Boolean>comparing(one -> !one.isEponymous())
+                .thenComparing(one -> !isApi(one)).thenComparing(backing::contains)
                 .thenComparing(one -> !one.isReplicated()
                         && backing.stream().noneMatch(back -> back.isReplicated() && fronts(layout, one, back)))
                 .thenComparing(one -> !one.isKnown() || !one.isReplicated())
@@ -26,8 +28,11 @@ record Subject(Group group, List<Group> rivals) {
                 .thenComparing(one -> one.isKnown() && !one.isReplicated())
                 .thenComparing(one -> one.isKnown() ? 0 : -one.services().size())).orElseThrow();
         return new Subject(best, products.stream().filter(other -> other != best)
+                .filter(other -> !best.isEponymous() || other.isEponymous()
+                        || !other.isKnown() && !backing.contains(other))
                 .filter(other -> backing.contains(other)
-                        ? mayBeClient(best, other) || !other.isKnown() && !best.isKnown() && other.publishes()
+                        ? mayBeClient(best, other) || !other.isKnown() && !best.isKnown()
+                                && (other.publishes() || other.first().is(Kind.SERVER))
                         : other.isReplicated() || isReachable(layout, other) || !best.isReplicated())
                 .toList());
     }
@@ -37,6 +42,11 @@ record Subject(Group group, List<Group> rivals) {
         return layout.groups().stream().filter(other -> other != group && other.recipe() == group.recipe())
                 .anyMatch(other -> layout.neededBy(other).contains(group.first())
                         || isMember(other) && !isMember(group) && !layout.neededBy(group).contains(other.first()));
+    }
+
+    /** Every tier of a chart has a Service, so ports do not tell the API from the web pages in front of it. */
+    private static boolean isApi(Group group) {
+        return !group.isKnown() && group.first().is(Kind.SERVER) && group.first().set().matches(".*-(api|backend)");
     }
 
     private static boolean isMember(Group group) {

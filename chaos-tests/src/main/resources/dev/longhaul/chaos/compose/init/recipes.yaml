@@ -17,9 +17,10 @@
 #   port       The usual port for clients. 'listen' captures a configured one, and 'sections' splits a configuration.
 #   facts      Values for the template. 'variables' names environment variables, and 'find' captures a value or only
 #              tests for a text. A 'secret' becomes ${secret.NAME} with the given 'encoding'. 'anywhere' also searches
-#              the other services.
+#              the other services. A fact NAME also defines NAMESh, which is quoted for a shell.
 #   template   A file in this directory, with {{NAME}} or {{NAME|DEFAULT}}, and the lines @if NAME !NAME ..., @else,
 #              @end and @set NAME "TEXT". Requests.java adds values about the nodes and the load balancer.
+#              Each Model adds its own, such as 'pods' on Kubernetes.
 #              The lines between @each NAME and @done are repeated for each word of the value, which is {{each}}.
 
 - name: OpenBao or Vault
@@ -38,12 +39,13 @@
     tls: {find: tls_cert_file}
     configured: {find: '\blistener\b'}
     raft: {find: 'storage\W+raft|_RAFT_NODE_ID='}
+    storage: {find: '(?:storage|backend)\W{1,30}(consul|etcd|postgresql|mysql|cassandra|cockroachdb|zookeeper|dynamodb|s3|gcs|spanner|azure)"?\s*[:{]'}
     joins: {find: retry_join}
     seal: {find: '\bseal\W{1,30}(transit|static|pkcs11|kmip|\w*kms|azurekeyvault)\b|_SEAL_TYPE=(?!shamir)(\w+)'}
     cloudSeal: {find: '(?:\bseal\W{1,30}|_SEAL_TYPE=)(?:\w*kms|azurekeyvault)\b'}
     dev: {find: '\s-dev\b|_DEV_ROOT_TOKEN_ID='}
     devToken: {variables: (BAO|VAULT)_DEV_ROOT_TOKEN_ID, find: '-dev-root-token-id[= ](\S+)', secret: true}
-    initScript: {find: 'operator init|sys/init|(?m)^name=.*(?:(?:vault|bao).init|init.(?:vault|bao))', anywhere: true}
+    initScript: {find: 'operator init|sys/init|\bunseal\b.* --init\b|(?m)^name=.*(?:(?:vault|bao).init|init.(?:vault|bao))', anywhere: true}
     selfInit: {find: '(?m)^\s*"?initialize\b'}
     standbyReads: {find: '(?m)^image=.*(?:openbao(?!\S*:2\.[0-4]\b)|vault-enterprise)'}
     activeReads: {find: '(?i)disable_(?:standby_reads|performance_standby)\W+true'}
@@ -63,7 +65,7 @@
     patroni: {find: '(?i)patroni|spilo|loop_wait:|(?m)^restapi:'}
     synchronous: {find: '(?i)synchronous_mode\W+(?:true|on|quorum)'}
     user: {variables: PATRONI_SUPERUSER_USERNAME|PGUSER_SUPERUSER|POSTGRES_USER|POSTGRESQL_USERNAME, encoding: url}
-    database: {variables: POSTGRES_DB|POSTGRESQL_DATABASE, encoding: url}
+    database: {variables: POSTGRES_DB|POSTGRES_DATABASE|POSTGRESQL_DATABASE, encoding: url}
     trust: {find: 'POSTGRES_HOST_AUTH_METHOD=trust|ALLOW_EMPTY_PASSWORD=yes'}
     password:
       variables: PATRONI_SUPERUSER_PASSWORD|PGPASSWORD_SUPERUSER|POSTGRES(QL)?_PASSWORD
@@ -100,11 +102,12 @@
   template: valkey.txt
   facts:
     valkey: {find: '(?m)^image=.*valkey|valkey-server'}
+    acl: {find: aclfile}
     sharded: {find: 'cluster-enabled\W+yes|(?m)^image=.*(?:valkey|redis)-cluster'}
     tls: {find: 'tls-port\W+[1-9]|_TLS_ENABLED=yes'}
     password:
       variables: (REDIS|VALKEY)_PASSWORD
-      find: 'requirepass\s+[\\"'']*(\$\((?:cat|<) *[^\s)]+\)|[^\s\\"'']+)'
+      find: 'user default on [#>](\$\w+)|requirepass\s+[\\"'']*(\$\((?:cat|<) *[^\s)]+\)|[^\s\\"'']+)'
       secret: true
 
 - name: Sentinel

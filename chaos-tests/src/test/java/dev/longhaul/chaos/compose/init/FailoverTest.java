@@ -3,7 +3,7 @@ package dev.longhaul.chaos.compose.init;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.longhaul.chaos.compose.ComposeProject;
-import dev.longhaul.chaos.tuning.Source;
+import dev.longhaul.chaos.kubernetes.Release;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -63,11 +63,16 @@ class FailoverTest {
 
     @ParameterizedTest
     @CsvSource({"50000, 108", "2000, 70"})
-    void aReleaseKeepsTheTimeThatKubernetesNeeds(int timeout, int seconds) {
-        Source pods = new Source("etcd", "image=etcd\netcd --name a\nETCD_ELECTION_TIMEOUT=" + timeout);
+    void aReleaseKeepsTheTimeThatKubernetesNeeds(int timeout, int seconds) throws IOException {
+        Path pods = Files.writeString(folder.resolve("etcd.yaml"), """
+                kind: StatefulSet
+                metadata: {name: etcd}
+                spec: {template: {spec: {containers: [{image: etcd, env: [{name: ETCD_ELECTION_TIMEOUT, value: %s}]}]}}}
+                """.formatted(timeout));
+        Release release = new Release("etcd", "default", Optional.empty(), Optional.empty(), List.of(), List.of(pods));
 
-        assertThat(Failover.of(Recipe.named("etcd").orElseThrow(), pods, 70).orElseThrow())
-                .endsWith("ETCD_ELECTION_TIMEOUT=" + timeout + ".\nfailover: " + seconds + " s");
+        assertThat(new ChartDraft(release, release.render(), Optional.empty()).text("us-eu-ap", Drafts.REGIONS, pods))
+                .contains("ETCD_ELECTION_TIMEOUT=" + timeout + ".\nfailover: " + seconds + " s");
     }
 
     @Test
