@@ -12,6 +12,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.apiguardian.api.API;
 
 /** Writes {@code longhaul.yaml} for a Helm chart or for plain manifests, around what {@link Inference} finds. */
@@ -59,7 +60,8 @@ public final class ChartDraft {
         doubts = Prerequisites.of(model, product, release.namespace());
         // The inference passes over workloads without a Service, and the chart may be all about one of them.
         if (chosen.isEmpty() && !product.isEponymous()) {
-            inference.layout().roles().jobs().stream()
+            Roles roles = inference.layout().roles();
+            Stream.concat(roles.jobs().stream(), roles.without().stream())
                     .filter(one -> valid.contains(one.set()) && !one.set().equals(product.first().set())
                             && (one.refersTo(product.first()) || one.workload().image().eponymous())
                             && !model.owner(product).isCustom())

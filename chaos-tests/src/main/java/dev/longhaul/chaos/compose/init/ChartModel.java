@@ -161,7 +161,8 @@ final class ChartModel implements Model {
         List<String> hosts = Stream.concat(routes(owner).map(route -> route.service().name()),
                 Stream.of(name.replaceFirst("/.*", "")).filter(pod -> owner.is("StatefulSet"))).distinct().toList();
         // If nothing marks an entry, any Service may be one.
-        boolean entry = Routes.prefer(routes, this::isEntry).stream().anyMatch(route -> route.workload() == owner);
+        boolean entry = Routes.prefer(routes, this::isEntry).stream()
+                .anyMatch(route -> route.workload() == owner && !route.isHeadless());
         return new Workload(name, owner.name(), kind,
                 new Workload.Image(List.of(image), Workload.Image.withoutVersion(image), false, isEponymous(container)),
                 ContainerReader.read(objects, owner, container),

@@ -120,6 +120,12 @@ final class ContainerReader {
         }
         String only = mount.path("subPath").asText("");
         String target = mount.path("mountPath").asText();
+        if (keys.isEmpty()) {
+            // The release lacks the object, but a variable may name one of its files.
+            String directory = target.replaceFirst("/*$", "/");
+            configuration.environment().values().stream().filter(value -> value.startsWith(directory))
+                    .map(value -> value.substring(directory.length())).forEach(key -> keys.put(key, key));
+        }
         Map<String, String> files = new TreeMap<>();
         keys.keySet().stream().filter(path -> only.isEmpty() || only.equals(path)).limit(Configuration.MAX_FILES)
                 .forEach(path -> {

@@ -36,8 +36,10 @@ final class Prerequisites {
         }
         if (owner.isCustom()) {
             doubts.add("an operator creates the pods, Services and Secrets of " + owner + ", so take their names from"
-                    + " its documentation.");
-        } else if (model.isController(owner) || !product.publishes() && !product.isKnown()
+                    + " its documentation." + (undefined.contains(owner)
+                            ? ""
+                            : " The operator must run before that object is created." + LIST));
+        } else if (model.isController(owner) || !product.publishes() && !product.isKnown() && !owner.is("StatefulSet")
                 && model.of("CustomResourceDefinition", "MutatingWebhookConfiguration").findAny().isPresent()) {
             doubts.add(owner.name() + " seems to be an operator or a controller, so add the cluster that it manages."
                     + LIST);
@@ -56,9 +58,10 @@ final class Prerequisites {
     }
 
     private static boolean exists(ChartModel model, String host, String namespace) {
-        return host.matches("true|false|yes|no|localhost|kubernetes(\\..*)?") || model.of("Service").anyMatch(service -> host.matches(
-                "([^.]+\\.)?" + Pattern.quote(service.name()) + "(-\\d+)?(\\."
-                        + Pattern.quote(service.json().at("/metadata/namespace").asText(namespace))
-                        + "(\\.svc(\\..*)?)?)?"));
+        return host.matches("true|false|yes|no|localhost|kubernetes(\\..*)?") || model.of("Service")
+                .anyMatch(service -> host.matches(
+                        "([^.]+\\.)?" + Pattern.quote(service.name()) + "(-\\d+)?(\\."
+                                + Pattern.quote(service.json().at("/metadata/namespace").asText(namespace))
+                                + "(\\.svc(\\..*)?)?)?"));
     }
 }

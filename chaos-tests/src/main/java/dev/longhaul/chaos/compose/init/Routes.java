@@ -1,5 +1,6 @@
 package dev.longhaul.chaos.compose.init;
 
+import dev.longhaul.chaos.compose.init.Recipe.Role;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashSet;
@@ -49,8 +50,8 @@ final class Routes {
         if (best.isSecure()) {
             traits.add("https");
         }
-        if (reached > 1 && !best.followsRole()) {
-            traits.add("anyPod");
+        if (group.recipe().role() == Role.PRODUCT) {
+            traits.add(reached > 1 && !best.followsRole() ? "anyPod" : "onlyPrimary");
         }
         List<String> others = fitting.stream().filter(route -> !route.isHeadless() && !route.isForOnePod())
                 .map(Route::endpoint).filter(endpoint -> !endpoint.equals(best.endpoint())).distinct().toList();
@@ -63,7 +64,7 @@ final class Routes {
     }
 
     private static String missing(Group group, List<Route> headless) {
-        return "name the Service for clients, because the release has none with a cluster IP for " + group + ". "
+        return "name the Service for clients, because none with a cluster IP leads to a client port of " + group + ". "
                 + headless.stream().findFirst()
                         .map(route -> "Copy the Service of " + route + " into a file, rename it, remove its clusterIP")
                         .orElse("Unless an operator creates one, write one in a file")

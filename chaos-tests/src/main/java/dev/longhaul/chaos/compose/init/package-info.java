@@ -1,5 +1,6 @@
 /**
- * Drafts the file that stretches a Compose project, for {@code longhaul init}. Start at
+ * Drafts {@code longhaul.yaml}. {@code ComposeModel} and {@code ChartModel} translate a project into workloads,
+ * {@code Inference} finds the system to test, and {@code Draft} and {@code ChartDraft} write the file. Start at
  * {@link dev.longhaul.chaos.compose.init.Draft}. What Longhaul knows about images is data: the resource
  * {@code recipes.yaml}, and one template for each product.
  */
