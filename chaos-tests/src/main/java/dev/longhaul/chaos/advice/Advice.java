@@ -32,15 +32,14 @@ public final class Advice {
     @API(status = API.Status.INTERNAL)
     public static Document give(World world, long seed, boolean aggressive, List<String> topology,
             Consumer<String> console) {
-        Survival survival = survival(world, seed, topology, console);
+        Survival survival = show(Survival.of(world, seed), topology, console);
         TimeoutAdvice timeouts = TimeoutAdvice.of(world, seed, aggressive);
         timeouts.lines().forEach(console);
         return AdvicePage.of(survival, timeouts, seed, topology);
     }
 
-    /** Simulates the failures, and passes their tables and the topology to the console. */
-    static Survival survival(World world, long seed, List<String> topology, Consumer<String> console) {
-        Survival survival = Survival.of(world, seed);
+    /** Passes the tables of the failures and the topology to the console. */
+    static Survival show(Survival survival, List<String> topology, Consumer<String> console) {
         SurvivalConsole.lines(survival).forEach(console);
         console.accept("");
         if (!topology.isEmpty()) {

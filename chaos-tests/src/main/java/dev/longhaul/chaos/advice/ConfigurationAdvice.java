@@ -59,9 +59,10 @@ public final class ConfigurationAdvice {
                     "Longhaul cannot simulate " + tuning.title() + ".");
             steps = steps(Optional.empty());
         } else {
-            Survival survival = Advice.survival(world, seed, topology, console);
             Optional<Choice> own = Optional.of(file).filter(one -> !one.isRefused())
                     .map(one -> family.get().choice(one.timeouts().range()));
+            Survival.Timers timers = new Survival.Timers(family.get(), own.orElse(family.get().defaultChoice()));
+            Survival survival = Advice.show(Survival.of(world, seed, List.of(timers)), topology, console);
             TimeoutAdvice timeouts = TimeoutAdvice.of(world, screening, aggressive, family.get(), own);
             timeouts.lines().forEach(console);
             console.accept("");

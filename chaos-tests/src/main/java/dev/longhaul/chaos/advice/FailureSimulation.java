@@ -22,7 +22,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/** Simulates one failure with each product family's default timers, and with the leader where it matters most. */
+/** Simulates one failure with each set of timers, and with the leader where it matters most. */
 final class FailureSimulation {
     /**
      * What a real write takes beyond a simulated one, ns. The simulation has almost no disk or processing time, which
@@ -71,7 +71,7 @@ final class FailureSimulation {
     }
 
     /** @param trials failovers to simulate for each product family */
-    Outcome outcome(int trials) {
+    Outcome outcome(List<Survival.Timers> columns, int trials) {
         List<String> ranked = rankedLeaders();
         List<String> extremes = Stream.of(ranked.get(0), ranked.get(ranked.size() - 1)).distinct().toList();
         List<String> starts = Stream.concat(extremes.stream(), failure.sites().stream()
@@ -79,9 +79,9 @@ final class FailureSimulation {
                 .toList();
         List<Optional<Sample>> downtimes = new ArrayList<>();
         List<Result> all = new ArrayList<>();
-        for (ProductFamily family : ProductFamily.all()) {
+        for (Survival.Timers column : columns) {
             List<List<Result>> series = starts.stream()
-                    .map(leader -> series(family.defaultChoice(), leader, extremes.contains(leader), trials)).toList();
+                    .map(leader -> series(column.choice(), leader, extremes.contains(leader), trials)).toList();
             series.forEach(all::addAll);
             downtimes.add(downtime(series));
         }

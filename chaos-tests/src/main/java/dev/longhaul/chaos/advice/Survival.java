@@ -1,5 +1,6 @@
 package dev.longhaul.chaos.advice;
 
+import dev.longhaul.chaos.advice.TunedProduct.Choice;
 import dev.longhaul.regions.RegionPair;
 import dev.longhaul.regions.World;
 import dev.longhaul.results.measure.Sample;
@@ -15,7 +16,7 @@ import java.util.stream.Stream;
  *
  * @param outcomes of no failure, then of the sites, then of the links; a large topology has only the most harmful
  */
-record Survival(World world, Layout layout, List<Outcome> outcomes) {
+record Survival(World world, Layout layout, List<Timers> timers, List<Outcome> outcomes) {
     /** The limits keep the tables readable, and the simulation within a minute. */
     static final int MOST_SITES = 10;
     static final int MOST_LINKS = 15;
@@ -26,13 +27,24 @@ record Survival(World world, Layout layout, List<Outcome> outcomes) {
     /** The cost of all failovers of one product family, in trials times nodes times client sites. */
     private static final int WORK = 12_500;
 
+    /** The timeouts behind one column of downtimes. */
+    record Timers(ProductFamily family, Choice choice) {
+        static List<Timers> defaults() {
+            return ProductFamily.all().stream().map(family -> new Timers(family, family.defaultChoice())).toList();
+        }
+
+        boolean isDefault() {
+            return choice.equals(family.defaultChoice());
+        }
+    }
+
     /** The write latency of the slowest client site while one site has the leader. */
     record Latency(String leader, Sample sample) {}
 
     /**
      * The effect of one failure. The lists are empty if the failure was not simulated.
      *
-     * @param downtimes for each {@link ProductFamily}, with the leader at its worst site; empty if the leader stays
+     * @param downtimes for each of the {@link Timers}, with the leader at its worst site; empty if the leader stays
      * @param latencies with the leader at its best site, and at its worst if that is another
      */
     record Outcome(Failure failure, boolean survives, List<Optional<Sample>> downtimes, List<Latency> latencies) {}
@@ -41,8 +53,16 @@ record Survival(World world, Layout layout, List<Outcome> outcomes) {
         return of(world, seed, MOST_TRIALS);
     }
 
+    static Survival of(World world, long seed, List<Timers> timers) {
+        return of(world, seed, timers, MOST_TRIALS);
+    }
+
     /** @param mostTrials failovers to simulate for each failure and product family, if the topology is small */
     static Survival of(World world, long seed, int mostTrials) {
+        return of(world, seed, Timers.defaults(), mostTrials);
+    }
+
+    private static Survival of(World world, long seed, List<Timers> timers, int mostTrials) {
         Layout layout = Layout.of(world);
         List<Failure> failures = Stream.of(List.of(Failure.NONE),
                 worst(layout, layout.sites().stream().map(Failure::site).toList(), MOST_SITES),
@@ -51,9 +71,9 @@ record Survival(World world, Layout layout, List<Outcome> outcomes) {
         int cost = world.nodes().size() * Math.max(1, clients.size())
                 * Math.min(MOST_SITES, layout.sitesWithVoters().size());
         int trials = Math.min(mostTrials, Math.max(LEAST_TRIALS, WORK / cost));
-        return new Survival(world, layout, failures.parallelStream()
+        return new Survival(world, layout, timers, failures.parallelStream()
                 .map(failure -> layout.survives(failure) && world.nodes().size() <= MOST_NODES
-                        ? new FailureSimulation(world, failure, clients, seed).outcome(trials)
+                        ? new FailureSimulation(world, failure, clients, seed).outcome(timers, trials)
                         : new Outcome(failure, layout.survives(failure), List.of(), List.of()))
                 .toList());
     }

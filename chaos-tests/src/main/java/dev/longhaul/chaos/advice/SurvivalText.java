@@ -43,21 +43,30 @@ record SurvivalText(Survival survival) {
         }
         return warnings().isEmpty()
                 ? "The cluster survives the loss of any one site"
-                : "A quorum survives the loss of any one site, but default timeouts do not keep writes going";
+                : "A quorum survives the loss of any one site, but " + timeouts("default")
+                        + " do not keep writes going";
     }
 
-    /** Returns one sentence for each product family whose default timers fail where a quorum remains. */
+    private String timeouts(String ifDefault) {
+        return (survival.timers().stream().allMatch(Survival.Timers::isDefault) ? ifDefault : "your") + " timeouts";
+    }
+
+    private List<ProductFamily> families() {
+        return survival.timers().stream().map(Survival.Timers::family).toList();
+    }
+
+    /** Returns one sentence for each product family whose timers fail where a quorum remains. */
     List<String> warnings() {
         List<String> warnings = new ArrayList<>();
-        List<ProductFamily> families = ProductFamily.all();
+        List<ProductFamily> families = families();
         for (int i = 0; i < families.size(); i++) {
             int family = i;
             if (survival.outcomes().stream().flatMap(outcome -> outcome.downtimes().stream().skip(family).limit(1)
                     .flatMap(Optional::stream).filter(downtime -> outcome.failure().sites().isEmpty()
                             || downtime.median().map(Quantile::beyond).orElse(true)))
                     .findAny().isPresent()) {
-                warnings.add("With the default timeouts of " + families.get(i).name() + ", the simulated cluster does "
-                        + "not always keep a leader and serve writes, although it has a quorum.");
+                warnings.add("With " + timeouts("the default") + " of " + families.get(i).name() + ", the simulated "
+                        + "cluster does not always keep a leader and serve writes, although it has a quorum.");
             }
         }
         return warnings;
@@ -75,7 +84,7 @@ record SurvivalText(Survival survival) {
 
     private List<List<Cell>> table(List<Outcome> outcomes, String lost, Cell verdict) {
         List<Cell> head = new ArrayList<>(List.of(Cell.of(lost, ""), verdict));
-        ProductFamily.all().forEach(family -> head.add(Cell.of("Write downtime", family.name())));
+        families().forEach(family -> head.add(Cell.of("Write downtime", family.name())));
         head.addAll(
                 List.of(Cell.of("Write latency", "best leader site"), Cell.of("Write latency", "worst leader site")));
         return Stream.concat(Stream.of(head), outcomes.stream().map(this::row)).toList();
@@ -87,7 +96,7 @@ record SurvivalText(Survival survival) {
                 Cell.of(failure.sites().isEmpty() ? "No failure" : String.join(" / ", failure.sites()), ""),
                 verdict(outcome)));
         if (outcome.downtimes().isEmpty()) {
-            ProductFamily.all().forEach(
+            families().forEach(
                     family -> row.add(Cell.remark(outcome.survives() ? "not simulated" : "until it returns")));
             Cell latency = Cell.remark(outcome.survives() ? "not simulated" : "no writes");
             row.addAll(List.of(latency, latency));
@@ -188,14 +197,14 @@ record SurvivalText(Survival survival) {
     }
 
     /** Returns what the figures of a table are; empty if it has none. */
-    private static String legend(List<Outcome> outcomes) {
+    private String legend(List<Outcome> outcomes) {
         String failovers = size(outcomes.stream().flatMap(one -> one.downtimes().stream()).flatMap(Optional::stream));
         String writes = size(outcomes.stream().flatMap(one -> one.latencies().stream()).map(Latency::sample));
         if (failovers.isEmpty() && writes.isEmpty()) {
             return "";
         }
-        return "All times are simulated with the vendors' default timeouts. Each time is the median for the slowest "
-                + "client site. CI is the 95% confidence interval."
+        return "All times are simulated with " + timeouts("the vendors' default") + ". Each time is the median for "
+                + "the slowest client site. CI is the 95% confidence interval."
                 + (failovers.isEmpty()
                         ? ""
                         : " Each downtime assumes that the leader fails (n = " + failovers + " failovers).")

@@ -58,4 +58,10 @@ final class ConfigurationRun {
                         + ". To choose another system, use --systems."));
         lines.forEach(line -> TerminalText.wrap(line, TerminalText.WIDTH).forEach(console));
     }
+
+    /** Returns what the reader of the report, who has not seen the console, must know about the file. */
+    static List<String> notes(ConfigurationFile file) {
+        return Stream.concat(file.warnings().stream(), Stream.of("Only the timing settings of "
+                + file.file().getFileName() + " were tested. " + file.unused())).toList();
+    }
 }

@@ -52,7 +52,8 @@ abstract class RunOptions implements Callable<Integer>, Flags.TakesProperties {
         if (properties.printHelp()) {
             return 0;
         }
-        configuration().ifPresent(file -> ConfigurationRun.apply(file, properties.given, System.out::println));
+        Optional<ConfigurationFile> configuration = configuration();
+        configuration.ifPresent(file -> ConfigurationRun.apply(file, properties.given, System.out::println));
         if (SparkDriver.isHere() && !words().isEmpty()) {
             Writable.directory("--runs", runs);
             return new SparkRun(this, properties.given, spark(), runs).call();
@@ -63,6 +64,7 @@ abstract class RunOptions implements Callable<Integer>, Flags.TakesProperties {
         Writable.directory("--runs", runs);
         TopologyText.print(run, System.out);
         properties.parsed().warnings().forEach(run::warn);
+        configuration.ifPresent(file -> ConfigurationRun.notes(file).forEach(run::note));
         Plan.tooShort(run).ifPresent(run::warn);
         try {
             return new Experiment(run, System.out, operator(run)).aloneInTheJvm()

@@ -270,7 +270,7 @@ public final class Experiment {
             List<String> warnings = config.warnings();
             config = config.withLinks()
                     .apply(backend.description().packets() ? LinkServer.PACKETS : LinkServer.LONGHAUL);
-            warnings.forEach(config::warn);
+            warnings.forEach(config::note);
             plan = Plan.of(config);
         } catch (RuntimeException changedFile) {
             backend.close();

@@ -70,6 +70,11 @@ public record RunConfig(SettingValues values, List<World> worlds, List<SystemCho
         values.warnings.add(text);
     }
 
+    /** Keeps a warning for the report only, because the console has shown it in another form. */
+    public void note(String text) {
+        values.warnings.add(text);
+    }
+
     /** The warnings about this run's inputs. */
     public List<String> warnings() {
         return List.copyOf(values.warnings);

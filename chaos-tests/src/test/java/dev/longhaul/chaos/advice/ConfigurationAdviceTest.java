@@ -42,8 +42,10 @@ class ConfigurationAdviceTest {
         assertThat(advice("api_addr = \"hunter2\"\nstorage \"raft\" {\n  performance_multiplier = 10\n}"))
                 .contains("line 3: performance_multiplier = 10 (default: 5)", "Not used: api_addr",
                         "Yours multiplier 10", "Default multiplier 5", "own:3: performance_multiplier = 1 ",
-                        "own --regions r.yaml --timeouts performance_multiplier=1")
-                .doesNotContain("hunter2", "Keep your existing keys");
+                        "own --regions r.yaml --timeouts performance_multiplier=1", "simulated with your timeouts")
+                // With the default multiplier, a site loss costs under 10 s.
+                .containsPattern("(?i)yes [12]\\d(\\.\\d)?\\hs")
+                .doesNotContain("hunter2", "Keep your existing keys", "default timeouts");
     }
 
     @Test

@@ -52,6 +52,9 @@ class ConfigurationRunTest {
             for (Path written : all.filter(Files::isRegularFile).toList()) {
                 String text = Files.readString(written, StandardCharsets.ISO_8859_1);
                 assertThat(text).doesNotContain("hunter2");
+                if (written.endsWith("report.html")) {
+                    assertThat(text).contains("Not used: initial-cluster");
+                }
                 if (List.of("trials.ndjson", "report.html", "metrics.json")
                         .contains(written.getFileName().toString())) {
                     assertThat(text).contains("election-timeout=900");
