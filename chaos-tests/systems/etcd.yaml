@@ -84,6 +84,7 @@ clients:
       body: "{}"
       answers:
         - {status: 200, same: [/leader, /header/member_id], is: done, leader: itself, term: /raftTerm}
+        - {status: 200, text: 'no leader|"isLearner":\s*true', is: not_leader, term: /raftTerm}
         - {status: 200, is: done, term: /raftTerm}
     put:
       ask: POST /v3/kv/put
@@ -122,7 +123,10 @@ clients:
   answers:
     # The first writes that get this error are applied anyway.
     - {status: 429, text: space exceeded, is: unknown}
+    - {status: [400, 5xx], text: not supported for learner, is: not_leader}
     - {status: [400, 429], is: refused}
+  # etcd's clients do not look for the leader. Any member forwards their requests.
+  routing: nearest
 
 transfer:
   target: {ask: POST /v3/maintenance/status, body: "{}", keep: {member: /header/member_id}}

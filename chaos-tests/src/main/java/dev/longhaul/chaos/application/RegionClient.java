@@ -167,7 +167,7 @@ final class RegionClient {
     boolean leave(int failed, long sent, Answer answer) {
         // An attempt from an outage can time out long after it.
         if (!closed && !chooser.learn(failed, answer.leader(), answer.term()) && lastServed[failed] <= sent) {
-            chooser.lost(failed);
+            chooser.failed(failed, sent);
         }
         return answer.leader() >= 0 && answer.leader() != failed;
     }

@@ -9,6 +9,7 @@ import dev.longhaul.results.record.EarlierVariant;
 import dev.longhaul.results.record.FaultRecord;
 import dev.longhaul.results.record.ManualStep;
 import dev.longhaul.results.record.Operation;
+import dev.longhaul.results.record.Routing;
 import dev.longhaul.results.record.Run;
 import dev.longhaul.results.record.RunHeader;
 import dev.longhaul.results.record.RunHeader.EarlierRun;
@@ -55,6 +56,7 @@ record EarlierTrials(Path directory, RunHeader header, long end, int clusters, i
         List<SustainedLoad> loads) {
     /** The property that names the directory. */
     static final String PROPERTY = "add";
+    private static final String ROUTING = "routing=";
     private static final Pattern NUMBERED = Pattern.compile("[ct](\\d{1,9})");
     private static final List<String> BESIDE = List.of("schedules", "logs", "clients", "documented.json");
 
@@ -200,7 +202,14 @@ record EarlierTrials(Path directory, RunHeader header, long end, int clusters, i
         // Format 5 lists no systems, and has only the built-in node.
         for (SystemRecord system : header.systems().isEmpty() ? later.systems() : header.systems()) {
             TrialSettings before = TrialSettings.of(header, system);
-            List<String> differing = before.differences(now).stream().map(before::assignment).toList();
+            Stream<String> routing = later.systems().stream()
+                    .filter(other -> other.name().equals(EarlierVariant.base(system.name())))
+                    .flatMap(other -> Routing.differing(system, other).stream()).map(own -> ROUTING + own.word());
+            // A run that leaves this system out must not undo an earlier separation.
+            Stream<String> kept = Stream.of(EarlierVariant.settings(system.name()).split(", "))
+                    .filter(setting -> setting.startsWith(ROUTING));
+            List<String> differing = Stream.concat(before.differences(now).stream().map(before::assignment),
+                    Stream.concat(routing, kept).limit(1)).toList();
             variants.put(system.name(),
                     system.withTrialSettings(EarlierVariant.name(system.name(), differing), before.values()));
         }
@@ -239,6 +248,8 @@ record EarlierTrials(Path directory, RunHeader header, long end, int clusters, i
                         + " To pool trials, use the same settings.");
             }
         }
+        Routing.difference(header, later).ifPresent(what -> warnings.add("Warning: the earlier run and this run differ"
+                + " in " + what + ". This changes the figures, so the earlier trials are reported separately."));
         return warnings.stream().distinct().toList();
     }
 

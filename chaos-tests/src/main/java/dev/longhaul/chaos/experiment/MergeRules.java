@@ -4,6 +4,7 @@ import dev.longhaul.chaos.scenario.Setting;
 import dev.longhaul.chaos.scenario.Settings;
 import dev.longhaul.chaos.scenario.TrialSettings;
 import dev.longhaul.results.record.LinkKind;
+import dev.longhaul.results.record.Routing;
 import dev.longhaul.results.record.RunFormatException;
 import dev.longhaul.results.record.RunHeader;
 import dev.longhaul.results.record.RunHeader.PlannedCell;
@@ -67,7 +68,8 @@ final class MergeRules {
         checkSystems(part);
         checkSettings(part);
         for (EarlierTrials other : checked) {
-            Optional<String> input = RunInputs.difference(other.header(), run);
+            Optional<String> input = Routing.difference(other.header(), run)
+                    .or(() -> RunInputs.difference(other.header(), run));
             if (input.isPresent()) {
                 throw refusal(input.get(), new Seen(other, other.directory()), new Seen(part, part.directory()));
             }

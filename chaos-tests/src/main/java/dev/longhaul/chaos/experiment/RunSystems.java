@@ -174,7 +174,7 @@ public final class RunSystems {
                 timeouts -> settings.put(timeouts.label(), of.timing().orElseThrow().words(timeouts)));
         return new SystemRecord(of.name(), of.title(), of.version(), of.licence(), images, links,
                 of.timing().orElseThrow().shipped(), of.roles().alone(), of.timing().orElseThrow().timer(), settings,
-                of.roles().leaderless()).withCategory(of.category());
+                of.roles().leaderless()).withCategory(of.category()).withRouting(of.routing());
     }
 
     /** Whatever image it may have is not known. */

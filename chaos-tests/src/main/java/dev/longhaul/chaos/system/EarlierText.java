@@ -36,6 +36,9 @@ public final class EarlierText {
             Map.entry("50 %}, settings: patroni}", "50 %}}"),
             Map.entry("        initLimit=10\n        syncLimit=5\n        ${timeouts}\n",
                     "        ${timeouts}\n        initLimit=10\n        syncLimit=5\n"),
+            Map.entry("        - {status: 200, text: 'no leader|\"isLearner\":\\s*true', is: not_leader,"
+                    + " term: /raftTerm}\n", ""),
+            Map.entry("    - {status: [400, 5xx], text: not supported for learner, is: not_leader}\n", ""),
             Map.entry("{of: voters, each:", "{of: all, each:"),
             Map.entry("\"${voters}\", /data/non_voters: \"${nonVoters}\"}", "\"${nodes}\"}"),
             Map.entry("${port.election}${role}", "${port.election}"),

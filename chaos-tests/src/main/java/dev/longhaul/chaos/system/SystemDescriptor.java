@@ -1,8 +1,10 @@
 package dev.longhaul.chaos.system;
 
 import dev.longhaul.chaos.system.Operation.Kind;
+import dev.longhaul.chaos.workload.LoadSite;
 import dev.longhaul.regions.NodeRole;
 import dev.longhaul.regions.Yaml;
+import dev.longhaul.results.record.Routing;
 import dev.longhaul.results.record.Timeouts;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -136,6 +138,18 @@ public record SystemDescriptor(String name, String title, String version, String
             });
         }
         return all;
+    }
+
+    /** Returns how its clients choose a node. */
+    @API(status = API.Status.INTERNAL)
+    public Routing routing() {
+        if (packaging().placesNodes()) {
+            return Routing.ENDPOINTS;
+        }
+        if (stay.isEmpty()) {
+            return Routing.LEADER;
+        }
+        return stay.getAsLong() == LoadSite.WHILE_HEALTHY ? Routing.NEAREST : Routing.STAY;
     }
 
     /** Returns what the system's own deployment files decide. */

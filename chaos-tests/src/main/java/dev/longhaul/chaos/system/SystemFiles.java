@@ -15,8 +15,8 @@ import org.apiguardian.api.API;
 public final class SystemFiles {
     /** Longhaul's own node, which needs no descriptor. */
     public static final String OWN = "longhaul";
-    static final ProjectFiles FILES = new ProjectFiles("systems", List.of("consul", "etcd", "etcd-tls", "galera",
-            "longhaul-paxos", "openbao",
+    static final ProjectFiles FILES = new ProjectFiles("systems", List.of("consul", "etcd", "etcd-leader", "etcd-tls",
+            "galera", "longhaul-paxos", "openbao",
             "openbao-far-copy", "openbao-patroni", "openbao-patroni-strict", "openbao-patroni-synchronous",
             "openbao-postgres", "openbao-replica",
             "openbao-forwarding",
@@ -31,7 +31,8 @@ public final class SystemFiles {
     /** Variants that only a shipped scenario operates correctly, so {@link #names()} leaves them out. */
     @API(status = API.Status.INTERNAL)
     public static final ProjectFiles OF_SCENARIOS = new ProjectFiles("scenarios/systems", List.of("openbao-audit",
-            "openbao-audit-two", "openbao-shamir", "openbao-transit", "openbao-transit-regional"));
+            "openbao-audit-two", "openbao-cleanup", "openbao-shamir", "openbao-transit", "openbao-transit-regional",
+            "vault-cleanup"));
 
     private SystemFiles() {
     }

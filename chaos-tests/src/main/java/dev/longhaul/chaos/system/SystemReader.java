@@ -2,6 +2,7 @@ package dev.longhaul.chaos.system;
 
 import dev.longhaul.chaos.system.Condition.Statuses;
 import dev.longhaul.chaos.system.Operation.Kind;
+import dev.longhaul.chaos.workload.LoadSite;
 import dev.longhaul.regions.Fields;
 import dev.longhaul.regions.NodeRole;
 import dev.longhaul.regions.ProfileException;
@@ -32,7 +33,7 @@ final class SystemReader {
             Stream.of("reads", "shipped", "answers", "like")).toList();
     private static final List<String> KINDS = Stream.of(Kind.values()).map(Kind::text).toList();
     private static final String[] CLIENTS = {"headers", "operations", "answers", "connect", "program", "libraries",
-            "vendored", "tls", "stay", "keys"};
+            "vendored", "tls", "routing", "stay", "keys"};
     /** In {@code connect}: host and port of a node. */
     static final String ADDRESS = "address";
     private static final long LONGEST = 600_000_000_000L;
@@ -128,6 +129,9 @@ final class SystemReader {
 
     /** Where nobody ever leads nothing can be asked of a leader. */
     private void refuseLeaders(SystemDescriptor system) {
+        if (system.stay().isEmpty() && spots.has("clients.routing")) {
+            throw fields.error("clients", "a system with 'roles: none' has no leader. Use 'routing: nearest'.");
+        }
         if (system.stay().isEmpty()) {
             throw fields.error("clients",
                     "the key 'stay' is missing, and a system with 'roles: none' needs it. It sets how long a client"
@@ -176,9 +180,15 @@ final class SystemReader {
 
     private OptionalLong stay() {
         Fields clients = fields.fields("clients", CLIENTS);
-        return clients.has("stay")
+        String routing = clients.has("routing") ? clients.word("routing", List.of("leader", "nearest")) : "";
+        OptionalLong stay = clients.has("stay")
                 ? OptionalLong.of(clients.duration("stay", 1_000_000, LONGEST))
                 : OptionalLong.empty();
+        return switch (routing) {
+            case "leader" -> OptionalLong.empty();
+            case "nearest" -> OptionalLong.of(stay.orElse(LoadSite.WHILE_HEALTHY));
+            default -> stay;
+        };
     }
 
     private Tokens tokens(Fields tokens) {

@@ -43,6 +43,8 @@ final class Client {
     private final Set<String> written;
     private final Deque<ClientOperation> waiting = new ArrayDeque<>();
     private final Set<ClientOperation> open = new LinkedHashSet<>();
+    /** For each node, when the latest write that it acknowledged was sent. */
+    private final long[] lastWritten;
     private final long interval;
     private final Runnable next = this::issueNext;
     private long nextStart;
@@ -64,6 +66,7 @@ final class Client {
         this.written = written;
         this.site = site;
         mine = site.clients().get(number);
+        lastWritten = new long[mine.distances().size()];
         this.workload = workload;
         this.plan = plan;
         this.tally = tally;
@@ -195,7 +198,8 @@ final class Client {
         op.firstSent = op.firstSent == 0 ? transport.now() : op.firstSent;
         attempt.suspicion = transport.schedule(SUSPICIOUS + 3 * mine.distances().get(node) / 2, aim::doubt);
         long patience = site.patient() ? remaining : mine.patience(node);
-        Handle sending = transport.send(node, op.call(remaining), site.stay().orElse(patience), attempt);
+        Handle sending = transport.send(node, op.call(remaining), site.stay(workload.opTimeout()).orElse(patience),
+                attempt);
         if (!attempt.over) {
             op.attempt = sending;
         }
@@ -293,6 +297,7 @@ final class Client {
     private final class Attempt implements Transport.Exchange {
         private final ClientOperation op;
         private final int node;
+        private final long begun = transport.now();
         private Handle suspicion;
         private boolean over;
 
@@ -320,6 +325,7 @@ final class Client {
 
         private void judge(Answer answer) {
             if (answer.ofTheKey()) {
+                lastWritten[node] = op.writes() ? Math.max(lastWritten[node], begun) : lastWritten[node];
                 aim.served(node);
             }
             switch (answer.kind()) {
@@ -346,7 +352,10 @@ final class Client {
         @Override
         public void failed(boolean sent) {
             over();
-            lost(node);
+            // Requests from an outage can time out after it.
+            if (!site.staysWhileHealthy() || lastWritten[node] <= begun) {
+                aim.failed(node, begun);
+            }
             if (mine.fixed() && !waiting.isEmpty()) {
                 transport.schedule(0, Client.this::dispatchWaiting);
             }

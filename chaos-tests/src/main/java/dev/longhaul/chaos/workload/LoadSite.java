@@ -35,6 +35,10 @@ import org.apiguardian.api.API;
 public record LoadSite(String cluster, List<ClientSite> clients, LongSupplier now, Supplier<String> trial,
         IntSupplier leader, Consumer<HistoryLine> history, OptionalLong stay, boolean patient,
         boolean local, boolean leaderless) {
+    /** As {@link #stay()}: clients wait until their own timeout, and return to a node once its status is good. */
+    @API(status = API.Status.INTERNAL)
+    public static final long WHILE_HEALTHY = Long.MAX_VALUE;
+
     /** One that has a leader. */
     public LoadSite(String cluster, List<ClientSite> clients, LongSupplier now, Supplier<String> trial,
             IntSupplier leader, Consumer<HistoryLine> history, OptionalLong stay, boolean patient, boolean local) {
@@ -135,5 +139,14 @@ public record LoadSite(String cluster, List<ClientSite> clients, LongSupplier no
     /** Whether a burst can overload its leader. This is never true in a simulation, whose seeds must not change. */
     boolean hasProductLeader() {
         return patient && !leaderless;
+    }
+
+    boolean staysWhileHealthy() {
+        return stay.orElse(0) == WHILE_HEALTHY;
+    }
+
+    /** Returns how long a client with this timeout waits for its nearest node. */
+    OptionalLong stay(long timeout) {
+        return staysWhileHealthy() ? OptionalLong.of(timeout) : stay;
     }
 }

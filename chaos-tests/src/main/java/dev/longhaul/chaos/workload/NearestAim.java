@@ -19,6 +19,9 @@ final class NearestAim implements NodeChooser {
     private final ClientSite site;
     /** Answers without a leader, one after the other, after which a node is tried all the same. */
     private final int answers;
+    private final boolean trustsStatus;
+    /** When the client last returned to each node. */
+    private final long[] returned;
     private final Runnable found;
     private final BitSet avoided = new BitSet();
     /** Of those, the ones that answer, and know no leader: they have their own state all the same. */
@@ -27,10 +30,13 @@ final class NearestAim implements NodeChooser {
 
     /**
      * @param leaderless whether nobody ever leads
+     * @param trustsStatus whether a good status proves a node healthy, even if it names no leader
      * @param found called when there is another node to ask
      */
-    NearestAim(Transport transport, ClientSite site, boolean leaderless, Runnable found) {
-        answers = leaderless ? 1 : ANSWERS;
+    NearestAim(Transport transport, ClientSite site, boolean leaderless, boolean trustsStatus, Runnable found) {
+        answers = leaderless || trustsStatus ? 1 : ANSWERS;
+        this.trustsStatus = trustsStatus;
+        returned = new long[site.distances().size()];
         this.transport = transport;
         this.site = site;
         this.found = found;
@@ -67,6 +73,14 @@ final class NearestAim implements NodeChooser {
         }
     }
 
+    /** The status that brought the client back is newer evidence than a request from before it. */
+    @Override
+    public void failed(int node, long sent) {
+        if (!trustsStatus || sent >= returned[node]) {
+            lost(node);
+        }
+    }
+
     @Override
     public void unled(int node) {
         unled.set(node);
@@ -81,10 +95,11 @@ final class NearestAim implements NodeChooser {
             @Override
             public void answered(Answer answer) {
                 if (answer.done() && (answer.leader() != Belief.NOBODY || given >= answers)) {
+                    returned[node] = transport.now();
                     avoided.clear(node);
                     found.run();
                 } else {
-                    unled.set(node, answer.done());
+                    unled.set(node, answer.done() || answer.kind() == Answer.Kind.NOT_LEADER);
                     again(answer.done() ? given + 1 : 1);
                 }
             }

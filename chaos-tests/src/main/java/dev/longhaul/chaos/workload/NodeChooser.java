@@ -23,7 +23,7 @@ public interface NodeChooser {
             return new EndpointAim(mine.nearest(), mine.balancer(), transport::closeIdle);
         }
         return site.stay().isPresent()
-                ? new NearestAim(transport, mine, site.leaderless(), found)
+                ? new NearestAim(transport, mine, site.leaderless(), site.staysWhileHealthy(), found)
                 : new LeaderAim(transport, mine, search, found);
     }
 
@@ -41,6 +41,11 @@ public interface NodeChooser {
 
     /** The node did not do what a node to ask does. */
     void lost(int node);
+
+    /** A request that was sent at this time has failed. */
+    default void failed(int node, long sent) {
+        lost(node);
+    }
 
     /** A node that was just lost has refused a write for want of a leader: it still has its own state. */
     default void unled(int node) {

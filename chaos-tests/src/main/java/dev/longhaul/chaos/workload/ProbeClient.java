@@ -122,7 +122,7 @@ final class ProbeClient {
             sent = now();
             long distance = mine.distances().get(node);
             long handshake = newConnection ? HANDSHAKE_ROUND_TRIPS * distance : 0;
-            long patience = site.stay().orElse(plan.timeout()) + handshake;
+            long patience = site.stay(plan.timeout()).orElse(plan.timeout()) + handshake;
             timers.add(transport.schedule(Client.SUSPICIOUS + 3 * distance / 2 + handshake, chooser::doubt));
             timers.add(transport.schedule(plan.timeout() + handshake, () -> end(Answer.NONE)));
             Call call = writes() ? new Call.Put(key, key, plan.timeout()) : new Call.Get(key, false, plan.timeout());
@@ -169,7 +169,7 @@ final class ProbeClient {
         /** Requests from an outage can time out after it. Leaving the node then would prolong the outage. */
         private void leaveNode() {
             if (lastWritten[node] <= sent) {
-                chooser.lost(node);
+                chooser.failed(node, sent);
             }
         }
 

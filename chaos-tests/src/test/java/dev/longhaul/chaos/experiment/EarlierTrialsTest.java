@@ -151,6 +151,24 @@ class EarlierTrialsTest {
     }
 
     @Test
+    void trialsAtTheLeaderAreNotPooledWithTrialsAtTheNearestNode() throws IOException {
+        EarlierTrials unrecorded = EarlierTrials.read(first);
+        header(run -> ((ObjectNode) run.at("/systems/0")).put("routing", "stay"));
+        assertEquals(1, unrecorded.with(RunReader.header(first)).cells().size());
+        header(run -> ((ObjectNode) run.at("/systems/0")).put("routing", "nearest"));
+        EarlierTrials nearest = EarlierTrials.read(first);
+
+        assertEquals(List.of("longhaul+earlier+routing=leader", "longhaul"),
+                unrecorded.with(nearest.header()).cells().stream().map(cell -> cell.cell().system()).toList());
+        String difference = "the client routing of longhaul (leader and nearest)";
+        assertTrue(unrecorded.warnings(nearest.header()).toString().contains(difference));
+        assertTrue(LinkNotes.difference(unrecorded.header(), nearest.header()).orElseThrow().contains(difference));
+        MergeRules rules = new MergeRules(unrecorded);
+        rules.check(unrecorded);
+        assertTrue(assertThrows(IOException.class, () -> rules.check(nearest)).getMessage().contains(difference));
+    }
+
+    @Test
     void packetLinksAreNotPooledWithAProxy() throws IOException {
         header(run -> ((ObjectNode) run.path("backend_description")).put("kind", "emulated"));
         RunHeader proxied = RunReader.header(first);

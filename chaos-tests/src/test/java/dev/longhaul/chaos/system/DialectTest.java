@@ -10,9 +10,11 @@ import dev.longhaul.chaos.workload.Answer;
 import dev.longhaul.chaos.workload.Answer.Kind;
 import dev.longhaul.chaos.workload.Belief;
 import dev.longhaul.chaos.workload.Transport.Call;
+import dev.longhaul.results.record.Routing;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -127,6 +129,17 @@ class DialectTest {
         assertEquals(-1, dialect("etcd").answer(new Call.Status(), 1, 200, etcd.formatted("6")).leader());
         assertEquals(2, dialect("openbao").answer(new Call.Status(), 0, 200,
                 "{\"ha_enabled\":true,\"is_self\":false,\"leader_address\":\"http://n2:8402\"}").leader());
+    }
+
+    @Test
+    void etcdClientsAvoidLearnersAndMembersWithoutALeader() {
+        Dialect etcd = dialect("etcd");
+        for (String body : List.of("{\"errors\":[\"etcdserver: no leader\"]}", "{\"isLearner\":true}")) {
+            assertEquals(Answer.Kind.NOT_LEADER, etcd.answer(new Call.Status(), 0, 200, body).kind());
+        }
+        assertEquals(Answer.Kind.DONE, etcd.answer(new Call.Status(), 0, 200, "{\"leader\":\"6\"}").kind());
+        assertEquals(Routing.NEAREST, SystemFiles.load("etcd-tls").routing());
+        assertEquals(Routing.LEADER, SystemFiles.load("etcd-leader").routing());
     }
 
     @Test

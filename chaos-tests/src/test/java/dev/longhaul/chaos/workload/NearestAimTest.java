@@ -149,4 +149,21 @@ class NearestAimTest {
         nodes.runTo(10 * SECOND);
         assertTrue(asked(8 * SECOND + 100 * MILLI, 9 * SECOND).contains(2), history::toString);
     }
+
+    /** An election that outlasts the timeout must not strand clients at a node that they cannot reach. */
+    @Test
+    void aClientLeavesAtItsTimeoutAndReturnsOnceTheStatusIsGood() {
+        nodes.behaviour = (node, call) -> {
+            if (node == 1 && nodes.now() > 9 * SECOND) {
+                return new Answer(Kind.DONE, 1, Belief.NOBODY, 7, "");
+            }
+            return call instanceof Call.Status ? new Answer(Kind.NOT_LEADER, 1, Belief.NOBODY, 0, "") : null;
+        };
+        start(LoadSite.WHILE_HEALTHY);
+        nodes.runTo(20 * SECOND);
+
+        assertEquals(Set.of(1), asked(0, 5 * SECOND));
+        assertEquals(Set.of(2), asked(5100 * MILLI, 9 * SECOND));
+        assertEquals(Set.of(1), asked(9200 * MILLI, 15 * SECOND));
+    }
 }

@@ -137,6 +137,9 @@ final class RunFormat {
         @JsonInclude(JsonInclude.Include.NON_EMPTY)
         @JsonSerialize(using = OptionalWriter.class)
         Optional<FillRecord> fill;
+        @JsonInclude(JsonInclude.Include.NON_EMPTY)
+        @JsonSerialize(using = OptionalWriter.class)
+        Optional<Routing> routing;
     }
 
     /** Masks every text, so that a new field cannot leak. Masked keys could coincide, and fail a safety check. */

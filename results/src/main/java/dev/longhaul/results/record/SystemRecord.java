@@ -28,6 +28,7 @@ import java.util.TreeMap;
  * @param fill the data that its clusters were loaded with; empty if they started empty
  * @param category the job that the system does, such as "secrets manager"; empty if unknown
  * @param trialSettings the properties that all of its trials share, such as the client rate; only in merged runs
+ * @param routing how its clients chose a node; empty for the built-in Raft node, and in older runs
  */
 public record SystemRecord(String name, String title, String version, String licence, String image, String links,
         Timeouts shipped, boolean alone, FollowerTimer timer, Map<String, String> settings, boolean leaderless,
@@ -35,7 +36,8 @@ public record SystemRecord(String name, String title, String version, String lic
         @JsonInclude(JsonInclude.Include.NON_EMPTY) Map<String, String> sysctls,
         @JsonInclude(JsonInclude.Include.NON_EMPTY) Map<String, String> kernel,
         @JsonInclude(JsonInclude.Include.NON_EMPTY) List<String> services, Optional<FillRecord> fill,
-        String category, @JsonInclude(JsonInclude.Include.NON_EMPTY) Map<String, String> trialSettings) {
+        String category, @JsonInclude(JsonInclude.Include.NON_EMPTY) Map<String, String> trialSettings,
+        Optional<Routing> routing) {
     /** The category of the built-in Raft and Paxos nodes. */
     public static final String BUILT_IN_CATEGORY = "key-value store";
 
@@ -45,6 +47,15 @@ public record SystemRecord(String name, String title, String version, String lic
         kernel = Collections.unmodifiableSortedMap(new TreeMap<>(kernel));
         services = List.copyOf(services);
         trialSettings = Collections.unmodifiableSortedMap(new TreeMap<>(trialSettings));
+    }
+
+    /** Creates the record of a system whose routing is unknown. */
+    public SystemRecord(String name, String title, String version, String licence, String image, String links,
+            Timeouts shipped, boolean alone, FollowerTimer timer, Map<String, String> settings, boolean leaderless,
+            String descriptor, Map<String, String> sysctls, Map<String, String> kernel, List<String> services,
+            Optional<FillRecord> fill, String category, Map<String, String> trialSettings) {
+        this(name, title, version, licence, image, links, shipped, alone, timer, settings, leaderless, descriptor,
+                sysctls, kernel, services, fill, category, trialSettings, Optional.empty());
     }
 
     /** Creates the record of a system whose category is unknown. */
@@ -101,37 +112,43 @@ public record SystemRecord(String name, String title, String version, String lic
     /** Returns this record with the given descriptor file and sysctls. */
     public SystemRecord withSysctls(String file, Map<String, String> chosen) {
         return new SystemRecord(name, title, version, licence, image, links, shipped, alone, timer, settings,
-                leaderless, file, chosen, kernel, services, fill, category, trialSettings);
+                leaderless, file, chosen, kernel, services, fill, category, trialSettings, routing);
     }
 
     /** Returns this record with the values that were read from the kernel. */
     public SystemRecord withKernel(Map<String, String> read) {
         return new SystemRecord(name, title, version, licence, image, links, shipped, alone, timer, settings,
-                leaderless, descriptor, sysctls, read, services, fill, category, trialSettings);
+                leaderless, descriptor, sysctls, read, services, fill, category, trialSettings, routing);
     }
 
     /** Returns this record as that of a Compose project whose node {@code i} is the service {@code names.get(i)}. */
     public SystemRecord withServices(List<String> names) {
         return new SystemRecord(name, title, version, licence, image, links, shipped, alone, timer, settings,
-                leaderless, descriptor, sysctls, kernel, names, fill, category, trialSettings);
+                leaderless, descriptor, sysctls, kernel, names, fill, category, trialSettings, routing);
     }
 
     /** Returns the record of this system with a fill, under the name that the fill gives it. */
     public SystemRecord withFill(FillRecord data) {
         return new SystemRecord(data.variant(), title + ", filled with " + data.label(), version, licence, image, links,
                 shipped, alone, timer, settings, leaderless, descriptor, sysctls, kernel, services, Optional.of(data),
-                category, trialSettings);
+                category, trialSettings, routing);
     }
 
     /** Returns this record with the given category. */
     public SystemRecord withCategory(String job) {
         return new SystemRecord(name, title, version, licence, image, links, shipped, alone, timer, settings,
-                leaderless, descriptor, sysctls, kernel, services, fill, job, trialSettings);
+                leaderless, descriptor, sysctls, kernel, services, fill, job, trialSettings, routing);
     }
 
     /** Returns this record as a merged run has it: with the settings of its trials, and the name that they give it. */
     public SystemRecord withTrialSettings(String variant, Map<String, String> shared) {
         return new SystemRecord(variant, title, version, licence, image, links, shipped, alone, timer, settings,
-                leaderless, descriptor, sysctls, kernel, services, fill, category, shared);
+                leaderless, descriptor, sysctls, kernel, services, fill, category, shared, routing);
+    }
+
+    /** Returns this record with the routing of its clients. */
+    public SystemRecord withRouting(Routing used) {
+        return new SystemRecord(name, title, version, licence, image, links, shipped, alone, timer, settings,
+                leaderless, descriptor, sysctls, kernel, services, fill, category, trialSettings, Optional.of(used));
     }
 }

@@ -143,6 +143,7 @@ record RecordScope(Facts facts, RecordInputs inputs) {
                     .distinct().collect(Collectors.joining("; ")));
             new TreeMap<>(system.settings()).values().forEach(configuration::note);
         }
+        system.routing().ifPresent(routing -> configuration.note(routing.description()));
         system.fill().ifPresent(fill -> configuration.note("Data: " + Numbers.count(fill.keys()) + " keys of "
                 + Numbers.bytes(fill.valueBytes())).note(fill.settings()));
         return List.of(name,

@@ -1,8 +1,10 @@
 package dev.longhaul.results.report.page;
 
 import dev.longhaul.results.record.LinkKind;
+import dev.longhaul.results.record.Routing;
 import dev.longhaul.results.record.RunHeader;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.apiguardian.api.API;
 
 /** Warns the reader where the kind of links affects the figures. The console and the pages use the same text. */
@@ -32,8 +34,14 @@ public final class LinkNotes {
                         + " Use -Dlinks=packets."));
     }
 
-    /** Returns a warning if two runs of real nodes had different kinds of links. */
+    /** Returns a warning if two runs of real nodes had different kinds of links, or different client routing. */
     public static Optional<String> difference(RunHeader first, RunHeader second) {
+        Optional<String> routing = Routing.difference(first, second)
+                .map(what -> "The runs differ in " + what + ", which may explain a difference.");
+        return Stream.concat(links(first, second).stream(), routing.stream()).reduce((one, two) -> one + " " + two);
+    }
+
+    private static Optional<String> links(RunHeader first, RunHeader second) {
         return LinkKind.of(first).flatMap(one -> LinkKind.of(second).filter(other -> other != one)
                 .map(other -> "The first run used " + one.label() + " and the second run used " + other.label()
                         + ", so the links may explain a difference."

@@ -181,6 +181,7 @@ record TestSetup(Facts facts, boolean service) {
         for (SystemRecord system : run.systems()) {
             all.put("System " + system.name(), (system.title() + (system.version().isEmpty() ? "" : ", version ")
                     + system.version()).strip() + (system.image().isEmpty() ? "" : ", image " + system.image()));
+            system.routing().ifPresent(routing -> all.put("Routing of " + system.name(), routing.description()));
         }
         if (!ImitatedTimers.settings(run).isEmpty()) {
             all.put("Imitated settings", String.join("; ", ImitatedTimers.settings(run)));
