@@ -22,7 +22,7 @@ jobs:
       matrix:
         # Not run here:
         #   need root on Debian: user, workflow, decision, headline, mongodb, spark, client, vm, podman4, podman5
-        #   need dedicated cores: costs, processes, lease, recording, tolerance, advice, sysctls, router, latency, macos
+        #   need dedicated cores: costs, processes, lease, recording, tolerance, advice, sysctls, router, latency, routing, macos
         #   covered by verify.yml: jdk
         part:
           - long
@@ -40,6 +40,7 @@ jobs:
           - application
           - remedies
           - maintenance
+          - refresh
           - disks
           - incidents
           - mutants

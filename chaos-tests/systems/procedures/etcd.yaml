@@ -8,6 +8,26 @@ restart:
     # etcd counts a member as active only after it has been connected for 5 s.
     - {do: wait, for: 5s}
 
+replace:
+  title: Replace one member with a new instance. The old member is removed before the new one is added.
+  steps:
+    - {do: request, step: look up the member ID, ask: POST /v3/maintenance/status, body: "{}", keep: {old: /header/member_id}}
+    - {do: stop}
+    - {do: wait, step: remove the old member, to: leader, ask: POST /v3/cluster/member/remove, body: '{"ID":"${secret.old}"}'}
+    - {do: replace, for: 5s}
+
+join:
+  title: Add a new instance
+  steps:
+    - step: add as a learner
+      do: wait
+      to: leader
+      ask: POST /v3/cluster/member/add
+      body: '{"peerURLs":["http://${at.peer}"],"isLearner":true}'
+      keep: {learner: /member/ID}
+    - {do: start, arguments: ["--initial-cluster=${members}", --initial-cluster-state=existing]}
+    - {do: wait, step: promote to a voter, to: leader, ask: POST /v3/cluster/member/promote, body: '{"ID":"${secret.learner}"}'}
+
 lost-quorum:
   title: Serve again from one surviving member. Writes that it had not seen committed are lost.
   steps:

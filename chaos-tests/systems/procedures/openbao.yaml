@@ -23,6 +23,20 @@ caught-up:
     # server to count as stable.
     - {do: wait, for: 10s}
 
+replace:
+  title: Replace one node with a new instance, and remove the old one from the voters
+  steps:
+    - {do: step_down}
+    - {do: stop}
+    - step: remove the old peer
+      do: wait
+      to: leader
+      ask: POST /v1/sys/storage/raft/remove-peer
+      headers: {X-Vault-Token: "${secret.token}"}
+      body: '{"server_id":"${node}"}'
+    - {do: replace}
+    - {do: procedure, name: caught-up}
+
 lost-quorum:
   title: Serve again from one surviving node. Writes that it had not received are lost.
   steps:

@@ -23,6 +23,12 @@ public interface NodeControl {
     /** Starts a node that has no process, and does not wait until it responds. */
     void start(int node, LaunchChange change, boolean wipe);
 
+    /** Throws unless the network can carry the traffic of a replacement, which has new ports. */
+    void requireReplaceable();
+
+    /** Gives a stopped node a new identity, and returns its name. Only its image remains. */
+    String replace(int node);
+
     LaunchChange change(int node);
 
     /** The nodes that have not been healthy since a step changed their configuration. The caller maintains it. */

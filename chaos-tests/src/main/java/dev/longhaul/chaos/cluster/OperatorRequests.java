@@ -14,6 +14,8 @@ import org.apiguardian.api.API;
  */
 @API(status = API.Status.INTERNAL)
 public interface OperatorRequests {
+    String FIXED_IDENTITY = "'replace' needs a descriptor, because a Compose project or a chart names its nodes itself."
+            + " Use 'clean_restart' with a changed 'environment'";
 
     /** Returns an entry of the descriptor's {@code procedures}. */
     Optional<Fields> procedure(String name);
@@ -40,4 +42,9 @@ public interface OperatorRequests {
 
     /** Sends the descriptor's {@code transfer}, and returns why that did not succeed. */
     Optional<String> transfer(int leader, int successor, Duration timeout) throws InterruptedException;
+
+    /** Gives a node that is down another name and other peer addresses, and returns the name. */
+    default String renew(int node) {
+        throw new ClusterFailure(FIXED_IDENTITY);
+    }
 }

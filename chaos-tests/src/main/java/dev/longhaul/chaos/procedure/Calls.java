@@ -19,9 +19,11 @@ import java.util.function.Function;
 final class Calls {
 
     static final String STEP_DOWN = "step-down";
+    static final String JOIN = "join";
     private static final int MAX_DEPTH = 5;
     private static final int MAX_STEPS = 10_000;
-    private static final Set<Verb> AIMED = Set.of(Verb.STOP, Verb.CLEAN_RESTART, Verb.REQUEST, Verb.RUN);
+    private static final Set<Verb> AIMED = Set.of(Verb.STOP, Verb.CLEAN_RESTART, Verb.REPLACE, Verb.REQUEST,
+            Verb.RUN);
 
     private final Function<String, Optional<Fields>> definitions;
     private final Placement placement;
@@ -35,7 +37,11 @@ final class Calls {
     }
 
     private static Optional<String> name(Action action) {
-        return action.verb() == Verb.STEP_DOWN ? Optional.of(STEP_DOWN) : action.text("name");
+        return switch (action.verb()) {
+            case STEP_DOWN -> Optional.of(STEP_DOWN);
+            case REPLACE -> Optional.of(JOIN);
+            default -> action.text("name");
+        };
     }
 
     /** Returns the procedure of the descriptor that a step runs. */

@@ -1,5 +1,6 @@
 package dev.longhaul.chaos.procedure;
 
+import dev.longhaul.chaos.cluster.OperatorRequests;
 import dev.longhaul.chaos.fault.Target;
 import dev.longhaul.chaos.schedule.Action;
 import dev.longhaul.chaos.schedule.Action.Verb;
@@ -113,6 +114,9 @@ public final class ProcedureCheck {
                 .ifPresent(kind -> {
                     throw action.error(system.name() + " does not support " + kind.text() + ". Choose another fault.");
                 });
+        if (action.verb() == Verb.REPLACE && system.descriptor().packaging().placesNodes()) {
+            throw action.error(OperatorRequests.FIXED_IDENTITY + ".");
+        }
         checkLeader(action, targets);
         List<Integer> nodes = targets.stream().flatMap(this::certainNodes).distinct().toList();
         checkState(action, nodes);
@@ -149,7 +153,7 @@ public final class ProcedureCheck {
         allRunning &= action.verb() != Verb.STOP && action.verb() != Verb.FAULT && !action.asks();
         if (action.verb() == Verb.STOP && action.lasts() == 0) {
             stopped.addAll(nodes);
-        } else if (Set.of(Verb.STOP, Verb.START, Verb.CLEAN_RESTART).contains(action.verb())) {
+        } else if (Set.of(Verb.STOP, Verb.START, Verb.CLEAN_RESTART, Verb.REPLACE).contains(action.verb())) {
             stopped.clear();
         }
     }
@@ -174,7 +178,9 @@ public final class ProcedureCheck {
         long others = members().size() - 1L;
         long times = action.targets().stream().mapToLong(word -> word.equals(Action.FOLLOWERS)
                 || word.equals(Action.OTHERS) ? others : certainNodes(word).count()).sum();
+        long calling = action.verb() == Verb.STEP_DOWN ? 1 : Math.max(1, Math.min(times, regions.size()));
+        long furtherPauses = action.verb() == Verb.REPLACE ? (calling - 1) * action.lasts() : 0;
         return calls.of(action).map(called -> called.requireLength(this::calledLength, regions.size())).orElse(0L)
-                * (action.verb() == Verb.STEP_DOWN ? 1 : Math.max(1, Math.min(times, regions.size())));
+                * calling + furtherPauses;
     }
 }

@@ -57,6 +57,7 @@ public final class ProcedurePlayer {
     private final Calls calls;
     private final StepLog log;
     private Members members;
+    private boolean replacementJoined;
 
     /** Checks the steps, and pulls their images. */
     public ProcedurePlayer(Cluster cluster, String title, Procedure procedure, Faults faults, RandomGenerator random) {
@@ -71,6 +72,9 @@ public final class ProcedurePlayer {
         try {
             calls.check(procedure, List.of(), (action, targets) -> {
                 control.requests().check(action.fields());
+                if (action.verb() == Action.Verb.REPLACE) {
+                    control.requireReplaceable();
+                }
                 action.text(Action.IMAGE).ifPresent(control::pull);
             });
         } catch (ProfileException | ClusterFailure wrong) {
@@ -178,6 +182,7 @@ public final class ProcedurePlayer {
                 log.run(Purpose.WAITING, "wait for the health of " + name,
                         () -> awaitHealth(List.of(node), action.limit()));
             }
+            case REPLACE -> replace(action, node, name, image);
             case STEP_DOWN -> stepDown(action, node);
             case PROCEDURE -> calls.of(action)
                     .filter(any -> action.text(Action.IMAGE).isEmpty() || !image.equals(control.change(node).image()))
@@ -237,7 +242,7 @@ public final class ProcedurePlayer {
         Object pause = new Object();
         pauses.put(node, pause);
         log.run(purpose(action), text, () -> timers.call(() -> control.stop(node, Procedure.grace(action))));
-        if (action.lasts() > 0) {
+        if (action.verb() == Action.Verb.STOP && action.lasts() > 0) {
             timers.after(action.lasts(), () -> {
                 if (pauses.remove(node, pause)) {
                     start(action, node, "start " + members.names(List.of(node)), image);
@@ -264,6 +269,22 @@ public final class ProcedurePlayer {
                 return image.map(name -> "image " + name).orElse("");
             });
         });
+    }
+
+    private void replace(Action action, int node, String name, Optional<String> image) {
+        if (!control.isStopped(node)) {
+            stop(action, node, "stop " + name, image);
+        }
+        pauses.remove(node);
+        // This only prepares the start, so an outage belongs to the stop before it.
+        log.run(Purpose.WAITING, action.describe(name), () -> "now " + timers.call(() -> control.replace(node)));
+        // Until one replacement has joined, a failure may mean that the descriptor cannot have any.
+        members.started(node, !replacementJoined);
+        calls.of(action).ifPresentOrElse(join -> play(join, new Scope(List.of(node), image)),
+                () -> start(action, node, "start " + name, image));
+        log.run(Purpose.WAITING, "wait for the health of " + name, () -> awaitHealth(List.of(node), action.limit()));
+        replacementJoined = true;
+        timers.sleep(action.lasts());
     }
 
     private void stepDown(Action action, int node) {

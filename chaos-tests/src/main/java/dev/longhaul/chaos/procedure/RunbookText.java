@@ -46,7 +46,8 @@ public final class RunbookText {
 
     private static String title(Action action) {
         Fields step = action.fields();
-        boolean aimed = action.verb() != Action.Verb.HEAL && action.lasts() == 0;
+        boolean aimed = action.verb() == Action.Verb.REPLACE
+                || action.verb() != Action.Verb.HEAL && action.lasts() == 0;
         return action.describe(step.has("target") ? step.words("target") : aimed ? "the node" : "")
                 + (action.verb() == Action.Verb.STEP_DOWN ? ", if it is the leader" : "");
     }
@@ -60,6 +61,9 @@ public final class RunbookText {
                         Stream.of("to the leader: " + request(steps.leader()))));
         return Stream.of(transfer, action.fields().keys().stream().filter(key -> !IN_TITLE.contains(key))
                 .map(key -> key + ": " + text(action.fields().value(key))),
+                Stream.of("Then follow the procedure '" + Calls.JOIN + "'.")
+                        .filter(any -> action.verb() == Action.Verb.REPLACE
+                                && system.procedures().named().containsKey(Calls.JOIN)),
                 Stream.of("Repeat this until it succeeds.")
                         .filter(any -> action.verb() == Action.Verb.WAIT && action.asks()))
                 .flatMap(lines -> lines);

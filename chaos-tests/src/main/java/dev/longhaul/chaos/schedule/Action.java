@@ -38,6 +38,7 @@ public record Action(Verb verb, long at, List<String> targets, long lasts, long 
         STOP("target grace for"),
         START("target image " + CONFIGURATION),
         CLEAN_RESTART("target grace within image " + CONFIGURATION),
+        REPLACE("target grace within image for"),
         STEP_DOWN("target within for"),
         REQUEST("target within " + Action.REQUEST),
         RUN("target within run prints"),
@@ -98,6 +99,7 @@ public record Action(Verb verb, long at, List<String> targets, long lasts, long 
             case STOP -> "stop " + nodes;
             case START -> "start " + nodes;
             case CLEAN_RESTART -> "restart " + nodes + " cleanly";
+            case REPLACE -> "replace " + nodes + " with a new instance";
             case STEP_DOWN -> "hand over leadership from " + nodes;
             case REQUEST -> "send a request for " + nodes;
             case RUN -> "run a command on " + nodes;

@@ -1,5 +1,6 @@
 package dev.longhaul.chaos.system;
 
+import dev.longhaul.chaos.cluster.ClusterFailure;
 import dev.longhaul.chaos.cluster.Ground;
 import dev.longhaul.chaos.cluster.SystemUnderTest.Port;
 import dev.longhaul.regions.NodeRole;
@@ -27,6 +28,8 @@ final class ClusterNames {
     static final String CERTIFICATE = "tls.certificate";
     static final String KEY = "tls.key";
     static final String IP = "ip";
+    /** The ports of a node are 100 apart, and each replacement takes the next one. */
+    private static final int MAX_REPLACEMENTS = 99;
     private static final Pattern IPV4 = Pattern.compile("(?<![\\d.])\\d{1,3}(?:\\.\\d{1,3}){3}(?!\\.?\\d)");
     private static final Pattern NODE = Pattern.compile("(?<![A-Za-z0-9.-])n(\\d{1,4})(?![A-Za-z0-9-])");
 
@@ -36,6 +39,7 @@ final class ClusterNames {
     private final Optional<Timeouts> timeouts;
     private final Map<String, String> secrets = new ConcurrentHashMap<>();
     private final Set<String> everKept = ConcurrentHashMap.newKeySet();
+    private final Map<Integer, Integer> replacements = new ConcurrentHashMap<>();
     private volatile Optional<Boolean> shortLog = Optional.empty();
 
     /**
@@ -92,6 +96,28 @@ final class ClusterNames {
         secrets.put(KEY, made.key());
         hide(made.certificate());
         hide(made.key());
+    }
+
+    /** Gives a node a name and peer ports that the cluster has never seen, and returns the name. */
+    String renew(int node) {
+        if (replacements.getOrDefault(node, 0) == MAX_REPLACEMENTS) {
+            throw new ClusterFailure("a node can be replaced at most " + MAX_REPLACEMENTS + " times. Use fewer steps");
+        }
+        replacements.merge(node, 1, Integer::sum);
+        return identity(node);
+    }
+
+    private String identity(int process) {
+        return node(process) + (replacements.containsKey(process) ? "_" + (replacements.get(process) + 1) : "");
+    }
+
+    /** At the old address, a replacement would also answer for the dead member, and so have two votes. */
+    private String moved(int process, Port port, String address) {
+        if (!replacements.containsKey(process) || port.forClients() || !port.kinds().isEmpty()) {
+            return address;
+        }
+        int number = address.lastIndexOf(':') + 1;
+        return address.substring(0, number) + (Integer.parseInt(address.substring(number)) + replacements.get(process));
     }
 
     /** How nodes call each other. */
@@ -218,18 +244,18 @@ final class ClusterNames {
     /** A process as another, or itself, has to be told of it. */
     private Map<String, String> seen(int from, int process) {
         Map<String, String> values = new HashMap<>(secrets);
-        values.putAll(Map.of("node", node(process), "number", Integer.toString(process), "nodes",
+        values.putAll(Map.of("node", identity(process), "number", Integer.toString(process), "nodes",
                 Integer.toString(ground.size()), "run", run, "data", ground.data(process)));
         ground.ip(process).ifPresent(address -> values.put(IP, address));
         int nonVoters = ground.nodesWith(NodeRole.NON_VOTER).size();
         values.putAll(Map.of("voters", Integer.toString(ground.size() - nonVoters), "nonVoters",
                 Integer.toString(nonVoters), "role", roleSetup(process).text()));
         for (Port port : kind(process).ports()) {
-            String listen = ground.listen(process, port.name());
+            String listen = moved(process, port, ground.listen(process, port.name()));
             values.put("listen." + port.name(), listen);
             values.put("port." + port.name(), listen.substring(listen.lastIndexOf(':') + 1));
             if (port.isDialled()) {
-                values.put("at." + port.name(), ground.dialled(from, process, port.name()));
+                values.put("at." + port.name(), moved(process, port, ground.dialled(from, process, port.name())));
             }
         }
         return values;

@@ -197,4 +197,9 @@ final class DescribedOperator implements OperatorRequests {
                 : send(transfer.target().get(), successor, names.of(successor), timeout);
         return failure.isPresent() ? failure : send(transfer.leader(), leader, names.of(leader), timeout);
     }
+
+    @Override
+    public String renew(int node) {
+        return cluster.system.packaging().placesNodes() ? OperatorRequests.super.renew(node) : names.renew(node);
+    }
 }

@@ -42,6 +42,9 @@ class ProcedureIT {
         faults.step("wait", "ask=POST /v3/kv/range", "body={\"key\":\"YQ==\"}", "where={/kvs/0/value: Yg==}",
                 "within=20s");
         faults.step("request", "all", "ask=POST /v3/maintenance/status", "body={}", "text=123456789");
+        faults.step("procedure", "node 1", "name=replace");
+        faults.step("request", "leader", "ask=POST /v3/cluster/member/list", "body={}", "sizes={/members: 3}",
+                "text=n1_2.{1,30}n1:7002");
         faults.heal();
         LonghaulAssertions.assertThat(run).hasNoLostWrites();
 

@@ -54,6 +54,27 @@ class ProcedurePlayerTest {
     }
 
     @Test
+    void aRefreshPausesAfterEachReplacementAndTakesTheLeaderLast() {
+        play("{do: replace, target: all, for: 60s, image: new}");
+        assertThat(cluster.calls).containsExactly("stop n1", "replace n1 at 0 s", "start n1 new", "stop n2",
+                "replace n2 at 60 s", "start n2 new", "stop n0", "replace n0 at 120 s", "start n0 new");
+    }
+
+    @Test
+    void aJoinProcedureStartsTheReplacement() {
+        ScriptedCluster joining = new ScriptedCluster("join: {steps: [{do: start, image: learner}]}");
+        joining.play(ScheduleReader.parse("test.yaml", "schedule: [{do: replace, target: node 2}]"));
+        assertThat(joining.calls).containsExactly("stop n2", "replace n2 at 0 s", "start n2 learner");
+    }
+
+    @Test
+    void aReplacementOverProxiesIsRefusedBeforeAnyNodeStops() {
+        cluster.proxied = true;
+        assertThatThrownBy(() -> play("{do: replace, target: all}")).hasMessageContaining("packet links");
+        assertThat(cluster.calls).isEmpty();
+    }
+
+    @Test
     void aWaitProlongsNeitherAFaultNorAStop() {
         play("{fault: kill, target: node 1, for: 3s}, {do: stop, target: node 2, for: 7s}, {do: wait, target: all}");
         assertThat(cluster.calls).containsExactly("kill n1", "stop n2", "heal after 3 s", "start n1", "start n2");
@@ -63,6 +84,8 @@ class ProcedurePlayerTest {
     @CsvSource(delimiter = '|', textBlock = """
             {do: clean_restart, target: all, image: broken}                 | true  | n1 exited with status 1: bad data
             {do: clean_restart, target: all, image: broken, arguments: [x]} | false | new configuration of n1
+            {do: replace, target: all, image: broken}                       | false | new configuration of n1
+            {do: replace, target: node 1}, {do: replace, target: node 2, image: broken} | true | n2 exited
             {do: stop, target: node 1}, {do: wait, target: node 1}          | false | out of service: n1
             {do: stop, target: followers}, {do: wait, until: leader}        | false | out of service: n1, n2
             {do: wait, ask: GET /typo, within: 2s}                          | false | status 404

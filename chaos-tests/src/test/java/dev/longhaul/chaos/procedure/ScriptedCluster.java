@@ -38,6 +38,7 @@ final class ScriptedCluster implements NodeControl, OperatorRequests {
 
     final List<String> calls = new ArrayList<>();
     final List<ManualStep> steps = new ArrayList<>();
+    boolean proxied;
     private final World world = World.load("three-az");
     private final Fields procedures;
     private final Set<Integer> down = new HashSet<>();
@@ -123,6 +124,19 @@ final class ScriptedCluster implements NodeControl, OperatorRequests {
         if (crash(node).isEmpty()) {
             down.remove(node);
         }
+    }
+
+    @Override
+    public void requireReplaceable() {
+        if (proxied) {
+            throw new ClusterFailure("needs packet links");
+        }
+    }
+
+    @Override
+    public String replace(int node) {
+        calls.add("replace " + name(node) + " at " + (now - SECOND) / SECOND + " s");
+        return name(node) + "_2";
     }
 
     @Override

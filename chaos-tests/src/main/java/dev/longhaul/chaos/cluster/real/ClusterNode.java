@@ -109,6 +109,11 @@ public final class ClusterNode implements Life.Listener {
         return change;
     }
 
+    /** The arguments and files of earlier steps may have the node's old identity in them. */
+    void forgetConfiguration() {
+        change = LaunchChange.NONE.withImage(change.image());
+    }
+
     /** Keeps the heal of a fault from starting the node. */
     void hold() {
         held = true;

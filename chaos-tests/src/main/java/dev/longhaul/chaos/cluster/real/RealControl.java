@@ -63,6 +63,21 @@ record RealControl(RealCluster cluster, Journal journal, Deployment deployment,
     }
 
     @Override
+    public void requireReplaceable() {
+        if (!cluster.runtime().network().carriesAllPorts()) {
+            throw new ClusterFailure("'replace' needs packet links. Use -Dlinks=packets");
+        }
+    }
+
+    @Override
+    public String replace(int node) {
+        String name = requests.renew(node);
+        cluster.runtime().wipe(node);
+        cluster.nodes().get(node).forgetConfiguration();
+        return name;
+    }
+
+    @Override
     public LaunchChange change(int node) {
         return cluster.nodes().get(node).change();
     }

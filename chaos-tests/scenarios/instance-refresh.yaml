@@ -1,0 +1,13 @@
+# An autoscaling group terminates each instance, starts a new one and waits for its warm-up. Nobody removes the old
+# voters. Run it with "longhaul run instance-refresh". For your own warm-up, copy this file and change 'for'.
+title: Instance refresh
+system: [openbao, openbao-cleanup]
+remedy:
+  system: openbao-cleanup
+  text: >-
+    Terminated instances stay voters until the quorum is lost. Set autopilot's cleanup_dead_servers, with a
+    dead_server_last_contact_threshold below the time between two replacements.
+topology: us-eu-ap
+schedule:
+  - {do: replace, target: followers, for: 75s, within: 90s}
+  - {do: replace, target: leader, within: 90s}
