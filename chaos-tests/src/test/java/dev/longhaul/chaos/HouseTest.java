@@ -166,7 +166,8 @@ class HouseTest {
     /** The last three classes hold the project, and hand it to the classes that are named after Compose. */
     @ArchTest
     static final ArchRule onlyComposeClassesAskForTheProject = noClasses().that()
-            .haveNameNotMatching(".*[.](compose[.].*|Compose.*|SystemDescriptor|DescribedSystem|SystemChoice)")
+            .haveNameNotMatching(".*[.](compose[.].*|Compose.*|Kubernetes.*|ProjectDeployment|"
+                    + "SystemDescriptor|DescribedSystem|SystemChoice)")
             .should().accessTargetWhere(describe("asks for a Compose project, and not for Packaging or a SystemTrait",
                     access -> access.getTarget().getFullName()
                             .matches("dev[.]longhaul[.].*[.](compose|isCompose)[(]([\\w.]+Cell)?[)]")));

@@ -44,6 +44,10 @@ public interface Deployment {
         /** Records a text without secrets for the report. */
         void note(RunEvent.Note.Kind kind, String text);
 
+        /** Records what Longhaul has just done in an operator's place, to bring a restarted node back. */
+        default void manualStep(String text, long nanos) {
+        }
+
         /** Ends the cluster for a reason that does not count against the system. */
         void failed(ClusterFailure why);
     }

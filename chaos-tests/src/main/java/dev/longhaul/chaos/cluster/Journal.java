@@ -1,6 +1,7 @@
 package dev.longhaul.chaos.cluster;
 
 import dev.longhaul.chaos.fault.Effect;
+import dev.longhaul.results.record.ManualStep;
 import dev.longhaul.results.record.Operation;
 import dev.longhaul.results.record.Probe;
 import dev.longhaul.results.record.RunEvent;
@@ -145,6 +146,13 @@ public final class Journal {
             @Override
             public void note(RunEvent.Note.Kind kind, String text) {
                 publish(new RunEvent.Note(now.getAsLong(), cluster, trial, RunEvent.NO_NODE, kind, text));
+            }
+
+            @Override
+            public void manualStep(String text, long nanos) {
+                long end = now.getAsLong();
+                publish(new ManualStep(end - nanos, cluster, trial, text, ManualStep.Purpose.RETURN,
+                        ManualStep.By.COMMAND, end, true));
             }
 
             @Override

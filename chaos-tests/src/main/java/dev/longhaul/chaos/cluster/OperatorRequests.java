@@ -17,6 +17,8 @@ public interface OperatorRequests {
     String FIXED_IDENTITY = "'replace' needs a descriptor, because a Compose project or a chart names its nodes itself."
             + " Use 'clean_restart' with a changed 'environment'";
 
+    String NO_CHART = "'helm_upgrade' needs a system with a Helm chart";
+
     /** Returns an entry of the descriptor's {@code procedures}. */
     Optional<Fields> procedure(String name);
 
@@ -36,6 +38,11 @@ public interface OperatorRequests {
      */
     Optional<String> attempt(Fields step, int node, int recipient, IntPredicate running, Duration timeout)
             throws InterruptedException;
+
+    /** Runs {@code helm upgrade}, without waiting for the pods. */
+    default void upgrade(Fields step, Duration timeout) throws InterruptedException {
+        throw new ClusterFailure(NO_CHART);
+    }
 
     /** Returns a node's configuration after a step. */
     LaunchChange change(Fields step, int node, IntPredicate running, LaunchChange earlier);

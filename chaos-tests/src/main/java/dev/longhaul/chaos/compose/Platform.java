@@ -19,6 +19,9 @@ public interface Platform {
     /** Returns a digest of each input of the workload, by a name for messages. */
     Map<String, String> digests();
 
+    /** The names of the releases that a step can upgrade. */
+    List<String> charts();
+
     /** What needs {@code -Dprivileged}, with the reasons. */
     List<String> privileges();
 

@@ -37,10 +37,13 @@ public final class DiskInjector implements AutoCloseable {
      *
      * @param node the id of the node's running container
      * @param inPod whether that container shares the PID namespace of its pod
+     * @param cgroups if not empty, a pattern for the cgroups of the only processes to hit, whenever they start
      * @param hits gets the fault's name and a description of the call, for each call that a fault changes
      */
-    DiskInjector(Owner owner, String image, String node, boolean inPod, BiConsumer<String, String> hits) {
-        List<String> command = List.of("perl", "-e", BuiltImage.script("disk-injector.pl"), inPod ? "pod" : "own");
+    DiskInjector(Owner owner, String image, String node, boolean inPod, String cgroups,
+            BiConsumer<String, String> hits) {
+        List<String> command = List.of("perl", "-e", BuiltImage.script("disk-injector.pl"), inPod ? "pod" : "own",
+                cgroups);
         // DAC_OVERRIDE is for the /proc entries of a node that runs as another user.
         process = ClientContainer.start(owner, "the disk injector, which needs perl and the capability SYS_PTRACE,",
                 image, new ClientLaunch(List.of(image), command, Map.of("LC_ALL", "C"), Map.of()),

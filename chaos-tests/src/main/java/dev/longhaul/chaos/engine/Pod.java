@@ -148,7 +148,7 @@ public final class Pod {
     public DiskInjector diskInjector(BiConsumer<String, String> hits) {
         NodeContainer running = latest().orElseThrow(() -> new EngineException("the node is not running"));
         return new DiskInjector(owner, holder.getContainerInfo().getConfig().getImage(), running.id(),
-                helper().isPresent(), hits);
+                helper().isPresent(), "", hits);
     }
 
     /** Returns the IPv4 addresses to which a TCP connection is retransmitting. Only pods with packet links can tell. */

@@ -175,8 +175,8 @@ public final class ServicePods implements PacketEnds, AutoCloseable {
     }
 
     /** Starts a disk injector beside a running service, which may share the PID namespace of its pod. */
-    public DiskInjector diskInjector(String service, boolean inPod, BiConsumer<String, String> hits) {
-        return new DiskInjector(owner, image, container(service), inPod, hits);
+    public DiskInjector diskInjector(String service, boolean inPod, String cgroups, BiConsumer<String, String> hits) {
+        return new DiskInjector(owner, image, container(service), inPod, cgroups, hits);
     }
 
     /** See {@link Pod#kernel()}. */

@@ -55,9 +55,7 @@ public final class ChartQueries {
     }
 
     private static List<JsonNode> helm(List<String> arguments) {
-        // A release's command has the environment that keeps Helm away from the user's clusters.
-        ProcessBuilder helm = new Release("", "", Optional.of(""), Optional.empty(), List.of(), List.of())
-                .helm(System.getenv()).command(Stream.concat(Stream.of("helm"), arguments.stream()).toList());
+        ProcessBuilder helm = Helm.isolated(System.getenv(), arguments);
         return Documents.parse("Helm's output", Tool.run("", helm));
     }
 }

@@ -5,6 +5,10 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.longhaul.chaos.compose.YamlLimits;
 import dev.longhaul.chaos.engine.EngineException;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.UncheckedIOException;
+import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -14,15 +18,45 @@ import org.yaml.snakeyaml.LoaderOptions;
 import org.yaml.snakeyaml.constructor.SafeConstructor;
 import org.yaml.snakeyaml.error.MarkedYAMLException;
 import org.yaml.snakeyaml.error.YAMLException;
+import org.yaml.snakeyaml.nodes.Node;
+import org.yaml.snakeyaml.nodes.ScalarNode;
 import org.yaml.snakeyaml.nodes.Tag;
 
-/** Reads YAML as Kubernetes does: with anchors and octal numbers, and with dates as text. */
+/** Reads YAML as Kubernetes does: with anchors and octal numbers, and with dates and times as text. */
 final class Documents extends SafeConstructor {
     static final ObjectMapper JSON = new ObjectMapper();
 
     private Documents() {
         super(new LoaderOptions());
         yamlConstructors.put(Tag.TIMESTAMP, new ConstructYamlStr());
+    }
+
+    /** SnakeYAML and Go's parser disagree about a few values that have neither quotes nor a tag. */
+    @Override
+    protected Object constructObject(Node node) {
+        if (node instanceof ScalarNode scalar && scalar.isPlain()) {
+            String text = scalar.getValue();
+            boolean bare = node.getEndMark().getIndex() - node.getStartMark().getIndex() == text.length();
+            if (text.contains(":")) {
+                return text;
+            }
+            if (bare && text.matches("[yYnN]")) {
+                return text.equalsIgnoreCase("y");
+            }
+            if (bare && text.matches("0o[0-7]{1,10}")) {
+                return Integer.parseInt(text.substring(2), 8);
+            }
+        }
+        return super.constructObject(node);
+    }
+
+    /** Returns a resource of this package. */
+    static String resource(String name) {
+        try (InputStream content = Documents.class.getResourceAsStream(name)) {
+            return new String(content.readAllBytes(), StandardCharsets.UTF_8);
+        } catch (IOException broken) {
+            throw new UncheckedIOException(broken);
+        }
     }
 
     static List<JsonNode> parse(String source, String text) {

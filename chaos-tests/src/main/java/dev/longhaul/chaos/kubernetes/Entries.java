@@ -1,51 +1,48 @@
 package dev.longhaul.chaos.kubernetes;
 
-import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
-import java.util.stream.Collectors;
+import java.util.Set;
 import java.util.stream.IntStream;
 import org.apiguardian.api.API;
 
-/** The ports of every worker that lead to a Service or a pod. The first is the one for clients. */
+/** The ports of every worker. The first leads to the clients' Service, and the others to pods as they are needed. */
 @API(status = API.Status.INTERNAL)
 public final class Entries {
-    private static final int FIRST_PORT = 30_000;
     /** Kubernetes allocates the first 256 cluster IPs last. The API server and DNS have the 1st and the 10th. */
-    private static final int FIRST_ADDRESS = 20;
+    static final String ADDRESS = "10.96.0.20";
+    private static final int FIRST_PORT = 30_000;
+    /** For workloads with several pods on one worker. */
+    private static final int SPARE_PORTS = 8;
 
-    private record Entry(String target, int port) {}
+    private final Set<String> targets = new HashSet<>();
+    private String service = "";
+    private int port;
 
-    private final List<Entry> all = new ArrayList<>();
+    public void connect(String clientsService, int clientsPort) {
+        service = clientsService;
+        port = clientsPort;
+    }
 
-    /** Returns the workers' port that leads to this port of a Service or pod. */
-    public int add(String target, int port) {
-        Entry entry = new Entry(target, port);
-        if (!all.contains(entry)) {
-            all.add(entry);
-        }
-        return FIRST_PORT + all.indexOf(entry);
+    /** Adds a port for requests to a pod or workload. */
+    public void reserve(String target) {
+        targets.add(target);
     }
 
     List<Integer> ports() {
-        return IntStream.range(FIRST_PORT, FIRST_PORT + all.size()).boxed().toList();
+        return IntStream.rangeClosed(FIRST_PORT, FIRST_PORT + targets.size() + SPARE_PORTS).boxed().toList();
     }
 
-    List<String> targets() {
-        return all.stream().map(Entry::target).distinct().toList();
+    String service() {
+        return service;
     }
 
-    List<Integer> portsOf(String target) {
-        return all.stream().filter(entry -> entry.target().equals(target)).map(Entry::port).toList();
+    String servicePort() {
+        return service + ":" + port;
     }
 
-    /** The cluster IP that the target's Service gets. */
-    String address(String target) {
-        return "10.96.0." + (FIRST_ADDRESS + targets().indexOf(target));
-    }
-
-    /** The variable {@code ENTRIES} of {@code node.sh}. */
+    /** The variable {@code ENTRY} of {@code node.sh}. */
     String variable() {
-        return all.stream().map(one -> FIRST_PORT + all.indexOf(one) + "=" + address(one.target()) + ":" + one.port())
-                .collect(Collectors.joining(" "));
+        return FIRST_PORT + "=" + ADDRESS + ":" + port;
     }
 }

@@ -4,22 +4,15 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.longhaul.chaos.compose.ComposeProject;
 import dev.longhaul.chaos.compose.ComposeService;
 import dev.longhaul.chaos.compose.ComposeStack;
-import dev.longhaul.chaos.compose.Digest;
 import dev.longhaul.chaos.compose.Platform;
 import dev.longhaul.chaos.compose.RunningPlatform;
-import dev.longhaul.chaos.engine.Engine;
 import dev.longhaul.chaos.engine.Host;
-import dev.longhaul.chaos.engine.Images;
-import java.io.IOException;
-import java.io.InputStream;
-import java.io.UncheckedIOException;
-import java.nio.charset.StandardCharsets;
+import dev.longhaul.text.Nearest;
 import java.nio.file.Path;
 import java.security.SecureRandom;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HexFormat;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -28,15 +21,15 @@ import java.util.stream.Stream;
 import org.apiguardian.api.API;
 
 /**
- * A release, and the cluster that it needs.
+ * Releases, and the cluster that they need.
  *
  * @param regions the position of each node's region, in the order of the node ids; may lack the control plane
- * @param images the images that may stand for each image of the release
+ * @param lateSecrets each {@code SECRET.KEY} that requests use, and that is not predicted
  * @param failover the nanoseconds for which a fault lasts at least
  */
 @API(status = API.Status.INTERNAL)
-public record Kubernetes(Release release, Manifests manifests, Map<String, Integer> regions, Entries entries,
-        Map<String, List<String>> images, long failover) implements Platform {
+public record Kubernetes(Releases releases, Map<String, Integer> regions, Entries entries,
+        PodImages images, List<String> lateSecrets, long failover) implements Platform {
     public static final String CONTROL_PLANE = "control-plane";
     public static final String VERSION = "1.34.3";
     /** The official image, and the substitute of {@code chaos-tests/images/build}. */
@@ -80,12 +73,16 @@ public record Kubernetes(Release release, Manifests manifests, Map<String, Integ
         return Stream.concat(Stream.of(CONTROL_PLANE), workers().stream()).toList();
     }
 
+    private String capabilities() {
+        return Stream.concat(Stream.of(EXTRA_CAPABILITIES), releases.capabilities().stream())
+                .collect(Collectors.joining(", "));
+    }
+
     private ObjectNode service(String node) {
-        ObjectNode service = Documents.object(NODE, node, NODE_IMAGES.get(0), EXTRA_CAPABILITIES);
+        ObjectNode service = Documents.object(NODE, node, NODE_IMAGES.get(0), capabilities());
         service.withObject("/environment").put("NODES", String.join(" ", allNodes()))
                 .put("NODE", Integer.toString(allNodes().indexOf(node)))
-                .put("VOLUMES", Integer.toString(manifests.claims().size()))
-                .put("ENTRIES", node.equals(CONTROL_PLANE) ? API_PORT + "=10.96.0.1:443" : entries.variable());
+                .put("ENTRY", node.equals(CONTROL_PLANE) ? API_PORT + "=10.96.0.1:443" : entries.variable());
         SCRIPTS.forEach(name -> service.withArray("configs").addObject().put("source", name).put("target",
                 "/longhaul/" + name));
         return service;
@@ -93,7 +90,7 @@ public record Kubernetes(Release release, Manifests manifests, Map<String, Integ
 
     /** Returns a project with one service per node, and with the entries that have been added so far. */
     public ComposeProject project(Path directory) {
-        ObjectNode model = Documents.JSON.createObjectNode().put("name", release.name());
+        ObjectNode model = Documents.JSON.createObjectNode().put("name", releases.product().name());
         SecureRandom random = new SecureRandom();
         String token = "worker." + HexFormat.of().toHexDigits(random.nextLong());
         for (String node : allNodes()) {
@@ -101,21 +98,18 @@ public record Kubernetes(Release release, Manifests manifests, Map<String, Integ
             service.withObject("/environment").put("JOIN_TOKEN", token);
             model.withObject("/services").set(node, service);
         }
+        List<Path> inputs = releases.all().stream().flatMap(one -> one.inputs().stream()).toList();
         ComposeProject project = new ComposeProject(
-                new ComposeProject.Source(release.inputs(), Map.of(), List.of(), directory), model, model, Map.of());
-        project.replaceValues(manifests.secretValues(), manifests.secrets());
+                new ComposeProject.Source(inputs, Map.of(), List.of(), directory), model, model, Map.of());
+        // These values only stand in until the cluster has the real ones.
+        Map<String, String> values = releases.predicted().secretValues();
+        lateSecrets.forEach(name -> values.put(name, ""));
+        project.replaceValues(values, releases.predicted().secrets());
         // The scripts come last, because the search for passwords would take words of them for secrets.
         SCRIPTS.forEach(
-                name -> model.withObject("/configs").putObject(name).put("content", script(name).replace("$", "$$")));
+                name -> model.withObject("/configs").putObject(name).put("content",
+                        Documents.resource(name).replace("$", "$$")));
         return project;
-    }
-
-    private static String script(String name) {
-        try (InputStream content = Kubernetes.class.getResourceAsStream(name)) {
-            return new String(content.readAllBytes(), StandardCharsets.UTF_8);
-        } catch (IOException broken) {
-            throw new UncheckedIOException(broken);
-        }
     }
 
     /** Call this after all entries have been added. */
@@ -138,34 +132,32 @@ public record Kubernetes(Release release, Manifests manifests, Map<String, Integ
 
     @Override
     public String summary() {
-        return "Release " + release.name() + " on the Kubernetes nodes " + String.join(", ", nodes())
+        return "Release " + releases.product().name() + " on the Kubernetes nodes " + String.join(", ", nodes())
                 + " (experimental)";
     }
 
-    /** The sources count, because a chart renders new random passwords and certificates each time. */
     @Override
     public Map<String, String> digests() {
-        Map<String, String> parts = new LinkedHashMap<>();
-        release.chart().ifPresent(chart -> parts.put("the chart",
-                chart.startsWith("/") ? Digest.of(Path.of(chart)) : Digest.of(chart + manifests.chartVersions())));
-        parts.put("values", Digest.of(release.values().stream().map(Digest::of).toList().toString()));
-        parts.put("manifests", Digest.of(release.manifests().stream().map(Digest::of).toList().toString()));
-        return parts;
+        return releases.digests();
+    }
+
+    @Override
+    public List<String> charts() {
+        return releases.all().stream().filter(one -> one.chart().isPresent()).map(Release::name).toList();
     }
 
     @Override
     public List<String> privileges() {
-        return Stream.concat(Stream.of("the Kubernetes nodes (" + EXTRA_CAPABILITIES + ", no seccomp or AppArmor)"),
-                manifests.privileged().stream()).toList();
+        return Stream.concat(Stream.of("the Kubernetes nodes (" + capabilities() + ", no seccomp or AppArmor)"),
+                releases.predicted().privileged().stream()).toList();
     }
 
     @Override
     public List<String> warnings() {
-        List<String> warnings = new ArrayList<>();
-        if (!manifests.privileged().isEmpty()) {
-            warnings.add("These pods of " + release.name() + " could take control of their node, and change the host: "
-                    + String.join(", ", manifests.privileged()) + ". Disable them if you do not trust them.");
-        }
+        List<String> warnings = new ArrayList<>(releases.warnings());
+        lateSecrets.forEach(name -> warnings.add("No release has a Secret for ${secret." + name + "}"
+                + Nearest.hint(name, releases.predicted().secretValues().keySet())
+                + " (the setup waits until the cluster has one)"));
         if (failover < FAILOVER.toNanos()) {
             warnings.add("With a 'failover' below " + FAILOVER.toSeconds() + " s, a fault may end before Kubernetes"
                     + " reacts to the lost node.");
@@ -175,12 +167,7 @@ public record Kubernetes(Release release, Manifests manifests, Map<String, Integ
 
     @Override
     public void pull() {
-        images.keySet().forEach(this::image);
-    }
-
-    Images.Image image(String name) {
-        return Images.anyOf(Engine.find(), images.get(name),
-                "pull the image, replace it under 'images', or disable its pods");
+        releases.predicted().images().forEach(images::find);
     }
 
     @Override

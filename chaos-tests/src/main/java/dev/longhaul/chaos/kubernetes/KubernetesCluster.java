@@ -1,6 +1,5 @@
 package dev.longhaul.chaos.kubernetes;
 
-import static dev.longhaul.chaos.kubernetes.Documents.kind;
 import static dev.longhaul.chaos.kubernetes.Documents.name;
 
 import com.fasterxml.jackson.databind.JsonNode;
@@ -15,15 +14,12 @@ import java.net.InetSocketAddress;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.ArrayList;
-import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.OptionalInt;
 import java.util.function.BooleanSupplier;
-import java.util.stream.Collectors;
+import java.util.function.Function;
 import java.util.stream.Stream;
 
 /** One running Kubernetes cluster. Its nodes form it by themselves, with the scripts in this package's resources. */
@@ -33,14 +29,22 @@ final class KubernetesCluster implements RunningPlatform {
     private static final int EVENTS_SHOWN = 5;
     /** What kind recommends for clusters with several nodes. */
     private static final int INOTIFY_INSTANCES = 512;
-    private static final String RUNC = "runc --root /run/containerd/runc/k8s.io ";
 
     private final Kubernetes plan;
     private final Platform.Host host;
     private final NodeAccess access;
     private final Map<String, String> sites = new LinkedHashMap<>();
-    /** A node appears once for each active drain. */
-    private final List<Integer> drained = new ArrayList<>();
+    /** The Secrets and ConfigMaps that nothing is going to create. */
+    private final List<String> absent;
+    private volatile Supplies supplies;
+    private volatile Installer installer;
+    private volatile PodActions actions;
+    private volatile Path kubeconfig;
+    private volatile JsonNode service;
+    private volatile Optional<String> refusal = Optional.empty();
+    /** How many pods without a workload a healthy cluster has. */
+    private volatile long operated;
+    private volatile boolean measuring;
     private volatile Listener listener;
     private volatile Optional<ClusterState> state = Optional.empty();
     private volatile boolean installed;
@@ -51,6 +55,7 @@ final class KubernetesCluster implements RunningPlatform {
         this.plan = plan;
         this.host = host;
         access = new NodeAccess(host);
+        absent = plan.releases().mayGrow() ? List.of() : plan.releases().predicted().missing();
         plan.nodes().forEach(node -> sites.put(node, host.sites().get(sites.size())));
     }
 
@@ -59,20 +64,34 @@ final class KubernetesCluster implements RunningPlatform {
         listener = given;
         goesOn = wanted;
         checkInotify();
+        ClusterState seen = new ClusterState(listener);
+        supplies = new Supplies(plan, access, seen, this::refuse);
+        actions = new PodActions(plan, access, seen);
         for (String worker : plan.workers()) {
             awaitFile(worker, "/run/containerd/containerd.sock");
-            plan.images().keySet()
-                    .forEach(name -> access.load(worker, plan.image(name).id(), InstallPlan.importedName(name)));
+            // The workers are idle until the control plane is up.
+            plan.releases().predicted().images().forEach(image -> supplies.copy(image, List.of(worker)));
         }
         awaitFile(Kubernetes.CONTROL_PLANE, "/var/joined");
-        ClusterState seen = new ClusterState(listener);
+        kubeconfig = writeKubeconfig();
+        installer = new Installer(plan, access, seen, supplies, listener, new Helm.Cluster(kubeconfig, host.label(),
+                () -> !access.isClosed() && (measuring || wanted.getAsBoolean())));
+        installer.prepare();
         state = Optional.of(seen);
         ClusterState.RESOURCES
                 .forEach(path -> access.watch(path, event -> seen.accept(event, System.nanoTime()), this::checkHub));
         await("the Kubernetes nodes", () -> unready().isEmpty());
-        apply(sites.keySet().stream().<JsonNode>map(node -> Documents.object(
+        access.apply(sites.keySet().stream().<JsonNode>map(node -> Documents.object(
                 "{apiVersion: v1, kind: Node, metadata: {name: '%s', labels: %s}}", node,
                 Documents.JSON.<JsonNode>valueToTree(PodPlacement.labels(sites.get(node))))).toList());
+    }
+
+    /** A pod that lacks its image or volume must not count against the product. */
+    private void refuse(String why) {
+        refusal = Optional.of(why);
+        if (measuring && !access.isClosed()) {
+            listener.failed(why);
+        }
     }
 
     /** The limit is that of the engine's kernel, which may not be this host's. */
@@ -126,57 +145,42 @@ final class KubernetesCluster implements RunningPlatform {
         }
     }
 
-    private void apply(List<JsonNode> objects) {
-        try {
-            access.kubectl(objects.stream().map(JsonNode::toString).collect(Collectors.joining("\n")), "apply",
-                    "--server-side", "--force-conflicts", "--validate=false", "--filename=-");
-        } catch (EngineException rejected) {
-            throw new EngineException("Kubernetes rejected an object: " + rejected.getMessage());
+    @Override
+    public void install() throws InterruptedException {
+        installed = true;
+        installer.install();
+    }
+
+    @Override
+    public void awaitReady() throws InterruptedException {
+        service = installer.awaitReady();
+        operated = state.orElseThrow().operated();
+        if (service.at("/spec/sessionAffinity").asText().equals("ClientIP")) {
+            // Changing source addresses would defeat the affinity.
+            plan.workers().forEach(worker -> access.nft(worker, "flush chain ip node sources"));
         }
     }
 
     @Override
-    public void install() throws InterruptedException {
-        installed = true;
-        for (List<JsonNode> stage : new InstallPlan(plan.manifests(), plan.entries()).stages(plan.workers())) {
-            apply(stage);
-            for (JsonNode object : stage) {
-                if (kind(object).equals("CustomResourceDefinition")
-                        || !Manifests.hook(object).isEmpty() && kind(object).matches("Job|Pod")) {
-                    await(kind(object) + " " + name(object), () -> isDone(object));
-                }
-            }
-        }
-    }
-
-    private boolean isDone(JsonNode object) {
-        String found = access.kubectl("", "get", kind(object) + "/" + name(object), "--ignore-not-found",
-                "--namespace=" + plan.manifests().namespace(object),
-                "--output=json");
-        List<String> states = new ArrayList<>();
-        for (JsonNode document : Documents.parse("kubectl's output", found)) {
-            JsonNode status = (document.has("items") ? document.at("/items/0") : document).path("status");
-            states.add(status.path("phase").asText());
-            Documents.items(status.path("conditions")).filter(one -> one.path("status").asText().equals("True"))
-                    .forEach(one -> states.add(one.path("type").asText()));
-        }
-        if (states.contains("Failed")) {
-            throw new EngineException("the hook " + name(object) + " failed");
-        }
-        // Kubernetes may delete a finished job at once.
-        return states.isEmpty() || !Collections.disjoint(states, List.of("Complete", "Succeeded", "Established"));
+    public void upgrade(Upgrade upgrade, Duration timeout) throws InterruptedException {
+        installer.upgrade(upgrade, timeout);
+        // The upgrade may have lowered the replicas.
+        operated = 0;
     }
 
     @Override
     public void beginNotes() {
         PodPlacement placement = new PodPlacement(sites, state.orElseThrow().servers());
         placement.facts().forEach(fact -> listener.note(RunEvent.Note.Kind.FACT, fact));
-        listener.note(RunEvent.Note.Kind.FACT, plan.images().keySet().stream().map(name -> plan.image(name).text())
-                .collect(Collectors.joining(", ", "Clients connect to the Service " + plan.entries().targets().get(0)
-                        + ". Images of the pods: ", ".")));
+        listener.note(RunEvent.Note.Kind.FACT, "Clients connect to the Service " + name(service)
+                + ". Images of the pods: " + String.join(", ", supplies.images()) + ".");
+        if (service.at("/spec/publishNotReadyAddresses").asBoolean()) {
+            listener.note(RunEvent.Note.Kind.FACT, "The Service " + name(service) + " sets publishNotReadyAddresses.");
+        }
         placement.warnings().forEach(warning -> listener.note(RunEvent.Note.Kind.WARNING, warning));
         inotifyWarning.ifPresent(warning -> listener.note(RunEvent.Note.Kind.WARNING, warning));
-        listener.note(RunEvent.Note.Kind.ACCESS, "Kubeconfig: " + writeKubeconfig());
+        listener.note(RunEvent.Note.Kind.ACCESS, "Kubeconfig: " + kubeconfig);
+        measuring = true;
         state.orElseThrow().beginNotes();
     }
 
@@ -187,7 +191,7 @@ final class KubernetesCluster implements RunningPlatform {
                 .parse("the kubeconfig", access.shell(Kubernetes.CONTROL_PLANE, "cat " + NodeAccess.KUBECONFIG)).get(0);
         ((ObjectNode) config.at("/clusters/0/cluster")).put("tls-server-name", "kubernetes")
                 .put("server", "https://" + api.getHostString() + ":" + api.getPort());
-        ((ObjectNode) config.at("/contexts/0/context")).put("namespace", plan.manifests().namespace());
+        ((ObjectNode) config.at("/contexts/0/context")).put("namespace", plan.releases().product().namespace());
         try {
             // Only its owner can read a temporary file.
             return Files.writeString(Files.createTempFile(host.folder(), "kubeconfig-", ""), config.toString());
@@ -197,16 +201,70 @@ final class KubernetesCluster implements RunningPlatform {
     }
 
     @Override
-    public OptionalInt nodeOf(String pod) {
-        return state.flatMap(seen -> seen.running(pod)).stream().mapToInt(one -> plan.nodes().indexOf(one.node()))
-                .filter(node -> node >= 0).findFirst();
+    public Optional<String> secret(String name) {
+        return state.flatMap(seen -> seen.secretValue(name));
     }
 
-    /** Unlike {@code kubectl exec}, this works while the node is cut off from the control plane. */
+    private List<Pod> located(Function<ClusterState, List<PodState>> chosen) {
+        return state.map(chosen).orElse(List.of()).stream()
+                .map(pod -> new Pod(pod.name(), pod.containers().isEmpty() ? -1 : plan.nodes().indexOf(pod.node())))
+                .toList();
+    }
+
     @Override
-    public String inPod(String pod, String script) {
-        return state.flatMap(seen -> seen.running(pod)).map(one -> RUNC + "exec " + one.containers().get(0)
-                + " /bin/sh -c '" + script.replace("'", "'\\''") + "'").orElse("false");
+    public List<Pod> pods(String target) {
+        return located(seen -> seen.named(target));
+    }
+
+    @Override
+    public List<Pod> backends() {
+        return located(seen -> seen.behind(plan.entries().service()));
+    }
+
+    @Override
+    public int replicas(String target) {
+        return state.stream().flatMap(seen -> seen.workloads().stream()).filter(one -> name(one).equals(target))
+                .mapToInt(Manifests::replicas).reduce(1, Math::max);
+    }
+
+    @Override
+    public int entry(String pod, int port) {
+        return actions.entry(pod, port);
+    }
+
+    @Override
+    public List<String> inPod(String pod, String container, List<String> command) {
+        return actions.inPod(pod, container, command);
+    }
+
+    @Override
+    public String cgroups(int node) {
+        return actions.cgroups(node);
+    }
+
+    @Override
+    public String stop(int node, Duration grace) {
+        return actions.stop(node, grace);
+    }
+
+    @Override
+    public void resume(int node) {
+        actions.resume(node);
+    }
+
+    @Override
+    public boolean isStopped(int node) {
+        return actions.stopped().contains(node);
+    }
+
+    @Override
+    public String inject(FaultKind fault, List<Integer> nodes) {
+        return actions.inject(fault, nodes);
+    }
+
+    @Override
+    public void heal(FaultKind fault, List<Integer> nodes) {
+        actions.heal(fault, nodes);
     }
 
     @Override
@@ -220,8 +278,12 @@ final class KubernetesCluster implements RunningPlatform {
     }
 
     private Stream<String> missing() {
-        return state.stream().flatMap(
-                seen -> seen.unready(plan.workers().size() + 1, installed ? plan.manifests().replicas() : 0).stream());
+        return state.stream().flatMap(seen -> {
+            boolean whole = actions.stopped().isEmpty();
+            return Stream.concat(seen.unready(plan.workers().size() + 1, whole).stream(), Stream.of(seen.operated())
+                    .filter(count -> whole && count < operated)
+                    .map(count -> "only " + count + " of the operator's " + operated + " pods exist"));
+        });
     }
 
     @Override
@@ -231,12 +293,13 @@ final class KubernetesCluster implements RunningPlatform {
 
     @Override
     public Optional<String> broken() {
-        return missing().filter(what -> what.matches("(node |pod (kube-proxy|coredns)-).*")).findFirst();
+        return missing().filter(what -> what.matches("(node |pod (kube-proxy|coredns)-).*")).findFirst()
+                .or(() -> supplies.failures().stream().findFirst());
     }
 
     @Override
     public Optional<String> stuck() {
-        return state.flatMap(seen -> seen.stuck(System.nanoTime()));
+        return refusal.or(() -> state.flatMap(seen -> seen.stuck(System.nanoTime(), absent)));
     }
 
     @Override
@@ -245,72 +308,21 @@ final class KubernetesCluster implements RunningPlatform {
         try {
             events = access
                     .kubectl("", "get", "events", "--request-timeout=10s", "--sort-by=.metadata.creationTimestamp",
-                            "--namespace=" + (installed ? plan.manifests().namespace() : "kube-system"),
-                            "--field-selector=type=Warning,involvedObject.kind!=Node", "--no-headers",
+                            "--all-namespaces",
+                            "--field-selector=type=Warning,involvedObject.kind!=Node,reason!=ErrImageNeverPull,"
+                                    + "metadata.namespace" + (installed ? "!=" : "=") + "kube-system",
+                            "--no-headers",
                             "--output=custom-columns=:.involvedObject.name,:.reason,:.message")
                     .lines().toList();
         } catch (EngineException down) {
             events = List.of();
         }
-        return Stream.concat(missing(), events.stream().skip(Math.max(0, events.size() - EVENTS_SHOWN)))
+        Stream<String> causes = state.stream().flatMap(seen -> Stream.concat(supplies.failures().stream(), seen.pods()
+                .stream()
+                .flatMap(pod -> seen.lacks(pod).stream().map(what -> "pod " + pod.name() + " lacks " + what))));
+        return Stream.of(causes, missing(), events.stream().skip(Math.max(0, events.size() - EVENTS_SHOWN)))
+                .flatMap(each -> each)
                 .map(line -> "Kubernetes: " + line).toList();
-    }
-
-    @Override
-    public synchronized String inject(FaultKind fault, List<Integer> nodes) {
-        List<PodState> pods = state.orElseThrow().servers().stream()
-                .filter(pod -> nodes.contains(plan.nodes().indexOf(pod.node()))
-                        && !kind(pod.owner()).equals("DaemonSet"))
-                .filter(pod -> fault != FaultKind.POD_KILL || !pod.containers().isEmpty()).toList();
-        if (pods.isEmpty()) {
-            throw new EngineException("no pod of the release runs there");
-        }
-        if (fault == FaultKind.DRAIN) {
-            nodes.forEach(node -> access.kubectl("", "cordon", plan.nodes().get(node)));
-            drained.addAll(nodes);
-        }
-        List<String> proofs = new ArrayList<>();
-        List<String> refusals = new ArrayList<>();
-        for (PodState pod : pods) {
-            try {
-                proofs.add(hit(fault, pod) + " " + pod.name());
-                // A kill leaves the sidecars running.
-                state.orElseThrow()
-                        .ended(fault == FaultKind.POD_KILL ? pod.containers().subList(0, 1) : pod.containers());
-            } catch (EngineException refused) {
-                refusals.add(pod.name() + " was not hit: " + refused.getMessage());
-            }
-        }
-        if (proofs.isEmpty()) {
-            heal(fault, nodes);
-            throw new EngineException(String.join(", ", refusals));
-        }
-        proofs.addAll(refusals);
-        return String.join(", ", proofs);
-    }
-
-    private String hit(FaultKind fault, PodState pod) {
-        String path = "--raw=/api/v1/namespaces/" + pod.namespace() + "/pods/" + pod.name();
-        if (fault == FaultKind.POD_KILL) {
-            access.shell(pod.node(), RUNC + "kill " + pod.containers().get(0) + " KILL");
-            return "killed the main process of";
-        }
-        if (fault == FaultKind.POD_DELETE) {
-            access.kubectl("", "delete", path);
-            return "deleted";
-        }
-        access.kubectl(Documents.object("{apiVersion: policy/v1, kind: Eviction, metadata: {name: '%s'}}", pod.name())
-                .toString(), "create", path + "/eviction", "--filename=-");
-        return "evicted";
-    }
-
-    @Override
-    public synchronized void heal(FaultKind fault, List<Integer> nodes) {
-        if (fault == FaultKind.DRAIN) {
-            nodes.stream().filter(node -> Collections.frequency(drained, node) == 1)
-                    .forEach(node -> access.kubectl("", "uncordon", plan.nodes().get(node)));
-            nodes.forEach(drained::remove);
-        }
     }
 
     @Override

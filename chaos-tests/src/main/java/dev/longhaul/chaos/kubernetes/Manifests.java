@@ -86,8 +86,7 @@ public final class Manifests {
                 .toList();
     }
 
-    /** The number of pods that must be ready. */
-    long replicas() {
+    private long replicas() {
         return of(STATEFUL_SET, "Deployment").mapToLong(Manifests::replicas).sum();
     }
 
@@ -134,7 +133,7 @@ public final class Manifests {
     }
 
     /** The values of the Secrets, each under {@code SECRET.KEY}. */
-    Map<String, String> secretValues() {
+    public Map<String, String> secretValues() {
         Map<String, String> values = new TreeMap<>();
         of("Secret").forEach(secret -> values.putAll(values(secret)));
         return values;
@@ -192,10 +191,19 @@ public final class Manifests {
         return found;
     }
 
-    /** The storage class of each volume claim; empty for the default class. */
-    List<String> claims() {
-        return Stream.concat(of("PersistentVolumeClaim"), of(STATEFUL_SET)
-                .flatMap(set -> pods(set).stream().flatMap(pod -> items(set.at("/spec/volumeClaimTemplates")))))
-                .map(claim -> claim.at("/spec/storageClassName").asText("")).toList();
+    /** Names each Secret and ConfigMap that a pod requires and these objects lack, as in "the Secret license". */
+    public List<String> missing() {
+        List<String> present = of("Secret", "ConfigMap").map(one -> "the " + kind(one) + " " + name(one)).toList();
+        return objects.stream().map(Manifests::podSpec)
+                .flatMap(spec -> Stream.concat(required(spec, "secret", "Secret"),
+                        required(spec, "configMap", "ConfigMap")))
+                .filter(one -> !present.contains(one) && !one.endsWith(" kube-root-ca.crt")).distinct().toList();
+    }
+
+    private static Stream<String> required(JsonNode spec, String key, String kind) {
+        return Stream.of(key, key + "Ref", key + "KeyRef").flatMap(field -> spec.findValues(field).stream())
+                .filter(reference -> !reference.path("optional").asBoolean())
+                .map(reference -> reference.path("secretName").asText(reference.path("name").asText("")))
+                .filter(name -> !name.isEmpty()).map(name -> "the " + kind + " " + name);
     }
 }

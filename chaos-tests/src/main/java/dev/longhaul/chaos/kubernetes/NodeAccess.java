@@ -1,5 +1,7 @@
 package dev.longhaul.chaos.kubernetes;
 
+import static dev.longhaul.chaos.kubernetes.Documents.items;
+
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.longhaul.chaos.compose.Platform;
 import dev.longhaul.chaos.engine.Engine;
@@ -15,11 +17,13 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.Consumer;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** Runs commands in the containers of one cluster. kubectl runs only there, so it knows no other cluster. */
 final class NodeAccess {
     static final String KUBECONFIG = "/etc/kubernetes/admin.conf";
-    private static final long RETRY_MILLIS = 1000;
+    private static final long RETRY_MILLIS = 2000;
 
     private final Platform.Host host;
     private final Set<Process> watches = ConcurrentHashMap.newKeySet();
@@ -55,6 +59,42 @@ final class NodeAccess {
 
     String kubectl(String input, String... arguments) {
         return Tool.run(input, kubectlCommand(arguments));
+    }
+
+    void apply(List<? extends JsonNode> objects) {
+        String input = objects.stream().map(JsonNode::toString).collect(Collectors.joining("\n"));
+        try {
+            kubectl(input, "apply", "--server-side", "--force-conflicts", "--validate=false", "--filename=-");
+        } catch (EngineException rejected) {
+            if (!rejected.getMessage().contains("duplicate entries")) {
+                throw new EngineException("Kubernetes rejected an object: " + rejected.getMessage());
+            }
+            // Client-side apply accepts a repeated variable, but no large object.
+            kubectl(input, "apply", "--validate=false", "--filename=-");
+        }
+    }
+
+    /** Returns the objects that {@code kubectl get} finds. */
+    List<JsonNode> get(String input, String... arguments) {
+        String found = kubectl(input, Stream.concat(Stream.of("get", "--ignore-not-found", "--output=json"),
+                Stream.of(arguments)).toArray(String[]::new));
+        try {
+            JsonNode document = Documents.JSON.readTree(found);
+            return found.isBlank() || document.has("items")
+                    ? items(document.path("items")).toList()
+                    : List.of(document);
+        } catch (IOException invalid) {
+            throw new EngineException("kubectl printed invalid JSON");
+        }
+    }
+
+    /** Changes the table of {@code node.sh}, which outlives a killed node. */
+    void nft(String node, String commands) {
+        Tool.run("", in(node, "nsenter", "--net=/run/netns/outer", "nft", commands));
+    }
+
+    boolean isClosed() {
+        return closed;
     }
 
     Optional<ServiceContainers.Status> status(String node) {

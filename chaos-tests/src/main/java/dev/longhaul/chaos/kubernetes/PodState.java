@@ -4,6 +4,7 @@ import static dev.longhaul.chaos.kubernetes.Documents.items;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Stream;
 
 /** A pod as the API server last reported it. */
@@ -23,6 +24,33 @@ record PodState(JsonNode object) {
 
     JsonNode owner() {
         return object.at("/metadata/ownerReferences/0");
+    }
+
+    String uid() {
+        return object.at("/metadata/uid").asText();
+    }
+
+    /** Empty until the pod has a network. */
+    String address() {
+        return object.at("/status/podIP").asText();
+    }
+
+    /** The name of its Deployment or other owner, or else its own. */
+    String workload() {
+        String owner = owner().path("name").asText(name());
+        return object.at("/metadata/labels").has("pod-template-hash") ? owner.replaceFirst("-[^-]+$", "") : owner;
+    }
+
+    /** The id of the running container with this name, or of the first one if the name is empty. */
+    Optional<String> container(String wanted) {
+        return (wanted.isEmpty() ? containers().stream() : running(wanted)).findFirst();
+    }
+
+    private Stream<String> running(String container) {
+        return Stream.of("containerStatuses", "initContainerStatuses")
+                .flatMap(key -> items(object.at("/status/" + key)))
+                .filter(status -> status.path("name").asText().equals(container) && status.path("state").has("running"))
+                .map(status -> status.path("containerID").asText().replaceAll(".*/|\\W", ""));
     }
 
     /** Whether the pod is meant to keep running. */
@@ -48,10 +76,7 @@ record PodState(JsonNode object) {
 
     /** The ids of the running containers, in the order of the pod's specification. */
     List<String> containers() {
-        return items(object.at("/spec/containers")).flatMap(container -> items(object.at("/status/containerStatuses"))
-                .filter(status -> status.path("name").equals(container.path("name"))))
-                .filter(status -> status.path("state").has("running"))
-                .map(status -> status.path("containerID").asText().replaceAll(".*/|\\W", "")).toList();
+        return items(object.at("/spec/containers")).flatMap(one -> running(one.path("name").asText())).toList();
     }
 
     /** Kubernetes's reason why the pod has no node, or why a container waits; empty if there is none. */

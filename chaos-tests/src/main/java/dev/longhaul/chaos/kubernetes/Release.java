@@ -1,6 +1,7 @@
 package dev.longhaul.chaos.kubernetes;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import dev.longhaul.chaos.compose.RunningPlatform;
 import dev.longhaul.chaos.compose.Secrets;
 import dev.longhaul.chaos.compose.YamlLimits;
 import dev.longhaul.chaos.engine.EngineException;
@@ -8,17 +9,15 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
-import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Stream;
 import org.apiguardian.api.API;
 
 /**
- * What to install. Helm only renders the chart, so it contacts no cluster, and Longhaul installs exactly the objects
- * that it has inspected.
+ * What to install.
  *
  * @param chart an absolute path, or a reference for Helm
  * @param values later files override earlier ones
@@ -43,26 +42,43 @@ public record Release(String name, String namespace, Optional<String> chart, Opt
                 manifests.stream()).flatMap(each -> each).toList();
     }
 
-    /** @throws EngineException if Helm is missing or rejects the chart, or if a file is invalid */
+    /**
+     * Predicts the objects without a cluster.
+     *
+     * @throws EngineException if Helm is missing or rejects the chart, or if a file is invalid
+     */
     public Manifests render() {
-        List<JsonNode> objects = new ArrayList<>();
-        manifests.stream().flatMap(Release::files).forEach(file -> objects.addAll(read(file)));
-        Secrets secrets = new Secrets();
-        values.forEach(file -> read(file).forEach(document -> collect("", document, secrets)));
+        return render(List.of());
+    }
+
+    /** @param earlier the objects that are installed before this release */
+    Manifests render(List<JsonNode> earlier) {
+        List<JsonNode> objects = new ArrayList<>(plain().objects());
+        // Helm would expand the aliases of a values file without our limits.
+        values.forEach(Release::read);
         if (chart.isPresent()) {
-            try {
-                objects.addAll(Documents.parse("Helm's output", Tool.run("", helm(System.getenv()))));
-            } catch (EngineException rejected) {
-                if (rejected.isMissingProgram()) {
-                    throw rejected;
-                }
-                throw new EngineException("Helm did not render " + chart.get() + ": " + secrets.values().stream()
-                        .sorted(Comparator.comparingInt(String::length).reversed())
-                        .reduce(rejected.getMessage(), (text, secret) -> text.replace(secret, "***"))
-                        .replaceAll("\\s*(Use --debug.*|\\n)\\s*", " ").strip());
-            }
+            objects.addAll(new Helm(this).render(Stream.concat(earlier.stream(), objects.stream()).toList()));
         }
         return new Manifests(objects, namespace);
+    }
+
+    /** The objects that do not come from the chart. */
+    Manifests plain() {
+        return new Manifests(manifests.stream().flatMap(Release::files).flatMap(file -> read(file).stream()).toList(),
+                namespace);
+    }
+
+    /** The passwords in the values files. */
+    Set<String> secrets() {
+        Secrets secrets = new Secrets();
+        values.forEach(file -> read(file).forEach(document -> collect("", document, secrets)));
+        return secrets.values();
+    }
+
+    Release after(RunningPlatform.Upgrade upgrade) {
+        return new Release(name, namespace, upgrade.chart().or(() -> chart),
+                upgrade.version().or(() -> version.filter(any -> upgrade.chart().isEmpty())),
+                Stream.concat(values.stream(), upgrade.values().stream()).toList(), manifests);
     }
 
     /** An error of Helm may quote a value. */
@@ -72,20 +88,6 @@ public record Release(String name, String namespace, Optional<String> chart, Opt
         if (value.isArray()) {
             value.forEach(item -> collect(path, item, secrets));
         }
-    }
-
-    ProcessBuilder helm(Map<String, String> environment) {
-        List<String> command = new ArrayList<>(List.of("helm", "template", "--namespace=" + namespace,
-                "--kube-version=" + Kubernetes.VERSION, "--include-crds", "--skip-tests"));
-        version.ifPresent(number -> command.add("--version=" + number));
-        // Helm reads this option as CSV.
-        values.forEach(file -> command.add("--values=\"" + file.toString().replace("\"", "\"\"") + "\""));
-        command.addAll(List.of("--", name, chart.orElseThrow()));
-        ProcessBuilder helm = new ProcessBuilder(command);
-        helm.environment().putAll(environment);
-        helm.environment().keySet().removeIf(variable -> variable.matches("(HELM_)?KUBE.*|HELM_(DEBUG|DRIVER.*)"));
-        helm.environment().put("KUBECONFIG", "/dev/null");
-        return helm;
     }
 
     private static Stream<Path> files(Path path) {

@@ -12,6 +12,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import java.util.function.BooleanSupplier;
 import java.util.stream.Collectors;
 
 /** Runs {@code helm} and {@code docker} on this host. */
@@ -27,12 +28,17 @@ final class Tool {
      * @throws EngineException with the last errors, if a command fails
      */
     static String run(String input, ProcessBuilder... pipeline) {
+        return run(input, () -> true, pipeline);
+    }
+
+    /** Ends the pipeline as soon as {@code goesOn} fails. */
+    static String run(String input, BooleanSupplier goesOn, ProcessBuilder... pipeline) {
         List<Process> processes = start(pipeline);
         try {
             List<CompletableFuture<String>> errors = processes.stream().map(one -> read(one.getErrorStream())).toList();
             CompletableFuture<String> output = read(processes.get(processes.size() - 1).getInputStream());
             inBackground(() -> write(processes.get(0), input));
-            String printed = output.get(TIMEOUT.toSeconds(), TimeUnit.SECONDS);
+            String printed = await(output, goesOn);
             for (Process process : processes) {
                 if (process.waitFor() != 0) {
                     // Shortening the text here could cut a secret, which would then escape the redaction.
@@ -50,6 +56,20 @@ final class Tool {
         } finally {
             processes.forEach(Process::destroyForcibly);
         }
+    }
+
+    private static String await(CompletableFuture<String> output, BooleanSupplier goesOn)
+            throws InterruptedException, ExecutionException, TimeoutException {
+        for (int seconds = 1; goesOn.getAsBoolean(); seconds++) {
+            try {
+                return output.get(1, TimeUnit.SECONDS);
+            } catch (TimeoutException running) {
+                if (seconds >= TIMEOUT.toSeconds()) {
+                    throw running;
+                }
+            }
+        }
+        throw new EngineException("the cluster has failed");
     }
 
     static List<Process> start(ProcessBuilder... pipeline) {

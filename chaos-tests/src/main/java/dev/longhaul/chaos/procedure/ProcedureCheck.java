@@ -121,6 +121,9 @@ public final class ProcedureCheck {
         List<Integer> nodes = targets.stream().flatMap(this::certainNodes).distinct().toList();
         checkState(action, nodes);
         rules.check(action.fields(), nodes);
+        if (action.verb() == Verb.HELM_UPGRADE) {
+            rules.checkUpgrade(action.fields());
+        }
     }
 
     private void checkLeader(Action action, List<String> targets) {

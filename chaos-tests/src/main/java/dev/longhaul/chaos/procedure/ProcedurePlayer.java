@@ -32,8 +32,7 @@ import org.apiguardian.api.API;
 @API(status = API.Status.INTERNAL)
 public final class ProcedurePlayer {
 
-    public static final String UNSUPPORTED = "operator steps need a product or a Compose project that Longhaul"
-            + " starts itself, outside Kubernetes";
+    public static final String UNSUPPORTED = "operator steps need a product that Longhaul starts itself";
     private static final long SECOND = 1_000_000_000;
     private static final long RETRY = SECOND / 2;
     /** A wait repeats a request that hangs for this long. */
@@ -139,6 +138,7 @@ public final class ProcedurePlayer {
                     List.copyOf(active).forEach(this::heal);
                     return "";
                 });
+                case HELM_UPGRADE -> upgrade(action);
                 case WAIT -> await(action, targets(action, outer));
                 default -> run(action, new Scope(targets(action, outer), action.text(Action.IMAGE).or(outer::image)));
             }
@@ -308,6 +308,16 @@ public final class ProcedurePlayer {
                     return members.names(members.leader().stream().toList()) + " is the leader";
                 });
         timers.sleep(action.lasts());
+    }
+
+    private void upgrade(Action action) {
+        log.run(purpose(action), action.describe(""), () -> timers.call(() -> {
+            control.requests().upgrade(action.fields(), Duration.ofNanos(action.limit()));
+            return "";
+        }));
+        List<Integer> nodes = members.all().filter(node -> !members.isTakenOut(node)).toList();
+        nodes.forEach(node -> members.started(node, action.fields().has("values")));
+        log.run(Purpose.WAITING, "wait for the rollout", () -> awaitHealth(nodes, action.limit()));
     }
 
     private Optional<String> attempt(Action action, int node, long timeout) {

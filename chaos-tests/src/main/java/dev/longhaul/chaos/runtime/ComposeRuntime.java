@@ -50,9 +50,9 @@ import java.util.stream.IntStream;
  * which honors dependencies, health conditions and init containers. Later starts restart the node's container.
  */
 final class ComposeRuntime implements NodeRuntime, RunningProject {
-    static final NodeRuntimes.Orchestrator ORCHESTRATOR = new NodeRuntimes.Orchestrator("compose",
-            ContainerProvider.TYPE, (provider, cluster) -> cluster.system().compose()
-                    .map(stack -> new ComposeRuntime((ContainerProvider) provider, cluster, stack)));
+    static final NodeRuntimes.Orchestrator ORCHESTRATOR = orchestrator("compose", false);
+    /** Compose starts the Kubernetes nodes. */
+    static final NodeRuntimes.Orchestrator KUBERNETES = orchestrator("kubernetes", true);
 
     /** The engine allows a static subnet only once, so clusters that need the same one take turns. */
     private static final Set<String> SUBNETS_IN_USE = new HashSet<>();
@@ -94,6 +94,12 @@ final class ComposeRuntime implements NodeRuntime, RunningProject {
                 one -> one.attach(new Platform.Host(pods, cluster.layout().world().nodes(), label, provider.folder())));
         subnets = model.networks().stream().flatMap(plan -> plan.subnet().stream()).toList();
         ClusterFailure.whileDoing("waiting for the subnets " + subnets, this::reserveSubnets);
+    }
+
+    private static NodeRuntimes.Orchestrator orchestrator(String name, boolean hasPlatform) {
+        return new NodeRuntimes.Orchestrator(name, ContainerProvider.TYPE, (provider, cluster) -> cluster.system()
+                .compose().filter(stack -> stack.platform().isPresent() == hasPlatform)
+                .map(stack -> new ComposeRuntime((ContainerProvider) provider, cluster, stack)));
     }
 
     private boolean reserveSubnets() throws InterruptedException {
@@ -257,7 +263,8 @@ final class ComposeRuntime implements NodeRuntime, RunningProject {
                     + " processes. Remove 'pid' from the Compose file");
         }
         boolean inPod = definition.path("services").path(service.name()).has("pid");
-        return ClusterFailure.ofEngine(() -> pods.diskInjector(service.name(), inPod, hits));
+        return ClusterFailure.ofEngine(() -> pods.diskInjector(service.name(), inPod,
+                platform.map(running -> running.cgroups(node)).orElse(""), hits));
     }
 
     @Override

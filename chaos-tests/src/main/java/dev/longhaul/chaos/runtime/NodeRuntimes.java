@@ -19,7 +19,8 @@ public final class NodeRuntimes {
     /** All runtimes, in the order in which {@link #AUTO} tries them. */
     public static final List<RuntimeProvider.Type> ALL = List.of(ContainerProvider.TYPE, ProcessProvider.TYPE);
     /** The runtimes that a system selects, because its own files say how its nodes start. */
-    public static final List<Orchestrator> ORCHESTRATORS = List.of(ComposeRuntime.ORCHESTRATOR);
+    public static final List<Orchestrator> ORCHESTRATORS = List.of(ComposeRuntime.ORCHESTRATOR,
+            ComposeRuntime.KUBERNETES);
 
     /**
      * A runtime that shares another runtime's provider, so that one run can compare systems of both.

@@ -130,7 +130,7 @@ final class Maintenance {
     }
 
     private static boolean isOperable(SystemChoice system) {
-        return !system.isOwnNode() && system.packaging().takesSteps();
+        return !system.isOwnNode();
     }
 
     /** Checks the operator steps that a run executes, and returns them. */

@@ -254,7 +254,7 @@ public record SystemChoice(Optional<DescribedSystem> described, List<Timeouts> t
                 .filter(kind -> !system.supports().contains(kind)).findFirst()
                 .map(kind -> system.name() + " does not support " + kind.text()
                         + ", which needs " + (kind.needsPods() ? "Kubernetes" : "the built-in Raft node")
-                        + (kind.nature().hits() == FaultNature.Hits.DISK ? " or a product outside Kubernetes" : "")))
+                        + (kind.nature().hits() == FaultNature.Hits.DISK ? " or a product" : "")))
                 .or(() -> schedule.workload().flatMap(workload -> lacks(workload.mix())));
     }
 

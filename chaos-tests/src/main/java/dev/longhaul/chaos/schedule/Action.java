@@ -44,6 +44,7 @@ public record Action(Verb verb, long at, List<String> targets, long lasts, long 
         RUN("target within run prints"),
         WAIT("target within until for run prints health " + Action.REQUEST),
         HEAL(""),
+        HELM_UPGRADE("release chart version values within"),
         PROCEDURE("target name image optional"),
         /** Any fault of a schedule. */
         FAULT("");
@@ -108,6 +109,8 @@ public record Action(Verb verb, long at, List<String> targets, long lasts, long 
                     : awaitsLeader()
                             ? "wait for a leader"
                             : "wait for " + (asks() ? "a condition on " : "the health of ") + nodes;
+            case HELM_UPGRADE ->
+                "upgrade the release" + text("release").map(name -> " " + name).orElse("") + " with Helm";
             case HEAL -> "heal all faults";
             case PROCEDURE -> "follow the procedure '" + fields.text("name") + "' for " + nodes;
             case FAULT -> fields.text("fault").replace('_', ' ') + (nodes.isEmpty() ? "" : ": " + nodes);

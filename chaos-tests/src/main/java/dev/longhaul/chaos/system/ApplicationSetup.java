@@ -93,7 +93,7 @@ final class ApplicationSetup {
         if (!revocations.isEmpty() || !teardown.isEmpty()) {
             System.err.println("Removing the application's leases, and its objects named " + prefix + "...");
             // On threads of their own, these requests also finish after an interrupt.
-            Executor threads = task -> ComposeDeployment.inBackground("longhaul-teardown", task);
+            Executor threads = task -> ProjectDeployment.inBackground("longhaul-teardown", task);
             CompletableFuture.allOf(LongStream.range(0, Math.min(cap, REVOKING_THREADS))
                     .mapToObj(any -> CompletableFuture.runAsync(this::revokeAll, threads))
                     .toArray(CompletableFuture<?>[]::new))

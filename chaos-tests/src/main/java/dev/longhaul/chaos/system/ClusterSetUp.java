@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.BooleanSupplier;
 import java.util.function.IntFunction;
+import java.util.function.ObjLongConsumer;
 import java.util.stream.IntStream;
 
 /** Makes a started cluster usable: waits until its nodes are ready, and asks for what it needs once. */
@@ -114,11 +115,13 @@ final class ClusterSetUp {
     }
 
     /** Waits until a node that has started again is ready, and gives it what it needs before it serves. */
-    void again(int node, BooleanSupplier goesOn) throws InterruptedException {
+    void again(int node, BooleanSupplier goesOn, ObjLongConsumer<SetUpStep> done) throws InterruptedException {
         ready(node, goesOn);
         for (SetUpStep step : system.setUp()) {
             if (step.restart()) {
+                long begun = System.nanoTime();
                 ask(step, node, "setup failed after a restart", goesOn);
+                done.accept(step, begun);
             }
         }
     }

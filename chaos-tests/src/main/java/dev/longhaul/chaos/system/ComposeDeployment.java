@@ -1,399 +1,66 @@
 package dev.longhaul.chaos.system;
 
-import dev.longhaul.chaos.cluster.ClusterFailure;
 import dev.longhaul.chaos.cluster.OperatorRequests;
-import dev.longhaul.chaos.cluster.Watch;
-import dev.longhaul.chaos.cluster.Withdrawable;
-import dev.longhaul.chaos.compose.RunningPlatform;
 import dev.longhaul.chaos.compose.RunningProject;
-import dev.longhaul.chaos.compose.RunningProject.State;
-import dev.longhaul.chaos.engine.Launch;
-import dev.longhaul.chaos.simulation.Observer;
+import dev.longhaul.chaos.system.Ask.HttpAsked;
 import dev.longhaul.chaos.system.ComposeFile.Endpoint;
-import dev.longhaul.chaos.workload.Transport.Call;
 import java.io.IOException;
 import java.net.InetSocketAddress;
-import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.concurrent.ConcurrentSkipListMap;
-import java.util.concurrent.ExecutionException;
-import java.util.concurrent.FutureTask;
-import java.util.concurrent.TimeUnit;
-import java.util.concurrent.atomic.AtomicBoolean;
-import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.BooleanSupplier;
-import java.util.function.Consumer;
-import java.util.function.Predicate;
-import java.util.stream.Collectors;
 
-/** A cluster that Compose starts. This class runs the setup steps, keeps the logs and explains failures. */
-final class ComposeDeployment extends DescribedNodes {
-    /** Health conditions and init containers can hold a service back for minutes. */
-    private static final long START_TIMEOUT = TimeUnit.MINUTES.toNanos(5);
-    private static final long RECOVERY_TIMEOUT = TimeUnit.SECONDS.toNanos(90);
-    private static final Duration READ_TIMEOUT = Duration.ofSeconds(5);
-    static final long POLL_MILLIS = 200;
-
-    private final ComposeFile file;
-    private final RunningProject project;
-    private final AtomicLong terms = new AtomicLong();
-    private final FutureTask<Void> steps = new FutureTask<>(this::runSteps);
-    private final AtomicBoolean stepsStarted = new AtomicBoolean();
-    private final Map<Integer, ServiceWatch> watches = new ConcurrentSkipListMap<>();
-    /** The services that have recovered only when they answer a read. */
-    private volatile List<Integer> readable = List.of();
-    private volatile ClusterLogs logs;
-    private volatile Optional<PlatformPods> pods = Optional.empty();
-    private volatile boolean usable;
-    /** Why a service failed before the first fault. It explains every later failure of the setup. */
-    private volatile Optional<String> firstFailure = Optional.empty();
-
+/** A Compose project, whose services are the system under test. */
+final class ComposeDeployment extends ProjectDeployment {
     ComposeDeployment(ClusterNames names) {
-        super(names, Optional.of(names.system().requirements()).filter(Requirements::tls)
-                .map(tls -> UnverifiedTls.context()));
-        file = system.compose().orElseThrow();
-        project = ground.project().orElseThrow();
-        logs = new ClusterLogs(names, Optional.empty());
-    }
-
-    @Override
-    public void keepLogs(Optional<Path> run, String cluster) {
-        logs = new ClusterLogs(names,
-                run.map(at -> at.resolve("logs").resolve(cluster + "-" + ClusterLogs.fileName(system.name()))));
-    }
-
-    @Override
-    public void reportTo(Observer observer) {
-        pods = project.platform().map(platform -> new PlatformPods(this, platform, observer));
-    }
-
-    @Override
-    public Optional<String> explain(int process) {
-        return Optional.of(logs.explain(process) + hints());
-    }
-
-    @Override
-    public Consumer<String> log(int process) {
-        return logs.nextStart(process);
-    }
-
-    /** Before the setup has ended, a log may have secrets that Longhaul does not know yet. */
-    @Override
-    public String lastError(int process) {
-        return usable ? logs.lastError(process) : "";
-    }
-
-    private String hints() {
-        return project.hints().stream().map(hint -> "\n  " + names.redaction().apply(hint))
-                .collect(Collectors.joining());
-    }
-
-    @Override
-    public boolean asksByPrograms() {
-        return system.program().isPresent();
-    }
-
-    /** The runtime ignores the launch. */
-    @Override
-    public Launch launch(int process) {
-        return new Launch(names.label(process), List.of(), List.of(), Map.of(), Map.of());
-    }
-
-    @Override
-    public long startsWithin() {
-        return START_TIMEOUT;
-    }
-
-    @Override
-    Optional<DescribedWatch> life(int node) {
-        return Optional.empty();
-    }
-
-    @Override
-    public Watch watch(int node) {
-        return (process, told) -> {
-            ServiceWatch watch = new ServiceWatch(this, node, process, told);
-            watches.put(node, watch);
-            project.onCrash(node, watch::crashed);
-            // A service may pass its health check only after the setup, so the setup cannot wait for all services.
-            if (stepsStarted.compareAndSet(false, true)) {
-                inBackground("longhaul-setup", steps);
-            }
-            try {
-                watch.follow();
-            } catch (ClusterFailure failed) {
-                throw failed(shown(failed.getMessage()) + logs.explain() + hints(), failed.getCause());
-            }
-            if (pods.isPresent() && !process.ending()) {
-                // The node is Longhaul's own, so its exit is no result of the product.
-                throw failed("the node " + names.label(node) + " exited." + explain(node).orElseThrow(), null);
-            }
-            if (!usable && !process.ending()) {
-                throw failed("the service " + names.label(node) + " exited before the first fault. If that is"
-                        + " intended, list it under 'jobs'." + explain(node).orElseThrow(), null);
-            }
-            return System.nanoTime();
-        };
-    }
-
-    private ClusterFailure failed(String message, Throwable cause) {
-        firstFailure = firstFailure.or(() -> Optional.of(message));
-        return new ClusterFailure(message, cause);
-    }
-
-    static Thread inBackground(String name, Runnable work) {
-        Thread thread = new Thread(work, name);
-        thread.setDaemon(true);
-        thread.start();
-        return thread;
-    }
-
-    /** Whether the setup and its checks have ended. */
-    boolean isUsable() {
-        return usable;
-    }
-
-    void runRestartSteps(int node, BooleanSupplier goesOn) throws InterruptedException {
-        run(SetUpStep::restart, target -> target.node() == node, "setup failed after a restart", goesOn);
-    }
-
-    void runRestartSteps(String pod) throws InterruptedException {
-        run(SetUpStep::restart, target -> target.pod().equals(pod), "setup failed after a restart", () -> true);
-    }
-
-    void await(int node, State least, BooleanSupplier goesOn) throws InterruptedException {
-        while (project.state(node).compareTo(least) < 0 && goesOn.getAsBoolean()) {
-            Thread.sleep(POLL_MILLIS);
-        }
-    }
-
-    boolean mayLead(int node) {
-        return file.leaderAt().stream().anyMatch(target -> target.node() == node || target.isPod());
-    }
-
-    /** Sends the leader request to a service, or to the pods that run on it; empty if that is inconclusive. */
-    Optional<Boolean> claimsLeadership(int node) throws InterruptedException {
-        List<Optional<Boolean>> claims = new ArrayList<>();
-        for (Endpoint target : file.leaderAt()) {
-            if (node == project.platform().map(platform -> platform.nodeOf(target.pod()).orElse(-1))
-                    .orElse(target.node())) {
-                claims.add(claimsLeadership(target));
-            }
-        }
-        return Optional.of(claims.contains(Optional.of(true)))
-                .filter(leads -> leads || !claims.contains(Optional.empty()));
-    }
-
-    boolean setupEnded() {
-        return steps.isDone();
-    }
-
-    long nextTerm() {
-        return terms.incrementAndGet();
-    }
-
-    boolean isReadable(int node) {
-        return readable.contains(node);
-    }
-
-    /** Whether a service answers a client's read. The key is never written, so lost data makes no difference. */
-    boolean serves(int node) throws InterruptedException {
-        return call(node, new Call.Get("longhaul-unwritten", false, READ_TIMEOUT.toNanos()), READ_TIMEOUT)
-                .filter(ComposeProof::isRead).isPresent();
-    }
-
-    /** If a healthy endpoint refuses reads, as a standby may, then so may any other after its restart. */
-    private void findReadable() throws InterruptedException {
-        for (int node : file.allEndpoints()) {
-            if (!serves(node)) {
-                return;
-            }
-        }
-        readable = file.allEndpoints();
-    }
-
-    /** Sends the leader request; empty if the service does not respond. */
-    Optional<Boolean> claimsLeadership(Endpoint target) throws InterruptedException {
-        Poll poll = system.roles().polls().get(0);
-        Map<String, String> values = target.isPod() ? pods.orElseThrow().variables(target) : names.of(target.node());
-        try {
-            return Optional.of(poll.when()
-                    .holds(ask(target, poll.ask().with(values), Duration.ofSeconds(1)), values));
-        } catch (IOException silent) {
-            return Optional.empty();
-        }
-    }
-
-    private HttpAnswer ask(Endpoint target, Ask.HttpAsked asked, Duration within)
-            throws IOException, InterruptedException {
-        return target.isPod()
-                ? pods.orElseThrow().send(target, asked, within)
-                : connector.ask(address(target), asked, within);
+        super(names);
     }
 
     private InetSocketAddress address(Endpoint target) {
         return ground.reached(target.node(), target.port());
     }
 
-    private Void runSteps() throws InterruptedException {
-        if (pods.isPresent()) {
-            pods.get().install(project);
-        }
-        run(step -> true, target -> true, "setup failed", this::allRun);
-        if (pods.isPresent()) {
-            pods.get().awaitReady();
-        }
-        return null;
-    }
-
-    /** Whether no service has failed so far. */
-    boolean allRun() {
-        project.platform().flatMap(RunningPlatform::stuck).ifPresent(why -> failed(shown(why), null));
-        return firstFailure.isEmpty();
-    }
-
-    private void run(Predicate<SetUpStep> chosen, Predicate<Endpoint> at, String trouble, BooleanSupplier goesOn)
+    @Override
+    void ask(SetUpStep step, List<Endpoint> targets, String trouble, BooleanSupplier goesOn)
             throws InterruptedException {
-        for (int index = 0; index < system.setUp().size(); index++) {
-            SetUpStep step = system.setUp().get(index);
-            List<Endpoint> targets = file.steps().get(index).stream().filter(at).toList();
-            String place = trouble + " at " + system.spots().at("setup[" + (index + 1) + "]");
-            if (chosen.test(step) && !targets.isEmpty() && pods.isPresent()) {
-                pods.orElseThrow().ask(step, targets, place, goesOn);
-            } else if (chosen.test(step) && !targets.isEmpty()) {
-                List<InetSocketAddress> addresses = new ArrayList<>(nodes);
-                targets.forEach(target -> addresses.set(target.node(), address(target)));
-                List<Integer> ids = targets.stream().map(Endpoint::node).toList();
-                for (List<Integer> group : step.at() == SetUpStep.At.EACH
-                        ? ids.stream().map(List::of).toList()
-                        : List.of(ids)) {
-                    await(group.get(0), State.UNHEALTHY, goesOn);
-                    new ClusterSetUp(system, names, addresses, connector).ask(step, group, place, goesOn);
-                }
-            }
+        List<InetSocketAddress> addresses = new ArrayList<>(nodes);
+        targets.forEach(target -> addresses.set(target.node(), address(target)));
+        List<Integer> ids = targets.stream().map(Endpoint::node).toList();
+        for (List<Integer> group : step.at() == SetUpStep.At.EACH
+                ? ids.stream().map(List::of).toList()
+                : List.of(ids)) {
+            await(group.get(0), RunningProject.State.UNHEALTHY, goesOn);
+            new ClusterSetUp(system, names, addresses, connector).ask(step, group, trouble, goesOn);
         }
     }
 
     @Override
-    public void setUp() {
-        explaining(() -> {
-            try {
-                steps.get();
-            } catch (ExecutionException failed) {
-                throw failed.getCause() instanceof RuntimeException known ? known : new IllegalStateException(failed);
-            }
-        });
+    HttpAnswer send(Endpoint target, HttpAsked asked, Duration within) throws IOException, InterruptedException {
+        return connector.ask(address(target), asked, within);
     }
 
     @Override
-    public void rehearse() {
-        explaining(() -> new ComposeProof(this, file, project).run());
-        explaining(this::findReadable);
-        project.platform().ifPresent(platform -> ClusterFailure.ofEngine(platform::beginNotes));
-        usable = true;
-    }
-
-    private interface Requests {
-        void send() throws InterruptedException;
-    }
-
-    /** Before the first fault, a failure is one of the file or the host, and never a result of the product. */
-    private void explaining(Requests requests) {
-        try {
-            requests.send();
-        } catch (SystemFailure failure) {
-            throw new DescriptorFailure(firstFailure.orElseGet(() -> failure.getMessage()
-                    + (failure instanceof DescriptorFailure ? logs.location() : logs.explain() + hints())));
-        } catch (InterruptedException interrupted) {
-            Thread.currentThread().interrupt();
-            throw new SystemFailure("interrupted while setting up " + system.name(), interrupted);
-        }
+    List<Endpoint> candidates() {
+        return file.leaderAt();
     }
 
     @Override
-    public void compareLeaders() {
-        // The proof has checked the leader request, and no verdict depends on it.
-    }
-
-    @Override
-    public void settle(int node, Watch.Running life) throws InterruptedException {
-        await(node, State.HEALTHY, () -> life.alive() && !watches.get(node).hasCrashed());
-    }
-
-    @Override
-    public Optional<String> unhealthy() {
-        return watches.values().stream().flatMap(watch -> watch.missing().stream()).findFirst()
-                .or(() -> project.platform().flatMap(RunningPlatform::unready)
-                        .map(what -> shown(what) + ", and did not recover"));
-    }
-
-    @Override
-    public void requireOwnParts() {
-        project.platform().flatMap(RunningPlatform::broken).ifPresent(what -> {
-            throw new ClusterFailure("the platform under the product did not recover: " + shown(what));
-        });
-    }
-
-    @Override
-    public Optional<String> restored() {
-        return ClusterFailure.whileDoing("waiting for " + system.name() + " to recover", () -> {
-            try {
-                run(SetUpStep::restored, target -> true, "did not recover after the fault", () -> true);
-                long begun = System.nanoTime();
-                while (unhealthy().isPresent() && System.nanoTime() - begun < RECOVERY_TIMEOUT) {
-                    Thread.sleep(POLL_MILLIS);
-                }
-                return unhealthy();
-            } catch (SystemFailure missing) {
-                return Optional.of(missing.getMessage());
-            }
-        });
-    }
-
-    @Override
-    public boolean answers(int node, Duration patience) {
-        return project.state(node) != State.STOPPED;
+    Optional<String> fatalExit(int node) {
+        return Optional.of("the service " + names.label(node) + " exited before the first fault. If that is intended,"
+                + " list it under 'jobs'.").filter(any -> !isUsable());
     }
 
     @Override
     public Optional<OperatorRequests> operatorRequests() {
-        if (pods.isPresent()) {
-            // The steps would stop or replace a worker, and not the product.
-            return Optional.empty();
-        }
         Map<Integer, InetSocketAddress> members = new HashMap<>();
         file.leaderAt().forEach(target -> members.put(target.node(), address(target)));
         if (members.isEmpty()) {
             file.allEndpoints().forEach(node -> members.put(node, nodes.get(node)));
         }
         return Optional.of(new DescribedOperator(this, members));
-    }
-
-    @Override
-    public List<Withdrawable> withdrawables() {
-        return List.of();
-    }
-
-    @Override
-    public boolean readsLocally() {
-        return !system.operations().get(Operation.Kind.GET).strict();
-    }
-
-    @Override
-    public Optional<List<Integer>> endpoints(int client, List<Integer> nearest) {
-        return Optional.of(file.endpoints(client, nearest));
-    }
-
-    @Override
-    public void end() {
-        steps.cancel(true);
-        pods.ifPresent(PlatformPods::end);
-        super.end();
-        logs.write();
     }
 }

@@ -3,6 +3,7 @@ package dev.longhaul.chaos.system;
 import dev.longhaul.chaos.compose.ComposeStack;
 import dev.longhaul.chaos.compose.Platform;
 import dev.longhaul.chaos.compose.ProjectDigest;
+import dev.longhaul.chaos.compose.RunningPlatform;
 import dev.longhaul.chaos.engine.EngineException;
 import dev.longhaul.regions.Fields;
 import dev.longhaul.regions.World;
@@ -35,13 +36,22 @@ public record ComposeFile(ComposeStack stack, String topology, long failover, Ma
     /** In {@link #endpoints}: the nodes for every region that has no entry, which use the nearest one first. */
     static final int ANY_REGION = -1;
 
-    /** A port of a node, named as for {@link ComposeStack.Node#port}. */
-    public record Endpoint(int node, String port, String pod) {
+    /**
+     * A port of a node, named as for {@link ComposeStack.Node#port}, or of a platform's pod.
+     *
+     * @param node -1 for a pod until it is known to run
+     * @param pod a pod or a workload; empty for a node
+     * @param container empty for the pod's first
+     */
+    public record Endpoint(int node, String port, String pod, String container) {
         public Endpoint(int node, String port) {
-            this(node, port, "");
+            this(node, port, "", "");
         }
 
-        /** A platform's pod has no fixed node. The port leads to it from whichever node it runs on. */
+        Endpoint at(RunningPlatform.Pod found) {
+            return new Endpoint(found.node(), port, found.name(), container);
+        }
+
         boolean isPod() {
             return !pod.isEmpty();
         }
@@ -110,17 +120,15 @@ public record ComposeFile(ComposeStack stack, String topology, long failover, Ma
     }
 
     @Override
-    public boolean takesSteps() {
-        return stack.platform().isEmpty();
-    }
-
-    @Override
     public List<Integer> members(int nodes) {
-        return leaderAt.isEmpty() ? allEndpoints() : leaderAt.stream().map(Endpoint::node).distinct().toList();
+        return leaderAt.isEmpty() || stack.platform().isPresent()
+                ? allEndpoints()
+                : leaderAt.stream().map(Endpoint::node).distinct().toList();
     }
 
     @Override
     public void checkStep(Fields step, List<Integer> nodes) {
+        stack.platform().ifPresent(any -> KubernetesOperator.refuseConfiguration(step));
         Stream.of("files", "change").filter(step::has).findFirst().ifPresent(key -> {
             throw step.error(key, "a Compose service does not take this key. To edit a file on a writable mount, use a"
                     + " 'run' step before the stop.");

@@ -29,7 +29,7 @@ final class ComposeProof {
     /** A load balancer must have had the chance to use each of its backends. */
     private static final int ROUNDS = 8;
 
-    private final ComposeDeployment cluster;
+    private final ProjectDeployment cluster;
     private final ComposeFile file;
     private final RunningProject project;
     private final String key = "longhaul-" + UUID.randomUUID().toString().substring(0, 8);
@@ -37,7 +37,7 @@ final class ComposeProof {
     private HttpAnswer lastAnswer = HttpAnswer.of(0, "");
     private int writes;
 
-    ComposeProof(ComposeDeployment cluster, ComposeFile file, RunningProject project) {
+    ComposeProof(ProjectDeployment cluster, ComposeFile file, RunningProject project) {
         this.cluster = cluster;
         this.file = file;
         this.project = project;
@@ -138,9 +138,9 @@ final class ComposeProof {
         List<String> leaders = new ArrayList<>();
         if (!file.leaderAt().isEmpty() && !eventually(CONVERGENCE, () -> {
             leaders.clear();
-            for (Endpoint target : file.leaderAt()) {
+            for (Endpoint target : cluster.candidates()) {
                 if (cluster.claimsLeadership(target).orElse(false)) {
-                    leaders.add(target.isPod() ? target.pod() : cluster.names.label(target.node()));
+                    leaders.add(cluster.label(target));
                 }
             }
             return leaders.size() == 1;

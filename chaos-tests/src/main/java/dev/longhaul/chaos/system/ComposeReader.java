@@ -44,7 +44,7 @@ final class ComposeReader {
     private static final long SECOND = 1_000_000_000;
     private static final long DEFAULT_FAILOVER = 15 * SECOND;
     private static final long MAX_FAILOVER = 600 * SECOND;
-    private static final Pattern SECRET = Pattern.compile("\\$\\{secret\\.([^}|]+)");
+    static final Pattern SECRET = Pattern.compile("\\$\\{secret\\.([^}|]+)");
 
     private final Path path;
     private final Fields file;

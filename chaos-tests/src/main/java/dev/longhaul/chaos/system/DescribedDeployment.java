@@ -57,6 +57,7 @@ final class DescribedDeployment extends DescribedNodes {
 
     @Override
     public void reportTo(Observer observer) {
+        super.reportTo(observer);
         placement = system.procedures().placement()
                 .map(command -> new DescribedPlacement(command, names, ground, observer));
     }
@@ -162,7 +163,7 @@ final class DescribedDeployment extends DescribedNodes {
 
     private boolean isReadyAgain(int node, BooleanSupplier alive) throws InterruptedException {
         try {
-            setUp.again(node, alive);
+            setUp.again(node, alive, (step, begun) -> recordRestartStep(step, names.label(node), begun));
             return true;
         } catch (SystemFailure late) {
             if (!alive.getAsBoolean()) {

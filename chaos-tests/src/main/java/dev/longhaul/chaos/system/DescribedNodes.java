@@ -34,6 +34,7 @@ abstract class DescribedNodes implements Deployment {
     final List<InetSocketAddress> nodes;
     final Connector connector;
     final ClusterSetUp setUp;
+    volatile Optional<Observer> observer = Optional.empty();
     final DescribedStore store;
     private final ApplicationSetup application = new ApplicationSetup(this);
     private final Leaderships leaderships = new Leaderships();
@@ -59,6 +60,22 @@ abstract class DescribedNodes implements Deployment {
     public void begin(RunNotes given) {
         notes = Optional.of(given);
         connector.begin(given);
+    }
+
+    @Override
+    public void reportTo(Observer given) {
+        observer = Optional.of(given);
+    }
+
+    /** A restarted node that needs a request, such as an unseal, would need an operator in production. */
+    void recordRestartStep(SetUpStep step, String target, long begun) {
+        if (!step.onlyWaits()) {
+            String what = step.ask().path().text().contains("unseal")
+                    ? "unseal "
+                    : "repeat setup step " + (system.setUp().indexOf(step) + 1) + " on ";
+            observer.ifPresent(
+                    told -> told.manualStep(what + target + " after its restart", System.nanoTime() - begun));
+        }
     }
 
     SystemDescriptor system() {

@@ -4,6 +4,7 @@ import dev.longhaul.chaos.cluster.ClusterFailure;
 import dev.longhaul.chaos.cluster.OperatorRequests;
 import dev.longhaul.chaos.engine.LaunchChange;
 import dev.longhaul.chaos.engine.Ran;
+import dev.longhaul.chaos.system.Ask.HttpAsked;
 import dev.longhaul.regions.Fields;
 import dev.longhaul.regions.Yaml;
 import java.io.IOException;
@@ -20,7 +21,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /** Runs the requests and commands of operator steps, in the syntax of the descriptor's setup. */
-final class DescribedOperator implements OperatorRequests {
+class DescribedOperator implements OperatorRequests {
 
     static final String NO_SUCH_TEXT = "none of the descriptor's 'files' has this text. Copy it exactly, without"
             + " variables.";
@@ -58,7 +59,7 @@ final class DescribedOperator implements OperatorRequests {
         return names.label(node);
     }
 
-    private Map<String, String> variables(int node, IntPredicate running) {
+    Map<String, String> variables(int node, IntPredicate running) {
         Map<String, String> values = names.of(node);
         names.lists(node, other -> other == node || other >= cluster.nodes.size() || running.test(other))
                 .forEach((list, text) -> values.put("running." + list, text));
@@ -138,7 +139,7 @@ final class DescribedOperator implements OperatorRequests {
             return send(request(cluster.system, step, values), recipient, values, timeout);
         }
         try {
-            Ran ran = cluster.ground.run(node, command(step, values), timeout);
+            Ran ran = run(node, command(step, values), timeout);
             boolean done = ran.good()
                     && prints(step).map(said -> said.matcher(ran.printed().strip()).find()).orElse(true);
             return done ? Optional.empty() : Optional.of("the command " + DescribedStep.told(ran, names));
@@ -147,11 +148,18 @@ final class DescribedOperator implements OperatorRequests {
         }
     }
 
+    Ran run(int node, List<String> command, Duration timeout) throws InterruptedException {
+        return cluster.ground.run(node, command, timeout);
+    }
+
+    HttpAnswer ask(int node, HttpAsked asked, Duration timeout) throws IOException, InterruptedException {
+        return cluster.connector.ask(members.getOrDefault(node, cluster.nodes.get(node)), asked, timeout);
+    }
+
     private Optional<String> send(SetUpStep step, int node, Map<String, String> values, Duration timeout)
             throws InterruptedException {
         try {
-            HttpAnswer answer = cluster.connector.ask(members.getOrDefault(node, cluster.nodes.get(node)),
-                    step.ask().with(values), timeout);
+            HttpAnswer answer = ask(node, step.ask().with(values), timeout);
             if (step.accept(answer, values, names)) {
                 return Optional.empty();
             }

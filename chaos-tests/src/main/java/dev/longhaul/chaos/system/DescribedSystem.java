@@ -159,16 +159,21 @@ public record DescribedSystem(SystemDescriptor descriptor, List<String> images) 
         Set<FaultKind> kinds = EnumSet.allOf(FaultKind.class);
         kinds.removeIf(kind -> INSIDE.contains(kind.nature().hits())
                 || isOwnNode() && kind.nature().hits() == FaultNature.Hits.DISK);
-        // A disk fault would hit a pod's whole node.
-        boolean inPods = descriptor.compose().flatMap(file -> file.stack().platform()).isPresent();
-        kinds.removeIf(kind -> inPods ? kind.nature().hits() == FaultNature.Hits.DISK : kind.needsPods());
+        kinds.removeIf(kind -> kind.needsPods() && !runsInPods());
         return Collections.unmodifiableSet(kinds);
+    }
+
+    private boolean runsInPods() {
+        return descriptor.compose().flatMap(file -> file.stack().platform()).isPresent();
     }
 
     @Override
     public Deployment deploy(Ground ground, NodeOptions options, Streams random) {
         ClusterNames names = names(ground, options, random);
         options.fill().ifPresent(fill -> names.expectFill(options.shortLog()));
+        if (runsInPods()) {
+            return new KubernetesDeployment(names);
+        }
         return descriptor.compose().isPresent()
                 ? new ComposeDeployment(names)
                 : new DescribedDeployment(names, images, certify(names));

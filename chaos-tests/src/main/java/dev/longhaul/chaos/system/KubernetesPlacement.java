@@ -6,20 +6,23 @@ import dev.longhaul.chaos.compose.ComposeStack;
 import dev.longhaul.chaos.engine.EngineException;
 import dev.longhaul.chaos.kubernetes.Entries;
 import dev.longhaul.chaos.kubernetes.Kubernetes;
-import dev.longhaul.chaos.kubernetes.Manifests;
+import dev.longhaul.chaos.kubernetes.PodImages;
 import dev.longhaul.chaos.kubernetes.Release;
+import dev.longhaul.chaos.kubernetes.Releases;
 import dev.longhaul.chaos.system.ComposeFile.Endpoint;
 import dev.longhaul.regions.Fields;
 import dev.longhaul.regions.World;
 import dev.longhaul.regions.Yaml;
 import dev.longhaul.text.Nearest;
-import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
+import java.util.Objects;
+import java.util.Set;
 import java.util.function.Function;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /** Reads the parts of a file that differ for Kubernetes: the release, the nodes, and Services and pods as targets. */
@@ -30,24 +33,29 @@ final class KubernetesPlacement implements ServicePlacement {
             "jobs", "without", "shared");
     private static final String REGIONS = "regions";
     private static final int MAX_NODES = 20;
+    private static final int MAX_RELEASES = 20;
+    /** A name, a container and a port. */
+    private static final Pattern TARGET = Pattern.compile("([a-z0-9][a-z0-9.-]*)(?:/([a-z0-9-]+))?(?::(.*))?");
 
     private final Fields file;
-    private final Fields own;
+    private final List<Fields> items;
     private final Path directory;
     private final Kubernetes cluster;
 
     KubernetesPlacement(Fields file, Path directory, World topology, long failover) {
         this.file = file;
         this.directory = directory;
-        own = file.fields(KEY, KEYS);
+        items = file.value(KEY) instanceof Yaml.Sequence
+                ? file.list(KEY, 1, MAX_RELEASES, List.of(KEYS))
+                : List.of(file.fields(KEY, KEYS));
         COMPOSE_KEYS.stream().filter(file::has).findFirst().ifPresent(key -> {
             throw file.error(key, "this key is for Compose projects. Remove it, or remove '" + KEY + "'.");
         });
         Map<String, Integer> regions = regions(topology.nodes().stream().distinct().toList());
-        Release release = release();
         try {
-            Manifests manifests = release.render();
-            cluster = new Kubernetes(release, manifests, regions, new Entries(), images(manifests.images()), failover);
+            Releases releases = Releases.render(releases());
+            cluster = new Kubernetes(releases, regions, new Entries(), images(releases), lateSecrets(releases),
+                    failover);
         } catch (EngineException rejected) {
             throw Forms.rejected(file, KEY, rejected);
         }
@@ -57,47 +65,41 @@ final class KubernetesPlacement implements ServicePlacement {
         }
     }
 
-    private Release release() {
-        Optional<String> chart = Forms.optional(own, "chart", own::text)
-                .map(text -> text.matches("[./].*") || Files.exists(directory.resolve(text))
-                        ? path("chart", text).toString()
-                        : text);
-        List<Path> manifests = paths("manifests");
-        if (chart.isEmpty() && (manifests.isEmpty() || own.has("values") || own.has("version"))) {
-            throw file.error(KEY, "name a 'chart', or 'manifests' without 'values' and 'version'");
+    private List<Release> releases() {
+        Set<String> charts = new HashSet<>();
+        return items.stream().map(item -> {
+            Release release = new ReleaseForm(item, directory).release();
+            if (release.chart().isPresent() && !charts.add(release.name())) {
+                throw item.error("chart", "an earlier release is also called " + release.name() + ". Set 'release'.");
+            }
+            return release;
+        }).toList();
+    }
+
+    /** A hook, a sidecar or an operator may create a Secret. */
+    private List<String> lateSecrets(Releases releases) {
+        Set<String> known = new HashSet<>(releases.predicted().secretValues().keySet());
+        addKept(file.document(), known);
+        return ComposeReader.SECRET.matcher(file.document().toString()).results().map(match -> match.group(1))
+                .filter(name -> name.contains(".") && !known.contains(name)).distinct().toList();
+    }
+
+    private static void addKept(Yaml part, Set<String> names) {
+        if (part instanceof Yaml.Sequence list) {
+            list.items().forEach(item -> addKept(item, names));
+        } else if (part instanceof Yaml.Mapping mapping) {
+            if (mapping.fields().get("keep") instanceof Yaml.Mapping kept) {
+                names.addAll(kept.fields().keySet());
+            }
+            mapping.fields().values().forEach(value -> addKept(value, names));
         }
-        return new Release(name("release", Release.nameOf(chart.orElseGet(() -> manifests.get(0).toString()))),
-                name("namespace", "default"), chart, Forms.optional(own, "version", own::text), paths("values"),
-                manifests);
-    }
-
-    private String name(String key, String usual) {
-        return own.has(key) ? valid(own, key, own.text(key)) : usual;
-    }
-
-    private static String valid(Fields fields, String key, String name) {
-        if (!name.matches(Release.NAME)) {
-            throw fields.errorAt(key, name, "invalid name '" + name + "'. Use lower-case letters, digits and hyphens.");
-        }
-        return name;
-    }
-
-    private List<Path> paths(String key) {
-        return ComposePlacement.oneOrMore(own, key).stream().map(name -> path(key, name)).toList();
-    }
-
-    private Path path(String key, String name) {
-        if (!Files.exists(directory.resolve(name))) {
-            throw own.errorAt(key, name, "no such file in " + directory);
-        }
-        return directory.resolve(name).normalize();
     }
 
     private Map<String, Integer> regions(List<String> known) {
         Map<String, Integer> regions = new LinkedHashMap<>();
         Fields byRegion = file.fields(REGIONS);
         byRegion.keys().forEach(region -> ComposePlacement.oneOrMore(byRegion, region).forEach(node -> {
-            if (regions.put(valid(byRegion, region, node),
+            if (regions.put(ReleaseForm.valid(byRegion, region, node),
                     ComposePlacement.position(byRegion, region, known)) != null) {
                 throw byRegion.errorAt(region, node, node + " is listed twice. Remove one of the entries.");
             }
@@ -105,20 +107,20 @@ final class KubernetesPlacement implements ServicePlacement {
         return regions;
     }
 
-    private Map<String, List<String>> images(List<String> used) {
+    private PodImages images(Releases releases) {
         Map<String, List<String>> images = new LinkedHashMap<>();
-        used.forEach(image -> images.put(image, List.of(image)));
+        List<String> used = releases.predicted().images();
         Forms.optional(file, "images", file::fields).ifPresent(named -> named.keys().forEach(key -> {
-            List<String> meant = used.stream().filter(image -> image.matches(Pattern.quote(key) + "([:@][^/]*)?"))
-                    .toList();
+            // An upgrade may use another tag.
+            boolean known = used.stream().map(PodImages::repository).anyMatch(PodImages.repository(key)::equals);
             List<String> replacements = ComposePlacement.oneOrMore(named, key);
-            if (meant.isEmpty() || replacements.isEmpty()) {
+            if (!known && !releases.mayGrow() || replacements.isEmpty()) {
                 throw named.error(key,
                         "name a replacement for one of the release's images: " + String.join(", ", used));
             }
-            meant.forEach(image -> images.put(image, replacements));
+            images.put(key, replacements);
         }));
-        return images;
+        return new PodImages(images);
     }
 
     ComposeProject project() {
@@ -126,25 +128,28 @@ final class KubernetesPlacement implements ServicePlacement {
     }
 
     List<String> nodeImages() {
-        return own.has("nodeImage") ? List.of(own.text("nodeImage")) : Kubernetes.NODE_IMAGES;
+        return items.stream().filter(item -> item.has("nodeImage")).findFirst()
+                .map(item -> List.of(item.text("nodeImage"))).orElse(Kubernetes.NODE_IMAGES);
     }
 
     @Override
     public Map<Integer, List<Integer>> connect(Fields clients) {
         String text = clients.value("connect") instanceof Yaml.Scalar ? clients.text("connect") : "";
-        List<String> valid = cluster.manifests().servicePorts();
-        if (!valid.contains(text)) {
+        List<String> valid = cluster.releases().predicted().servicePorts();
+        String[] parts = text.split(":", 2);
+        boolean mayAppear = cluster.releases().mayGrow() && text.matches("[a-z][a-z0-9-]{0,62}:.*") && isPort(parts[1])
+                && valid.stream().noneMatch(other -> other.startsWith(parts[0] + ":"));
+        if (!valid.contains(text) && !mayAppear) {
             throw clients.error("connect", "name one SERVICE:PORT that has a cluster IP" + (valid.isEmpty()
                     ? ". The release has none, so add a Service under 'manifests'."
                     : Nearest.hint(text, valid) + " (valid here: " + String.join(", ", valid) + ")"));
         }
-        entry(text);
+        cluster.entries().connect(parts[0], Integer.parseInt(parts[1]));
         return Map.of(ComposeFile.ANY_REGION, cluster.workers().stream().map(cluster.nodes()::indexOf).toList());
     }
 
-    private String entry(String target) {
-        String[] parts = target.split(":");
-        return Integer.toString(cluster.entries().add(parts[0], Integer.parseInt(parts[1])));
+    private static boolean isPort(String text) {
+        return text != null && text.matches("[1-9]\\d{0,4}") && Integer.parseInt(text) <= ComposePlacement.MAX_PORT;
     }
 
     @Override
@@ -160,19 +165,27 @@ final class KubernetesPlacement implements ServicePlacement {
     }
 
     private Endpoint endpoint(Fields fields, String key, String text, boolean needsPort) {
-        String[] parts = text.split(":", 2);
-        List<String> pods = cluster.manifests().pods();
-        if (!pods.contains(parts[0])) {
-            throw fields.errorAt(key, text,
-                    "no StatefulSet has the pod '" + parts[0] + "'" + Nearest.hint(parts[0], pods)
-                            + " (valid here: " + String.join(", ", pods) + "). A step without '" + key
-                            + "' goes to the clients' Service.");
+        Matcher parts = TARGET.matcher(text);
+        Map<String, List<String>> known = cluster.releases().targets();
+        boolean closed = !cluster.releases().mayGrow();
+        String name = text.replaceFirst("[/:].*", "");
+        if (!parts.matches() || closed && !known.containsKey(name)) {
+            throw fields.errorAt(key, text, "no release has the pod or workload '" + text.replaceFirst(":.*", "") + "'"
+                    + Nearest.hint(name, known.keySet()) + " (valid here: " + String.join(", ", known.keySet())
+                    + "). A request without '" + key + "' goes to the clients' Service.");
         }
-        if (needsPort
-                && (!text.matches("[^:]+:[1-9]\\d{0,4}") || Integer.parseInt(parts[1]) > ComposePlacement.MAX_PORT)) {
-            throw fields.errorAt(key, text, "the port is missing or invalid. Write " + parts[0] + ":PORT.");
+        String container = Objects.requireNonNullElse(parts.group(2), "");
+        if (closed && !container.isEmpty() && !known.get(name).contains(container)) {
+            throw fields.errorAt(key, text, name + " has no container '" + container + "' (valid here: "
+                    + String.join(", ", known.get(name)) + ")");
         }
-        return new Endpoint(-1, needsPort ? entry(text) : ComposeStack.CLIENT_PORT, parts[0]);
+        if (needsPort && !isPort(parts.group(3))) {
+            throw fields.errorAt(key, text, "the port is missing or invalid. Write " + name + ":PORT.");
+        }
+        if (isPort(parts.group(3))) {
+            cluster.entries().reserve(text);
+        }
+        return new Endpoint(-1, isPort(parts.group(3)) ? parts.group(3) : ComposeStack.CLIENT_PORT, name, container);
     }
 
     @Override

@@ -56,11 +56,6 @@ public interface Packaging {
         return Optional.empty();
     }
 
-    /** Whether operator steps can stop and start the product's nodes. */
-    default boolean takesSteps() {
-        return true;
-    }
-
     /** The nodes that make up the product, among so many. */
     default List<Integer> members(int nodes) {
         return IntStream.range(0, nodes).boxed().toList();

@@ -22,7 +22,7 @@ final class ServiceWatch {
     /** A service that has crashed, and that no read can check, must run for this long to count as recovered. */
     private static final long STABLE_MILLIS = 3000;
 
-    private final ComposeDeployment cluster;
+    private final ProjectDeployment cluster;
     private final int node;
     private final Watch.Running process;
     private final Watch.Told told;
@@ -38,7 +38,7 @@ final class ServiceWatch {
         void run() throws InterruptedException;
     }
 
-    ServiceWatch(ComposeDeployment cluster, int node, Watch.Running process, Watch.Told told) {
+    ServiceWatch(ProjectDeployment cluster, int node, Watch.Running process, Watch.Told told) {
         this.cluster = cluster;
         this.node = node;
         this.process = process;
@@ -106,7 +106,7 @@ final class ServiceWatch {
     private void awaitRecovery() throws InterruptedException {
         boolean readable = cluster.isReadable(node);
         while (readable && process.alive() && !cluster.serves(node)) {
-            Thread.sleep(ComposeDeployment.POLL_MILLIS);
+            Thread.sleep(ProjectDeployment.POLL_MILLIS);
         }
         if (!readable) {
             Thread.sleep(crashed ? STABLE_MILLIS : 0);
@@ -142,7 +142,7 @@ final class ServiceWatch {
     }
 
     private synchronized void observe(Observer observer) {
-        observers.add(ComposeDeployment.inBackground("longhaul-polls-" + node, () -> {
+        observers.add(ProjectDeployment.inBackground("longhaul-polls-" + node, () -> {
             try {
                 observer.run();
             } catch (InterruptedException | SystemFailure | ClusterFailure over) {

@@ -69,6 +69,12 @@ public record SetUpStep(At at, boolean restart, boolean restored, Ask ask, Condi
         return ask.path().text().endsWith("/sys/unseal") && until.where().containsKey(JsonPointer.compile("/sealed"));
     }
 
+    /** Whether the request is known to change nothing. */
+    boolean onlyWaits() {
+        return (ask.method() + " " + ask.path().text())
+                .matches("(?is)(GET|HEAD|SQL SHOW|SQL SELECT|PROGRAM status)\\b.*");
+    }
+
     /** Returns this step with at least so many nanoseconds. */
     SetUpStep withinAtLeast(long nanos) {
         return new SetUpStep(at, restart, restored, ask, until, Math.max(within, nanos), captures, every);

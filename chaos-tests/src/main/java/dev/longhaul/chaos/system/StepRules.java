@@ -110,6 +110,11 @@ public final class StepRules {
         }
     }
 
+    /** Checks the release and the files of a {@code helm_upgrade} step. */
+    public void checkUpgrade(Fields step) {
+        KubernetesOperator.readUpgrade(system, step);
+    }
+
     private void edit(String text) {
         latest = withoutNumbers(text);
         files.add(latest);

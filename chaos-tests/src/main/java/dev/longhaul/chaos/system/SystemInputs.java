@@ -51,6 +51,9 @@ public final class SystemInputs {
     }
 
     private static Yaml withoutFiles(Yaml release) {
+        if (release instanceof Yaml.Sequence list) {
+            return new Yaml.Sequence(list.items().stream().map(SystemInputs::withoutFiles).toList(), list.place());
+        }
         Yaml.Mapping mapping = (Yaml.Mapping) release;
         Map<String, Yaml> fields = new LinkedHashMap<>(mapping.fields());
         fields.keySet().removeAll(RELEASE_FILES);

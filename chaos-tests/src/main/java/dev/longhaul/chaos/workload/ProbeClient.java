@@ -52,6 +52,10 @@ final class ProbeClient {
         return mine.region();
     }
 
+    boolean connectsEachTime() {
+        return transport.connectsEachTime();
+    }
+
     long now() {
         return transport.now();
     }

@@ -100,7 +100,7 @@ final class ProbeSeries {
 
     private void send(Kind kind, String key, long number) {
         Probe probe = new Probe(due, site.cluster(), site.trial().get(), client.region(), kind, key,
-                number % 2 == 1, Result.FAILED, Probes.OPEN, Belief.NOBODY);
+                number % 2 == 1 || client.connectsEachTime(), Result.FAILED, Probes.OPEN, Belief.NOBODY);
         if (client.now() - due > MAX_DELAY) {
             sink.accept(ended(probe, Result.SKIPPED, Belief.NOBODY));
             return;

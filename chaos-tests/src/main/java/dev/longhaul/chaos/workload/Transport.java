@@ -41,6 +41,12 @@ public interface Transport {
         return false;
     }
 
+    /** Returns whether every request opens a connection, as a command does. */
+    @API(status = API.Status.INTERNAL)
+    default boolean connectsEachTime() {
+        return false;
+    }
+
     /** Closes the unused connections to a node, if the transport controls its connections. */
     @API(status = API.Status.INTERNAL)
     default void closeIdle(int node) {

@@ -2,6 +2,8 @@
 # It uses only perl-base, which every Debian and Ubuntu image has. strace cannot tell new files from sockets.
 #
 # Argument: "pod" if process 1 is the pod's helper, which is then left alone.
+#           A second one limits the faults to the cgroups that match it. The script then keeps looking for new
+#           processes, because Kubernetes restarts containers from outside those groups.
 # Input:    lines "DELAY_NS FAULT...". Each replaces the active faults and is answered with "ok".
 # Output:   "ok" at the start, "hit FAULT CALL" for each call that a fault has changed, and "error TEXT" on failure.
 #
@@ -35,10 +37,11 @@ use constant {
     SYSCALL => 24, GETREGSET => 0x4204, SETREGSET => 0x4205, SEIZE => 0x4206, INTERRUPT => 0x4207, LISTEN => 0x4208,
     GET_SYSCALL_INFO => 0x420e, FOLLOW_CHILDREN_AND_MARK_CALLS => 0xf, EVENT_STOP => 128, CALL_STOP => 0x85,
     ENTRY => 1, NT_PRSTATUS => 1, WALL_NOHANG => 0x40000001, SIGTRAP => 5, ESRCH => 3, CLOCK_MONOTONIC => 1,
-    O_DSYNC => 010000, MS_SYNC => 4, STOPS_PER_ROUND => 64,
+    O_DSYNC => 010000, MS_SYNC => 4, STOPS_PER_ROUND => 64, SCAN_SECONDS => 0.1,
 };
 my $machine = $MACHINES{unpack 'x18 S', slurp('/proc/self/exe')} or fail 'only x86-64 and ARM64 are supported';
 
+my ($cgroups, $scanned) = ($ARGV[1], 0);
 my ($delay, %faults) = (0);
 my %held;       # thread => [time, call] of a sync that waits
 my %failing;    # thread => [fault, call, first argument] of a call whose result is still to be replaced
@@ -65,12 +68,17 @@ sub set_register {
 
 sub ids { opendir(my $directory, shift) or return; return grep { /^\d+$/ } readdir $directory }
 
+# runc is in a container's group while it starts the container.
+sub is_target {
+    return !$cgroups || slurp("/proc/$_[0]/cgroup") =~ /$cgroups/m && slurp("/proc/$_[0]/comm") !~ /^(runc|exe$|\d+$)/;
+}
+
 # Repeats until no thread is new, because a thread that is not traced yet can start others.
 sub attach {
     my %skipped = map { (readlink("/proc/$_/ns/mnt") // 'unknown') => 1 } 'self', $ARGV[0] eq 'pod' ? 1 : ();
     my %seen;
     while (my @new = grep { !$seen{$_}++ } map { ids("/proc/$_/task") }
-        grep { !$skipped{readlink("/proc/$_/ns/mnt") // ''} } ids('/proc')) {
+        grep { !$skipped{readlink("/proc/$_/ns/mnt") // ''} && is_target($_) } ids('/proc')) {
         for my $thread (@new) {
             next if ptrace(SEIZE, $thread, 0, FOLLOW_CHILDREN_AND_MARK_CALLS) && ptrace(INTERRUPT, $thread, 0, 0);
             my $why = "$!";
@@ -79,7 +87,8 @@ sub attach {
                 if slurp("/proc/$thread/status") !~ /\A\z|^State:\s+[ZX]|^TracerPid:\s+$$\n/m;
         }
     }
-    %seen or fail 'no process is running';
+    $scanned = now();
+    %seen or $cgroups or fail 'no process is running';
 }
 
 # Returns nothing for sockets, pipes, devices, shared memory and the kernel's files.
@@ -134,7 +143,7 @@ sub on_call {
 sub handle_stops {
     for (1 .. STOPS_PER_ROUND) {
         my $thread = syscall($machine->{wait4}, -1, my $status = "\0" x 4, WALL_NOHANG, 0) or return 0;
-        exit if $thread < 0;
+        return $cgroups ? 0 : exit if $thread < 0;
         my ($state, $signal, $event) = unpack 'C3', $status;
         if ($state != 0x7f) {
             delete $held{$thread};
@@ -182,6 +191,10 @@ attach();
 print "ok\n";
 while (%faults) {
     my ($busy, $due) = (handle_stops(), release_syncs());
+    if ($cgroups) {
+        attach() if now() - $scanned >= SCAN_SECONDS;
+        $due = SCAN_SECONDS if !defined $due || $due > SCAN_SECONDS;
+    }
     select(my $ready = $watched, undef, undef, $busy ? 0 : $due) > 0 or next;
     sysread($signals, my $ignored, 1024) if vec($ready, fileno $signals, 1);
     if (vec($ready, fileno STDIN, 1)) {

@@ -17,6 +17,11 @@ kind: ClusterConfiguration
 kubernetesVersion: $(kubeadm version --output short)
 encryptionAlgorithm: ECDSA-P256
 networking: {podSubnet: 10.244.0.0/16}
+# For admission.yaml.
+apiServer:
+  extraArgs:
+    - {name: feature-gates, value: MutatingAdmissionPolicy=true}
+    - {name: runtime-config, value: admissionregistration.k8s.io/v1beta1=true}
 # The control plane's syncs would compete with the product's for the host's disk.
 etcd: {local: {extraArgs: [{name: unsafe-no-fsync, value: "true"}]}}
 # A single instance would only lose its lease on a busy host.

@@ -1,6 +1,5 @@
 # Runs containerd and the kubelet in the node's inner network namespace, and creates or joins the cluster once.
 #   JOIN_TOKEN  kubeadm's bootstrap token
-#   VOLUMES     the number of local persistent volumes
 set -euo pipefail
 shopt -s nullglob
 trap 'tail -qn 15 /var/log/*.log </dev/null
@@ -19,7 +18,6 @@ table ip node {
 END
 
 mkdir -p /etc/cni/net.d /etc/kubernetes/manifests /var/volumes
-for volume in $(seq "$VOLUMES"); do mkdir -p -m 777 "/var/volumes/$volume"; done
 cat >/etc/cni/net.d/10-longhaul.conflist <<END
 {"cniVersion": "0.3.1", "name": "longhaul", "plugins": [
   {"type": "ptp", "mtu": 1450,

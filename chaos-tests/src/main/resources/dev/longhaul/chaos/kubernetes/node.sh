@@ -2,7 +2,7 @@
 # kubelet.sh in an inner network namespace.
 #   NODES    the names of all nodes, beginning with the control plane
 #   NODE     this node's position in NODES, from 0
-#   ENTRIES  each PORT=ADDRESS:PORT that leads from a port of the container to a Service
+#   ENTRY    PORT=ADDRESS:PORT, which leads from a port of the container to a Service
 set -euo pipefail
 trap 'echo "error: the node cannot start, because this command failed: ${BASH_COMMAND%%<<*}"' ERR
 
@@ -44,11 +44,12 @@ ln -sf /dev/null /dev/kmsg
 for device in tunnel entry; do ip link delete $device 2>/dev/null || true; done
 mac() { printf '02:00:00:00:00:%02x' $(($1 + 10)); }
 ip netns add node
+ip netns attach outer $$
 ip link add tunnel mtu 1450 up type vxlan id 1 dstport 4789 nolearning
 ip link add wan link tunnel address "$(mac "$NODE")" netns node type macvlan
 ip link add entry mtu 1450 up type veth peer name entry mtu 1450 netns node
 ip address add 198.19.255.1/30 dev entry
-ip route add 10.96.0.0/24 via 198.19.255.2
+for inner in 10.96.0.0/24 "10.244.$NODE.0/24" "10.200.0.$((NODE + 10))"; do ip route add "$inner" via 198.19.255.2; done
 ip -netns node -batch - <<END
 link set lo up
 link set wan up
@@ -56,6 +57,7 @@ link set entry up
 address add 198.19.255.2/30 dev entry
 address add 10.200.0.$((NODE + 10))/24 dev wan
 route add default via 10.200.0.1
+route add 198.19.224.0/20 via 198.19.255.1
 route add unreachable 10.244.$NODE.0/24
 END
 read -ra names <<<"$NODES"
@@ -69,17 +71,29 @@ for peer in "${!names[@]}"; do
 done
 
 # Address translation, unlike a relay, leaves a client's own TCP connection exposed to every link on its way.
-nft -f - <<END
-table ip node
-delete table ip node
+# Longhaul fills the chain 'pods' later. The table outlives a killed node.
+#
+# For two minutes, the inner namespace remembers the pod that an unanswered connection went to. A client that reused the
+# port would reach that pod even after it has left the Service. So the source address depends on the initial sequence
+# number: a retransmission keeps its pod, and a new connection gets a new choice once this namespace has forgotten it.
+nft list chain ip node pods &>/dev/null || nft -f - <<END
 table ip node {
+  chain pods {
+  }
+  chain sources {
+    ip daddr 10.96.0.0/24 snat to tcp sequence & 4095 map {
+      $(for low in {0..4095}; do echo "$low : 198.19.$((224 + low / 256)).$((low % 256)),"; done)
+    }
+  }
   chain arriving {
     type nat hook prerouting priority -100;
     iifname { "entry", "tunnel" } accept
-    $(for entry in $ENTRIES; do echo "tcp dport ${entry%=*} dnat to ${entry#*=}"; done)
+    tcp dport ${ENTRY%=*} dnat to ${ENTRY#*=}
+    jump pods
   }
   chain entering {
     type nat hook postrouting priority 100;
+    oifname "entry" jump sources
     oifname "entry" snat to 198.19.255.1
   }
   chain forwarding {
@@ -97,6 +111,7 @@ table ip node {
   }
 }
 END
+echo 3 >/proc/sys/net/netfilter/nf_conntrack_tcp_timeout_syn_sent
 # The inner namespace of a killed node lingers, and would keep forwarding. The kernel removes this table with its owner.
 {
   echo 'add table ip alive { flags owner; }'

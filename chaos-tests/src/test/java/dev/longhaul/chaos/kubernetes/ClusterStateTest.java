@@ -9,6 +9,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class ClusterStateTest implements RunningPlatform.Listener {
     private static final long MINUTE = 60_000_000_000L;
@@ -40,10 +42,10 @@ class ClusterStateTest implements RunningPlatform.Listener {
         running("db-0", "a", "1");
         running("kube-proxy-a", "a", "2");
         assertThat(state.forwards("a", MINUTE)).isFalse();
-        assertThat(state.unready(0, 1)).contains("pod db-0 is restarting");
+        assertThat(state.unready(0, true)).contains("pod db-0 is restarting");
         running("db-0", "a", "3");
         running("kube-proxy-a", "a", "4");
-        assertThat(state.unready(0, 2)).containsExactly("only 1 of 2 pods exist");
+        assertThat(state.unready(0, true)).isEmpty();
         assertThat(heard).containsExactly("started db-0", "started db-0");
     }
 
@@ -77,12 +79,42 @@ class ClusterStateTest implements RunningPlatform.Listener {
     void aStuckPodHasTheReasonThatKubernetesGives() {
         String pod = "{kind: Pod, metadata: {name: p}, status: {%s}}";
         report(pod, "conditions: [{type: PodScheduled, reason: Unschedulable, message: no room}]");
-        assertThat(state.stuck(1)).isEmpty();
-        assertThat(state.stuck(MINUTE)).contains("Kubernetes cannot start the pod p. Unschedulable: no room");
+        assertThat(state.stuck(1, List.of())).isEmpty();
+        assertThat(state.stuck(MINUTE, List.of()))
+                .contains("Kubernetes cannot start the pod p. Unschedulable: no room");
         report(pod, "initContainerStatuses: [{state: {waiting: {reason: ErrImagePull, message: no route}}}]");
-        assertThat(state.stuck(1)).contains("Kubernetes cannot start the pod p. ErrImagePull: no route");
+        assertThat(state.stuck(1, List.of())).contains("Kubernetes cannot start the pod p. ErrImagePull: no route");
         report(pod, "containerStatuses: [{state: {waiting: {reason: CrashLoopBackOff, message: waits}}}]");
-        assertThat(state.stuck(MINUTE)).isEmpty();
+        assertThat(state.stuck(MINUTE, List.of())).isEmpty();
+    }
+
+    @Test
+    void aPodIsStuckWithoutItsSecretOrCapabilityButNotWhileItsImageIsCopied() {
+        String pod = "{kind: Pod, metadata: {name: p}, spec: {volumes: [{secret: {secretName: license}}]},"
+                + " status: {phase: Pending, containerStatuses: [{state: {%s}}]}}";
+        List<String> absent = List.of("the Secret license");
+        report(pod, "waiting: {reason: ErrImageNeverPull, message: absent}");
+        assertThat(state.stuck(MINUTE, List.of())).isEmpty();
+        assertThat(state.stuck(MINUTE, absent).orElseThrow()).contains("It needs the Secret license");
+        report("{kind: Secret, metadata: {name: license}, data: {key: c3dvcmRmaXNo}}");
+        assertThat(state.stuck(MINUTE, absent)).isEmpty();
+        assertThat(state.secretValue("license.key")).contains("swordfish");
+        report(pod, "terminated: {message: 'unable to apply caps: operation not permitted'}");
+        assertThat(state.stuck(1, absent).orElseThrow()).contains("a capability that the nodes lack");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"RollingUpdate, 2, 3, 3, ''", "RollingUpdate, 2, 2, 3, has 2 of 3 ready pods", "OnDelete, 2, 3, 0, ''",
+            "RollingUpdate, 1, 3, 3, is still replacing its pods",
+            "RollingUpdate, 2, 3, 1, is still replacing its pods"})
+    void aWorkloadIsReadyAfterItsRollout(String strategy, int observed, int ready, int updated, String problem) {
+        report("""
+                kind: StatefulSet
+                metadata: {name: db, generation: 2}
+                spec: {replicas: 3, updateStrategy: {type: %s}}
+                status: {observedGeneration: %d, readyReplicas: %d, updatedReplicas: %d}
+                """, strategy, observed, ready, updated);
+        assertThat(String.join("", state.unready(0, true)).replace("the StatefulSet db ", "")).isEqualTo(problem);
     }
 
     @Test
@@ -98,6 +130,11 @@ class ClusterStateTest implements RunningPlatform.Listener {
 
     @Override
     public void note(RunEvent.Note.Kind kind, String text) {
+        heard.add(text);
+    }
+
+    @Override
+    public void warn(String text) {
         heard.add(text);
     }
 

@@ -3,6 +3,7 @@ package dev.longhaul.chaos.kubernetes;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import dev.longhaul.chaos.cluster.Containers;
 import dev.longhaul.chaos.engine.Engine;
 import dev.longhaul.chaos.experiment.ExitCode;
 import java.io.IOException;
@@ -10,7 +11,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.time.Duration;
-import java.util.function.UnaryOperator;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
@@ -23,6 +23,7 @@ import org.junit.jupiter.api.io.TempDir;
 @Timeout(value = 1200, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
 class KubernetesAcceptance {
     private static final String SECRET = "plum-and-quince";
+    private static final String FRESH_PORTS = "$(shuf -n 30 -i 21000-29000)";
 
     @TempDir
     private Path directory;
@@ -50,9 +51,9 @@ class KubernetesAcceptance {
             Path kubeconfig = Path.of(logged("Kubeconfig: (.*)"));
             assertThat(PosixFilePermissions.toString(Files.getPosixFilePermissions(kubeconfig))).isEqualTo("rw-------");
             String filter = runFilter();
-            controlPlane = docker("ps", "-q", "--filter", filter, "--filter", "name=control-plane");
+            controlPlane = container("control-plane");
 
-            checkLinks(session, docker("ps", "-q", "--filter", filter, "--filter", "name=worker-3"));
+            checkLinks(session, container("worker-3"));
             checkPodFaults(session);
             assertThat(log).doesNotContain(SECRET);
 
@@ -77,12 +78,41 @@ class KubernetesAcceptance {
         assertThat(container).isNotEmpty();
         assertThat(connectMillis(container + "/30000")).as("outside the tunnel").isNegative();
 
+        // As a control, worker-1 gives all clients one address.
+        outside("worker-1", "nft flush chain ip node sources;"
+                + " echo 120 >/proc/sys/net/netfilter/nf_conntrack_tcp_timeout_syn_sent");
         session.run(0, "fault", "partition", "ap-northeast-1");
+        String control = unanswered("worker-2", "worker-1", "{20000..20039}");
+        String ports = unanswered("worker-1", "worker-2", "{20000..20039}");
         assertThat(connectMillis(tokyo)).isNegative();
         awaitLog("Node worker-3 is NotReady");
         awaitLog("Service etcd leads to etcd-\\d, etcd-\\d\n");
+        // kube-proxy needs a moment to remove the pod.
+        await().atMost(Duration.ofSeconds(30)).until(() -> (unanswered("worker-2", "worker-1", FRESH_PORTS)
+                + unanswered("worker-1", "worker-2", FRESH_PORTS)).isEmpty());
+        assertThat(unanswered("worker-2", "worker-1", control)).as("reused ports, in the control").isNotEmpty();
+        // One reused port in 4,096 gets its old address.
+        assertThat(ports).contains(" ");
+        assertThat(unanswered("worker-1", "worker-2", ports)).as("reused ports").doesNotContain(" ");
         session.run(0, "fault", "heal");
         assertThat(connectMillis(tokyo)).isGreaterThan(150);
+    }
+
+    /** Connects from each of these ports to the clients' Service, and returns those that timed out. */
+    private String unanswered(String from, String entry, String ports) throws IOException {
+        String silent = outside(from,
+                "for port in " + ports + "; do (curl -so /dev/null -m 4 --local-port $port http://"
+                        + entry + ":30000/version; [ $? != 28 ] || echo $port) & done | xargs");
+        System.out.println("Unanswered at " + entry + ": " + silent);
+        return silent;
+    }
+
+    private String outside(String node, String script) throws IOException {
+        return docker("exec", container(node), "nsenter", "--net=/run/netns/outer", "bash", "-c", script);
+    }
+
+    private String container(String node) throws IOException {
+        return docker("ps", "-q", "--filter", runFilter(), "--filter", "name=" + node);
     }
 
     private void checkPodFaults(ChartSession session) throws Exception {
@@ -114,30 +144,73 @@ class KubernetesAcceptance {
 
     /** The clients of the first zone still reach the partitioned worker, but must enter at its neighbor. */
     @Test
-    void aPartitionedWorkerAndALostControlPlaneAreNoOutageOfTheProduct() throws Exception {
+    void faultsAndMaintenanceThatLeaveAQuorumAreNoOutageOfTheProduct() throws Exception {
         try (ChartSession session = new ChartSession(directory)) {
             session.init("three-az", draft -> draft.replace("[worker-2]", "[control-plane]")
-                    .replace("[worker-1]", "[worker-1, worker-2]"));
+                    .replace("[worker-1]", "[worker-1, worker-2]")
+                    .replace("setup:\n",
+                            "setup:\n  - {at: 'etcd:2379', ask: POST /v3/maintenance/defragment, restart: yes}\n"));
+            Files.writeString(directory.resolve("next.yaml"), "image: quay.io/coreos/etcd:next\n");
             Files.writeString(directory.resolve("faults.yaml"), """
                     system: longhaul.yaml
                     schedule:
-                      - {at: 1s, fault: partition, target: service worker-1, for: 95s}
-                      - {at: 130s, fault: region_loss, target: region eu-west-3b, for: 20s}
-                    length: 160s
+                      - {fault: disk_error, target: service worker-3, for: 8s}
+                      - {at: 10s, do: wait, target: all}
+                      - {do: helm_upgrade, values: next.yaml, within: 4 min}
+                      - {do: clean_restart, target: leader}
+                      - {do: run, target: all, run: [/usr/local/bin/etcd, --version], prints: etcd Version}
+                      - {do: request, target: leader, ask: POST /v3/maintenance/status,
+                         same: [/leader, /header/member_id]}
+                      - {fault: partition, target: service worker-1}
+                      - {do: wait, for: 95s}
+                      - {do: heal}
+                      - {do: wait, target: all}
+                      - {fault: region_loss, target: region eu-west-3b, for: 20s}
                     """);
             assertThat(session.run(0, "run", "faults.yaml", "-Dprivileged", "-Dobjective.rto=80s"))
                     .contains("RTO 80 s: met");
             assertThat(session.results("trials.ndjson")).contains("\"valid\":true").doesNotContain("did not recover");
+            assertThat(session.results("faults.ndjson")).containsPattern("calls? failed, first \\w+ on /data/etcd");
+            assertThat(session.results("steps.ndjson")).containsSubsequence("upgrade the release with Helm",
+                    "repeat setup step 1 on etcd-2", "repeat setup step 1 on etcd-1", "wait for the rollout",
+                    "deleted etcd-");
         }
     }
 
+    /** The steps prove that Helm saw the cluster, and that requests get the Secrets that the pods have. */
     @Test
-    void aNodeThatExitsIsAFailureOfLonghaul() throws Exception {
+    void anOperatorCreatesTheProductAndANodeThatExitsIsAFailureOfLonghaul() throws Exception {
         try (ChartSession session = new ChartSession(directory)) {
-            session.init("three-az", UnaryOperator.identity());
+            Files.writeString(directory.resolve("etcd.yaml"),
+                    "{apiVersion: example.test/v1, kind: Store, metadata: {name: db}}");
+            Files.writeString(directory.resolve("longhaul.yaml"), """
+                    kubernetes: [{chart: %s/operator, namespace: operators}, {manifests: etcd.yaml}]
+                    topology: three-az
+                    regions: {1: [worker-1], 2: [worker-2]}
+                    images: {example.test/etcd: "%s", debian: [debian:bookworm-slim, longhaul/debian:bookworm]}
+                    clients: {connect: "db:2379"}
+                    setup:
+                      - {at: operator, ask: "EXEC test $LOOKUP$drawn = found${secret.operator.drawn} && touch /done"}
+                      - {any: db/shell, ask: "EXEC test $token = ${secret.db.token} && touch /done", restart: yes}
+                      - {at: "db:2379", ask: GET /health}
+                    write: {ask: POST /v3/kv/put, body: '{"key": "${key|base64}", "value": "${value|base64}"}'}
+                    read: {ask: POST /v3/kv/range, body: '{"key": "${key|base64}"}', value: /kvs/0/value, coded: base64}
+                    """.formatted(ChartSession.RESOURCES, Containers.system("etcd").images().get(0)));
             Process up = up(session);
-            docker("kill", docker("ps", "-q", "--filter", runFilter(), "--filter", "name=worker-3"));
-            awaitLog("the node worker-3 exited");
+            assertThat(log).containsSubsequence("Deployment operator (hostPath /usr/bin/kubectl)", "Starting etcd",
+                    "Pod db (hostPath /tmp)", "The Service db sets publishNotReadyAddresses", "etcd is up");
+            controlPlane = container("control-plane");
+            assertThat(kubectl("get", "pods", "--namespace=operators", "--output=name").lines()).hasSize(2)
+                    .allMatch(pod -> kubectl("exec", "--namespace=operators", pod, "--", "ls", "/").contains("done"));
+
+            session.run(0, "fault", "clean_restart", "all", "grace=1s");
+            awaitLog("Pod " + logged("(db-\\S+) on worker") + " is deleted");
+            await().atMost(Duration.ofMinutes(1))
+                    .until(() -> kubectl("exec", "deployment/db", "--container=shell", "--", "ls", "/")
+                            .contains("done"));
+
+            docker("kill", container("worker-2"));
+            awaitLog("the node worker-2 exited");
             assertThat(up.waitFor()).isEqualTo(ExitCode.HARNESS_FAILED.code());
         }
     }

@@ -3,7 +3,6 @@ package dev.longhaul.chaos.kubernetes;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -65,26 +64,31 @@ class ManifestsTest {
     }
 
     @Test
-    void installsStorageThenHooksAroundTheRelease() {
-        Entries entries = new Entries();
-        Stream.of("primary", "db-1", "db-1").forEach(target -> entries.add(target, 80));
-        List<List<JsonNode>> stages = new InstallPlan(manifests, entries).stages(List.of("x", "y"));
-        assertThat(stages).map(stage -> stage.stream().map(Documents::name).collect(Collectors.joining(" ")))
-                .containsExactly("prod gp3 x-1 x-2 y-1 y-2 longhaul-entry-1", "a", "b",
-                        "db primary other peers login db", "after");
-        assertThat(entries.variable()).isEqualTo("30000=10.96.0.20:80 30001=10.96.0.21:80");
-        assertThat(stages.get(3).get(1).at("/spec/clusterIP").asText()).isEqualTo("10.96.0.20");
-        JsonNode set = stages.get(3).get(5);
-        assertThat(set.findValuesAsText("imagePullPolicy")).containsExactly("Never", "Never");
-        assertThat(set.findValue("defaultMode").asInt()).isEqualTo(288);
+    void ordersTheHooksOfPlainManifests() {
+        assertThat(Stream.of(false, true).flatMap(after -> Installer.stages(manifests, after).stream()))
+                .map(stage -> stage.stream().map(Documents::name).collect(Collectors.joining(" ")))
+                .containsExactly("a", "b", "db primary other peers login db", "after");
+    }
+
+    @Test
+    void readsPlainValuesAsKubernetesDoes() {
+        assertThat(Documents.parse("f", "[1001:0, 12:30, 0o400, 0440, n, 'n', !!str y, 2024-01-02]").get(0))
+                .hasToString("[\"1001:0\",\"12:30\",256,288,false,\"n\",\"y\",\"2024-01-02\"]");
+    }
+
+    @Test
+    void refusesAnImageForAnotherCpu() {
+        PodImages.requireArchitecture("db:1", "arm64", "arm64");
+        assertThatThrownBy(() -> PodImages.requireArchitecture("db:1", "amd64", "arm64"))
+                .hasMessageContaining("db:1 is for amd64, but the Kubernetes nodes run on arm64");
     }
 
     @ParameterizedTest
     @CsvSource({"redis, docker.io/library/redis:latest", "docker.io/redis:7, docker.io/library/redis:7",
-            "a/b:1@sha256:ff, docker.io/a/b:sha256-ff", "host:5000/b, host:5000/b:latest",
-            "host:5000/b@sha256:ff, host:5000/b:sha256-ff"})
+            "a/b:1@sha256:ff, docker.io/a/b@sha256:ff", "host:5000/b, host:5000/b:latest",
+            "host:5000/b@sha256:ff, host:5000/b@sha256:ff"})
     void importsAnImageUnderItsFullName(String image, String imported) {
-        assertThat(InstallPlan.importedName(image)).isEqualTo(imported);
+        assertThat(PodImages.importedName(image)).isEqualTo(imported);
     }
 
     @ParameterizedTest
@@ -96,8 +100,10 @@ class ManifestsTest {
 
     @Test
     void helmLearnsOfNoClusterAndTakesNoOptionFromTheChartName() {
-        ProcessBuilder helm = new Release("a", "b", Optional.of("--validate"), Optional.empty(), List.of(), List.of())
-                .helm(Map.of("KUBECONFIG", "mine", "HELM_KUBEAPISERVER", "mine", "KUBERNETES_SERVICE_HOST", "mine"));
+        ProcessBuilder helm = new Helm(
+                new Release("a", "b", Optional.of("--validate"), Optional.empty(), List.of(), List.of()))
+                .command(Map.of("KUBECONFIG", "mine", "HELM_KUBEAPISERVER", "mine", "KUBERNETES_SERVICE_HOST", "mine"),
+                        List.of("template"));
         assertThat(helm.environment().values().contains("mine")).isFalse();
         assertThat(helm.environment().get("KUBECONFIG")).isEqualTo("/dev/null");
         assertThat(helm.command()).startsWith("helm", "template").endsWith("--", "a", "--validate");

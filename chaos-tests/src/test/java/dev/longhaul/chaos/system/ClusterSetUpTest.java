@@ -98,9 +98,10 @@ class ClusterSetUpTest {
         ClusterNames names = names(system());
         names.keep("token", "t2");
 
-        setUp(names).again(0, () -> true);
+        setUp(names).again(0, () -> true, (step, begun) -> asked.add("only waits: " + step.onlyWaits()));
 
-        assertEquals(List.of("GET /ready null", "POST /use t2"), asked);
+        assertEquals(List.of("GET /ready null", "POST /use t2", "only waits: false"), asked);
+        assertTrue(system().ready().onlyWaits());
     }
 
     @Test

@@ -6,6 +6,8 @@ import dev.longhaul.chaos.cluster.Journal;
 import dev.longhaul.chaos.cluster.NodeControl;
 import dev.longhaul.chaos.cluster.OperatorRequests;
 import dev.longhaul.chaos.cluster.place.NodeProcess;
+import dev.longhaul.chaos.compose.RunningPlatform;
+import dev.longhaul.chaos.compose.RunningProject;
 import dev.longhaul.chaos.engine.Engine;
 import dev.longhaul.chaos.engine.Images;
 import dev.longhaul.chaos.engine.Launch;
@@ -18,7 +20,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
 
-/** Stops and starts the nodes of a {@link RealCluster} for operator steps. */
+/** Stops and starts the nodes of a {@link RealCluster} for operator steps, or else the pods that they run. */
 record RealControl(RealCluster cluster, Journal journal, Deployment deployment,
         OperatorRequests requests, Set<Integer> reconfigured) implements NodeControl {
 
@@ -29,9 +31,21 @@ record RealControl(RealCluster cluster, Journal journal, Deployment deployment,
         ClusterFailure.ofEngine(() -> Images.anyOf(Engine.find(), List.of(image), "check the name, or load the image"));
     }
 
+    /** Present if the product runs in pods. A node that a fault has killed is still held and started as a whole. */
+    private Optional<RunningPlatform> platform() {
+        return cluster.runtime().project().flatMap(RunningProject::platform);
+    }
+
+    private boolean arePodsStopped(int node) {
+        return platform().filter(pods -> pods.isStopped(node)).isPresent();
+    }
+
     @Override
     public String stop(int id, Duration grace) {
         ClusterNode node = cluster.nodes().get(id);
+        if (platform().isPresent() && node.life().isPresent()) {
+            return deployment.shown(ClusterFailure.ofEngine(() -> platform().get().stop(id, grace)));
+        }
         node.hold();
         return node.life().map(life -> {
             NodeProcess.Death death = life.end(() -> ClusterFailure.whileDoing("stopping " + life.name(), () -> {
@@ -48,6 +62,12 @@ record RealControl(RealCluster cluster, Journal journal, Deployment deployment,
 
     @Override
     public void start(int id, LaunchChange change, boolean wipe) {
+        if (arePodsStopped(id)) {
+            ClusterFailure.ofEngine(() -> platform().get().resume(id));
+            if (hasProcess(id)) {
+                return;
+            }
+        }
         NodeRuntime runtime = cluster.runtime();
         try {
             if (wipe) {
@@ -84,12 +104,12 @@ record RealControl(RealCluster cluster, Journal journal, Deployment deployment,
 
     @Override
     public boolean hasProcess(int node) {
-        return cluster.nodes().get(node).life().isPresent();
+        return cluster.nodes().get(node).life().isPresent() && !arePodsStopped(node);
     }
 
     @Override
     public boolean isStopped(int node) {
-        return cluster.nodes().get(node).isHeld();
+        return cluster.nodes().get(node).isHeld() || arePodsStopped(node);
     }
 
     @Override

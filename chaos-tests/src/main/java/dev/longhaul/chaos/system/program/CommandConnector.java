@@ -164,6 +164,11 @@ final class CommandConnector implements Connector {
         }
 
         @Override
+        public boolean connectsEachTime() {
+            return true;
+        }
+
+        @Override
         public boolean full(int node) {
             return running.size() >= MAX_RUNNING || shell.isFull();
         }

@@ -7,6 +7,8 @@ import static org.awaitility.Awaitility.await;
 import dev.longhaul.chaos.cluster.Backend;
 import dev.longhaul.chaos.cluster.ClusterFailure;
 import dev.longhaul.chaos.cluster.Containers;
+import dev.longhaul.chaos.cluster.Deployment;
+import dev.longhaul.chaos.cluster.NodeOptions;
 import dev.longhaul.chaos.cluster.NodeRest;
 import dev.longhaul.chaos.cluster.Remains;
 import dev.longhaul.chaos.cluster.SystemUnderTest;
@@ -18,12 +20,16 @@ import dev.longhaul.chaos.cluster.place.NodeProcess;
 import dev.longhaul.chaos.cluster.place.Programs;
 import dev.longhaul.chaos.cluster.place.RunFolder;
 import dev.longhaul.chaos.compose.ComposeStack;
+import dev.longhaul.chaos.compose.RunningProject;
 import dev.longhaul.chaos.engine.Engine;
 import dev.longhaul.chaos.engine.Host;
 import dev.longhaul.chaos.engine.ImageNames;
+import dev.longhaul.chaos.engine.Images;
 import dev.longhaul.chaos.engine.Launch;
 import dev.longhaul.chaos.engine.LinkServer;
 import dev.longhaul.chaos.engine.Ran;
+import dev.longhaul.chaos.kubernetes.Kubernetes;
+import dev.longhaul.chaos.random.Streams;
 import dev.longhaul.chaos.runtime.ClusterSpec;
 import dev.longhaul.chaos.runtime.NodeRuntime;
 import dev.longhaul.chaos.runtime.NodeRuntimes;
@@ -76,6 +82,7 @@ class NodeRuntimeContractIT {
     private String restPort = "rest";
     private Launch builtInNode;
     private NodeRuntime runtime;
+    private Duration startup = PATIENCE;
 
     static Stream<Arguments> cases() {
         return NodeRuntimes.ALL.stream()
@@ -95,8 +102,10 @@ class NodeRuntimeContractIT {
                 () -> new OwnSystem(builtInNode, rest, new NodeClocks(Programs.bootId(), rest)));
     }
 
+    /** Kubernetes takes minutes, and has its own test below. */
     static Stream<Named<NodeRuntimes.Orchestrator>> orchestrators() {
-        return NodeRuntimes.ORCHESTRATORS.stream().map(one -> Named.of(one.name(), one));
+        return NodeRuntimes.ORCHESTRATORS.stream().filter(one -> !one.name().equals("kubernetes"))
+                .map(one -> Named.of(one.name(), one));
     }
 
     @ParameterizedTest(name = "{0}")
@@ -106,6 +115,42 @@ class NodeRuntimeContractIT {
         assertThat(systems).as("a system of built-in nodes for each orchestrator").containsKey(orchestrator.name());
         check(find(orchestrator.host().name(), ImageNames.DEFAULTS.with(LinkServer.PACKETS)), false,
                 systems.get(orchestrator.name()));
+    }
+
+    @Test
+    @Tag("acceptance")
+    @Timeout(900)
+    void kubernetesKeepsTheContract() throws Exception {
+        check(find("containers", ImageNames.DEFAULTS.with(LinkServer.PACKETS)), false, this::release);
+    }
+
+    /** Each worker leads to its own pod. */
+    private SystemUnderTest release() throws IOException {
+        Containers.requireCompose();
+        Containers.requireImage(Engine.find(), Kubernetes.NODE_IMAGES, "no node image");
+        peerPort = "30001";
+        restPort = ComposeStack.CLIENT_PORT;
+        startup = Duration.ofMinutes(3);
+        return DescribedSystem.load(Files.writeString(project.resolve("longhaul.yaml"), """
+                kubernetes: {manifests: %s, nodeImage: "%s"}
+                images: {node: "%s"}
+                regions: {us-east-1: [a, b]}
+                clients: {connect: "node:8080"}
+                write: {ask: "PUT /kv/${key}", body: "${value}"}
+                read: {ask: "GET /kv/${key}"}
+                """.formatted(Path.of("src/test/resources/kubernetes/contract.yaml").toAbsolutePath(),
+                Images.there(Engine.find(), Kubernetes.NODE_IMAGES).orElseThrow().name(), builtInNode.image()))
+                .toString());
+    }
+
+    /** On a platform, nothing responds until the system's deployment has installed it. */
+    private void install(SystemUnderTest system) {
+        if (runtime.project().flatMap(RunningProject::platform).isPresent()) {
+            Deployment deployment = system.deploy(new ClusterGround(2, runtime, null),
+                    new NodeOptions(((DescribedSystem) system).usual().orElseThrow(), "all"), new Streams(1));
+            deployment.setUp();
+            deployment.end();
+        }
     }
 
     private SystemUnderTest composeProject() throws IOException {
@@ -170,8 +215,11 @@ class NodeRuntimeContractIT {
         try {
             runtime.prepare();
             assertThat(runtime.logs(0)).isEmpty();
-            NodeProcess bystander = start(1);
-            NodeProcess node = start(0);
+            NodeProcess bystander = launch(1);
+            NodeProcess node = launch(0);
+            install(system);
+            awaitResponse(1, bystander);
+            awaitResponse(0, node);
             checkAddresses();
             await().atMost(PATIENCE).untilAsserted(() -> assertThat(runtime.logs(0)).containsIgnoringCase("node 0"));
             checkExec();
@@ -211,8 +259,12 @@ class NodeRuntimeContractIT {
                 });
     }
 
-    /** Starts the node as a cluster of one, so that it accepts writes without its peers. */
     private NodeProcess start(int node) {
+        return awaitResponse(node, launch(node));
+    }
+
+    /** Starts the node as a cluster of one, so that it accepts writes without its peers. */
+    private NodeProcess launch(int node) {
         NodeRuntime.Address peer = runtime.address(node, peerPort);
         NodeProcess process = runtime.start(node, builtInNode.with(List.of("0", "--peers", "0=" + peer.advertised(),
                 "--listen", peer.bind(), "--rest", runtime.address(node, restPort).bind(), "--data-dir",
@@ -222,7 +274,11 @@ class NodeRuntimeContractIT {
             process.lines(line -> {});
             return null;
         })).start();
-        await().atMost(PATIENCE).pollInterval(Duration.ofMillis(20)).until(() -> responds(api(node)));
+        return process;
+    }
+
+    private NodeProcess awaitResponse(int node, NodeProcess process) {
+        await().atMost(startup).pollInterval(Duration.ofMillis(20)).until(() -> responds(api(node)));
         assertThat(process.alive()).isTrue();
         return process;
     }
@@ -245,7 +301,8 @@ class NodeRuntimeContractIT {
                 .extracting(NodeRuntime.Address::advertised).doesNotHaveDuplicates();
         URI link = URI.create("tcp://" + runtime.network().connect(LinkId.client(0, 0), restPort));
         await().atMost(PATIENCE).until(() -> responds(new InetSocketAddress(link.getHost(), link.getPort())));
-        if (runtime.ip(0).isPresent()) {
+        // A Kubernetes node runs commands in its inner network namespace.
+        if (runtime.ip(0).isPresent() && runtime.project().flatMap(RunningProject::platform).isEmpty()) {
             assertThat(shell(0, "hostname -I").printed().split("\\s")).contains(runtime.ip(0).get());
         }
     }
