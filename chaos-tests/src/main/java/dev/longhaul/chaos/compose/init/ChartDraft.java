@@ -93,6 +93,8 @@ public final class ChartDraft {
                 .filter(group -> !group.isReplicated() && !group.first().set().equals(owner.name()))
                 .filter(group -> product.uses(group) || group.recipe().role() == Role.BALANCER && group.uses(product))
                 .forEach(group -> found.add(group + " has 1 replica, so it may be a single point of failure."));
+        manifests.missing().forEach(object -> found.add("A pod needs " + object + ", which the release lacks. Add it"
+                + " with --manifests, unless a hook or an operator creates it."));
         manifests.privileged().forEach(pods -> found.add(pods + " could take control of the host."));
         return found;
     }

@@ -13,7 +13,6 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.regex.Pattern;
@@ -34,7 +33,7 @@ final class ChartModel implements Model {
     private final List<Route> routes;
     private final List<ChartObject> servers;
     private final List<Workload> workloads = new ArrayList<>();
-    private final Map<String, String> values = new TreeMap<>();
+    private final Map<String, String> values;
 
     /**
      * @param chart the name of the chart
@@ -43,7 +42,7 @@ final class ChartModel implements Model {
     ChartModel(Manifests manifests, String chart, Optional<String> chosen) {
         this.chart = chart;
         objects = manifests.objects().stream().map(ChartObject::new).toList();
-        of("Secret").forEach(secret -> values.putAll(Manifests.values(secret.json())));
+        values = manifests.secretValues();
         List<ChartObject> running = candidates().stream().filter(ChartObject::keepsRunning).toList();
         List<Route> all = of("Service").flatMap(service -> Route.of(service, running)).toList();
         Predicate<ChartObject> named = one -> chosen.equals(Optional.of(one.name()));

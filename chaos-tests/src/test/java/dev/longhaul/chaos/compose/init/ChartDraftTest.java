@@ -73,6 +73,7 @@ class ChartDraftTest {
     void aSentinelInTheSamePodKeepsItsOwnPort() throws IOException {
         assertThat(draft("sentinel")).contains("connect: kv-leader:80", "-p 6379 info replication", "kv-2/sentinel]",
                 "${secret.login.word|sh} valkey-cli -e -p 26379 info sentinel").doesNotContain("TODO");
+        assertThat(load(text).compose().orElseThrow().steps()).hasSize(3);
 
         draft("sentinel", "%s", "not-a-real-password");
         assertThat(doubts()).contains("replace ${secret.TODO}");
@@ -92,6 +93,7 @@ class ChartDraftTest {
     void namesAMissingSecretAndAMissingStore() throws IOException {
         draft("missing-prerequisites");
         assertThat(doubts()).contains("store their data in consul");
+        assertThat(draft.hazards()).singleElement().asString().contains("Secret safe-license", "--manifests");
 
         draft("missing-prerequisites", "key: license", "key: license, optional: true");
         assertThat(draft.hazards()).isEmpty();
@@ -117,6 +119,7 @@ class ChartDraftTest {
         assertThat(draft("self-initializing-vault")).contains("\n  tls: yes");
         assertThat(doubts()).contains("the chart initializes the servers itself");
         assertThat(Drafts.parse(text).toString()).doesNotContain("sys/init");
+        assertThat(load(text.replace("secret.token", "secret.safe-keys.root-token")).compose()).isPresent();
     }
 
     @Test
