@@ -28,6 +28,7 @@ import dev.longhaul.raft.ElectionTimer;
 import dev.longhaul.raft.ReadKind;
 import dev.longhaul.regions.World;
 import dev.longhaul.results.record.Cell;
+import dev.longhaul.results.record.CompanionRecord;
 import dev.longhaul.results.record.EarlierVariant;
 import dev.longhaul.results.record.FillRecord;
 import dev.longhaul.results.record.FollowerTimer;
@@ -95,6 +96,7 @@ public final class RunSystems {
                 imitated(system);
             } else {
                 system.described().ifPresentOrElse(other -> described(other, system.timeouts()), this::own);
+                records.add(records.remove(records.size() - 1).withCompanions(companions(system, config.worlds())));
             }
             system.fill().ifPresent(fill -> filled(system, fill, config.worlds()));
         }
@@ -104,6 +106,13 @@ public final class RunSystems {
             });
         }
         config.operatorSteps().forEach(step -> step.text(Action.IMAGE).ifPresent(image -> pull(config, step, image)));
+    }
+
+    private static List<CompanionRecord> companions(SystemChoice system, List<World> worlds) {
+        return system.described().stream().flatMap(product -> worlds.stream().map(system::place)
+                .flatMap(world -> product.beside(world).stream()
+                        .map(one -> new CompanionRecord(world.name(), one.kind(), one.region()))))
+                .toList();
     }
 
     private static void pull(RunConfig config, Action step, String image) {

@@ -14,6 +14,7 @@ import dev.longhaul.chaos.scenario.RunConfig;
 import dev.longhaul.chaos.scenario.RunProperties;
 import dev.longhaul.results.record.BackendDescription;
 import dev.longhaul.results.record.Cell;
+import dev.longhaul.results.record.CompanionRecord;
 import dev.longhaul.results.record.RunReader;
 import dev.longhaul.results.record.SystemRecord;
 import dev.longhaul.results.record.Timeouts;
@@ -66,6 +67,14 @@ class RunSystemsTest {
                 told.startsWith(
                         "there is no image hashicorp/vault:2.0.1; build one with chaos-tests/images/build vault"),
                 told);
+    }
+
+    @Test
+    void theRecordSaysWhereADatabaseRuns() {
+        RunConfig config = new RunProperties(Map.of("systems", "etcd,openbao-postgres", "regions", "us-eu-ap")).run(1);
+
+        assertEquals(List.of(List.of(), List.of(new CompanionRecord("us-eu-ap", "postgres", "us-east-1"))),
+                new RunSystems(config, BACKEND).records().stream().map(SystemRecord::companions).toList());
     }
 
     @Test

@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import org.apiguardian.api.API;
 
 /**
  * A system that stood in the nodes' place in a run.
@@ -29,6 +30,7 @@ import java.util.TreeMap;
  * @param category the job that the system does, such as "secrets manager"; empty if unknown
  * @param trialSettings the properties that all of its trials share, such as the client rate; only in merged runs
  * @param routing how its clients chose a node; empty for the built-in Raft node, and in older runs
+ * @param companions the processes beside its nodes, in each topology; empty in older runs
  */
 public record SystemRecord(String name, String title, String version, String licence, String image, String links,
         Timeouts shipped, boolean alone, FollowerTimer timer, Map<String, String> settings, boolean leaderless,
@@ -37,7 +39,7 @@ public record SystemRecord(String name, String title, String version, String lic
         @JsonInclude(JsonInclude.Include.NON_EMPTY) Map<String, String> kernel,
         @JsonInclude(JsonInclude.Include.NON_EMPTY) List<String> services, Optional<FillRecord> fill,
         String category, @JsonInclude(JsonInclude.Include.NON_EMPTY) Map<String, String> trialSettings,
-        Optional<Routing> routing) {
+        Optional<Routing> routing, @JsonInclude(JsonInclude.Include.NON_EMPTY) List<CompanionRecord> companions) {
     /** The category of the built-in Raft and Paxos nodes. */
     public static final String BUILT_IN_CATEGORY = "key-value store";
 
@@ -46,6 +48,7 @@ public record SystemRecord(String name, String title, String version, String lic
         sysctls = Collections.unmodifiableSortedMap(new TreeMap<>(sysctls));
         kernel = Collections.unmodifiableSortedMap(new TreeMap<>(kernel));
         services = List.copyOf(services);
+        companions = List.copyOf(companions);
         trialSettings = Collections.unmodifiableSortedMap(new TreeMap<>(trialSettings));
     }
 
@@ -55,7 +58,7 @@ public record SystemRecord(String name, String title, String version, String lic
             String descriptor, Map<String, String> sysctls, Map<String, String> kernel, List<String> services,
             Optional<FillRecord> fill, String category, Map<String, String> trialSettings) {
         this(name, title, version, licence, image, links, shipped, alone, timer, settings, leaderless, descriptor,
-                sysctls, kernel, services, fill, category, trialSettings, Optional.empty());
+                sysctls, kernel, services, fill, category, trialSettings, Optional.empty(), List.of());
     }
 
     /** Creates the record of a system whose category is unknown. */
@@ -112,43 +115,51 @@ public record SystemRecord(String name, String title, String version, String lic
     /** Returns this record with the given descriptor file and sysctls. */
     public SystemRecord withSysctls(String file, Map<String, String> chosen) {
         return new SystemRecord(name, title, version, licence, image, links, shipped, alone, timer, settings,
-                leaderless, file, chosen, kernel, services, fill, category, trialSettings, routing);
+                leaderless, file, chosen, kernel, services, fill, category, trialSettings, routing, companions);
     }
 
     /** Returns this record with the values that were read from the kernel. */
     public SystemRecord withKernel(Map<String, String> read) {
         return new SystemRecord(name, title, version, licence, image, links, shipped, alone, timer, settings,
-                leaderless, descriptor, sysctls, read, services, fill, category, trialSettings, routing);
+                leaderless, descriptor, sysctls, read, services, fill, category, trialSettings, routing, companions);
     }
 
     /** Returns this record as that of a Compose project whose node {@code i} is the service {@code names.get(i)}. */
     public SystemRecord withServices(List<String> names) {
         return new SystemRecord(name, title, version, licence, image, links, shipped, alone, timer, settings,
-                leaderless, descriptor, sysctls, kernel, names, fill, category, trialSettings, routing);
+                leaderless, descriptor, sysctls, kernel, names, fill, category, trialSettings, routing, companions);
     }
 
     /** Returns the record of this system with a fill, under the name that the fill gives it. */
     public SystemRecord withFill(FillRecord data) {
         return new SystemRecord(data.variant(), title + ", filled with " + data.label(), version, licence, image, links,
                 shipped, alone, timer, settings, leaderless, descriptor, sysctls, kernel, services, Optional.of(data),
-                category, trialSettings, routing);
+                category, trialSettings, routing, companions);
     }
 
     /** Returns this record with the given category. */
     public SystemRecord withCategory(String job) {
         return new SystemRecord(name, title, version, licence, image, links, shipped, alone, timer, settings,
-                leaderless, descriptor, sysctls, kernel, services, fill, job, trialSettings, routing);
+                leaderless, descriptor, sysctls, kernel, services, fill, job, trialSettings, routing, companions);
     }
 
     /** Returns this record as a merged run has it: with the settings of its trials, and the name that they give it. */
     public SystemRecord withTrialSettings(String variant, Map<String, String> shared) {
         return new SystemRecord(variant, title, version, licence, image, links, shipped, alone, timer, settings,
-                leaderless, descriptor, sysctls, kernel, services, fill, category, shared, routing);
+                leaderless, descriptor, sysctls, kernel, services, fill, category, shared, routing, companions);
     }
 
     /** Returns this record with the routing of its clients. */
     public SystemRecord withRouting(Routing used) {
         return new SystemRecord(name, title, version, licence, image, links, shipped, alone, timer, settings,
-                leaderless, descriptor, sysctls, kernel, services, fill, category, trialSettings, Optional.of(used));
+                leaderless, descriptor, sysctls, kernel, services, fill, category, trialSettings, Optional.of(used),
+                companions);
+    }
+
+    /** Returns this record with the processes beside its nodes. */
+    @API(status = API.Status.INTERNAL)
+    public SystemRecord withCompanions(List<CompanionRecord> placed) {
+        return new SystemRecord(name, title, version, licence, image, links, shipped, alone, timer, settings,
+                leaderless, descriptor, sysctls, kernel, services, fill, category, trialSettings, routing, placed);
     }
 }

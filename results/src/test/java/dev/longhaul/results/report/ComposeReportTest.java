@@ -125,8 +125,8 @@ class ComposeReportTest {
                 List.of(h.systems().get(0), FRAGILE.header().systems().get(0)), h.cells(), Map.of(), Map.of(), Map.of(),
                 "complete", 0, 1, 1))));
         ReportParts decision = firstScreen(files.get("decision.html"));
-        assertHas(decision.text(), "shop has a single point of failure", "As in its deployment files");
-        assertHas(decision.row("Single points of failure"), "✕ lb and us (because of lb)", "over 15 s, kill of lb");
+        assertHas(decision.text(), "shop has a single point of failure", "Single points of failure: lb and us");
+        assertHas(decision.row("shop"), "✕ Over 15 s worst trial: kill of lb");
         ReportParts report = new ReportParts(files.get("report.html"));
         assertHas(firstScreen(report.html()).text(), "wide/shop: Single points of failure: lb and us");
         assertHas(report.part("faults").row("lb"), "✕ over 15 s");

@@ -30,8 +30,8 @@ class DecisionDifferencesTest {
     @Test
     void aDifferenceComesWithItsIntervalAndDecidesTheRanking() {
         // Each median has a CI of ±300 ms. They overlap, but the difference has a CI of ±424 ms.
-        assertHas(firstScreen(page(two(9, 2500).run())), "Use A:", "Difference: median write "
-                + "downtime after a leader kill was 500 ms shorter for A than for B (95% CI 75.7 ms to 924 ms).");
+        assertHas(firstScreen(page(two(9, 2500).run())), "Run A in three regions.",
+                "B: Write downtime is 500 ms longer (95% CI 75.7 ms to 924 ms).");
         assertHas(text(two(9, 2500)), "500 ms shorter for A", "n = 9 against 9");
     }
 
@@ -43,7 +43,7 @@ class DecisionDifferencesTest {
 
     @Test
     void fewTrialsGiveADifferenceWithoutAnInterval() {
-        assertHas(firstScreen(page(two(3, 7000).run())), "5 s shorter for A than for B (too few independent trials");
+        assertHas(firstScreen(page(two(3, 7000).run())), "B: Write downtime is 5 s longer (too few independent trials");
     }
 
     @Test

@@ -122,23 +122,24 @@ class DecisionPageTest {
 
     @Tag("long")
     @Test
-    void theFirstScreenHasAtMost300Words() {
+    void theFirstScreenHasAtMost300WordsBesideItsTable() {
         for (int count : List.of(1, 3, 6, 10)) {
             String screen = firstScreen(page(products("wide", count).run()));
-            long words = Stream.of(screen.split(" ")).filter(word -> word.chars().anyMatch(Character::isLetterOrDigit))
+            long words = Stream.of(screen.replaceFirst("Candidate .* Objectives:", "").split(" "))
+                    .filter(word -> word.chars().anyMatch(Character::isLetterOrDigit))
                     .count();
             assertTrue(words <= WORD_LIMIT, words + " words: " + screen);
             assertHas(screen, "provisionally met the objectives", "Store0", "Store" + (count - 1), "RTO 7 s",
-                    "140 ms", "Low confidence: 1 trial per fault", "longhaul run -Dadd=");
+                    "140 ms", "Low confidence: 1 trial per fault");
         }
     }
 
     @Test
     void theFirstScreenSaysWhenProductsRanWithDifferentTimeouts() {
-        assertFalse(firstScreen(page(products("wide", 2).run())).contains("Longer election timeouts"));
+        assertFalse(firstScreen(page(products("wide", 2).run())).contains("shorter timeouts"));
         Drill unequal = products("wide", 1).system("slow", "Slow", new Timeouts(5000 * MS, 10_000 * MS, 500 * MS))
                 .trial(TrialKind.KILL).write("eu", 1100, 6000, Outcome.OK);
-        assertHas(firstScreen(page(unequal.run())), "Longer election timeouts");
+        assertHas(firstScreen(page(unequal.run())), "shorter timeouts");
     }
 
     @Test
@@ -147,7 +148,7 @@ class DecisionPageTest {
         String grid = page.substring(page.indexOf("<table class=\"grid"), page.indexOf("</header>"));
         List<String> cells = Pattern.compile("(?s)<td.*?</td>").matcher(grid).results().map(cell -> cell.group())
                 .toList();
-        assertEquals(18, cells.size());
+        assertEquals(12, cells.size());
         cells.forEach(cell -> assertTrue(cell.matches("(?s).*href=\"#(downtime|safety|cost|verdicts)\".*"), cell));
     }
 
@@ -181,13 +182,13 @@ class DecisionPageTest {
     @Test
     void aDeploymentThatPlacesItsOwnNodesBelongsToItsTopology() {
         Drill drill = new Drill("wide/replica").trial(TrialKind.KILL).write("eu", 1100, 3000, Outcome.OK);
-        assertHas(firstScreen(page(drill.run())), "store provisionally met", KILL + " 2 s");
+        assertHas(firstScreen(page(drill.run())), "store provisionally met", "store 2 s leader kill");
     }
 
     @Test
     void aMissedRtoIsMarkedAndExplainedOnTheFirstScreen() {
         assertHas(firstScreen(page(quick().objective(Goals.RTO, 1000 * MS).run())), "store missed an objective",
-                KILL + " ! 2 s", "waited 3 s after a leader partition; the RTO is 1 s");
+                "! 3 s longest outage; RTO 1 s", "waited 3 s after a leader partition; the RTO is 1 s");
     }
 
     @Test
@@ -195,7 +196,7 @@ class DecisionPageTest {
         assertFalse(firstScreen(page(products("wide", 2).run())).contains("leader regions differ"));
         Drill moved = products("wide", 1).system("other", "Other").trial(TrialKind.WRITES).leads(1).write("us", 1100,
                 1300, Outcome.OK);
-        assertHas(firstScreen(page(moved.run())), "Write latency not comparable: leader regions differ 140 ms");
+        assertHas(firstScreen(page(moved.run())), "Write latency not comparable: leader regions differ");
     }
 
     @Test

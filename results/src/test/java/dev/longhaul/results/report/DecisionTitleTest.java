@@ -2,7 +2,6 @@ package dev.longhaul.results.report;
 
 import static dev.longhaul.results.report.DecisionPageTest.KILL;
 import static dev.longhaul.results.report.DecisionPageTest.assertHas;
-import static dev.longhaul.results.report.DecisionPageTest.cell;
 import static dev.longhaul.results.report.DecisionPageTest.column;
 import static dev.longhaul.results.report.DecisionPageTest.firstScreen;
 import static dev.longhaul.results.report.DecisionPageTest.page;
@@ -51,8 +50,8 @@ class DecisionTitleTest {
 
     @Test
     void theFastestProductThatPassesIsRecommended() {
-        assertEquals("Use etcd: write downtime is 2.2 s after a leader kill (OpenBao: 8 s)."
-                + " Both provisionally met the objectives", title(three()));
+        assertEquals("Run etcd in three regions. Write downtime is 2.2 s after a leader kill for etcd and 8 s for"
+                + " OpenBao. Both provisionally met the objectives", title(three()));
     }
 
     @Test
@@ -79,13 +78,14 @@ class DecisionTitleTest {
         Drill drill = tried(new Drill(), "a", "A", 3200)
                 .system("b", "B", new Timeouts(5000 * Drill.MS, 10_000 * Drill.MS, 500 * Drill.MS))
                 .trial(TrialKind.KILL).write("eu", 1100, 9000, Outcome.OK);
-        assertHas(title(drill), "(B: 8 s), but their election timeouts differ.");
+        assertHas(title(drill), "8 s for B, but their election timeouts differ.");
     }
 
     @Test
     void aSlowerProductThatPassesIsNamedBesideATie() {
         Drill drill = tried(tried(tried(new Drill(), "a", "A", 3200), "b", "B", 3400), "c", "C", 9000);
-        assertEquals("A, B and C provisionally met the objectives; A and B had the least write downtime: 2.2 s"
+        assertEquals("Run A in three regions, or B in three regions. "
+                + "A, B and C provisionally met the objectives; A and B had the least write downtime: 2.2 s"
                 + " after a leader kill for A, 2.4 s for B", title(drill));
     }
 
@@ -99,8 +99,8 @@ class DecisionTitleTest {
     void aProductThatIsFastOnlyAfterAKillIsRankedByItsSlowestFault() {
         Drill drill = tried(new Drill(), "zookeeper", "ZooKeeper, a coordination service", 2000)
                 .trial(TrialKind.CUT_OFF).write("eu", 1100, 9000, Outcome.OK);
-        assertHas(title(tried(drill, "etcd", "etcd, a key-value store", 3200)), "Use etcd:",
-                "ZooKeeper: 8 s after a leader partition");
+        assertHas(title(tried(drill, "etcd", "etcd, a key-value store", 3200)), "Run etcd",
+                "8 s after a leader partition for ZooKeeper");
     }
 
     @Test
@@ -126,7 +126,7 @@ class DecisionTitleTest {
     @Test
     void severalTopologiesShareOneTitle() {
         Run near = tried(tried(new Drill("near"), "a", "A", 2000), "b", "B", 5000).run();
-        assertEquals("Of the products that provisionally met the objectives, A had the least write downtime"
+        assertEquals("Run A. Of the products that provisionally met the objectives, A had the least write downtime"
                 + " in both topologies",
                 DecisionTitle.of(
                         new Facts(Analysis

@@ -69,8 +69,8 @@ class DecisionTrialsTest {
     void anUnmeasuredProductIsExplainedOnlyByTrialsThatWerePlanned() {
         Drill drill = new Drill().leaderless().planned(TrialKind.KILL, 3).leftOut(TrialKind.QUIET, "no leader");
         assertEquals("? Not enough data No node kill was measured.", cell(drill, "Verdict"));
-        assertHas(firstScreen(page(drill.leftOut(TrialKind.KILL, "the disk was full").run())), "the disk was full",
-                "-Dadd=");
+        assertHas(firstScreen(page(drill.leftOut(TrialKind.KILL, "the disk was full").run())), "the disk was full");
+        assertHas(DecisionPageTest.text(drill), "-Dadd=");
     }
 
     @Test
@@ -106,7 +106,7 @@ class DecisionTrialsTest {
         revoked(drill).fault("cut_off", 1, 150, 9000).invalid("the host was busy");
         assertFalse(cell(drill, "Revocation delay").contains("Objective met"));
         assertHas(cell(drill, "Revocation delay"), "One fault has no valid trial");
-        assertHas(DecisionPageTest.text(drill), "one fault not tested");
+        assertHas(firstScreen(page(drill.run())), "upgrades, revocation,");
 
         revoked(drill).fault("cut_off", 1, 150, 9000);
         assertHas(cell(drill, "Revocation delay"), "Objective met");

@@ -32,7 +32,9 @@ class LeaderlessReportTest {
         String text = DecisionPageTest.text(LeaderlessTest.drill());
         DecisionPageTest.assertHas(DecisionPageTest.cell(LeaderlessTest.drill(), "Write downtime, node kill"),
                 "3 s n = 2", "Read downtime: 2.9 s", "worst target: node 1");
-        DecisionPageTest.assertHas(text, "3 s after a node kill", "Split-brain Leaderless", "Manual steps 0");
+        DecisionPageTest.assertHas(text, "3 s after a node kill");
+        assertEquals("0", DecisionPageTest.cell(LeaderlessTest.drill(), "Manual steps"));
+        DecisionPageTest.assertHas(DecisionPageTest.cell(LeaderlessTest.drill(), "Split-brain"), "Leaderless");
         assertFalse(text.contains("never saw") || text.contains("descriptor") || text.contains("leader kill"), text);
     }
 

@@ -19,7 +19,6 @@ final class Answer {
     private final List<String> details = new ArrayList<>();
     private String brief = "";
     private String figure = "";
-    private String condition = "";
     private Status status;
 
     private Answer(String text, boolean known) {
@@ -57,12 +56,6 @@ final class Answer {
         return this;
     }
 
-    /** Sets what the figure must never be shown without, even where there is no room for other notes. */
-    Answer condition(String note) {
-        condition = note;
-        return this;
-    }
-
     Answer figure(String name) {
         figure = name;
         return this;
@@ -72,10 +65,6 @@ final class Answer {
     Answer flag(boolean condition, Status flag) {
         status = condition ? flag : status;
         return this;
-    }
-
-    Value terse(Cell cell) {
-        return text.equals(NOT_MEASURED) ? Value.missing("–") : bare(cell).note(condition);
     }
 
     private Value bare(Cell cell) {

@@ -24,9 +24,9 @@ import java.util.stream.Stream;
  * @param section the section that explains it
  */
 record Column(String key, String head, String section, Function<Product, Answer> answer) {
-    static final Column RECOVERY = new Column("recovery", Figures.SERVICE_RECOVERY.label(), "recovery",
+    private static final Column RECOVERY = new Column("recovery", Figures.SERVICE_RECOVERY.label(), "recovery",
             product -> product.recovery(Figures.SERVICE_RECOVERY, Stage.SERVICE));
-    private static final Column LATENCY = of(Question.WRITE, "cost", Product::writeLatency);
+    static final Column LATENCY = of(Question.WRITE, "cost", Product::writeLatency);
     private static final Column SINGLE_POINTS = new Column("single_points", "Single points of failure", "downtime",
             Product::singlePoints);
     private static final Column STEPS = new Column("steps", "Manual steps", "cost", Product::manualSteps);
@@ -52,7 +52,7 @@ record Column(String key, String head, String section, Function<Product, Answer>
         return new Column(question.key(), question.head(), section, answer);
     }
 
-    /** Returns the columns of the first screen.  Single points of failure need trials by target. */
+    /** Returns the columns of the headline figures. Single points of failure need trials by target. */
     static List<Column> headline(Facts facts) {
         List<Column> columns = new ArrayList<>(DETAILED);
         columns.removeIf(column -> column == SINGLE_POINTS && facts.analysis.cells().stream()
@@ -86,11 +86,11 @@ record Column(String key, String head, String section, Function<Product, Answer>
                 .note(unlike ? Words.LEADERS_DIFFER : "");
     }
 
-    boolean isRecovery() {
+    private boolean isRecovery() {
         return section.equals(RECOVERY.section);
     }
 
-    String head(Facts facts) {
+    private String head(Facts facts) {
         return head.replace(TrialKind.KILL.label(), Words.kind(TrialKind.KILL, facts.header()))
                 .replace(TrialKind.CUT_OFF.label(), Words.kind(TrialKind.CUT_OFF, facts.header()));
     }

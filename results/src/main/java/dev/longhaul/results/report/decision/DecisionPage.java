@@ -4,20 +4,22 @@ import dev.longhaul.results.decision.Documented;
 import dev.longhaul.results.evaluation.Assessment;
 import dev.longhaul.results.evaluation.Ranking;
 import dev.longhaul.results.figure.Figures;
+import dev.longhaul.results.measure.summary.ScenarioFigures;
 import dev.longhaul.results.record.RunEvent;
 import dev.longhaul.results.record.SystemRecord;
 import dev.longhaul.results.report.Report;
 import dev.longhaul.results.report.application.ApplicationSection;
 import dev.longhaul.results.report.finding.RecordInputs;
-import dev.longhaul.results.report.page.ChoiceNames;
 import dev.longhaul.results.report.page.Document;
 import dev.longhaul.results.report.page.Facts;
 import dev.longhaul.results.report.page.Grid;
 import dev.longhaul.results.report.page.HarnessNotes;
 import dev.longhaul.results.report.page.ObjectiveText;
+import dev.longhaul.results.report.page.ProductTerms;
 import dev.longhaul.results.report.page.Prose;
 import dev.longhaul.results.report.page.Section;
 import dev.longhaul.results.report.page.SystemNotes;
+import dev.longhaul.results.report.page.TimelineText;
 import dev.longhaul.results.report.page.Value;
 import dev.longhaul.results.report.procedure.ProcedureText;
 import dev.longhaul.results.report.recovery.RecoverySection;
@@ -69,22 +71,24 @@ public final class DecisionPage {
 
     private List<Product> products(Ranking ranking, List<Assessment> all) {
         List<Assessment> best = ranking.recommended(facts.header());
-        return all.stream().map(one -> new Product(facts, one, new ChoiceNames(facts.header()).of(one.choice().cell()
-                .cell()) + (rankings.size() > 1 ? " in " + ranking.topology() : ""), best.contains(one))).toList();
+        // A scenario has no medians by which to rank.
+        boolean ranked = !ScenarioFigures.onlySchedules(facts.analysis);
+        return all.stream().map(one -> new Product(facts, one, facts.name(one.cell()), ranked && best.contains(one)))
+                .toList();
     }
 
     private Document document() {
         Document page = new Document(TestRecord.context(facts.header(), rankings),
                 ObjectiveText.append(HarnessNotes.title(facts.header()).orElseGet(() -> DecisionTitle.of(facts)),
-                        facts));
+                        facts))
+                .quoting(ProductTerms.syntax(facts));
         new DataSizeSection(facts).addAlerts(page.top(), true);
         new FirstScreen(facts, shortlist).write(page.top(), products.size() - shortlist.size(), documented);
-        SystemNotes.of(facts, RunEvent.Note.Kind.FACT).forEach(page.top()::note);
         verdicts(page.section("verdicts", "Verdicts"));
         Section downtime = page.section("downtime", "Downtime");
-        if (shortlist.size() < products.size()) {
-            DowntimeChart.of(facts, "write-downtime-all", products).ifPresent(downtime::chart);
-        }
+        DowntimeChart.of(facts, products).ifPresent(downtime::chart);
+        downtime.list(products.stream().flatMap(one -> new TimelineText(facts, one.cell()).cautions()).map(Prose::of)
+                .toList());
         downtime.grid(figures("downtime")).details("", DEFINITIONS)
                 .text("Downtime is the longest period after a fault in which a client had no successful request. "
                         + "Clients that could not reach a quorum are excluded. The table shows the median downtime "
@@ -136,6 +140,7 @@ public final class DecisionPage {
         references.forEach(reference -> grid.row(verdict(reference)));
         section.grid(grid).list(
                 facts.worlds().stream().flatMap(world -> ProductSettings.of(facts, world).stream()).toList());
+        SystemNotes.of(facts, RunEvent.Note.Kind.FACT).forEach(section::note);
     }
 
     private List<Value> verdict(Product product) {
@@ -150,16 +155,16 @@ public final class DecisionPage {
     private Grid figures(String section) {
         List<Column> columns = Column.in(section, facts);
         Grid grid = new Grid(
-                FirstScreen.line(Value.of("Product"), columns, column -> column.heading(facts, products)));
+                Grid.line(Value.of("Product"), columns, column -> column.heading(facts, products)));
         products.forEach(product -> grid.row(figures(product, columns)));
-        documented.forEach(one -> grid.row(FirstScreen.line(label(one), columns,
+        documented.forEach(one -> grid.row(Grid.line(label(one), columns,
                 column -> Value.missing(one.figures().getOrDefault(column.key(), "Not documented")))));
         references.forEach(reference -> grid.row(figures(reference, columns)));
         return grid;
     }
 
     private List<Value> figures(Product product, List<Column> columns) {
-        return FirstScreen.line(label(product), columns,
+        return Grid.line(label(product), columns,
                 column -> column.answer().apply(product).detailed(product.cell()));
     }
 

@@ -10,6 +10,7 @@ import dev.longhaul.results.record.RunHeader;
 import dev.longhaul.results.report.application.ApplicationText;
 import dev.longhaul.results.report.page.ChoiceNames;
 import dev.longhaul.results.report.page.Facts;
+import dev.longhaul.results.report.page.ProductTerms;
 import dev.longhaul.results.report.page.ServiceText;
 import dev.longhaul.results.report.page.Words;
 import dev.longhaul.results.report.recovery.RecoveryText;
@@ -17,6 +18,7 @@ import dev.longhaul.results.report.recovery.SlowRecovery;
 import dev.longhaul.results.report.size.DataSizeText;
 import dev.longhaul.results.report.tolerance.ToleranceText;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
 import org.apiguardian.api.API;
@@ -27,10 +29,12 @@ public final class DecisionTitle {
     /** A title names at most this many products. */
     private static final int MOST_NAMES = 3;
 
+    private final Facts facts;
     private final RunHeader run;
     private final ToleranceText tolerance;
 
     private DecisionTitle(Facts facts) {
+        this.facts = facts;
         run = facts.header();
         tolerance = new ToleranceText(facts);
     }
@@ -61,18 +65,42 @@ public final class DecisionTitle {
     private static String ranked(Facts facts) {
         DecisionTitle title = new DecisionTitle(facts);
         List<Ranking> rankings = facts.evaluation().rankings().stream().map(Ranking::current).toList();
-        return SlowRecovery.append(rankings.size() == 1 ? title.of(rankings.get(0)) : title.of(rankings), facts,
+        return title.advice(rankings) + SlowRecovery.append(
+                rankings.size() == 1 ? title.of(rankings.get(0)) : title.of(rankings), facts,
                 rankings.stream().flatMap(ranking -> ranking.best().stream()).map(one -> one.choice().cell().cell()))
-                + title.singlePoints(facts);
+                + title.singlePoints();
     }
 
-    private String singlePoints(Facts facts) {
-        List<String> names = facts.analysis.cells().stream()
-                .filter(result -> !result.targets().singlePoints().isEmpty())
-                .map(result -> new ChoiceNames(run).of(result.cell())).distinct().toList();
-        return names.isEmpty()
+    /** Returns "Run OpenBao on Raft in three regions. ", if the same products beat their rivals in every topology. */
+    private String advice(List<Ranking> rankings) {
+        boolean contested = rankings.stream().allMatch(one -> one.byCategory(run).size() == 1
+                && !one.passing().isEmpty() && one.products().size() - unknown(one.products()) > 1);
+        if (!contested || facts.severalFills() || !agree(rankings)) {
+            return "";
+        }
+        List<Assessment> best = rankings.get(0).best();
+        List<String> terms = best.stream().map(one -> new ProductTerms(facts, one.cell()))
+                .map(one -> rankings.size() == 1 ? one.deployment() : one.anywhere()).distinct().toList();
+        return terms.size() > 2 ? "" : "Run " + String.join(", or ", terms) + ". ";
+    }
+
+    private boolean agree(List<Ranking> rankings) {
+        return rankings.stream().map(ranking -> ranking.best().stream().map(this::name).toList()).distinct()
+                .count() == 1;
+    }
+
+    private String singlePoints() {
+        Map<Boolean, List<CellResult>> failed = facts.analysis.cells().stream()
+                .filter(result -> !result.targets().singlePoints().isEmpty()).collect(Collectors.partitioningBy(
+                        one -> one.targets().failsWithLeader() || ServiceText.onlyPartial(one.targets())));
+        List<String> names = failed.get(false).stream().map(result -> new ChoiceNames(run).of(result.cell()))
+                .distinct().toList();
+        return (names.isEmpty()
                 ? ""
-                : ". " + Words.list(names) + (names.size() == 1 ? " has" : " each have") + " a single point of failure";
+                : ". " + Words.list(names) + (names.size() == 1 ? " has" : " each have") + " a single point of failure")
+                + failed.get(true).stream()
+                        .map(one -> ". With " + facts.name(one.cell()) + ", " + ServiceText.singlePoints(one.targets()))
+                        .collect(Collectors.joining());
     }
 
     private String of(Ranking ranking) {
@@ -84,14 +112,14 @@ public final class DecisionTitle {
         String passed = names(passing) + met(passing);
         Assessment first = best.get(0);
         if (ranking.byYearlyDowntime()) {
-            return (ranking.byCategory(run).size() > 1 ? "For " : "Use ") + tolerance.name(first) + ": "
+            return "For " + tolerance.name(first) + ", "
                     + tolerance.yearly(passing) + ". " + (passing.size() > 2 ? passed : "Both" + met(passing));
         }
-        if (passing.size() > 1 && ranking.byCategory(run).size() > 1) {
+        if (passing.size() > 1 && (best.size() == 1 || ranking.byCategory(run).size() > 1)) {
             return "Write downtime is " + downtime(first) + " for " + name(first) + " and "
                     + downtime(passing.get(1), first) + " for " + name(passing.get(1))
                     + timeouts(passing.subList(0, 2)) + ". " + (passing.size() > 2 ? passed : "Both" + met(passing))
-                    + bestByCategory(ranking);
+                    + (ranking.byCategory(run).size() > 1 ? bestByCategory(ranking) : "");
         }
         if (best.size() > 1) {
             return passed
@@ -100,12 +128,6 @@ public final class DecisionTitle {
                             : " with no clear difference in write downtime")
                     + ": " + downtime(first) + " for " + name(first) + ", " + downtime(best.get(1), first) + " for "
                     + name(best.get(1)) + timeouts(passing);
-        }
-        if (passing.size() > 1) {
-            return "Use " + name(first) + ": write downtime is " + downtime(first) + " ("
-                    + (passing.size() > 2 ? "next is " : "") + name(passing.get(1)) + ": "
-                    + downtime(passing.get(1), first) + ")" + timeouts(passing.subList(0, 2)) + ". "
-                    + (passing.size() > 2 ? passed : "Both" + met(passing));
         }
         boolean only = ranking.products().size() > 1 && unknown(ranking.products()) == 0;
         return (only ? "Only " : "") + passed + ": write downtime is " + downtime(first)
@@ -121,8 +143,12 @@ public final class DecisionTitle {
                 .collect(Collectors.joining());
     }
 
-    private static String timeouts(List<Assessment> compared) {
-        return Ranking.timeoutsDiffer(compared) ? ", but their election timeouts differ" : "";
+    /** Between settings of one product, different timeouts are the point and no objection. */
+    private String timeouts(List<Assessment> compared) {
+        return Ranking.timeoutsDiffer(compared) && !compared.stream().map(Assessment::cell)
+                .allMatch(new ProductTerms(facts, compared.get(0).cell())::isSameProduct)
+                        ? ", but their election timeouts differ"
+                        : "";
     }
 
     private String of(List<Ranking> rankings) {
@@ -131,8 +157,7 @@ public final class DecisionTitle {
             return none(rankings.stream().flatMap(ranking -> ranking.products().stream()).toList());
         }
         String timeouts = timeouts(rankings.stream().flatMap(ranking -> ranking.passing().stream()).toList());
-        if (rankings.stream().map(ranking -> ranking.best().stream().map(this::name).toList()).distinct()
-                .count() == 1) {
+        if (agree(rankings)) {
             List<Assessment> same = rankings.get(0).best();
             boolean rivals = rankings.stream().anyMatch(ranking -> ranking.passing().size() > same.size());
             String met = met(rankings.stream().flatMap(ranking -> ranking.passing().stream()).toList());

@@ -23,6 +23,7 @@ import java.util.stream.Collectors;
 final class Differences {
     /** Of more products, the table compares only the first with each of the others. */
     private static final int ALL_PAIRS_UP_TO = 4;
+    private static final String UNEVEN = " Their leaders were spread differently over the regions.";
 
     private final Facts facts;
     private final Collection<List<Product>> rivals;
@@ -85,6 +86,16 @@ final class Differences {
                 : Pair.of(best.get(0), best.get(1)).map(Differences::statement);
     }
 
+    /** Says how far a product that passes lies behind the recommended one. */
+    static Optional<String> lag(Product winner, Product other) {
+        return Pair.of(new Side(winner, winner.assessment().rankedFault()),
+                new Side(other, other.assessment().rankedFault()))
+                .map(pair -> pair.shorter.product != winner || !pair.difference().clear()
+                        ? "Write downtime is longer once discarded trials count."
+                        : "Write downtime is " + pair.amount() + " longer (" + pair.interval() + ")."
+                                + (pair.uneven() ? UNEVEN : ""));
+    }
+
     private static Prose statement(Pair pair) {
         Product first = pair.shorter.product;
         Product second = pair.longer.product;
@@ -93,17 +104,17 @@ final class Differences {
                         + " shorter for " + first.name() + " than for " + second.name()
                         + (pair.shorter.fault == pair.longer.fault ? "" : " " + second.after(pair.longer.fault))
                         + " (" + pair.interval() + ")."
-                        + (pair.uneven() ? " Their leaders were spread differently over the regions." : ""));
+                        + (pair.uneven() ? UNEVEN : ""));
     }
 
     /** Adds a table with a row for each pair of products and a column for each fault. */
     void write(Section section) {
-        Grid grid = new Grid(FirstScreen.line(Value.of("Products"), Assessment.FAULTS,
+        Grid grid = new Grid(Grid.line(Value.of("Products"), Assessment.FAULTS,
                 fault -> Value.of(Words.sentence(Words.kind(fault, facts.header())))));
         for (List<Product> group : rivals) {
             for (int i = 0; i < (group.size() <= ALL_PAIRS_UP_TO ? group.size() : 1); i++) {
                 Product first = group.get(i);
-                group.subList(i + 1, group.size()).forEach(second -> grid.row(FirstScreen.line(
+                group.subList(i + 1, group.size()).forEach(second -> grid.row(Grid.line(
                         Value.of(first.name() + " and " + second.name()), Assessment.FAULTS,
                         fault -> Pair.of(new Side(first, fault), new Side(second, fault)).map(Differences::cell)
                                 .orElse(Value.missing("–")))));

@@ -22,7 +22,7 @@ final class DowntimeChart {
     }
 
     /** Returns the chart, or nothing if no trial measured a write downtime. */
-    static Optional<Picture> of(Facts facts, String id, List<Product> products) {
+    static Optional<Picture> of(Facts facts, List<Product> products) {
         List<DotChart.Row> rows = new ArrayList<>();
         Table data = new Table("Product", "Fault", "Write downtime");
         for (Product product : products) {
@@ -42,6 +42,7 @@ final class DowntimeChart {
             return Optional.empty();
         }
         long rto = Goals.of(facts.header().objectives()).service();
+        String id = "write-downtime";
         String title = "Write downtime, one mark per trial";
         String description = "Each row is a product. Each mark is the write downtime after one fault: the time during "
                 + "which clients could not write. The dashed line is the RTO.";

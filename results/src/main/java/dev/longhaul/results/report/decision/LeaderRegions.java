@@ -34,10 +34,10 @@ final class LeaderRegions {
 
     /** Adds each product's write downtime by the region of the leader that failed. */
     static void write(Section section, Facts facts, List<Product> ranked, List<Product> references) {
-        Grid grid = new Grid(FirstScreen.line(Value.of("Product and leader region"), Assessment.FAULTS,
+        Grid grid = new Grid(Grid.line(Value.of("Product and leader region"), Assessment.FAULTS,
                 fault -> Value.of(Words.sentence(Words.kind(fault, facts.header()))))).compact();
         Stream.concat(ranked.stream(), references.stream())
-                .forEach(product -> regions(product).forEach(region -> grid.row(FirstScreen.line(
+                .forEach(product -> regions(product).forEach(region -> grid.row(Grid.line(
                         Value.of(product.name()).note(region), Assessment.FAULTS,
                         fault -> cell(downtime(product, fault, region))))));
         if (grid.isEmpty()) {

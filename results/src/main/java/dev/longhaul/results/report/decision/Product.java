@@ -8,6 +8,7 @@ import dev.longhaul.results.decision.Withdrawn;
 import dev.longhaul.results.evaluation.Assessment;
 import dev.longhaul.results.evaluation.Confidence.Claim;
 import dev.longhaul.results.evaluation.Criterion;
+import dev.longhaul.results.evaluation.Ranking;
 import dev.longhaul.results.evaluation.Status;
 import dev.longhaul.results.figure.FailedWrites;
 import dev.longhaul.results.figure.Figure;
@@ -57,6 +58,22 @@ record Product(Facts facts, Assessment assessment, String name, boolean best) {
         return assessment.status();
     }
 
+    /** Returns the products of this one's topology and category; empty for earlier trials with other settings. */
+    Optional<Ranking> rivals() {
+        return facts.evaluation().rankings().stream()
+                .flatMap(ranking -> ranking.current().byCategory(facts.header()).values().stream())
+                .filter(this::isIn).findFirst();
+    }
+
+    private boolean isIn(Ranking ranking) {
+        return ranking.products().stream().map(Assessment::cell).anyMatch(cell()::equals);
+    }
+
+    /** Returns whether a user could choose another product instead of this one. */
+    boolean competesWith(Product other) {
+        return cell().fillLabel().equals(other.cell().fillLabel()) && rivals().filter(other::isIn).isPresent();
+    }
+
     /** Returns "after a leader kill". */
     String after(TrialKind kind) {
         return kind == TrialKind.QUIET || kind == TrialKind.WRITES
@@ -83,7 +100,6 @@ record Product(Facts facts, Assessment assessment, String name, boolean best) {
             String max = writes.n() > 1 && !range ? " · max " + Words.longest(writes) : "";
             String interval = Words.interval(writes.median().orElseThrow());
             answer = Answer.of(Answer.typical(writes))
-                    .brief(n + (missed(rto) ? max : "") + (reads.isEmpty() ? "" : " · reads " + Answer.typical(reads)))
                     .detail(n + max + (interval.isEmpty() ? "" : " · 95% CI " + interval))
                     .figure(range ? "" : Figures.writeDowntime(fault).key());
         }
@@ -92,7 +108,8 @@ record Product(Facts facts, Assessment assessment, String name, boolean best) {
                     + (facts.ownState().contains(cell()) ? " (local reads, which may be stale)" : ""));
         }
         answer.flag(missed(rto), Status.MISSES_OBJECTIVE)
-                .detail(objective("RTO", rto));
+                .detail(objective("RTO", rto)
+                        + (missed(rto) ? ", at worst " + Words.longest(rto.orElseThrow().observed()) : ""));
         downtimeNotes(fault).forEach(answer::detail);
         return answer;
     }
@@ -104,7 +121,7 @@ record Product(Facts facts, Assessment assessment, String name, boolean best) {
             String untested = ServiceText.untested(project);
             String worstCase = "worst case: " + Words.longest(worst.writes()) + ", " + ServiceText.fault(worst);
             return Answer.names(found ? ServiceText.names(project) : "None found").flag(found, Status.FAIL)
-                    .condition(worstCase).brief(worstCase).detail(Words.sentence(worstCase)).detail(untested);
+                    .detail(Words.sentence(worstCase)).detail(untested);
         }).orElseGet(() -> Answer.missing(Answer.NOT_MEASURED));
     }
 
@@ -164,7 +181,6 @@ record Product(Facts facts, Assessment assessment, String name, boolean best) {
             String doubt = RecoveryText.doubt(times, stage);
             String more = doubt.isEmpty() ? "" : " · " + doubt;
             return Answer.of(Words.middle(sample)).figure(figure.key())
-                    .condition(RecoveryText.fault(times, choice().cell().leaderless()) + more)
                     .brief(n + " · " + fault + more)
                     .detail(n + (sample.n() > 1 ? " · max " + Words.longest(sample) : "") + more)
                     .detail(Words.sentence(fault));
@@ -184,7 +200,10 @@ record Product(Facts facts, Assessment assessment, String name, boolean best) {
         Lost lost = choice().lost();
         Optional<Claim> rpo = assessment.claims(Criterion.RPO).stream().findFirst();
         String checked = "of " + Numbers.count(writes.checked()) + " checked" + ProbeText.lossCaveat(figures());
-        Answer answer = Answer.of(Numbers.count(writes.lost())).figure("lost-writes").brief(checked).detail(checked)
+        Answer answer = Answer.of(Numbers.count(writes.lost())).figure("lost-writes").detail(checked)
+                .brief(checked + (missed(rpo) && assessment.goals().loss() > 0
+                        ? "; up to " + Numbers.duration(lost.reach()) + " old"
+                        : ""))
                 .flag(missed(rpo), Status.MISSES_OBJECTIVE)
                 .detail(lost.failures() == 0 && writes.lost() == 0
                         ? "RPO not tested: no failure was measured"
@@ -220,7 +239,7 @@ record Product(Facts facts, Assessment assessment, String name, boolean best) {
         }
         if (!delay.isEmpty() && claim.filter(one -> one.trials() == 0).isPresent()) {
             String note = "one fault not tested";
-            answer.brief(note).condition(note).detail("One fault has no valid trial");
+            answer.brief(note).detail("One fault has no valid trial");
         }
         return answer.flag(missed(claim), Status.MISSES_OBJECTIVE)
                 .detail(objective("Objective", claim));
@@ -272,7 +291,7 @@ record Product(Facts facts, Assessment assessment, String name, boolean best) {
                 .detail(route(pairs.get(pairs.size() - 1)));
         if (pairs.size() > 1) {
             String fastest = Words.middle(pairs.get(0).latency());
-            answer.brief("slowest region; fastest " + fastest)
+            answer.brief("fastest " + fastest)
                     .detail("Fastest: " + fastest + " " + route(pairs.get(0)));
         }
         facts.world(cell().world()).map(world -> WorldWrites.leadersMissing(world, pairs))
@@ -282,7 +301,7 @@ record Product(Facts facts, Assessment assessment, String name, boolean best) {
     }
 
     private Answer withFailedWrites(Answer answer) {
-        FailedWrites.of(choice().cell()).ifPresent(failed -> answer.condition(failed.note()).brief(failed.note())
+        FailedWrites.of(choice().cell()).ifPresent(failed -> answer.brief(failed.note())
                 .detail("On the worst route, " + Numbers.count(failed.count()) + " of " + Numbers.count(failed.total())
                         + " writes failed or timed out, and are in no median"));
         return answer;

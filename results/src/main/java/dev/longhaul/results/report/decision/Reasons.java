@@ -14,6 +14,7 @@ import dev.longhaul.results.measure.summary.ScenarioFigures;
 import dev.longhaul.results.record.TrialKind;
 import dev.longhaul.results.report.page.ObjectiveText;
 import dev.longhaul.results.report.page.ServiceText;
+import dev.longhaul.results.report.page.TimelineText;
 import dev.longhaul.results.report.page.VerdictWords;
 import dev.longhaul.results.report.page.Words;
 import dev.longhaul.results.report.recovery.SlowRecovery;
@@ -66,7 +67,8 @@ final class Reasons {
         TrialKind fault = rto.kinds().get(0);
         return ServiceText.partial(product.choice().cell().targets(), fault, rto.observed())
                 .map(ServiceText::worstCase)
-                .orElse("Clients waited " + Words.longest(rto.observed()) + " " + product.after(fault));
+                .orElseGet(() -> new TimelineText(product.facts(), product.cell()).partial(rto.observed())
+                        .orElse("Clients waited " + Words.longest(rto.observed())) + " " + product.after(fault));
     }
 
     private static List<String> violations(Product product, boolean promoted) {

@@ -6,7 +6,10 @@ import dev.longhaul.results.evaluation.Assessment;
 import dev.longhaul.results.evaluation.Ranking;
 import dev.longhaul.results.evaluation.Status;
 import dev.longhaul.results.measure.MissRate;
+import dev.longhaul.results.record.MergedParts;
 import dev.longhaul.results.record.RunHeader;
+import dev.longhaul.results.record.Shard;
+import dev.longhaul.results.record.TrialKind;
 import dev.longhaul.results.report.page.ChoiceNames;
 import dev.longhaul.results.report.page.Facts;
 import dev.longhaul.results.report.page.Grid;
@@ -46,11 +49,34 @@ final class TestRecord {
                 .filter(part -> !part.isEmpty()).collect(Collectors.joining(" · "));
     }
 
+    private static void addTrials(Section section, Facts facts) {
+        RunHeader run = facts.header();
+        // Scenarios, shards and merged runs refuse -Dadd.
+        boolean repeatable = facts.evaluation().assessments().stream().anyMatch(one -> one.trials().sum() > 0)
+                || run.cells().stream().anyMatch(planned -> planned.trials().containsKey(TrialKind.KILL));
+        if (!repeatable || Shard.of(run).isPresent()) {
+            return;
+        }
+        if (!MergedParts.byHost(run).isEmpty()) {
+            section.text("To add trials, run this command, and merge that run with the original parts:")
+                    .code(run.command().replaceAll(" -Dseed=\\S+", ""));
+            return;
+        }
+        // Only the first run is sure to cover every product, because a later one may test fewer.
+        boolean pooled = run.cells().stream().allMatch(planned -> planned.cell().earlierSettings().isEmpty());
+        String command = pooled && !run.earlierRuns().isEmpty() ? run.earlierRuns().get(0).command() : run.command();
+        // The page may be shared, so it shows no path of this host. The same seed would repeat the same trials.
+        String usual = "results/runs/" + run.id();
+        boolean there = facts.analysis.run().directory().toAbsolutePath().normalize().endsWith(usual);
+        section.text("To add trials, run:").code(command.replaceAll(" -D(seed|add)=.*?(?= -D|$)", "") + " -Dadd="
+                + (there ? usual : "PATH/TO/" + run.id()));
+    }
+
     static void limits(Section section, Facts facts, Stream<Product> products) {
         List<Integer> sizes = IntStream.concat(products.flatMapToInt(product -> product.assessment().sampleSizes()),
                 IntStream.of(Assessment.CONCLUSIVE_TRIALS)).distinct().sorted().boxed().toList();
-        section.grid(new Grid(FirstScreen.line(Value.of("Trials without a miss"), sizes, n -> Value.of("n = " + n)))
-                .row(FirstScreen.line(Value.of("The true miss rate may be up to"), sizes,
+        section.grid(new Grid(Grid.line(Value.of("Trials without a miss"), sizes, n -> Value.of("n = " + n)))
+                .row(Grid.line(Value.of("The true miss rate may be up to"), sizes,
                         n -> Value.of(Numbers.percent(MissRate.upperBound(0, n))))));
         List<String> limits = new ArrayList<>(List.of(
                 "A product that met an objective in every trial may still miss it sometimes. The table gives an upper "
@@ -73,6 +99,7 @@ final class TestRecord {
                     + "writes even without fsync.");
         }
         section.list(limits.stream().map(Prose::of).toList());
+        addTrials(section, facts);
         Table skipped = new Table("Product", "Topology", "Trial", "Skipped", "Reason");
         facts.header().cells().forEach(planned -> planned.leftOut().stream()
                 .filter(left -> left.trials() > 0 && planned.trials().containsKey(left.kind()))

@@ -17,7 +17,6 @@ import dev.longhaul.results.measure.ClientView;
 import dev.longhaul.results.measure.RecoveryTimes;
 import dev.longhaul.results.measure.Sample;
 import dev.longhaul.results.measure.SplitBrain;
-import dev.longhaul.results.measure.TargetTrial;
 import dev.longhaul.results.measure.TrialResult;
 import dev.longhaul.results.record.TransferRecord;
 import dev.longhaul.results.record.TransferRecord.Keys;
@@ -28,6 +27,7 @@ import dev.longhaul.results.report.page.DeadPod;
 import dev.longhaul.results.report.page.Facts;
 import dev.longhaul.results.report.page.ObjectiveText;
 import dev.longhaul.results.report.page.ServiceText;
+import dev.longhaul.results.report.page.TimelineText;
 import dev.longhaul.results.report.page.VerdictWords;
 import dev.longhaul.results.report.page.Words;
 import dev.longhaul.results.report.procedure.Remedy;
@@ -210,18 +210,18 @@ final class Checks {
         });
     }
 
-    private Optional<TargetTrial> partial(TrialKind fault, Sample waits) {
-        return ServiceText.partial(choice.cell().targets(), fault, waits);
+    private Optional<String> partial(TrialKind fault, Sample waits) {
+        return ServiceText.partial(choice.cell().targets(), fault, waits).map(ServiceText::worstCase)
+                .or(() -> new TimelineText(subject.facts(), subject.cell()).partial(waits));
     }
 
     private String longest(TrialKind fault, Sample waits) {
-        return partial(fault, waits).map(worst -> "Worst case: " + ServiceText.worstCase(worst))
-                .orElse("Longest wait: " + Words.longest(waits)) + ".";
+        return partial(fault, waits).map("Worst case: "::concat).orElse("Longest wait: " + Words.longest(waits)) + ".";
     }
 
     private Optional<String> deadPod(TrialKind fault, Sample waits) {
-        return partial(fault, waits).flatMap(worst -> DeadPod.of(subject.facts(), subject.cell(), worst))
-                .map(DeadPod::text);
+        return ServiceText.partial(choice.cell().targets(), fault, waits)
+                .flatMap(worst -> DeadPod.of(subject.facts(), subject.cell(), worst)).map(DeadPod::text);
     }
 
     private boolean missedRto(TrialKind fault) {

@@ -22,11 +22,19 @@ public final class ChoiceNames {
 
     /** Returns "OpenBao" for default settings, and "etcd at 5000-10000 ms" for other timeouts. */
     public String of(Cell cell) {
-        boolean defaults = run.backendDescription().existingCluster() || run.leaderless(cell)
+        boolean defaults = run.backendDescription().existingCluster() || run.leaderless(cell) || setsTimeouts(cell)
                 || !cell.own()
                         && run.system(cell).map(SystemRecord::shipped).filter(cell.timeouts()::equals).isPresent();
         return system(cell)
                 + (defaults ? "" : (cell.timeouts().terms().isEmpty() ? " at " : " with ") + cell.timeouts().text());
+    }
+
+    /** A deployment's name already stands for its timeouts, unless the user chose others. */
+    private boolean setsTimeouts(Cell cell) {
+        return !cell.yardstick() && run.settings().containsKey("options") && !run.settings().containsKey("timeouts")
+                && run.cells().stream().map(RunHeader.PlannedCell::cell)
+                        .allMatch(other -> !other.system().equals(cell.system())
+                                || other.timeouts().equals(cell.timeouts()));
     }
 
     /** Returns the name that a configuration shares with those that differ only in their fill. */
@@ -57,7 +65,9 @@ public final class ChoiceNames {
             return builtIn(system.name());
         }
         String[] parts = Cell.withoutFill(system.name()).split("\\+(?=\\w+=)", 2);
-        return Arrays.stream(parts[0].split("(?<=-)")).map(part -> spelled(part, system.title()))
+        // Files keep the released name of this deployment.
+        String name = parts[0].replaceFirst("^(openbao-)?far-copy$", "$1far-replica");
+        return Arrays.stream(name.split("(?<=-)")).map(part -> spelled(part, system.title()))
                 .collect(Collectors.joining()) + (parts.length == 1 ? "" : " with " + parts[1].replace("+", ", "))
                 + fill(system.name()) + EarlierVariant.note(system.name());
     }

@@ -8,6 +8,7 @@ import java.io.InputStream;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Set;
 import org.apiguardian.api.API;
@@ -24,6 +25,7 @@ public final class Document {
     private final String title;
     private final Section top = new Section("h2");
     private final List<Titled> sections = new ArrayList<>();
+    private List<String> literals = List.of();
 
     /**
      * @param context the small line above the title: the kind of page, the system, the date
@@ -32,6 +34,19 @@ public final class Document {
     public Document(String context, String title) {
         this.context = context;
         this.title = title;
+    }
+
+    /** Shows one of these texts as code, if the title's first sentence has it. */
+    public Document quoting(List<String> settings) {
+        literals = List.copyOf(settings);
+        return this;
+    }
+
+    private Prose answer(String sentence) {
+        return literals.stream().filter(sentence::contains).max(Comparator.comparingInt(String::length))
+                .map(code -> Prose.of(sentence.substring(0, sentence.indexOf(code))).code(code)
+                        .text(sentence.substring(sentence.indexOf(code) + code.length())))
+                .orElse(Prose.of(sentence));
     }
 
     /** Returns the first screen, between the title and the navigation bar. */
@@ -70,7 +85,7 @@ public final class Document {
     private Html body(Set<String> targets) {
         Html html = new Html(targets);
         String[] sentences = title.split("(?<=\\.) ", 2);
-        html.open("header").add("p", context, "class", "meta").open("h1").text(sentences[0]);
+        answer(sentences[0]).html(html.open("header").add("p", context, "class", "meta").open("h1"));
         if (sentences.length > 1) {
             html.raw(" ").add("span", sentences[1]);
         }

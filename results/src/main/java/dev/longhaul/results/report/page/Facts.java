@@ -130,6 +130,12 @@ public final class Facts {
         return header().has(cell, SystemTrait.OWN_TIMEOUTS) ? header().label(cell) : Words.cell(cell);
     }
 
+    /** Returns the name of a product or deployment, with its topology if the run has several. */
+    public String name(Cell cell) {
+        boolean several = worlds.stream().map(world -> world.replaceFirst("/.*", "")).distinct().count() > 1;
+        return new ChoiceNames(header()).of(cell) + (several ? " in " + cell.world().replaceFirst("/.*", "") : "");
+    }
+
     /** Returns whether the run tested any system other than the built-in Raft node. */
     public boolean products() {
         return analysis.cells().stream().anyMatch(result -> !result.cell().own());

@@ -2,6 +2,7 @@ package dev.longhaul.results.report.page;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.apiguardian.api.API;
@@ -26,6 +27,11 @@ public final class Grid {
         Grid grid = new Grid(Stream.of(head).map(Value::of).toList());
         grid.style = "plain";
         return grid;
+    }
+
+    /** Returns a row with a label, and a cell for each item. */
+    public static <T> List<Value> line(Value label, List<T> items, Function<T, Value> value) {
+        return Stream.concat(Stream.of(label), items.stream().map(value)).toList();
     }
 
     /** Adds a class of the style sheet. */

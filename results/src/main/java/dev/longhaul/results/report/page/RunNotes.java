@@ -75,6 +75,11 @@ public final class RunNotes {
 
     /** Adds a banner for a run that did not finish, for harness failures, for skipped trials and for a busy host. */
     public static void addWarnings(Section top, Facts facts) {
+        addWarnings(top, facts, TimelineText.warnings(facts));
+    }
+
+    /** Adds the same banners, but only the given warnings about single configurations. */
+    public static void addWarnings(Section top, Facts facts, List<String> ofConfigurations) {
         UnfinishedRun.status(facts.header()).ifPresent(note -> top.error(Prose.of(note)));
         UnfinishedRun.trials(facts.analysis.run()).forEach(note -> top.warning(Prose.of(note)));
         MergedParts.missing(facts.header()).ifPresent(note -> top.error(Prose.of(note)));
@@ -92,7 +97,7 @@ public final class RunNotes {
                     .map(RunHeader.LeftOut::why).distinct()
                     .forEach(why -> top.warning(Prose.of("Longhaul skipped trials: " + why + ".")));
         }
-        TimelineText.warnings(facts).forEach(note -> top.warning(Prose.of(note)));
+        ofConfigurations.forEach(note -> top.warning(Prose.of(note)));
         MachineLoad host = facts.analysis.machine();
         if (host.busy()) {
             top.warning(new Prose().strong("Other programs kept the host busy.").text(" ").add(symptoms(host))

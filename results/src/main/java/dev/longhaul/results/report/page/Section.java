@@ -4,6 +4,7 @@ import dev.longhaul.results.chart.Picture;
 import dev.longhaul.results.chart.Table;
 import dev.longhaul.results.report.Markdown;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Consumer;
@@ -99,6 +100,38 @@ public final class Section {
         }, () -> facts.entrySet().stream()
                 .map(fact -> "- " + Markdown.escape(fact.getKey() + ": " + fact.getValue()) + "\n")
                 .collect(Collectors.joining()));
+    }
+
+    /** Adds short statements, each beside its label. Empty ones are left out. */
+    public Section statements(Map<String, Prose> all) {
+        Map<String, Prose> shown = new LinkedHashMap<>(all);
+        shown.values().removeIf(text -> text.plain().isEmpty());
+        return add(!shown.isEmpty(), html -> {
+            html.open("dl", "class", "statements");
+            shown.forEach((label, text) -> html.add("dt", label).prose("dd", text));
+            html.close("dl");
+        }, () -> shown.entrySet().stream()
+                .map(one -> "- " + Markdown.escape(one.getKey()) + ": " + one.getValue().markdown() + "\n")
+                .collect(Collectors.joining()));
+    }
+
+    /** Adds lists under their headings, side by side where there is room. Empty ones are left out. */
+    public Section lists(Map<String, List<Prose>> all) {
+        List<Section> columns = all.entrySet().stream().filter(one -> !one.getValue().isEmpty())
+                .map(one -> new Section(headingTag).heading(one.getKey()).list(one.getValue())).toList();
+        return add(!columns.isEmpty(), html -> {
+            html.open("div", "class", "columns");
+            for (Section column : columns) {
+                column.html(html.open("div"));
+                html.close("div");
+            }
+            html.close("div");
+        }, () -> columns.stream().map(Section::markdown).collect(Collectors.joining("\n")));
+    }
+
+    /** Adds small diagrams, which Markdown leaves out. */
+    public Section cards(LayoutCards cards) {
+        return add(!cards.isEmpty(), cards::html, () -> "");
     }
 
     /** Adds a one-line strip of results, such as the safety checks. */

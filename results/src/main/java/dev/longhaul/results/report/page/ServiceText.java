@@ -81,7 +81,8 @@ public final class ServiceText {
                         + (untested(project).isEmpty() ? "" : ", but " + untested(project));
     }
 
-    private static boolean onlyPartial(Targets project) {
+    /** Returns whether some writes succeeded in every outage that lasted until the heal. */
+    public static boolean onlyPartial(Targets project) {
         return project.lasting().stream().allMatch(one -> one.partial().isPresent());
     }
 

@@ -29,14 +29,24 @@ public record TimelineText(Facts facts, Cell cell) {
     /** Returns the warnings about the configurations of the first screen. */
     public static List<String> warnings(Facts facts) {
         return facts.featured().stream().map(one -> new TimelineText(facts, one.cell()))
-                .flatMap(text -> Stream.of(DeadPod.of(facts, text.cell).map(DeadPod::text), text.afterHeal(),
-                        text.unexplained(), text.discarded(), text.degraded(),
-                        text.background(), text.missedLeader(), new LoadText(facts, text.cell).warning())
-                        .flatMap(Optional::stream)
-                        .map(sentence -> facts.analysis.cells().size() > 1
-                                ? facts.label(text.cell) + ": " + sentence
-                                : sentence))
-                .toList();
+                .flatMap(text -> Stream.concat(text.deadPod().stream(), text.cautions())).toList();
+    }
+
+    /** Returns the cause of a lasting partial outage and its remedy, as a warning. */
+    public Optional<String> deadPod() {
+        return DeadPod.of(facts, cell).map(DeadPod::text).map(this::named);
+    }
+
+    /** Returns the other warnings about this configuration. */
+    public Stream<String> cautions() {
+        return Stream.of(afterHeal(), unexplained(), discarded(), degraded(), background(), missedLeader(),
+                new LoadText(facts, cell).warning()).flatMap(Optional::stream).map(this::named);
+    }
+
+    private String named(String sentence) {
+        return facts.analysis.cells().size() == 1
+                ? sentence
+                : (facts.products() ? facts.name(cell) : facts.label(cell)) + ": " + sentence;
     }
 
     /** Returns the clauses that a title must not leave out. */
@@ -79,6 +89,16 @@ public record TimelineText(Facts facts, Cell cell) {
     private static String what(Outage outage) {
         return (outage.writes() ? "write" : "read") + " outage of " + bounds(outage.length())
                 + outage.partial().map(failed -> " (" + ProbeText.partial(failed) + ")").orElse("");
+    }
+
+    /** Returns "30% of reads failed for 90 s", if the longest of these downtimes was a partial outage. */
+    public Optional<String> partial(Sample downtimes) {
+        return seen().trials().stream().flatMap(trial -> trial.regions().stream())
+                .filter(region -> region.connected().filter(wait -> wait.least() == downtimes.longest()).isPresent())
+                .findFirst().flatMap(Downtime.Region::worst)
+                .flatMap(outage -> outage.partial().map(failed -> Numbers.percent(failed.share()) + " of "
+                        + (outage.writes() ? "writes" : "reads") + " from " + outage.client() + " failed for "
+                        + Words.longest(downtimes)));
     }
 
     public Optional<String> afterHeal() {

@@ -150,7 +150,7 @@ public final class RecoveryText {
 
     /** Returns "etcd", or "etcd in us-eu-ap" if the run has several topologies. */
     static String configuration(Facts facts, Cell cell) {
-        return withinTopology(facts, cell) + (facts.worlds().size() > 1 ? " in " + cell.world() : "");
+        return withinTopology(facts, cell) + (facts.evaluation().rankings().size() > 1 ? " in " + cell.world() : "");
     }
 
     static String withinTopology(Facts facts, Cell cell) {

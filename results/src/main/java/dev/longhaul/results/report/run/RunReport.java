@@ -12,6 +12,7 @@ import dev.longhaul.results.report.page.ChoiceNames;
 import dev.longhaul.results.report.page.Document;
 import dev.longhaul.results.report.page.Facts;
 import dev.longhaul.results.report.page.HarnessNotes;
+import dev.longhaul.results.report.page.ProductTerms;
 import dev.longhaul.results.report.page.Prose;
 import dev.longhaul.results.report.page.RunNotes;
 import dev.longhaul.results.report.page.SystemNotes;
@@ -70,7 +71,7 @@ public final class RunReport {
         Document page = new Document(
                 "Longhaul " + (scenario ? "scenario" : "latency-impact") + " report · " + subject(scenario)
                         + RunNotes.context(facts),
-                Headline.of(facts));
+                Headline.of(facts)).quoting(ProductTerms.syntax(facts));
         boolean advice = !scenario && !new ApplicationText(facts).isWholeRun()
                 && facts.analysis.safety().violations().isEmpty()
                 && HarnessNotes.title(facts.header()).isEmpty();

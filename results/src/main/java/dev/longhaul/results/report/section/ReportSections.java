@@ -1,14 +1,21 @@
 package dev.longhaul.results.report.section;
 
+import dev.longhaul.results.measure.CellResult;
+import dev.longhaul.results.record.Cell;
 import dev.longhaul.results.report.application.ApplicationSection;
 import dev.longhaul.results.report.page.Document;
 import dev.longhaul.results.report.page.Facts;
+import dev.longhaul.results.report.page.LayoutCards;
 import dev.longhaul.results.report.page.ProbeText;
+import dev.longhaul.results.report.page.Prose;
 import dev.longhaul.results.report.page.Section;
+import dev.longhaul.results.report.page.Untested;
 import dev.longhaul.results.report.procedure.ProcedureText;
 import dev.longhaul.results.report.recovery.RecoverySection;
 import dev.longhaul.results.report.size.DataSizeSection;
 import dev.longhaul.results.report.tolerance.ToleranceSection;
+import java.util.List;
+import java.util.Map;
 import org.apiguardian.api.API;
 
 /** Adds the sections of a run's report that follow its first screen. A section without data is left out. */
@@ -42,9 +49,20 @@ public final class ReportSections {
         safety.note(facts.analysis.run().probes().isEmpty() ? ProbeText.limits(facts) : "");
         new SimulationSection(run).write(page.section("simulation", "Simulation"));
         Section method = page.section("method", "Method");
+        if (judged) {
+            scope(method.details("scope", "What ran where, and what was not tested"), facts);
+        }
         new FigureList(all).write(method.details("figures", "All figures"));
         new VerdictsAndTrials(all).write(method, judged);
         new TestSetup(facts, false).write(method);
+    }
+
+    private static void scope(Section section, Facts facts) {
+        List<Cell> shown = facts.featured().stream().map(CellResult::cell).toList();
+        LayoutCards cards = new LayoutCards(facts);
+        shown.forEach(cell -> cards.add(cell, facts.comparesTimeouts() ? cell.world() : facts.name(cell), false));
+        section.cards(cards).statements(Map.of("Not tested",
+                Prose.of(Untested.of(facts, shown.stream().map(facts.evaluation()::assessment).toList()))));
     }
 
     /** Adds Safety and Method for the failed test of a user's service, which has no leaders, timeouts or trials. */

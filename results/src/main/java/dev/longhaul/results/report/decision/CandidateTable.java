@@ -1,0 +1,146 @@
+package dev.longhaul.results.report.decision;
+
+import dev.longhaul.results.chart.Numbers;
+import dev.longhaul.results.evaluation.Assessment;
+import dev.longhaul.results.evaluation.Confidence.Claim;
+import dev.longhaul.results.evaluation.Criterion;
+import dev.longhaul.results.evaluation.CriterionResult;
+import dev.longhaul.results.evaluation.Status;
+import dev.longhaul.results.figure.Figure;
+import dev.longhaul.results.figure.FigureValue;
+import dev.longhaul.results.figure.Figures;
+import dev.longhaul.results.measure.Sample;
+import dev.longhaul.results.measure.TargetTrial;
+import dev.longhaul.results.measure.Targets;
+import dev.longhaul.results.measure.summary.ScenarioFigures;
+import dev.longhaul.results.record.TrialKind;
+import dev.longhaul.results.report.page.Facts;
+import dev.longhaul.results.report.page.FigureText;
+import dev.longhaul.results.report.page.Grid;
+import dev.longhaul.results.report.page.ObjectiveText;
+import dev.longhaul.results.report.page.ProbeText;
+import dev.longhaul.results.report.page.ServiceText;
+import dev.longhaul.results.report.page.Value;
+import dev.longhaul.results.report.page.Words;
+import dev.longhaul.results.report.tolerance.ToleranceSection;
+import dev.longhaul.results.timeline.Downtime;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.DoubleFunction;
+import java.util.function.Function;
+import java.util.stream.Stream;
+
+/** The table of the first screen. A flagged cell shows the figure that missed its objective, and not a median. */
+record CandidateTable(Facts facts, List<Product> products) {
+    /** With the name and the verdict, the table has seven columns. */
+    private static final int MOST_FIGURES = 5;
+
+    private record Shown(Value head, String section, Function<Product, Answer> answer) {}
+
+    Grid grid() {
+        List<Shown> columns = columns().filter(this::measured).limit(MOST_FIGURES).toList();
+        Grid grid = new Grid(row(Value.of("Candidate"), columns.stream().map(Shown::head), Value.of("Verdict")))
+                .styled("candidates");
+        for (Product product : products) {
+            grid.row(row(Value.of(product.name()).highlight(product.best()),
+                    columns.stream().map(one -> one.answer.apply(product).brief(product.cell()).link(one.section)),
+                    Value.of(product.status().label()).status(product.status()).link("verdicts")
+                            .note(product.best() ? "Recommended" : "")));
+        }
+        return grid;
+    }
+
+    private static List<Value> row(Value name, Stream<Value> figures, Value verdict) {
+        return Stream.of(Stream.of(name), figures, Stream.of(verdict)).flatMap(Function.identity()).toList();
+    }
+
+    private boolean measured(Shown column) {
+        return products.stream().anyMatch(one -> !column.answer.apply(one).text.equals(Answer.NOT_MEASURED));
+    }
+
+    private Stream<Shown> columns() {
+        Shown downtime = ScenarioFigures.onlySchedules(facts.analysis)
+                ? new Shown(Value.of("Write downtime"), RecordPage.ID,
+                        one -> missedRto(one).orElseGet(() -> one.plain(Figures.SCHEDULE_DOWNTIME)))
+                : new Shown(Value.of("Write downtime").note("median, worst fault"), "downtime",
+                        one -> lasting(one).or(() -> missedRto(one)).orElseGet(() -> downtime(one)));
+        if (!measured(downtime)) {
+            // The run was about something else, such as recovery or data size.
+            return Column.headline(facts).stream()
+                    .map(column -> new Shown(column.heading(facts, products), column.section(), column.answer()));
+        }
+        return Stream.of(downtime, new Shown(Value.of("Lost writes"), "safety", Product::lostWrites), elections(),
+                new Shown(Column.LATENCY.heading(facts, products).note("median, worst route"), "cost",
+                        one -> missed(one, Criterion.WRITE_FACTOR).orElseGet(one::writeLatency)),
+                new Shown(Value.of("Manual steps"), "cost", Product::manualSteps));
+    }
+
+    private Answer downtime(Product product) {
+        Assessment assessment = product.assessment();
+        Sample times = assessment.rankedDowntime();
+        if (times.isEmpty()) {
+            return Answer.missing(Answer.NOT_MEASURED);
+        }
+        TrialKind fault = assessment.rankedFault();
+        boolean valid = times.n() == product.figures().writeDowntime(fault).n();
+        boolean manual = product.choice().effort().work().stream().anyMatch(work -> work.fault() == fault);
+        FigureValue yearly = product.figures().get(Figures.EXPECTED_DOWNTIME);
+        return Answer.of(Answer.typical(times))
+                .figure(valid && !Assessment.bimodal(times) ? Figures.writeDowntime(fault).key() : "")
+                .brief(Words.kind(fault, facts.header(), product.cell()) + ", n = " + times.n()
+                        + (valid ? "" : " with discarded trials") + (manual ? "; operator acts at once" : "")
+                        + (yearly.measured() && yearly.note().isEmpty()
+                                ? "; expected " + FigureText.value(Figures.EXPECTED_DOWNTIME, yearly) + " a year"
+                                : ""));
+    }
+
+    private static Optional<Answer> lasting(Product product) {
+        return Targets.worst(product.choice().cell().targets().lasting())
+                .map(worst -> Answer.of(Words.longest(worst.writes())).flag(true, Status.FAIL)
+                        .brief("worst trial: " + ServiceText.fault(worst) + share(Optional.of(worst))));
+    }
+
+    private static String share(Optional<TargetTrial> trial) {
+        return trial.flatMap(TargetTrial::partial).map(failed -> ", " + ProbeText.partial(failed)).orElse("");
+    }
+
+    private static Optional<Answer> missedRto(Product product) {
+        return product.assessment().claims(Criterion.RTO).stream().filter(claim -> claim.misses() > 0)
+                .max(Comparator.comparingLong(claim -> claim.observed().longest()))
+                .map(worst -> Answer.of(Words.longest(worst.observed())).flag(true, Status.MISSES_OBJECTIVE)
+                        .brief(outage(product, worst) + share(ServiceText.partial(product.choice().cell().targets(),
+                                worst.kinds().get(0), worst.observed())) + "; RTO "
+                                + Numbers.duration(product.assessment().goals().service())));
+    }
+
+    /** The RTO also limits reads, whose outage must not pass for one of writes. */
+    private static String outage(Product product, Claim rto) {
+        boolean writes = product.figures().disruptions().trials().stream()
+                .filter(trial -> rto.kinds().contains(trial.trial().kind()))
+                .flatMap(trial -> trial.longest(Downtime.Region::writes).stream())
+                .anyMatch(wait -> wait.most() >= rto.observed().longest());
+        return writes || rto.kinds().contains(TrialKind.QUIET) ? "longest outage" : "longest read outage";
+    }
+
+    /** A forecast says the most about elections, and a count in a few quiet minutes the least. */
+    private Shown elections() {
+        Figure figure = Stream.of(Figures.EXPECTED_ELECTIONS, Figures.TOLERANCE)
+                .filter(one -> products.stream().anyMatch(product -> product.figures().get(one).measured()))
+                .findFirst().orElse(Figures.SPURIOUS_ELECTIONS);
+        return new Shown(Value.of(figure.label()).note(figure == Figures.TOLERANCE
+                ? "silence until an election"
+                : figure == Figures.SPURIOUS_ELECTIONS ? "in steady state only" : figure.scope().text()),
+                figure == Figures.SPURIOUS_ELECTIONS ? "verdicts" : ToleranceSection.ID,
+                one -> missed(one, Criterion.SPURIOUS_ELECTIONS).orElseGet(() -> one.plain(figure)));
+    }
+
+    private static Optional<Answer> missed(Product product, Criterion objective) {
+        DoubleFunction<String> text = objective == Criterion.WRITE_FACTOR
+                ? factor -> Numbers.times(factor) + " minimum"
+                : rate -> Numbers.significant(rate) + " a day";
+        return product.assessment().evaluation().result(objective).filter(CriterionResult::missed)
+                .map(result -> Answer.of(text.apply(result.value())).flag(true, Status.MISSES_OBJECTIVE)
+                        .brief(ObjectiveText.name(result)));
+    }
+}

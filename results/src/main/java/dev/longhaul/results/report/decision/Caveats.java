@@ -1,0 +1,167 @@
+package dev.longhaul.results.report.decision;
+
+import dev.longhaul.results.chart.Numbers;
+import dev.longhaul.results.evaluation.Assessment;
+import dev.longhaul.results.evaluation.Confidence;
+import dev.longhaul.results.evaluation.Criterion;
+import dev.longhaul.results.evaluation.Ranking;
+import dev.longhaul.results.measure.MissRate;
+import dev.longhaul.results.measure.Span;
+import dev.longhaul.results.measure.TrialResult;
+import dev.longhaul.results.measure.summary.ScenarioFigures;
+import dev.longhaul.results.record.Probe;
+import dev.longhaul.results.record.Run;
+import dev.longhaul.results.record.RunHeader;
+import dev.longhaul.results.record.SystemRecord;
+import dev.longhaul.results.record.TrialRecord;
+import dev.longhaul.results.report.page.Facts;
+import dev.longhaul.results.report.page.Prose;
+import dev.longhaul.results.report.page.TimelineText;
+import dev.longhaul.results.report.page.Untested;
+import dev.longhaul.results.report.page.Words;
+import dev.longhaul.results.report.recovery.RecoveryText;
+import dev.longhaul.results.report.tolerance.ToleranceText;
+import java.math.BigDecimal;
+import java.math.MathContext;
+import java.util.IntSummaryStatistics;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.OptionalDouble;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** What qualifies the advice: when it holds, how certain it is, and what was not tested. */
+final class Caveats {
+    /** A higher bound on the miss rate tells the reader nothing, so only the Limits section gives it. */
+    private static final double INFORMATIVE_BOUND = 0.5;
+    /** Nine trials without a miss reach this bound. */
+    private static final double MODERATE_BOUND = 0.3;
+    private static final int MOST_CAUTIONS = 2;
+    private static final double SECOND = 1e9;
+
+    private final Facts facts;
+    private final List<Product> products;
+    /** The recommended products, or else those that pass, or else all. */
+    private final List<Product> favorites;
+
+    Caveats(Facts facts, List<Product> products) {
+        this.facts = facts;
+        this.products = products;
+        List<Product> unbeaten = products.stream().filter(one -> one.best() || one.assessment().passes()
+                && one.rivals().isPresent()
+                && products.stream().noneMatch(other -> other.best() && other.competesWith(one))).toList();
+        favorites = unbeaten.isEmpty() ? products : unbeaten;
+    }
+
+    Map<String, Prose> all() {
+        Map<String, Prose> all = new LinkedHashMap<>();
+        all.put("Condition", Prose.of(Stream.of(categories(), String.join(" ", new ToleranceText(facts).summary()),
+                timeouts(), load()).filter(text -> !text.isEmpty()).collect(Collectors.joining(" "))));
+        all.put("Certainty", certainty());
+        all.put("Caution", cautions());
+        all.put("Not tested", Prose.of(Untested.of(facts, favorites.stream().map(Product::assessment).toList())));
+        return all;
+    }
+
+    /** Explains why the fastest product is not recommended over all others. */
+    private String categories() {
+        RunHeader run = facts.header();
+        if (facts.evaluation().rankings().stream().allMatch(ranking -> ranking.byCategory(run).size() < 2)) {
+            return "";
+        }
+        List<String> categories = facts.featured().stream()
+                .map(one -> run.system(one.cell()).map(SystemRecord::category).orElse("")).distinct().toList();
+        return categories.contains("")
+                ? "For a recommendation, give alternatives the same “category” in their YAML files."
+                : "These products do different jobs (" + String.join(", ", categories)
+                        + "), so none is recommended overall.";
+    }
+
+    /** Without a break-even point or a forecast, the price of short timeouts has no figure. */
+    private String timeouts() {
+        ToleranceText tolerance = new ToleranceText(facts);
+        if (tolerance.isForecast()) {
+            return "The advice holds at the topology’s rates of failures and disturbances.";
+        }
+        List<Product> led = products.stream().filter(one -> !one.choice().cell().leaderless()).toList();
+        if (led.stream().filter(Product::best).anyMatch(best -> led.stream().anyMatch(
+                other -> best.competesWith(other) && best.cell().timeouts().min() < other.cell().timeouts().min()))) {
+            return tolerance.trades().isEmpty()
+                    ? "Brief network silences must be rare at your sites, because shorter timeouts turn more of them "
+                            + "into elections."
+                    : "";
+        }
+        return Ranking.timeoutsDiffer(products.stream().map(Product::assessment).toList())
+                ? "Longer election timeouts mean longer downtime."
+                : "";
+    }
+
+    private String load() {
+        if (ScenarioFigures.onlySchedules(facts.analysis)) {
+            return "These results apply only to the faults in this run’s schedule.";
+        }
+        List<String> rates = favorites.stream().flatMapToDouble(one -> requestRate(one).stream()).sorted()
+                .mapToObj(rate -> Numbers.significant(new BigDecimal(rate).round(new MathContext(2)).doubleValue()))
+                .distinct().toList();
+        return "The figures hold for " + (facts.backend().existingCluster() ? "this cluster" : "the layout below")
+                + (rates.isEmpty()
+                        ? "."
+                        : ", at about " + rates.get(0) + (rates.size() == 1 ? "" : " to " + rates.get(rates.size() - 1))
+                                + " requests a second.");
+    }
+
+    /** Counts the requests during the faults, because a run can lower its load. An application's are not recorded. */
+    private OptionalDouble requestRate(Product product) {
+        Run run = facts.analysis.run();
+        Map<String, Span> faults = Assessment.FAULTS.stream()
+                .flatMap(kind -> facts.trials(product.cell(), kind).stream()).map(TrialResult::trial)
+                .filter(trial -> trial.phases().to() > trial.phases().from()).collect(Collectors.toMap(
+                        TrialRecord::trial, trial -> new Span(trial.phases().from(), trial.phases().to()),
+                        (first, same) -> first));
+        long requests = Stream.concat(run.operations().stream(),
+                run.probes().stream().filter(Probe::measuresService).map(Probe::request))
+                .filter(one -> faults.containsKey(one.trial()) && faults.get(one.trial()).contains(one.t())).count();
+        return requests == 0 || !product.figures().application().isEmpty()
+                ? OptionalDouble.empty()
+                : OptionalDouble.of(requests * SECOND / faults.values().stream().mapToLong(Span::length).sum());
+    }
+
+    private Prose certainty() {
+        if (ScenarioFigures.onlySchedules(facts.analysis)) {
+            return new Prose();
+        }
+        IntSummaryStatistics n = favorites.stream().flatMapToInt(one -> one.assessment().trials()).summaryStatistics();
+        if (n.getCount() == 0) {
+            return new Prose().strong("No failover was measured.").text(" " + RecoveryText.caveat(facts));
+        }
+        OptionalDouble missRate = favorites.stream().map(Product::assessment).filter(Assessment::passes)
+                .flatMap(product -> product.confidence().claims().stream())
+                .filter(claim -> claim.objective() == Criterion.RTO && claim.needsConfidence() && claim.trials() > 0)
+                .mapToDouble(Confidence.Claim::upperBound).max();
+        // A miss is conclusive after one trial; only a pass needs many.
+        Prose text = new Prose().figure((missRate.isEmpty() ? "Based on " : level(missRate.getAsDouble()))
+                + (n.getMin() == n.getMax() ? "" : n.getMin() + " to ") + Words.count(n.getMax(), "trial", "trials")
+                + " per fault.", "limits");
+        missRate.ifPresent(bound -> text.text(bound < INFORMATIVE_BOUND
+                ? " Up to " + Numbers.percent(bound) + " of failures could still miss the RTO (95% confidence)."
+                : " A product that passed might still miss the RTO."));
+        // Two favorites that compete are a tie.
+        new Differences(facts, favorites).ofBest().filter(any -> favorites.get(0).competesWith(favorites.get(1)))
+                .ifPresent(difference -> text.text(" ").add(difference));
+        return text;
+    }
+
+    /** The bound decides, and not the number of trials, because a trial that ended too early proves nothing. */
+    private static String level(double bound) {
+        return (bound <= MissRate.TOLERATED ? "High" : bound <= MODERATE_BOUND ? "Moderate" : "Low") + " confidence: ";
+    }
+
+    private Prose cautions() {
+        List<String> all = favorites.stream().flatMap(one -> new TimelineText(facts, one.cell()).cautions()).toList();
+        Prose text = Prose.of(all.stream().limit(MOST_CAUTIONS).collect(Collectors.joining(" ")));
+        return all.size() <= MOST_CAUTIONS
+                ? text
+                : text.text(" ").figure(all.size() - MOST_CAUTIONS + " more under Downtime.", "downtime");
+    }
+}

@@ -1,0 +1,87 @@
+package dev.longhaul.results.report.page;
+
+import dev.longhaul.results.chart.LayoutSketch;
+import dev.longhaul.results.measure.summary.SiteRtts;
+import dev.longhaul.results.record.Cell;
+import dev.longhaul.results.record.CompanionRecord;
+import dev.longhaul.results.record.RunHeader;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.apiguardian.api.API;
+
+/** A row of small diagrams, which show where the processes of each configuration ran. */
+@API(status = API.Status.INTERNAL)
+public final class LayoutCards {
+    /** With more configurations, those with the same layout share a diagram. */
+    private static final int PER_ROW = 4;
+
+    private record Card(String name, String note, boolean recommended, LayoutSketch sketch) {}
+
+    private final Facts facts;
+    private final List<Card> cards = new ArrayList<>();
+
+    public LayoutCards(Facts facts) {
+        this.facts = facts;
+    }
+
+    public void add(Cell cell, String name, boolean recommended) {
+        String note = facts.products() ? new ProductTerms(facts, cell).deployment() : "";
+        facts.world(cell.world()).ifPresent(topology -> cards
+                .add(new Card(name, note.equals(name) ? "" : note, recommended, sketch(cell, topology))));
+    }
+
+    private LayoutSketch sketch(Cell cell, RunHeader.WorldRecord topology) {
+        SiteRtts rtts = new SiteRtts(topology);
+        List<String> sites = rtts.sites();
+        return new LayoutSketch(
+                sites.stream().map(site -> new LayoutSketch.Site(site, contents(cell, topology, site))).toList(),
+                IntStream.range(0, sites.size()).boxed().flatMap(from -> IntStream.range(from + 1, sites.size())
+                        .mapToObj(to -> new LayoutSketch.Link(from, to, rtts.between(sites.get(from), sites.get(to)))))
+                        .filter(link -> link.rtt() > 0 && !facts.backend().existingCluster()).toList());
+    }
+
+    private List<String> contents(Cell cell, RunHeader.WorldRecord topology, String site) {
+        List<String> services = facts.header().services(cell);
+        IntStream nodes = IntStream.range(0, topology.nodes().size())
+                .filter(node -> topology.nodes().get(node).equals(site));
+        if (!services.isEmpty()) {
+            return nodes.mapToObj(services::get).toList();
+        }
+        List<String> contents = new ArrayList<>();
+        counts(nodes.mapToObj(node -> topology.mayLead(node) ? "node" : topology.votes(node) ? "witness" : "non-voter"))
+                .forEach((role, n) -> contents.add(Words.count(n, role, role + (role.endsWith("s") ? "es" : "s"))));
+        counts(facts.header().system(cell).stream().flatMap(system -> CompanionRecord.of(system, topology).stream())
+                .filter(one -> one.region().equals(site)).map(CompanionRecord::name))
+                .forEach((name, n) -> contents.add(n == 1 ? name : n + " × " + name));
+        return contents;
+    }
+
+    private static Map<String, Long> counts(Stream<String> names) {
+        return names.collect(Collectors.groupingBy(name -> name, LinkedHashMap::new, Collectors.counting()));
+    }
+
+    boolean isEmpty() {
+        return cards.isEmpty();
+    }
+
+    void html(Html html) {
+        Collection<Card> shown = cards.size() <= PER_ROW
+                ? cards
+                : cards.stream().collect(Collectors.toMap(Card::sketch, card -> card,
+                        (one, other) -> new Card(one.name + ", " + other.name, "", false, one.sketch),
+                        LinkedHashMap::new)).values();
+        html.open("div", "class", "cards");
+        int number = 0;
+        for (Card card : shown) {
+            html.open("div", "class", card.recommended ? "pick" : "").open("p").add("b", card.name).raw(" ")
+                    .add("small", card.note).close("p").raw(card.sketch.svg("layout-" + number++)).close("div");
+        }
+        html.close("div");
+    }
+}

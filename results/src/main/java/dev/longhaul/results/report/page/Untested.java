@@ -1,0 +1,65 @@
+package dev.longhaul.results.report.page;
+
+import dev.longhaul.results.evaluation.Assessment;
+import dev.longhaul.results.evaluation.Criterion;
+import dev.longhaul.results.figure.Figure;
+import dev.longhaul.results.figure.Figures;
+import dev.longhaul.results.measure.summary.DiskFigures;
+import dev.longhaul.results.measure.summary.ScenarioFigures;
+import dev.longhaul.results.record.SystemTrait;
+import dev.longhaul.results.record.TrialKind;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Predicate;
+import org.apiguardian.api.API;
+
+/** What a run says nothing about, so that nobody takes a missing figure for a good one. */
+@API(status = API.Status.INTERNAL)
+public final class Untested {
+    private Untested() {
+    }
+
+    /** Lists what was not measured for at least one of these configurations. */
+    public static String of(Facts facts, List<Assessment> all) {
+        Map<String, Predicate<Assessment>> tested = new LinkedHashMap<>();
+        if (ScenarioFigures.onlySchedules(facts.analysis)) {
+            tested.put("faults outside the schedule", any -> false);
+        } else {
+            Assessment.FAULTS.forEach(fault -> tested.put(Words.kind(fault, facts.header()),
+                    one -> !one.figures().writeDowntime(fault).isEmpty()));
+            tested.put("write latency", has(Figures.WRITE_LATENCY));
+            tested.put("disk faults", ran(TrialKind.SCHEDULE)
+                    .and(any -> !DiskFigures.of(facts.analysis).isEmpty()));
+            tested.put("upgrades", one -> !one.figures().procedures().isEmpty());
+        }
+        tested.put("lost writes", has(Figures.LOST_WRITES));
+        tested.put("revocation",
+                one -> one.claims(Criterion.REVOCATION).stream().allMatch(claim -> claim.trials() > 0));
+        tested.put("tolerance of network silences",
+                has(Figures.TOLERANCE).or(one -> facts.header().leaderless(one.cell())
+                        && !facts.header().has(one.cell(), SystemTrait.HIDDEN_ELECTIONS)));
+        tested.put("peak load", ran(TrialKind.THROUGHPUT));
+        tested.put("real data sizes", one -> facts.backend().existingCluster() || !one.cell().fillLabel().isEmpty());
+        tested.put(facts.backend().existingCluster() ? "remote clients" : "production hardware", any -> false);
+        List<String> gaps = new ArrayList<>();
+        tested.forEach((name, test) -> {
+            long lacking = all.stream().filter(test.negate()).count();
+            if (lacking > 0) {
+                gaps.add(name + (lacking == all.size() ? "" : " (for " + lacking + " of " + all.size() + ")"));
+            }
+        });
+        return gaps.isEmpty() ? "" : Words.sentence(Words.list(gaps)) + ".";
+    }
+
+    private static Predicate<Assessment> has(Figure figure) {
+        return one -> one.figures().get(figure).measured();
+    }
+
+    private static Predicate<Assessment> ran(TrialKind kind) {
+        return one -> Optional.ofNullable(one.choice().cell().trials().get(kind)).filter(count -> count.valid() > 0)
+                .isPresent();
+    }
+}
