@@ -39,6 +39,6 @@ class ToleranceIT {
                 .get(DisturbanceKind.SILENCE).orElseThrow(() -> new AssertionError(console));
         assertThat(found.threshold()).as(console.toString()).isBetween(LEASE / 3, 3 * LEASE / 2);
         assertThat(found.downtime(true).mean()).isGreaterThan(2 * found.downtime(false).mean());
-        assertThat(Files.readString(finished.directory().resolve("decision.html"))).contains("until an election");
+        assertThat(Files.readString(finished.directory().resolve("decision.html"))).contains("figure=\"tolerance ");
     }
 }

@@ -122,6 +122,13 @@ class DecisionScreenTest {
     }
 
     @Test
+    void aRunWithoutFailoversShowsWhatItDidMeasure() {
+        String page = page(searched(new Drill().trial(TrialKind.TOLERANCE).run()));
+
+        assertHas(page.substring(0, page.indexOf("</header>")), "figure=\"tolerance ", "No failover was measured");
+    }
+
+    @Test
     void aForecastCanReverseTheAdvice() {
         Run noisy = configured(List.of(new ExposureRecord.Series(ExposureRecord.Kind.SILENCE, List.of("us"),
                 List.of(new ExposureRecord.Bin(800 * MS, 900 * MS, 10)), 86_400_000 * MS, false, "assumed")),
