@@ -33,6 +33,8 @@ class VendorClientsAcceptance {
     private static final Path PROGRAM = Path.of("target", "vendorclients").toAbsolutePath();
     /** Either client can meet each end of an outage one request later than the other. */
     private static final int RESOLUTION = 2;
+    /** The documented resolution of the retry budget, in nanoseconds. */
+    private static final long WAIT_RESOLUTION = 500_000_000;
 
     @TempDir
     private Path folder;
@@ -88,7 +90,7 @@ class VendorClientsAcceptance {
             softly.assertThat(ours.failed()).as(label + ": failed writes")
                     .isCloseTo(theirs.failed(), within(Math.max(slack, theirs.failed() / 5)));
             softly.assertThat(ours.longestWait()).as(label + ": longest wait").isCloseTo(theirs.longestWait(),
-                    within(Math.max(RESOLUTION * 1_000_000_000L / VendorClient.RATE, theirs.longestWait() / 5)));
+                    within(Math.max(WAIT_RESOLUTION, theirs.longestWait() / 5)));
         }
         softly.assertAll();
     }
