@@ -8,6 +8,9 @@ import dev.longhaul.chaos.engine.ImageNames;
 import dev.longhaul.chaos.engine.Images;
 import dev.longhaul.chaos.experiment.Machine;
 import dev.longhaul.chaos.experiment.SystemTry;
+import dev.longhaul.chaos.experiment.manual.ControlDirectory;
+import dev.longhaul.chaos.experiment.manual.LiveTry;
+import dev.longhaul.chaos.experiment.manual.Reply;
 import dev.longhaul.chaos.procedure.ProcedureCheck;
 import dev.longhaul.chaos.runtime.ContainerSetup;
 import dev.longhaul.chaos.runtime.NodeRuntimes;
@@ -17,6 +20,7 @@ import dev.longhaul.chaos.scenario.Settings;
 import dev.longhaul.chaos.scenario.SystemChoice;
 import dev.longhaul.chaos.system.DescribedSystem;
 import dev.longhaul.chaos.system.ProcessKind;
+import dev.longhaul.chaos.system.RequestSession;
 import dev.longhaul.chaos.system.SystemDescriptor;
 import dev.longhaul.chaos.system.SystemFiles;
 import dev.longhaul.chaos.system.Timing;
@@ -51,8 +55,12 @@ final class SystemsCommand implements Callable<Integer>, Flags.TakesProperties {
     private List<String> named = List.of();
 
     @Option(names = "--try", description = "Starts each system in containers, writes, reads and kills the"
-            + " leader. Prints one line per step, and takes a minute or two.")
+            + " leader. Shows each request and response. If 'longhaul up' runs the file, only sends the requests"
+            + " to that cluster, which takes seconds.")
     private boolean tries;
+
+    @Option(names = "--fresh", description = "With --try: starts a new cluster even if one is up.")
+    private boolean fresh;
 
     @Mixin
     private PropertyOptions properties;
@@ -77,6 +85,16 @@ final class SystemsCommand implements Callable<Integer>, Flags.TakesProperties {
         refuseOthers("systems", properties.given, "");
         if (properties.printHelp()) {
             return 0;
+        }
+        if (fresh && !tries) {
+            throw new BadOption("systems", "--fresh", "this option applies only to --try. Add --try.");
+        }
+        Optional<Reply> live = tries && !fresh && named.size() == 1
+                ? LiveTry.ask(ControlDirectory.ofUser(), named.get(0))
+                : Optional.empty();
+        if (live.isPresent()) {
+            System.out.println(live.get().text());
+            return live.get().status() == Reply.DONE ? 0 : CANNOT_RUN;
         }
         // etcd stands for any product: the choice of images is the same for all of them.
         images = selection("etcd", "single-zone").images();
@@ -157,8 +175,11 @@ final class SystemsCommand implements Callable<Integer>, Flags.TakesProperties {
             return false;
         }
         List<String> warnings = new ArrayList<>();
-        Optional<String> wrong = new SystemTry(selection, line -> System.out.println("    ok: " + line), warnings::add)
-                .run();
+        Optional<String> wrong;
+        RequestSession session = RequestSession.showing(line -> System.out.println("    " + line));
+        try (session) {
+            wrong = new SystemTry(selection, line -> System.out.println("    ok: " + line), warnings::add).run();
+        }
         warnings.forEach(warning -> System.out.println("    Warning: " + warning));
         System.out.println("    "
                 + wrong.map(what -> "FAILED: " + what)

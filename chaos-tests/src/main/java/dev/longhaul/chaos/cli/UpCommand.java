@@ -3,11 +3,13 @@ package dev.longhaul.chaos.cli;
 import dev.longhaul.chaos.cluster.Backend;
 import dev.longhaul.chaos.engine.LinkServer;
 import dev.longhaul.chaos.experiment.ExitCode;
+import dev.longhaul.chaos.experiment.manual.LiveTry;
 import dev.longhaul.chaos.experiment.manual.ManualRun;
 import dev.longhaul.chaos.scenario.BadChoice;
 import dev.longhaul.chaos.scenario.RunConfig;
 import dev.longhaul.chaos.scenario.Setting;
 import dev.longhaul.chaos.scenario.Settings;
+import dev.longhaul.chaos.system.RequestSession;
 import java.io.IOException;
 import java.util.HashMap;
 import java.util.List;
@@ -22,8 +24,8 @@ import picocli.CommandLine.Parameters;
 /** {@code longhaul up}: a cluster that runs until Ctrl-C. */
 @Command(name = "up", mixinStandardHelpOptions = true, description = {
         "Starts a cluster across regions, and keeps it running until Ctrl-C.",
-        "Prints the addresses for your application. In another terminal, use 'longhaul fault' and"
-                + " 'longhaul exec'."}, footer = {
+        "Prints the addresses for your application. In another terminal, use 'longhaul fault',"
+                + " 'longhaul exec' and 'longhaul systems --try'."}, footer = {
                         "  longhaul up longhaul.yaml",
                         "  longhaul up etcd --regions three-az --name staging"})
 final class UpCommand implements Callable<Integer>, Flags.TakesProperties {
@@ -58,7 +60,12 @@ final class UpCommand implements Callable<Integer>, Flags.TakesProperties {
         if (properties.printHelp()) {
             return 0;
         }
-        ManualRun run = new ManualRun(config(), Optional.ofNullable(name), System.out);
+        try (RequestSession session = RequestSession.editable()) {
+            return run(new ManualRun(config(), Optional.ofNullable(name), new LiveTry(session, system), System.out));
+        }
+    }
+
+    private static int run(ManualRun run) throws IOException {
         try {
             run.run();
         } catch (BadChoice wrong) {

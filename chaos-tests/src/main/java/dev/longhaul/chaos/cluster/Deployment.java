@@ -119,6 +119,14 @@ public interface Deployment {
     default void rehearse() {
     }
 
+    /** Runs {@link #setUp} and {@link #rehearse}. Returns false if they failed, and the user keeps the cluster. */
+    @API(status = API.Status.INTERNAL)
+    default boolean becomesUsable() {
+        setUp();
+        rehearse();
+        return true;
+    }
+
     /** The same for who leads alone, after a fault that is over: that a leader has changed can be seen no earlier. */
     default void compareLeaders() {
     }

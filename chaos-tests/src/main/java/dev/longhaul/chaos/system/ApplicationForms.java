@@ -31,7 +31,7 @@ final class ApplicationForms {
     private static final String[] KEYS = {"operations", "mix", "renewal", "watch", "client", "quietLogs"};
     private static final String[] OPERATION = Filling.requestWith("answers", "keep", "setup", "teardown", "revoke");
     private static final List<String> STEP = SystemReader.STEP.stream()
-            .filter(key -> !List.of("at", "restart", "restored").contains(key)).toList();
+            .filter(key -> !List.of("at", "restart", "restored", "every").contains(key)).toList();
     private static final List<String> OF_REQUEST = List.of("key", "value", "ttl");
     private static final Pattern NAME = Pattern.compile("[a-z][A-Za-z0-9_-]{0,39}");
     private static final int MAX = 50;

@@ -80,6 +80,10 @@ final class ApplicationSetup {
         return all;
     }
 
+    Map<String, String> renewed() {
+        return cluster.names.renewed();
+    }
+
     /** Remembers how to undo a successful request. */
     void succeeded(NamedOperation operation, HttpAnswer response) {
         if (isExisting() && operation.revoke().isPresent()

@@ -6,6 +6,7 @@ import dev.longhaul.chaos.cluster.SystemUnderTest.Port;
 import dev.longhaul.regions.NodeRole;
 import dev.longhaul.results.record.Timeouts;
 import java.security.SecureRandom;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -40,7 +41,9 @@ final class ClusterNames {
     private final Map<String, String> secrets = new ConcurrentHashMap<>();
     private final Set<String> everKept = ConcurrentHashMap.newKeySet();
     private final Map<Integer, Integer> replacements = new ConcurrentHashMap<>();
+    private final Map<String, String> renewed = new ConcurrentHashMap<>();
     private volatile Optional<Boolean> shortLog = Optional.empty();
+    private volatile Optional<SetupTrace> trace = Optional.empty();
 
     /**
      * @param run a name that no other cluster has
@@ -57,6 +60,34 @@ final class ClusterNames {
         system.packaging().values().forEach(this::keep);
         system.packaging().secrets().forEach(this::hide);
         WrittenSecrets.in(system.spots().document()).forEach(this::hide);
+    }
+
+    /** Returns the same cluster's variables for an edited file. */
+    ClusterNames forFile(SystemDescriptor edited) {
+        ClusterNames other = new ClusterNames(edited, ground, run, timeouts);
+        other.secrets.putAll(secrets);
+        other.replacements.putAll(replacements);
+        other.everKept.addAll(everKept);
+        return other;
+    }
+
+    /** Present while a user follows the setup and the initial checks. */
+    Optional<SetupTrace> trace() {
+        return trace;
+    }
+
+    void trace(Optional<SetupTrace> next) {
+        trace = next;
+    }
+
+    /** Whether such a user has waited long enough for a better response than one with this status. */
+    boolean givesUp(long begun, int status) {
+        return trace.filter(shown -> shown.givesUp(System.nanoTime() - begun, status)).isPresent();
+    }
+
+    /** A live view of the secrets that repeated logins replace. */
+    Map<String, String> renewed() {
+        return Collections.unmodifiableMap(renewed);
     }
 
     /** The cluster gets a fill, and a shorter log if catch-up trials are planned. Call this before a node starts. */
@@ -145,6 +176,9 @@ final class ClusterNames {
     void keep(String name, String secret) {
         hide(secret);
         secrets.put(SECRET + name, secret);
+        if (system.setUp().stream().anyMatch(step -> step.every() > 0 && step.captures().containsKey(name))) {
+            renewed.put(SECRET + name, secret);
+        }
     }
 
     /** Keeps a value out of all output. */

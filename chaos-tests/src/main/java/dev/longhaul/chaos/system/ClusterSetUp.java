@@ -7,6 +7,7 @@ import java.net.InetSocketAddress;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.function.BooleanSupplier;
 import java.util.function.IntFunction;
 import java.util.function.ObjLongConsumer;
@@ -15,8 +16,11 @@ import java.util.stream.IntStream;
 /** Makes a started cluster usable: waits until its nodes are ready, and asks for what it needs once. */
 final class ClusterSetUp {
     private static final long PAUSE_MILLIS = 50;
+    private static final long LOGIN_PAUSE_MILLIS = 500;
     private static final int MOST_SHOWN = 200;
     private static final long LONGEST_REQUEST = 600_000_000_000L;
+    /** A login is repeated during faults, when a node that hangs must not keep it from the others. */
+    private static final long LONGEST_LOGIN = 10_000_000_000L;
 
     private final SystemDescriptor system;
     private final ClusterNames names;
@@ -149,38 +153,64 @@ final class ClusterSetUp {
 
     void ask(SetUpStep step, List<Integer> candidates, IntFunction<Map<String, String>> variables,
             String trouble, BooleanSupplier goesOn) throws InterruptedException {
+        if (names.trace().filter(trace -> candidates.stream()
+                .anyMatch(one -> trace.replays(step, labels.apply(one), () -> variables.apply(one)))).isPresent()) {
+            return;
+        }
         int node = candidates.get(0);
         HttpAsked asked = step.ask().with(variables.apply(node));
         long begun = System.nanoTime();
         String last = "none";
-        boolean answered = false;
+        int status = 0;
+        long limit = step.within();
         for (long left = step.within(); left > 0; left = step.within() - (System.nanoTime() - begun)) {
             Map<String, String> values = variables.apply(node);
             asked = step.ask().with(values);
             try {
-                HttpAnswer answer = sender.send(node, asked,
-                        Duration.ofNanos(Math.min(left, LONGEST_REQUEST)));
-                if (step.accept(answer, values, names)) {
+                Optional<HttpAnswer> unexpected = attempt(step, node, values, left);
+                if (unexpected.isEmpty()) {
                     return;
                 }
-                answered = true;
+                HttpAnswer answer = unexpected.get();
+                status = answer.status();
                 last = step.keep().isEmpty() ? shown(answer) : step.outline(answer);
             } catch (IOException silent) {
                 // an answer that the end of the time cut off says less than the one before
-                if (!answered || System.nanoTime() - begun < step.within()) {
+                if (status == 0 || System.nanoTime() - begun < step.within()) {
                     last = "none (" + (silent.getMessage() == null ? silent : silent.getMessage()) + ")";
                 }
             }
             if (!goesOn.getAsBoolean()) {
                 throw new SystemFailure(system.name() + " " + trouble + ": a node exited unexpectedly");
             }
+            if (names.givesUp(begun, status)) {
+                limit = Duration.ofNanos(System.nanoTime() - begun).withNanos(0).toNanos();
+                break;
+            }
             node = candidates.get((candidates.indexOf(node) + 1) % candidates.size());
-            Thread.sleep(PAUSE_MILLIS);
+            Thread.sleep(step.every() > 0 ? LOGIN_PAUSE_MILLIS : PAUSE_MILLIS);
         }
         throw new SystemFailure(system.name() + " " + trouble + ": " + labels.apply(node)
                 + " did not give the expected response to " + names.withoutSecrets(asked.toString()) + " within "
-                + BigDecimal.valueOf(step.within(), 9).stripTrailingZeros().toPlainString() + " s. Last response: "
-                + names.withoutSecrets(last));
+                + BigDecimal.valueOf(limit, 9).stripTrailingZeros().toPlainString() + " s. Last response: "
+                + names.withoutSecrets(last)
+                + (limit < step.within() ? ". If the step only needs more time, try again." : ""));
+    }
+
+    /** Returns the response, unless it ends the step. */
+    private Optional<HttpAnswer> attempt(SetUpStep step, int node, Map<String, String> values, long left)
+            throws IOException, InterruptedException {
+        HttpAsked asked = step.ask().with(values);
+        try {
+            HttpAnswer answer = sender.send(node, asked,
+                    Duration.ofNanos(Math.min(left, step.every() > 0 ? LONGEST_LOGIN : LONGEST_REQUEST)));
+            boolean accepted = step.accept(answer, values, names);
+            names.trace().ifPresent(trace -> trace.answered(step, labels.apply(node), asked, answer, accepted));
+            return accepted ? Optional.empty() : Optional.of(answer);
+        } catch (IOException silent) {
+            names.trace().ifPresent(trace -> trace.unanswered(step, labels.apply(node), asked, silent));
+            throw silent;
+        }
     }
 
     /** An answer for people, without secrets. */

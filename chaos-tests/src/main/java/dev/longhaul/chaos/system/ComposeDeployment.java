@@ -1,6 +1,7 @@
 package dev.longhaul.chaos.system;
 
 import dev.longhaul.chaos.cluster.OperatorRequests;
+import dev.longhaul.chaos.compose.ComposeStack;
 import dev.longhaul.chaos.compose.RunningProject;
 import dev.longhaul.chaos.system.Ask.HttpAsked;
 import dev.longhaul.chaos.system.ComposeFile.Endpoint;
@@ -13,6 +14,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
+import java.util.stream.Collectors;
 
 /** A Compose project, whose services are the system under test. */
 final class ComposeDeployment extends ProjectDeployment {
@@ -22,6 +24,19 @@ final class ComposeDeployment extends ProjectDeployment {
 
     private InetSocketAddress address(Endpoint target) {
         return ground.reached(target.node(), target.port());
+    }
+
+    @Override
+    void tryRequests(SystemDescriptor running) throws InterruptedException {
+        Map<String, List<Integer>> published = running.compose().orElseThrow().stack().nodes().stream()
+                .collect(Collectors.toMap(node -> node.service().name(), ComposeStack.Node::ports));
+        for (ComposeStack.Node node : file.stack().nodes()) {
+            if (!published.getOrDefault(node.service().name(), List.of()).containsAll(node.ports())) {
+                throw new DescriptorFailure(system.file() + ": a request uses a port of " + node.service().name()
+                        + " that the running cluster does not publish. Restart 'longhaul up'.");
+            }
+        }
+        super.tryRequests(running);
     }
 
     @Override

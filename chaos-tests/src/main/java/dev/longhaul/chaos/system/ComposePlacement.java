@@ -23,6 +23,7 @@ import java.util.function.Function;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /** Reads which services of a Compose project run in which region, and the ports to which Longhaul connects. */
@@ -201,6 +202,11 @@ final class ComposePlacement implements ServicePlacement {
     /** Call this after all endpoints have been read. */
     @Override
     public ComposeStack stack(Function<ComposeService, String> image) {
+        if (RequestSession.allowsDrafts()) {
+            // A step that the user adds later may address a server behind the load balancer.
+            IntStream.range(0, regions.size()).forEach(
+                    node -> otherPorts.computeIfAbsent(node, first -> new TreeSet<>()).addAll(clientPorts.values()));
+        }
         List<ComposeStack.Node> nodes = new ArrayList<>();
         regions.forEach((service, region) -> nodes.add(new ComposeStack.Node(service, region,
                 Stream.concat(Stream.of(clientPorts.getOrDefault(nodes.size(), UNUSED_PORT)),

@@ -6,6 +6,7 @@ import dev.longhaul.chaos.system.ComposeFile.Endpoint;
 import dev.longhaul.chaos.workload.Answer;
 import dev.longhaul.chaos.workload.Belief;
 import dev.longhaul.chaos.workload.Transport.Call;
+import dev.longhaul.text.Warnings;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
@@ -45,13 +46,55 @@ final class ComposeProof {
 
     /** @throws SystemFailure with the key of the file that is probably wrong */
     void run() throws InterruptedException {
+        requireWrites();
+        long begun = System.nanoTime();
+        requireReads();
+        project.bypass(Duration.ofNanos(System.nanoTime() - begun)).ifPresent(way -> {
+            throw wrong(ComposeFile.KEY, way);
+        });
+        // Earlier releases measured such a file.
+        failedOverwrite().ifPresent(why -> Warnings.add(place("write") + why));
+    }
+
+    /** Checks as much of a draft as its user has written. */
+    void tryEdited() throws InterruptedException {
+        require(cluster.system, "write");
+        requireWrites();
+        require(cluster.system, "read");
+        requireReads();
+        failedOverwrite().ifPresent(why -> {
+            throw wrong("write", why);
+        });
+    }
+
+    static void require(SystemDescriptor draft, String request) {
+        if (!draft.spots().has(request)) {
+            throw new DescriptorFailure(draft.file() + ": a request is missing. Add '" + request + "'.");
+        }
+    }
+
+    private Optional<String> failedOverwrite() throws InterruptedException {
+        Call put = new Call.Put(key + "-" + (writes - 1), value(writes), REQUEST_TIMEOUT.toNanos());
+        return eventually(CONVERGENCE, () -> write(put))
+                ? Optional.empty()
+                : Optional.of("a second write of the same key failed, so clients' writes will fail too. " + last
+                        + ". Use a request that both creates and overwrites a key.");
+    }
+
+    private void requireWrites() throws InterruptedException {
         long timeout = Math.max(FIRST_WRITE, 2 * file.failover());
+        long begun = System.nanoTime();
         if (!eventually(timeout, this::writesSteadily)) {
             throw new SystemFailure(place("write") + "the cluster did not accept " + ROUNDS + " writes in a row within "
-                    + TimeUnit.NANOSECONDS.toSeconds(timeout) + " s, although no fault was active. " + last
-                    + ". Check 'write', 'clients' and 'setup'.");
+                    + TimeUnit.NANOSECONDS.toSeconds(Math.min(timeout, System.nanoTime() - begun))
+                    + " s, although no fault was active. " + last + ". Check 'write', 'clients' and 'setup'."
+                    + (List.of(401, 403).contains(lastAnswer.status())
+                            ? " If the token expires, add 'every' to the login step."
+                            : ""));
         }
-        long begun = System.nanoTime();
+    }
+
+    private void requireReads() throws InterruptedException {
         if (!eventually(CONVERGENCE, () -> read(key + "-" + (writes - 1)).equals(Optional.of(value(writes - 1))))) {
             throw wrong("read", "a read did not return the value that was just written. " + last + where());
         }
@@ -61,9 +104,6 @@ final class ComposeProof {
         }
         requireFreshReads();
         requireOneLeader();
-        project.bypass(Duration.ofNanos(System.nanoTime() - begun)).ifPresent(way -> {
-            throw wrong(ComposeFile.KEY, way);
-        });
     }
 
     private interface Check {
@@ -72,7 +112,8 @@ final class ComposeProof {
 
     private boolean eventually(long timeout, Check check) throws InterruptedException {
         for (long begun = System.nanoTime(); !check.holds(); Thread.sleep(PAUSE_MILLIS)) {
-            if (System.nanoTime() - begun > timeout || !cluster.allRun()) {
+            if (System.nanoTime() - begun > timeout || !cluster.allRun()
+                    || cluster.names.givesUp(begun, lastAnswer.status())) {
                 return false;
             }
         }
@@ -94,7 +135,10 @@ final class ComposeProof {
 
     /** Each write has a key of its own, so that an earlier write that was delayed cannot overwrite it. */
     private boolean write() throws InterruptedException {
-        Call put = new Call.Put(key + "-" + writes, value(writes++), REQUEST_TIMEOUT.toNanos());
+        return write(new Call.Put(key + "-" + writes, value(writes++), REQUEST_TIMEOUT.toNanos()));
+    }
+
+    private boolean write(Call put) throws InterruptedException {
         for (int node : file.allEndpoints()) {
             if (send(node, put).kind() == Answer.Kind.DONE) {
                 return true;
@@ -155,7 +199,8 @@ final class ComposeProof {
         HttpAsked asked = dialect.request(call);
         String service = cluster.names.label(node);
         try {
-            lastAnswer = cluster.send(node, asked, REQUEST_TIMEOUT);
+            lastAnswer = SetupTrace.check(cluster.names, title(call) + " at " + service, asked,
+                    () -> cluster.send(node, asked, REQUEST_TIMEOUT));
             last = service + " answered " + cluster.shown(asked) + " with " + cluster.setUp.shown(lastAnswer);
             return dialect.answer(call, node, lastAnswer.status(), lastAnswer.body());
         } catch (IOException silent) {
@@ -165,11 +210,16 @@ final class ComposeProof {
         }
     }
 
+    private static String title(Call call) {
+        return call instanceof Call.Get get ? get.key().endsWith("-unwritten") ? "read.absent" : "read" : "write";
+    }
+
     private String where() {
         String value = value(writes - 1);
         String coded = Base64.getEncoder().encodeToString(value.getBytes(StandardCharsets.UTF_8));
         return Shape.place(lastAnswer.json(), value::equals)
                 .or(() -> Shape.place(lastAnswer.json(), coded::equals).map(place -> place + ", coded: base64"))
+                .map(place -> place.replaceAll("[^/]*" + key + "[^/,]*", "*"))
                 .map(place -> ". Use 'value: " + place + "'.").orElse("");
     }
 

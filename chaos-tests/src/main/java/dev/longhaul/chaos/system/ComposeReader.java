@@ -65,7 +65,8 @@ final class ComposeReader {
         project = kubernetes.map(KubernetesPlacement::project).orElseGet(this::loadProject);
         project.secrets().forEach(Redaction::register);
         // Only the values that a request uses are secrets of the cluster. The others may be as common as "1".
-        SECRET.matcher(document.toString()).results().map(match -> match.group(1))
+        Stream.concat(SECRET.matcher(document.toString()).results().map(match -> match.group(1)),
+                CurlCommand.variablesIn(document))
                 .filter(project.values()::containsKey).forEach(name -> values.put(name, project.values().get(name)));
         project.values().keySet().forEach(name -> secrets.add(ClusterNames.SECRET + name));
     }

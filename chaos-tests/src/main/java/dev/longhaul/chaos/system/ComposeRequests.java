@@ -26,12 +26,17 @@ final class ComposeRequests {
     private static final String ANY = "any";
     private static final String[] WRITE = keys("version");
     private static final String[] READ = keys("value", "coded", "version", "absent", "consistency");
-    private static final String[] STEP = keys(AT, ANY, "restart", "restored", "within", "keep");
+    private static final String[] STEP = keys(AT, ANY, "restart", "restored", "within", "keep", "every");
     private static final String[] LEADER = keys(AT);
     private static final long POLL_INTERVAL = 100_000_000;
     private static final long STEP_TIMEOUT = 120_000_000_000L;
     private static final int MAX_STEPS = 100;
     private static final List<Statuses> NOT_FOUND = List.of(new Statuses(404, 404));
+    private static final Operation UNWRITTEN = new Operation(Kind.GET, false,
+            new Ask("GET", Template.of("/", List.of()), Map.of(), Template.of("", List.of())),
+            List.of(new Meaning(new Condition(NOT_FOUND, Optional.empty(), List.of(), Map.of(), List.of(), Map.of()),
+                    Answer.Kind.UNKNOWN, Optional.empty(), Meaning.Coded.PLAIN, Optional.empty(), Optional.empty(),
+                    false, Optional.empty())));
 
     private final Fields file;
     private final Fields clients;
@@ -79,7 +84,7 @@ final class ComposeRequests {
         Set<String> known = known(SERVICE);
         steps.add(new SetUpStep(step.has(AT) ? SetUpStep.At.EACH : SetUpStep.At.ANY, Forms.yes(step, "restart"),
                 Forms.yes(step, "restored"), RequestForms.step(step, known), success(step, known),
-                step.has("within") ? Forms.within(step) : STEP_TIMEOUT, keep, 0));
+                step.has("within") ? Forms.within(step) : STEP_TIMEOUT, keep, SetUpStep.interval(step)));
         keep.keySet().forEach(name -> secrets.add(ClusterNames.SECRET + name));
     }
 
@@ -118,13 +123,24 @@ final class ComposeRequests {
 
     /** A write that gets any other response than the expected one may still have taken effect. */
     Operation write() {
+        if (isTodo("write")) {
+            return isTodo("read") ? UNWRITTEN : read();
+        }
         Fields write = file.fields("write", WRITE);
         Set<String> known = known("key", "value");
         return operation(Kind.PUT, false, write, known,
                 List.of(meaning(success(write, known), Answer.Kind.DONE, write, Optional.empty())));
     }
 
+    /** A draft's missing request gets a stand-in, which {@link ComposeProof} never sends. */
+    private boolean isTodo(String key) {
+        return !file.has(key) && RequestSession.allowsDrafts();
+    }
+
     Operation read() {
+        if (isTodo("read")) {
+            return write();
+        }
         Fields read = file.fields("read", READ);
         Set<String> known = known("key");
         JsonPointer place = RequestForms.placeOrBody(read, "value").orElse(JsonPointer.empty());

@@ -22,6 +22,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /**
  * Translates a curl command into the request that curl would send. The URL's scheme and host are dropped, so the
@@ -59,6 +60,16 @@ final class CurlCommand {
 
     static boolean is(Yaml ask) {
         return ask instanceof Yaml.Scalar scalar && START.matcher(scalar.text()).lookingAt();
+    }
+
+    /** Returns the shell variables of a document's curl commands. */
+    static Stream<String> variablesIn(Yaml part) {
+        if (part instanceof Yaml.Scalar text) {
+            return Pattern.compile("\\$\\{?(\\w+)").matcher(is(text) ? text.text() : "").results()
+                    .map(match -> match.group(1));
+        }
+        return (part instanceof Yaml.Mapping mapping ? mapping.fields().values() : ((Yaml.Sequence) part).items())
+                .stream().flatMap(CurlCommand::variablesIn);
     }
 
     /** @param always headers that the command may override */

@@ -36,6 +36,7 @@ abstract class DescribedNodes implements Deployment {
     final ClusterSetUp setUp;
     volatile Optional<Observer> observer = Optional.empty();
     final DescribedStore store;
+    final Logins logins = new Logins();
     private final ApplicationSetup application = new ApplicationSetup(this);
     private final Leaderships leaderships = new Leaderships();
     private volatile Optional<RunNotes> notes = Optional.empty();
@@ -84,6 +85,30 @@ abstract class DescribedNodes implements Deployment {
 
     Leaderships leaderships() {
         return leaderships;
+    }
+
+    @Override
+    public boolean becomesUsable() {
+        return RequestSession.current().map(session -> session.start(Deployment.super::becomesUsable))
+                .orElseGet(Deployment.super::becomesUsable);
+    }
+
+    /** Sends one of the setup steps. */
+    void repeat(SetUpStep step) throws InterruptedException {
+        setUp.ask(step, "setup failed at " + system.spots().at("setup[" + (step.indexIn(system.setUp()) + 1) + "]"),
+                () -> true);
+    }
+
+    /** Runs the setup and checks the requests, on the nodes that another deployment has started. */
+    void tryRequests(SystemDescriptor running) throws InterruptedException {
+        for (SetUpStep step : system.setUp()) {
+            repeat(step);
+        }
+        checkRequests();
+    }
+
+    void checkRequests() throws InterruptedException {
+        new DescriptorProof(this, nodes.size()).requests();
     }
 
     @Override
@@ -213,6 +238,7 @@ abstract class DescribedNodes implements Deployment {
 
     @Override
     public void end() {
+        logins.end();
         application.cleanUp().ifPresent(problem -> {
             System.err.println("Warning: " + problem);
             notes.ifPresent(kept -> kept.tell("cleanup", system.name(), problem));

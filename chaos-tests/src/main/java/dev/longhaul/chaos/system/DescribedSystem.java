@@ -171,12 +171,24 @@ public record DescribedSystem(SystemDescriptor descriptor, List<String> images) 
     public Deployment deploy(Ground ground, NodeOptions options, Streams random) {
         ClusterNames names = names(ground, options, random);
         options.fill().ifPresent(fill -> names.expectFill(options.shortLog()));
+        return deploy(names);
+    }
+
+    DescribedNodes deploy(ClusterNames names) {
+        Optional<SSLContext> trust = descriptor.compose().isPresent() ? Optional.empty() : certify(names);
+        DescribedNodes cluster = deployment(names, trust);
+        RequestSession.current().ifPresent(session -> session.attach(cluster, edited -> deployment(edited, trust)));
+        cluster.logins.start(cluster);
+        return cluster;
+    }
+
+    private DescribedNodes deployment(ClusterNames names, Optional<SSLContext> trust) {
         if (runsInPods()) {
             return new KubernetesDeployment(names);
         }
         return descriptor.compose().isPresent()
                 ? new ComposeDeployment(names)
-                : new DescribedDeployment(names, images, certify(names));
+                : new DescribedDeployment(names, images, trust);
     }
 
     @Override

@@ -30,7 +30,7 @@ final class DescriptorProof {
     DescriptorProof(DescribedNodes cluster, int size, long staysWrong) {
         this.cluster = cluster;
         Blame blame = new Blame(cluster.system(), cluster.setUp::shown, cluster::named);
-        boolean installed = cluster.life(0).isEmpty();
+        boolean installed = cluster instanceof InstalledNodes;
         boolean looked = cluster.stay().isEmpty() && cluster.system().tellsWhoLeads();
         isLed = !cluster.system().roles().leaderless();
         preflight = new Preflight(blame, new Needed(isLed && (installed || looked), isLed && installed), size,
@@ -41,7 +41,9 @@ final class DescriptorProof {
     private Heard hear(int node, Call call, Duration within) throws IOException, InterruptedException {
         Dialect dialect = cluster.dialect();
         HttpAsked asked = dialect.request(call);
-        HttpAnswer answer = cluster.send(node, asked, within);
+        HttpAnswer answer = SetupTrace.check(cluster.names,
+                Dialect.kind(call).text() + " at " + cluster.names.label(node),
+                asked, () -> cluster.send(node, asked, within));
         return new Heard(node, call, cluster.shown(asked), answer,
                 dialect.answer(call, node, answer.status(), answer.body()), dialect.meaning(call, answer));
     }
@@ -56,6 +58,11 @@ final class DescriptorProof {
                 recognition.awaitFirst(() -> preflight.leaders(within));
             }
         });
+    }
+
+    /** Checks only the clients' requests, on a cluster that has been running for a while. */
+    void requests() throws InterruptedException {
+        preflight.run(2 * STAYS_WRONG);
     }
 
     /** When a fault is over: whether a leader that has changed was read as one. A system that has none is no matter of its descriptor. */

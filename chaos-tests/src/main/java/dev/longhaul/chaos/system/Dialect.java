@@ -144,6 +144,7 @@ public final class Dialect {
 
     private Map<String, String> values(Call call) {
         Map<String, String> known = new HashMap<>(values);
+        named.ifPresent(setup -> known.putAll(setup.renewed()));
         if (call instanceof Call.Named one) {
             known.putAll(one.values());
         } else if (call instanceof Call.Write write) {

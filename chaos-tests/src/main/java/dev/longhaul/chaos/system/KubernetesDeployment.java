@@ -55,6 +55,12 @@ final class KubernetesDeployment extends ProjectDeployment implements RunningPla
     }
 
     @Override
+    void checkRequests() throws InterruptedException {
+        awaitSecrets(any -> true, SECRET_TIMEOUT.toNanos(), "cannot send its requests", this::allRun);
+        super.checkRequests();
+    }
+
+    @Override
     boolean allRun() {
         platform.stuck().ifPresent(why -> failed(shown(why), null));
         return super.allRun();
@@ -78,7 +84,7 @@ final class KubernetesDeployment extends ProjectDeployment implements RunningPla
         for (String name : file.values().keySet()) {
             for (; needed.test(ClusterNames.SECRET + name) && platform.secret(name).isEmpty(); Thread
                     .sleep(POLL_MILLIS)) {
-                if (!goesOn.getAsBoolean() || System.nanoTime() - begun > timeout) {
+                if (!goesOn.getAsBoolean() || System.nanoTime() - begun > timeout || names.givesUp(begun, 0)) {
                     throw new SystemFailure(system.name() + " " + trouble + ": the cluster has no Secret for ${secret."
                             + name + "}. Check the Secret's name and key.");
                 }

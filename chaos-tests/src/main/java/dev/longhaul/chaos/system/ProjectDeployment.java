@@ -240,9 +240,14 @@ abstract class ProjectDeployment extends DescribedNodes {
     Optional<Boolean> claimsLeadership(Endpoint target) throws InterruptedException {
         Poll poll = system.roles().polls().get(0);
         Map<String, String> values = variables(target);
+        if (!poll.ask().names().allMatch(values::containsKey)) {
+            // The setup has failed before it could keep a secret.
+            return Optional.empty();
+        }
+        HttpAsked asked = poll.ask().with(values);
         try {
-            return Optional.of(poll.when()
-                    .holds(send(target, poll.ask().with(values), Duration.ofSeconds(1)), values));
+            return Optional.of(poll.when().holds(SetupTrace.check(names, "leader at " + label(target), asked,
+                    () -> send(target, asked, Duration.ofSeconds(1))), values));
         } catch (IOException silent) {
             return Optional.empty();
         }
@@ -250,6 +255,27 @@ abstract class ProjectDeployment extends DescribedNodes {
 
     void runSteps() throws InterruptedException {
         run(step -> true, "setup failed", this::allRun);
+        names.trace().ifPresent(SetupTrace::begin);
+        // A draft's pods may never become ready, so this cannot wait for the proof.
+        List.of("write", "read").forEach(request -> ComposeProof.require(system, request));
+    }
+
+    /** A fault may be active, so this does not wait for a service that is down. */
+    @Override
+    void repeat(SetUpStep step) throws InterruptedException {
+        int index = step.indexIn(system.setUp());
+        Predicate<Endpoint> runs = target -> target.isPod() || project.state(target.node()) != State.STOPPED;
+        List<Endpoint> targets = file.steps().get(index).stream()
+                .filter(runs.or(any -> step.at() == SetUpStep.At.EACH)).toList();
+        if (targets.isEmpty()) {
+            throw new SystemFailure(place("setup failed", index) + ": none of the step's services is running");
+        }
+        ask(step, targets, place("setup failed", index), () -> targets.stream().allMatch(runs));
+    }
+
+    @Override
+    void checkRequests() throws InterruptedException {
+        new ComposeProof(this, file, project).tryEdited();
     }
 
     /** Whether no service has failed so far. */

@@ -32,6 +32,10 @@ final class Redaction {
     private static final Pattern WORD = Pattern.compile("[A-Za-z]?[a-z]{0,11}");
     private static final Pattern LONG_WORD = Pattern.compile("[\\w+/-]{20,}=*");
 
+    /** What the initial checks write. Users need to see where a response has it. */
+    private static final Pattern TEST_VALUE = Pattern
+            .compile("longhaul-\\p{XDigit}{8}(\\.v\\d+|-\\d+|-unwritten|-rehearsal[a-z-]*)");
+
     private final List<String> forms;
 
     Redaction(Collection<String> secrets) {
@@ -87,7 +91,15 @@ final class Redaction {
                 .filter(value -> !isWord(value) && !value.contains(Masking.HIDDEN) && !value.matches("null\\W.*")))
                 .toList();
         return LONG_WORD.matcher(Masking.apply(shown, all)).replaceAll(
-                word -> isDistinctive(word.group()) ? Masking.HIDDEN : Matcher.quoteReplacement(word.group()));
+                word -> isDistinctive(word.group()) && !TEST_VALUE.matcher(word.group()).matches()
+                        ? Masking.HIDDEN
+                        : Matcher.quoteReplacement(word.group()));
+    }
+
+    /** Hides every string of a JSON document, and any other text as a whole. */
+    String structure(String text) {
+        JsonNode document = HttpAnswer.of(0, text).json();
+        return document.isContainerNode() ? quote(masked(document, "secret/").toString()) : Masking.HIDDEN;
     }
 
     private static JsonNode masked(JsonNode value, String path) {
@@ -98,8 +110,9 @@ final class Redaction {
             for (int i = 0; i < array.size(); i++) {
                 array.set(i, masked(array.get(i), path));
             }
-        } else if (value.isTextual() && !value.asText().isEmpty() && (SECRET_KEY.matcher(path).find()
-                || PAYLOADS.contains(path.replaceFirst("(?s)/.*", "")) && !isWord(value.asText()))) {
+        } else if (value.isTextual() && !value.asText().isEmpty() && !TEST_VALUE.matcher(value.asText()).matches()
+                && (SECRET_KEY.matcher(path).find()
+                        || PAYLOADS.contains(path.replaceFirst("(?s)/.*", "")) && !isWord(value.asText()))) {
             return TextNode.valueOf(Masking.HIDDEN);
         }
         return value;

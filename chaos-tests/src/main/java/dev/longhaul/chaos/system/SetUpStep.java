@@ -1,10 +1,12 @@
 package dev.longhaul.chaos.system;
 
 import com.fasterxml.jackson.core.JsonPointer;
+import dev.longhaul.regions.Fields;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 
 /**
  * A request that is made once, after the nodes of a new cluster have started, and again until it is answered as it should be.
@@ -33,10 +35,18 @@ public record SetUpStep(At at, boolean restart, boolean restored, Ask ask, Condi
         return places;
     }
 
+    /** Reads the key {@code every} of a step. */
+    static long interval(Fields step) {
+        if (step.has("every") && !step.has("keep")) {
+            throw step.error("every", "this key repeats a login, but the step keeps no value. Add 'keep'.");
+        }
+        return step.has("every") ? step.duration("every", 1_000_000_000, 86_400_000_000_000L) : 0;
+    }
+
     /** If a response ends this step, keeps its values. Released files may rely on a JSON field being optional. */
     boolean accept(HttpAnswer answer, Map<String, String> values, ClusterNames names) {
         boolean matches = until.holds(answer, values) && captures.values().stream()
-                .allMatch(capture -> capture.pointer().isPresent() || !capture.from(answer).isEmpty());
+                .allMatch(capture -> every == 0 && capture.pointer().isPresent() || !capture.from(answer).isEmpty());
         if (matches) {
             captures.forEach((name, capture) -> names.keep(name, capture.from(answer)));
         }
@@ -78,5 +88,10 @@ public record SetUpStep(At at, boolean restart, boolean restored, Ask ask, Condi
     /** Returns this step with at least so many nanoseconds. */
     SetUpStep withinAtLeast(long nanos) {
         return new SetUpStep(at, restart, restored, ask, until, Math.max(within, nanos), captures, every);
+    }
+
+    /** Returns the position of this very step, or -1. Equal steps may have different targets. */
+    int indexIn(List<SetUpStep> steps) {
+        return IntStream.range(0, steps.size()).filter(index -> steps.get(index) == this).findFirst().orElse(-1);
     }
 }

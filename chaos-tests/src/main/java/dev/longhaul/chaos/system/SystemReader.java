@@ -28,7 +28,7 @@ final class SystemReader {
             "secrets", "timeouts", "ready", "setup", NodeRoleSetup.KEY, "roles", "clients", "tokens", "steps",
             "transfer", "placement", Filling.KEY, Snapshots.KEY, "category", ApplicationForms.KEY, NamedProcedures.KEY);
     static final List<String> STEP = Stream.of(RequestForms.ASK, RequestForms.CONDITION,
-            List.of("at", "restart", "restored", "within", "keep")).flatMap(List::stream).toList();
+            List.of("at", "restart", "restored", "within", "keep", "every")).flatMap(List::stream).toList();
     private static final List<String> OPERATION = Stream.concat(RequestForms.ASK.stream(),
             Stream.of("reads", "shipped", "answers", "like")).toList();
     private static final List<String> KINDS = Stream.of(Kind.values()).map(Kind::text).toList();
@@ -118,6 +118,7 @@ final class SystemReader {
         if (system.roles().leaderless()) {
             refuseLeaders(system);
         }
+        refuseIntervals();
         if (fields.has("links")) {
             fields.word("links", List.of("packets"));
         }
@@ -125,6 +126,13 @@ final class SystemReader {
             fields.fields("clients", CLIENTS).word("keys", List.of("many"));
         }
         return system;
+    }
+
+    private void refuseIntervals() {
+        spots.places().keySet().stream().filter(path -> path.matches("(ready|(tokens|transfer)\\.\\w+"
+                + "|nodeRoles\\.\\w+\\.(ready|join\\[\\d+]))\\.every")).findFirst().ifPresent(path -> {
+                    throw new ProfileException(spots.at(path) + ": only steps under 'setup' repeat. Remove this key.");
+                });
     }
 
     /** Where nobody ever leads nothing can be asked of a leader. */
@@ -239,7 +247,7 @@ final class SystemReader {
         long within = Forms.within(step);
         return new SetUpStep(at, Forms.yes(step, "restart"), Forms.yes(step, "restored"),
                 RequestForms.step(step, known),
-                RequestForms.condition(step, GOOD, known), within, Capture.all(step), 0);
+                RequestForms.condition(step, GOOD, known), within, Capture.all(step), SetUpStep.interval(step));
     }
 
     private Map<Kind, Operation> operations() {

@@ -66,6 +66,38 @@ class UpAcceptance {
         }
     }
 
+    @Test
+    void aDraftIsFinishedWhileItsClusterRuns(@TempDir Path folder) throws Exception {
+        Path example = Path.of("src/test/resources/compose/curl").toAbsolutePath();
+        String finished = Files.readString(example.resolve("longhaul.yaml"))
+                .replace("compose.yaml", example.resolve("compose.yaml").toString())
+                .replace("longhaul/openbao:2.7.2", Containers.system("openbao").images().get(0));
+        Path file = Files.writeString(folder.resolve("longhaul.yaml"), finished.split("setup:")[0]);
+        Process up = longhaul("up", file.toString()).start();
+        try (BufferedReader log = up.inputReader()) {
+            awaitLine(log, "its requests do not work yet");
+            assertThat(run(2, "", "fault", "kill", "bao")).contains("restart 'longhaul up'");
+            assertThat(tried(2, file, finished.replace("/root_token", "/token")))
+                    .contains("found nothing for ${secret.ROOT}", "\"root_token\":\"(secret)\"", "< 403");
+            assertThat(tried(2, file, finished.split("read:")[0])).contains("write at bao", "Add 'read'");
+            assertThat(tried(2, file, finished.replace("/data/v", "/v"))).contains("Use 'value: /data/v'");
+            assertThat(tried(2, file, finished.replace("at: bao:8200", "at: bao:8201"))).contains("Restart");
+            assertThat(tried(0, file, finished)).contains("setup[1] at bao: done earlier", "leader at bao")
+                    .doesNotContain(exec(0, "us-east-1", "echo $LONGHAUL_SECRET_TOKEN").strip());
+        } finally {
+            up.destroy();
+            up.waitFor();
+        }
+        // These checks outlast the first token.
+        assertThat(tried(0, file, finished)).contains("> POST /v1/sys/init", "All checks passed");
+    }
+
+    private String tried(int exitCode, Path file, String text) throws Exception {
+        String output = run(exitCode, "", "systems", "--try", Files.writeString(file, text).toString());
+        System.out.println(output);
+        return output;
+    }
+
     private void partitionAndKill(BufferedReader log) throws Exception {
         run(0, "", "fault", "partition", "us-east-1");
         exec(124, "eu-west-1", PING);

@@ -15,6 +15,7 @@ import java.util.Map;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.LinkedBlockingQueue;
+import java.util.function.BiFunction;
 import java.util.function.Consumer;
 
 /** A small store on loopback with a leader that the test chooses: its answers, and the logs of its three nodes. */
@@ -39,6 +40,18 @@ final class MadeUpStore implements Ground, AutoCloseable {
             logs.add(new LinkedBlockingQueue<>());
         }
         elect(0);
+    }
+
+    /** Replaces the store with a function from a request and its body to a response such as "200 text". */
+    void answerWith(BiFunction<HttpExchange, String, String> product) {
+        for (HttpServer server : servers) {
+            server.removeContext("/");
+            server.createContext("/", exchange -> {
+                String body = new String(exchange.getRequestBody().readAllBytes(), StandardCharsets.UTF_8);
+                String[] response = product.apply(exchange, body).split(" ", 2);
+                send(exchange, Integer.parseInt(response[0]), response[1]);
+            });
+        }
     }
 
     /** The node leads from now on, in a new term. */

@@ -140,9 +140,8 @@ public final class RealCluster extends RealTimeCluster {
             up = startAll(nodes);
         }
         long deadline = now() + START_WITHIN + deployment.startsWithin();
-        if (up) {
-            deployment.setUp();
-            deployment.rehearse();
+        if (up && !deployment.becomesUsable()) {
+            return;
         }
         if (!up || !nodes.stream().allMatch(node -> node.awaitSettled(deadline))) {
             List<Integer> down = IntStream.range(0, nodes.size()).filter(node -> !view().node(node).up()).boxed()

@@ -75,7 +75,7 @@ public record ControlDirectory(Path path) {
     }
 
     /** Lists the clusters that are up, and deletes the sockets on which nobody listens. */
-    private List<String> running() throws IOException {
+    List<String> running() throws IOException {
         if (!Files.exists(path, LinkOption.NOFOLLOW_LINKS)) {
             return List.of();
         }

@@ -38,7 +38,7 @@ public final class ControlSocket implements Closeable {
     /** Claims the name, and asks clients to wait until {@link #serve} is called. */
     ControlSocket(ControlDirectory directory, String name) throws IOException {
         Path path = directory.claim(name);
-        handler = request -> Reply.of(Reply.INVALID, name + " is still starting. Try again when it is up.");
+        handler = request -> starting(name);
         server = ServerSocketChannel.open(StandardProtocolFamily.UNIX).bind(UnixDomainSocketAddress.of(path));
         remover = new ProcessBuilder("sh", "-c", REMOVER, "longhaul-socket", path.toString())
                 .redirectOutput(ProcessBuilder.Redirect.DISCARD).redirectError(ProcessBuilder.Redirect.DISCARD).start();
@@ -90,6 +90,10 @@ public final class ControlSocket implements Closeable {
         } catch (RuntimeException failed) {
             return Reply.of(Reply.HARNESS_FAILED, String.valueOf(failed.getMessage()));
         }
+    }
+
+    static Reply starting(String name) {
+        return Reply.of(Reply.INVALID, name + " is still starting. Try again when it is up.");
     }
 
     static Reply malformed() {

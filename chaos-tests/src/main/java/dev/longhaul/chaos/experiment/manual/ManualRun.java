@@ -46,13 +46,15 @@ public final class ManualRun {
     private final World world;
     private final NodeTable nodes;
     private final Optional<String> name;
+    private final LiveTry tries;
     private final PrintStream out;
 
     /**
      * @param config one system, in one topology with clients, on packet links
      * @param name the value of {@code --name}
      */
-    public ManualRun(RunConfig config, Optional<String> name, PrintStream out) {
+    public ManualRun(RunConfig config, Optional<String> name, LiveTry tries, PrintStream out) {
+        this.tries = tries;
         this.config = config;
         this.name = name;
         this.out = out;
@@ -67,6 +69,9 @@ public final class ManualRun {
         try (ControlSocket socket = new ControlSocket(ControlDirectory.ofUser(), label);
                 Backend backend = Backend.open(config.backend(), config.images())) {
             Runtime.getRuntime().addShutdownHook(new Thread(backend::close, "longhaul-interrupted"));
+            socket.serve(request -> request.get(0).equals(LiveTry.COMMAND)
+                    ? tries.handle(request, label)
+                    : ControlSocket.starting(label));
             system.warnings().forEach(Warnings::add);
             out.println("Starting " + label + " in topology " + config.worlds().get(0).name() + " ...");
             Cell cell = new Cell(world.name(), system.name(), system.timeouts().get(0), config.protection());
@@ -76,6 +81,7 @@ public final class ManualRun {
     }
 
     private void serve(Cluster cluster, ControlSocket socket, String label) throws IOException {
+        Optional<String> problem = tries.problem();
         Engine engine = Engine.find();
         List<ClientPod> pods = IntStream.range(0, world.clients().size())
                 .mapToObj(client -> new ClientPod(engine, cluster.clientContainer(client).orElseThrow())).toList();
@@ -87,6 +93,13 @@ public final class ManualRun {
         try (exits) {
             ClusterView view = cluster.view();
             socket.serve(request -> {
+                if (request.get(0).equals(LiveTry.COMMAND)) {
+                    return tries.handle(request, label);
+                }
+                if (request.get(0).equals(ControlSocket.FAULT) && problem.isPresent()) {
+                    return Reply.of(Reply.INVALID, "faults need a cluster that started with working requests. Correct"
+                            + " the file, and restart 'longhaul up'.");
+                }
                 if (request.get(0).equals(ControlSocket.FAULT)) {
                     return faults.handle(request.subList(1, request.size()));
                 }
@@ -95,7 +108,9 @@ public final class ManualRun {
                         : ControlSocket.malformed();
             });
             out.println("\n" + String.join("\n\n", nodes.states(view), nodes.roundTrips(), nodes.addresses(cluster),
-                    examples(cluster, access, pods.get(0)), label + " is up. Press Ctrl-C to remove it."));
+                    problem.orElseGet(() -> examples(cluster, access, pods.get(0))),
+                    label + (problem.isEmpty() ? " is up." : " is running, but its requests do not work yet.")
+                            + " Press Ctrl-C to remove it."));
             watch(cluster, view);
         }
     }
