@@ -2,6 +2,7 @@ package dev.longhaul.chaos.system;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.awaitility.Awaitility.await;
 
 import com.sun.net.httpserver.HttpExchange;
 import dev.longhaul.chaos.workload.Transport.Call;
@@ -13,8 +14,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.FutureTask;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -97,6 +100,24 @@ class RequestSessionTest {
                     .contains("safe.yaml:4:1: processes", "Restart 'longhaul up'");
             assertThat(session.retry(file(SYSTEM.replace("-X POST", "-F a")), shown::add)).get().asString()
                     .contains("safe.yaml:7:", "option -F");
+        }
+    }
+
+    @Test
+    @Tag("long")
+    void anEditEndsASetupThatKeepsFailing() throws Exception {
+        try (RequestSession session = RequestSession.editable()) {
+            deploy(SYSTEM.replace("/login,", "/logon, within: 10 min,"));
+            SetupTrace start = cluster.names.trace().orElseThrow();
+            FutureTask<Optional<String>> edit = new FutureTask<>(() -> {
+                await().until(start::hasBegun);
+                return session.retry(file(SYSTEM), shown::add);
+            });
+            new Thread(edit).start();
+
+            assertThat(cluster.becomesUsable()).isFalse();
+            assertThat(edit.get()).isEmpty();
+            assertThat(inits).hasValue(1);
         }
     }
 
