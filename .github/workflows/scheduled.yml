@@ -21,8 +21,9 @@ jobs:
       max-parallel: 4
       matrix:
         # Not run here:
-        #   need root on Debian: user, workflow, decision, headline, mongodb, spark, client, vm, podman4, podman5
-        #   need dedicated cores: costs, processes, lease, recording, tolerance, advice, sysctls, router, latency, routing, macos
+        #   need root on Debian: user, workflow, mongodb, spark, vm, podman4, podman5
+        #   need dedicated cores: processes, router, routing, macos
+        #   measurements: decision, costs, headline, lease, recording, tolerance, advice, sysctls, latency, application, remedies, client
         #   covered by verify.yml: jdk
         part:
           - long
@@ -37,8 +38,6 @@ jobs:
           - kubernetes
           - roles
           - proxy
-          - application
-          - remedies
           - maintenance
           - refresh
           - disks

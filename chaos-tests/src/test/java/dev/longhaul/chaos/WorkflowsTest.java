@@ -31,4 +31,11 @@ class WorkflowsTest {
                 .contains(ImageNames.TOXIPROXY, SystemFiles.load("valkey").processes().get(0).images().get(0))
                 .isSubsetOf(find("^  \\S+ +longhaul/\\S+ +(.+)$", "chaos-tests/images/build"));
     }
+
+    /** The script takes the members of its groups from that comment. */
+    @Test
+    void theUsageCommentListsEveryPartOnce() throws IOException {
+        assertThat(find("^#   (\\w+) ", ".ci/full"))
+                .containsExactlyInAnyOrderElementsOf(find("^part_(\\w+)\\(", ".ci/full"));
+    }
 }
