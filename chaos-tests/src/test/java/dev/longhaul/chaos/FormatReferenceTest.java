@@ -70,12 +70,13 @@ class FormatReferenceTest {
                 These keys name the figures in [metrics.json](formats/metrics.md), [summary.csv](formats/summary.md) and
                 [comparison.json](formats/comparison.md). `summary.csv` gives times in milliseconds.
 
-                | Key | Label | Unit | Definition |
-                | --- | --- | --- | --- |
+                | Key | Label | Unit | Definition | Headline |
+                | --- | --- | --- | --- | --- |
                 """);
         for (Figure figure : Figures.all()) {
             page.append("| `" + figure.key() + "` | " + figure.label() + " | "
-                    + figure.unit().name().toLowerCase(Locale.ROOT) + " | " + figure.definition() + " |\n");
+                    + figure.unit().name().toLowerCase(Locale.ROOT) + " | " + figure.definition()
+                    + (Figures.isHeadline(figure) ? " | yes |\n" : " | |\n"));
         }
         check("figures.md", page + "\n", "`Figures.java`");
     }

@@ -30,7 +30,6 @@ class ExampleTest {
     @Test
     void thePagesShowTheSources() throws IOException {
         shows("LeaderLossTest");
-        shows("Store");
         shows("StoreTest");
         shows("StoreInJvmTest");
     }

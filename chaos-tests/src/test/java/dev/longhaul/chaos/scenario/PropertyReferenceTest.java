@@ -40,6 +40,12 @@ class PropertyReferenceTest {
                     + (List.of("none", "random", "automatic").contains(shown) ? shown : "`" + shown + "`") + " | "
                     + setting.markdown() + " |\n");
         }
-        return text.toString();
+        return text + pooling();
+    }
+
+    private static String pooling() {
+        return Settings.all().stream().filter(setting -> Settings.pooling(setting) == Pooling.SEPARATE)
+                .map(setting -> "`-D" + setting.spellings().get(0) + "`").collect(Collectors.joining(", ",
+                        "\n### Pooling\n\n`-Dadd` reports trials separately if they differ in any of ", ".\n"));
     }
 }

@@ -144,6 +144,11 @@ public final class Figures {
         return List.copyOf(ALL);
     }
 
+    /** Returns whether the summary tables show a figure. */
+    public static boolean isHeadline(Figure figure) {
+        return HEADLINE.contains(figure);
+    }
+
     /**
      * Returns the columns of a summary table: the headline figures that some row has, each for its first fault.
      *
