@@ -176,7 +176,8 @@ final class Installer {
 
     /** In a cluster, a chart may have other objects than predicted. No pod should be down during an image's copy. */
     private void preview(Release release, boolean upgrade) {
-        Manifests objects = new Manifests(new Helm(release).preview(cluster, upgrade), "");
+        Manifests objects = new Manifests(new Helm(release).preview(cluster, upgrade), "",
+                upgrade ? "upgrade" : "install");
         objects.secrets().forEach(listener::secret);
         list(objects);
         objects.images().forEach(image -> supplies.copy(image, plan.workers()));

@@ -27,6 +27,8 @@ final class KubernetesCluster implements RunningPlatform {
     private static final Duration START_TIMEOUT = Duration.ofMinutes(10);
     private static final long POLL_MILLIS = 200;
     private static final int EVENTS_SHOWN = 5;
+    /** These occur until Longhaul has provided an image or a volume. */
+    private static final String EXPECTED_EVENT = ".*(ErrImageNeverPull|ProvisioningFailed|unbound immediate).*";
     /** What kind recommends for clusters with several nodes. */
     private static final int INOTIFY_INSTANCES = 512;
 
@@ -309,11 +311,10 @@ final class KubernetesCluster implements RunningPlatform {
             events = access
                     .kubectl("", "get", "events", "--request-timeout=10s", "--sort-by=.metadata.creationTimestamp",
                             "--all-namespaces",
-                            "--field-selector=type=Warning,involvedObject.kind!=Node,reason!=ErrImageNeverPull,"
-                                    + "metadata.namespace" + (installed ? "!=" : "=") + "kube-system",
+                            "--field-selector=type=Warning,involvedObject.kind!=Node,metadata.namespace" + (installed ? "!=" : "=") + "kube-system",
                             "--no-headers",
                             "--output=custom-columns=:.involvedObject.name,:.reason,:.message")
-                    .lines().toList();
+                    .lines().filter(line -> !line.matches(EXPECTED_EVENT)).toList();
         } catch (EngineException down) {
             events = List.of();
         }

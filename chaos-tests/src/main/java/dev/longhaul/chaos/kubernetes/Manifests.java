@@ -33,9 +33,13 @@ public final class Manifests {
 
     /** Drops tests and the hooks of other operations than an installation. */
     Manifests(List<JsonNode> documents, String namespace) {
+        this(documents, namespace, "install");
+    }
+
+    Manifests(List<JsonNode> documents, String namespace, String operation) {
         this.namespace = namespace;
         objects = documents.stream().flatMap(Manifests::flatten).filter(one -> one.has("kind"))
-                .filter(one -> hook(one).isEmpty() || hook(one).contains("-install")).toList();
+                .filter(one -> hook(one).isEmpty() || hook(one).contains("-" + operation)).toList();
         if (replicas() > MAX_REPLICAS) {
             throw new EngineException("the release has more than " + MAX_REPLICAS + " pods. Lower its replicas");
         }

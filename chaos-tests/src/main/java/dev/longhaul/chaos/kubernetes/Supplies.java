@@ -5,6 +5,7 @@ import static dev.longhaul.chaos.kubernetes.Documents.name;
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.longhaul.chaos.engine.EngineException;
 import dev.longhaul.chaos.engine.Images;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -17,6 +18,7 @@ import java.util.function.Consumer;
 /** Stands in for a registry and a cloud: provides the images and volumes that pods ask for, whoever created them. */
 final class Supplies {
     private static final long POLL_MILLIS = 300;
+    private static final Duration RETRY = Duration.ofSeconds(5);
     private static final String DEFAULT_CLASS = "longhaul";
     private static final String STORAGE_CLASS = """
             apiVersion: storage.k8s.io/v1
@@ -47,6 +49,7 @@ final class Supplies {
     private final Consumer<String> impossible;
     private final Map<String, Images.Image> images = new ConcurrentSkipListMap<>();
     private final Set<String> done = ConcurrentHashMap.newKeySet();
+    private final Map<String, Long> retries = new ConcurrentHashMap<>();
     private final Map<String, String> failures = new ConcurrentSkipListMap<>();
 
     /** @param impossible learns of a request that Longhaul can never meet */
@@ -84,15 +87,17 @@ final class Supplies {
         });
     }
 
-    /** A task that fails is repeated in the next round, because a fault may have taken its node down. */
+    /** A task that fails is repeated later, because a fault may have taken its node down. */
     private void once(String task, Runnable work) {
         try {
-            if (!done.contains(task)) {
+            long now = System.nanoTime();
+            if (!done.contains(task) && now - retries.getOrDefault(task, now) >= 0) {
                 work.run();
                 done.add(task);
                 failures.remove(task);
             }
         } catch (EngineException failed) {
+            retries.put(task, System.nanoTime() + RETRY.toNanos());
             failures.put(task, "Longhaul could not " + task + ": " + failed.getMessage());
         }
     }
