@@ -53,6 +53,9 @@ class CrashLoopIT {
         Analysis analysis = run(PROJECTS.resolve("crash-loop/scenario.yaml"));
         Run run = analysis.run();
         long returned = run.faults().get(0).healBegun();
+        assertThat(run.steps()).singleElement().matches(step -> step.needed()
+                && step.step().equals("unseal unsealer after its restart")
+                && step.trial().equals(run.trials().get(0).trial()));
         for (int server : List.of(2, 3)) {
             assertThat(events(run, Exited.class, server)).isNotEmpty()
                     .allMatch(exit -> exit.status().equals("status 1") && exit.error().matches("(?i).*seal.*"));
