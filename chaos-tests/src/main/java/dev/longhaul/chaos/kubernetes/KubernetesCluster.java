@@ -311,7 +311,8 @@ final class KubernetesCluster implements RunningPlatform {
             events = access
                     .kubectl("", "get", "events", "--request-timeout=10s", "--sort-by=.metadata.creationTimestamp",
                             "--all-namespaces",
-                            "--field-selector=type=Warning,involvedObject.kind!=Node,metadata.namespace" + (installed ? "!=" : "=") + "kube-system",
+                            "--field-selector=type=Warning,involvedObject.kind!=Node,metadata.namespace"
+                                    + (installed ? "!=" : "=") + "kube-system",
                             "--no-headers",
                             "--output=custom-columns=:.involvedObject.name,:.reason,:.message")
                     .lines().filter(line -> !line.matches(EXPECTED_EVENT)).toList();

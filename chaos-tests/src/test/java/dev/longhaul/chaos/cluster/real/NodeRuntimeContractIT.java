@@ -146,6 +146,8 @@ class NodeRuntimeContractIT {
     /** On a platform, nothing responds until the system's deployment has installed it. */
     private void install(SystemUnderTest system) {
         if (runtime.project().flatMap(RunningProject::platform).isPresent()) {
+            // The workers cannot join before the router has links.
+            runtime.network().connect(LinkId.nodes(0, 1), peerPort);
             Deployment deployment = system.deploy(new ClusterGround(2, runtime, null),
                     new NodeOptions(((DescribedSystem) system).usual().orElseThrow(), "all"), new Streams(1));
             deployment.setUp();
