@@ -18,7 +18,7 @@ import org.junit.jupiter.api.Timeout;
 /** Operator steps on a real etcd. */
 @Tag("long")
 @Timeout(value = 4, unit = TimeUnit.MINUTES)
-@LonghaulCluster(system = "etcd", topology = "three-az")
+@LonghaulCluster(system = "etcd", topology = "three-az", links = "packets")
 class ProcedureIT {
 
     @BeforeAll

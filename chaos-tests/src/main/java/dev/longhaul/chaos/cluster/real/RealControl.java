@@ -85,7 +85,8 @@ record RealControl(RealCluster cluster, Journal journal, Deployment deployment,
     @Override
     public void requireReplaceable() {
         if (!cluster.runtime().network().carriesAllPorts()) {
-            throw new ClusterFailure("'replace' needs packet links. Use -Dlinks=packets");
+            throw new ClusterFailure(
+                    "'replace' needs packet links. Use -Dlinks=packets, or links = \"packets\" in JUnit");
         }
     }
 
