@@ -34,6 +34,10 @@
     <checkstyle.skip>${skipUnitTests}</checkstyle.skip>
     <!-- Tags of tests that are left out; see the profile "short". Only .ci/full runs the tag "acceptance". -->
     <leftOut>acceptance</leftOut>
+    <!-- The profiles that measure skip the style checks, which take minutes in a new clone. -->
+    <skipStyleChecks>false</skipStyleChecks>
+    <checkstyle.skip>${skipStyleChecks}</checkstyle.skip>
+    <formatter.skip>${skipStyleChecks}</formatter.skip>
     <!-- How many JVMs run unit tests at once: one where they measure time. -->
     <unitTestForks>1</unitTestForks>
     <!-- And integration tests: two where they only wait for processes of their own. -->
@@ -445,6 +449,7 @@
       <!-- The main job: real clusters over emulated regions; its report is in results/runs. -->
       <id>cross-region</id>
       <properties>
+        <skipStyleChecks>true</skipStyleChecks>
         <skipUnitTests>true</skipUnitTests>
       </properties>
     </profile>
@@ -452,6 +457,7 @@
       <!-- Several systems over emulated regions; the page that helps to choose one is in results/runs. -->
       <id>decision</id>
       <properties>
+        <skipStyleChecks>true</skipStyleChecks>
         <skipUnitTests>true</skipUnitTests>
       </properties>
     </profile>
@@ -459,6 +465,7 @@
       <!-- Schedules of faults, one after the other, for as long as -Dfor says; its report is in results/runs. -->
       <id>chaos</id>
       <properties>
+        <skipStyleChecks>true</skipStyleChecks>
         <skipUnitTests>true</skipUnitTests>
       </properties>
     </profile>
@@ -466,6 +473,7 @@
       <!-- A grid of cells in virtual time: -Dsweep=FILE.yaml; its page is in results/sweeps. -->
       <id>sweep</id>
       <properties>
+        <skipStyleChecks>true</skipStyleChecks>
         <skipUnitTests>true</skipUnitTests>
       </properties>
     </profile>
@@ -473,6 +481,7 @@
       <!-- Round trips between regions, a picture for each system; its page is in results/distance. -->
       <id>distance</id>
       <properties>
+        <skipStyleChecks>true</skipStyleChecks>
         <skipUnitTests>true</skipUnitTests>
       </properties>
     </profile>

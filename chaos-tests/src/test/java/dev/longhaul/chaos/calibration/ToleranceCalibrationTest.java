@@ -28,7 +28,7 @@ import org.junit.jupiter.params.provider.CsvSource;
  * more seeds.
  */
 class ToleranceCalibrationTest {
-    private static final int SEEDS = Integer.getInteger("calibration.cases", 2);
+    private static final int SEEDS = Integer.getInteger("calibration.searches", 2);
     private static final long SECOND = Plant.SECOND;
     private static final long FAILOVER = 6 * SECOND;
 
