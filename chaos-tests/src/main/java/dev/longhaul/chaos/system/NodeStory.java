@@ -53,6 +53,10 @@ final class NodeStory {
                 leaderships.won(node, newTerm);
             } else if (leader == node) {
                 follows(Sign.NOBODY, newTerm, at);
+            } else if (role == Role.Follower && sign.leader().isEmpty() && newTerm > leaderTerm
+                    && leaderships.term(leader).orElse(0) == newTerm) {
+                // etcd logs only a change of leader, so it says nothing when its leader has been elected again.
+                follows(leader, newTerm, at);
             }
         } else if (newTerm > term) {
             term = newTerm;

@@ -55,6 +55,19 @@ class NodeStoryTest {
     }
 
     @Test
+    void aFollowerThatEntersTheNextTermOfItsLeaderStillFollowsIt() {
+        NodeStory leader = story(1);
+        NodeStory follower = story(0);
+        leader.logged(role(Role.Leader, 4, 1), 10);
+        follower.polled(1, 20);
+        leader.logged(role(Role.Leader, 5, 1), 30);
+        follower.logged(role(Role.Follower, 5, 0), 40);
+        follower.logged(role(Role.Follower, 6, 0), 50);
+
+        assertEquals(new NodeStory.Present(false, 6, 1, 5), follower.present());
+    }
+
+    @Test
     void aPollThatNamesALeaderCountsInTheTermThatItsLogHas() {
         story(1).logged(role(Role.Leader, 4, 1), 10);
         events.clear();
