@@ -9,6 +9,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.LongSupplier;
 import java.util.stream.IntStream;
 
@@ -21,6 +22,8 @@ public final class Withdrawals implements AutoCloseable {
     /** A change is asked for once: a second request is told that there is nothing left to withdraw. Far from its database a leader takes 5 s and more. */
     private static final Duration CHANGED_WITHIN = Duration.ofSeconds(30);
     private static final long PAUSE_MILLIS = 50;
+    /** For a node that keeps refusing or failing. Only the last accepted use needs the finer resolution. */
+    private static final long SETTLED_PAUSE_MILLIS = 200;
 
     private record Place(Withdrawable thing, int node) {}
 
@@ -106,8 +109,8 @@ public final class Withdrawals implements AutoCloseable {
                 }
                 journal.publish(new Access(t, cluster, journal.trial(), named(place.thing()),
                         world.nodes().get(place.node()), place.node(), now.getAsLong(), answer));
-                latest.put(place, answer);
-                Thread.sleep(PAUSE_MILLIS);
+                boolean settled = latest.put(place, answer) == answer && answer != Answer.HONOURED;
+                Thread.sleep(settled ? SETTLED_PAUSE_MILLIS : PAUSE_MILLIS);
             }
         } catch (InterruptedException over) {
             // nobody wants to know any more
@@ -123,11 +126,14 @@ public final class Withdrawals implements AutoCloseable {
     public boolean withdraw(int leader, long deadline) {
         for (Withdrawable thing : things) {
             long t = now.getAsLong();
-            if (!acknowledged(deadline, () -> thing.withdraw(leader, named(thing), CHANGED_WITHIN))) {
+            AtomicInteger asked = new AtomicInteger(leader);
+            // A follower's partition can cost the leader its role, for example if it isolates a synchronous standby.
+            if (!acknowledged(deadline, () -> thing.withdraw(
+                    asked.updateAndGet(journal.view().recognisedLeader()::orElse), named(thing), CHANGED_WITHIN))) {
                 return false;
             }
-            journal.publish(new Access(t, cluster, journal.trial(), named(thing), world.nodes().get(leader), leader,
-                    now.getAsLong(), Answer.WITHDRAWN));
+            journal.publish(new Access(t, cluster, journal.trial(), named(thing), world.nodes().get(asked.get()),
+                    asked.get(), now.getAsLong(), Answer.WITHDRAWN));
         }
         return true;
     }
