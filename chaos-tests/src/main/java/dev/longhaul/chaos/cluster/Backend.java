@@ -19,6 +19,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.IntFunction;
+import java.util.function.Predicate;
 import org.apiguardian.api.API;
 
 /** Where the clusters of a run live, and what they share: the run's origin of time and their names. Opened once a run. */
@@ -126,6 +127,12 @@ public interface Backend extends AutoCloseable {
     @API(status = API.Status.INTERNAL)
     default Optional<RemoteEngine> remoteEngine() {
         return Optional.empty();
+    }
+
+    /** Returns a test of whether the container with an ID is no part of this run. */
+    @API(status = API.Status.INTERNAL)
+    default Predicate<String> foreignContainers() {
+        return id -> false;
     }
 
     /** Before its first cluster: where files of the run go that are not its lines. */

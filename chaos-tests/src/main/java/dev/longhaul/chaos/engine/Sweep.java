@@ -13,7 +13,7 @@ import java.util.function.Predicate;
 
 /** Removes all containers and networks of a run from the engine. As a command of its own it is what the janitor runs. */
 public final class Sweep {
-    private static final String PROJECT_LABEL = "com.docker.compose.project";
+    static final String PROJECT_LABEL = "com.docker.compose.project";
     private static final int ROUNDS = 5;
     private static final long PAUSE_MILLIS = 300;
 

@@ -12,6 +12,9 @@ import java.util.NavigableMap;
 import java.util.Set;
 import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.concurrent.locks.LockSupport;
+import java.util.function.Predicate;
+import java.util.regex.MatchResult;
+import java.util.regex.Pattern;
 
 /**
  * Adds up the time during which the host's CPUs were saturated, and other programs took a large share. Saturation
@@ -33,6 +36,11 @@ final class CpuStarvation implements AutoCloseable {
     /** At this nice value, a process gets a tenth of the CPU time of a normal one. */
     private static final int LOW_NICE = 10;
     private static final int SCHED_IDLE = 5;
+    /** A priority holds only within a session or cgroup. With more runnable threads per core, ours are waiting too. */
+    private static final int MAX_QUEUE = 3;
+    private static final Pattern RUNNABLE = Pattern.compile("procs_running (\\d+)");
+    private static final Pattern CORE = Pattern.compile("cpu\\d");
+    private static final Pattern CONTAINER_ID = Pattern.compile("\\p{XDigit}{64}");
     /** Processes are not read at one instant, so reused ids could form a cycle of parents. */
     private static final int MAX_ANCESTORS = 100;
 
@@ -72,6 +80,7 @@ final class CpuStarvation implements AutoCloseable {
     }
 
     private final Path proc;
+    private Predicate<String> foreignContainer = id -> false;
     private long sampled;
     private int fullSamples;
     private CpuTicks ticks = CpuTicks.ZERO;
@@ -84,6 +93,12 @@ final class CpuStarvation implements AutoCloseable {
 
     CpuStarvation(Path proc) {
         this.proc = proc;
+    }
+
+    /** Counts the containers whose IDs match as other programs. Call this method before the first sample. */
+    CpuStarvation knowing(Predicate<String> foreign) {
+        foreignContainer = foreign;
+        return this;
     }
 
     /** Takes a sample every second until {@link #close}. */
@@ -106,14 +121,17 @@ final class CpuStarvation implements AutoCloseable {
     /** Judges the time since the previous sample. Reading every process takes CPU time, so it waits for saturation. */
     void sample(long now) {
         try {
-            CpuTicks current = CpuTicks.parse(read("stat"));
+            String stat = read("stat");
+            CpuTicks current = CpuTicks.parse(stat);
+            boolean queued = hasLongQueue(stat);
             CpuTicks spent = current.since(ticks);
-            fullSamples = spent.busy() > FULL ? fullSamples + 1 : 0;
+            double busy = queued ? 1 - (double) spent.idle() / Math.max(1, spent.total()) : spent.busy();
+            fullSamples = busy > FULL ? fullSamples + 1 : 0;
             Map<Long, Task> running = spent.idle() < IDLE * spent.total() ? readTasks() : Map.of();
             if (!running.isEmpty() && !ticks.equals(CpuTicks.ZERO)) {
-                boolean starved = !tasks.isEmpty() && othersCompete(spent, running);
+                boolean starved = !tasks.isEmpty() && othersCompete(spent, running, queued);
                 Totals totals = totals(now);
-                history.put(now, new Totals(totals.saturated() + (spent.busy() > 1 - IDLE ? now - sampled : 0),
+                history.put(now, new Totals(totals.saturated() + (busy > 1 - IDLE ? now - sampled : 0),
                         totals.starved() + (starved ? now - sampled : 0),
                         totals.backlogged() + (fullSamples > BURST ? now - sampled : 0)));
             }
@@ -125,20 +143,36 @@ final class CpuStarvation implements AutoCloseable {
         sampled = now;
     }
 
-    private boolean othersCompete(CpuTicks spent, Map<Long, Task> running) throws IOException {
+    private static boolean hasLongQueue(String stat) {
+        return RUNNABLE.matcher(stat).results()
+                .anyMatch(found -> Long.parseLong(found.group(1)) > MAX_QUEUE * CORE.matcher(stat).results().count());
+    }
+
+    private boolean othersCompete(CpuTicks spent, Map<Long, Task> running, boolean queued) throws IOException {
         Task self = Task.parse(read("self/stat"));
         long spare = spent.idle();
         long others = spent.stolen();
         for (Task task : running.values()) {
             Task before = tasks.get(task.pid());
             long used = task.used() - (before != null && before.started() == task.started() ? before.used() : 0);
-            if (task.lowPriority()) {
+            if (task.lowPriority() && !queued) {
                 spare += used;
-            } else if (used > 0 && !mayBeOurs(task, self, running)) {
+            } else if (used > 0 && (isInForeignContainer(task) || !mayBeOurs(task, self, running))) {
                 others += used;
             }
         }
         return spare < SPARE * spent.total() && others > OTHERS * spent.total();
+    }
+
+    /** This JVM may itself run in a container of the engine. */
+    private boolean isInForeignContainer(Task task) {
+        try {
+            String own = read("self/cgroup");
+            return CONTAINER_ID.matcher(read(task.pid() + "/cgroup")).results().map(MatchResult::group)
+                    .anyMatch(id -> !own.contains(id) && foreignContainer.test(id));
+        } catch (IOException exited) {
+            return false;
+        }
     }
 
     /** The engine works for us too, and any process in a container may be a node if it is younger than this JVM. */

@@ -139,7 +139,7 @@ final class HostMonitor implements AutoCloseable {
         }
         Optional<RemoteEngine> remote = backend.remoteEngine();
         if (remote.isEmpty()) {
-            starvation.start();
+            starvation.knowing(backend.foreignContainers()).start();
             return ago -> starvation.totals(System.nanoTime() - ago);
         }
         EngineLoad load = new EngineLoad(plan.cells().stream()

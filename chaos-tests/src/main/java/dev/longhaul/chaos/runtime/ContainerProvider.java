@@ -1,5 +1,6 @@
 package dev.longhaul.chaos.runtime;
 
+import dev.longhaul.chaos.engine.ForeignContainers;
 import dev.longhaul.chaos.workload.HostLoad;
 import dev.longhaul.chaos.cluster.place.Layout;
 import dev.longhaul.chaos.engine.EngineException;
@@ -31,6 +32,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentSkipListSet;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.IntStream;
 import org.apiguardian.api.API;
@@ -47,6 +49,7 @@ public final class ContainerProvider implements RuntimeProvider {
     private final ContainerSetup setup;
     private final List<PodSet> idle = new CopyOnWriteArrayList<>();
     private final AtomicInteger creating = new AtomicInteger();
+    private final AtomicInteger created = new AtomicInteger();
     private final Set<String> killMethods = new ConcurrentSkipListSet<>();
     private final Map<String, Map<String, String>> kernels = new ConcurrentHashMap<>();
     private RunContext run;
@@ -138,6 +141,11 @@ public final class ContainerProvider implements RuntimeProvider {
                 : Optional.of(new RemoteEngine(setup.engine(), run.label(), image.name()));
     }
 
+    @Override
+    public Predicate<String> foreignContainers() {
+        return new ForeignContainers(setup.engine(), run.label());
+    }
+
     /** Records for {@link #facts()} how a node was started and how it can be killed. */
     void started(ContainerProcess process) {
         if (process.container.supervisor().isPresent()) {
@@ -212,7 +220,9 @@ public final class ContainerProvider implements RuntimeProvider {
         creating.incrementAndGet();
         try {
             PodSet pods = new PodSet(setup.engine(), setup.images(), run.label(), cluster, shape);
-            pods.open(shape.carriesPackets() && HostLoad.isShared()
+            // A trial that is waiting for a timeout leaves the CPUs idle, but an overload would discard it.
+            boolean othersMayRun = created.getAndIncrement() > idle.size();
+            pods.open(shape.carriesPackets() && (othersMayRun || HostLoad.isShared())
                     ? Optional.of(HostLoad::awaitRoom)
                     : Optional.empty());
             return pods;

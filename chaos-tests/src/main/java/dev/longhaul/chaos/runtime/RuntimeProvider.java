@@ -13,6 +13,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import org.apiguardian.api.API;
 
 /** Creates the {@link NodeRuntime} of each cluster of one run, and owns what those runtimes share. */
@@ -58,6 +59,11 @@ public interface RuntimeProvider extends AutoCloseable {
     /** The container engine, if the nodes run in a VM or on another machine. */
     default Optional<RemoteEngine> remoteEngine() {
         return Optional.empty();
+    }
+
+    /** Returns a test of whether the container with an ID is no part of this run. */
+    default Predicate<String> foreignContainers() {
+        return id -> false;
     }
 
     /** The {@link Network#description()} of clusters of built-in nodes, or of other systems. */

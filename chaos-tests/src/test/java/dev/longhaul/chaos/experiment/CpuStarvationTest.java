@@ -61,6 +61,31 @@ class CpuStarvationTest {
         assertThat(starvation.totals(Long.MAX_VALUE)).isEqualTo(new Totals(idle == 0 ? 2 : 0, starved, 0));
     }
 
+    @ParameterizedTest(name = "{0}")
+    @CsvSource(textBlock = """
+            # process 20,                                container, nice, runnable, starved
+            a container of this run,                     a,         0,    16,       0
+            a younger container of another run,          b,         0,    16,       2
+            the container of this JVM,                   c,         0,    16,       0
+            a low priority that yields,                  b,         19,   3,        0
+            a low priority in a group of its own,        b,         19,   16,       2
+            """)
+    void otherGroupsCompeteWithTheNodes(String name, String container, int nice, int runnable, long starved)
+            throws IOException {
+        write("self/stat", STAT.formatted(10, 1, 0, 0, 500, 0));
+        write("self/cgroup", "0::/docker/" + "c".repeat(64) + "\n");
+        write("20/status", "NSpid:\t20 1\n");
+        write("20/cgroup", "0::/system.slice/docker-" + container.repeat(64) + ".scope\n");
+        CpuStarvation starvation = new CpuStarvation(proc).knowing(id -> !id.equals("a".repeat(64)));
+        for (int second = 1; second <= 3; second++) {
+            write("stat", "cpu  %d 0 0 0 0 0 0 0\ncpu0\ncpu1\nprocs_running %d\n".formatted(200 * second, runnable));
+            write("20/stat", STAT.formatted(20, 1, 100 * second, nice, 900, 0));
+            starvation.sample(second);
+        }
+
+        assertThat(starvation.totals(Long.MAX_VALUE).starved()).isEqualTo(starved);
+    }
+
     @Test
     void onlyUninterruptedFullLoadCountsAsABacklog() throws IOException {
         write("self/stat", STAT.formatted(10, 1, 0, 0, 500, 0));

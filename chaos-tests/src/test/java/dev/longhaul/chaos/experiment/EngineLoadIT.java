@@ -6,6 +6,7 @@ import static org.awaitility.Awaitility.await;
 import com.github.dockerjava.api.DockerClient;
 import dev.longhaul.chaos.cluster.Containers;
 import dev.longhaul.chaos.engine.Engine;
+import dev.longhaul.chaos.engine.ForeignContainers;
 import dev.longhaul.chaos.engine.RemoteEngine;
 import dev.longhaul.chaos.runtime.ContainerSetup;
 import java.time.Duration;
@@ -33,6 +34,8 @@ class EngineLoadIT {
         try (EngineLoad load = new EngineLoad(true)) {
             load.start(new RemoteEngine(setup.engine(), run, setup.images().node().name())::startTimer, warnings::add);
             String timer = timers.get().get(0);
+            assertThat(new ForeignContainers(setup.engine(), run)).rejects(timer, "0".repeat(64));
+            assertThat(new ForeignContainers(setup.engine(), "another")).accepts(timer);
             Thread.sleep(500);
             client.pauseContainerCmd(timer).exec();
             Thread.sleep(2000);

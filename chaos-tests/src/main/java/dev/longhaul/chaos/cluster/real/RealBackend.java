@@ -36,6 +36,7 @@ import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Predicate;
 
 /** Runs clusters of real nodes on one {@link RuntimeProvider}. They share a start gate, a folder and a janitor. */
 public final class RealBackend extends RealTimeBackend<RealCluster> {
@@ -118,6 +119,11 @@ public final class RealBackend extends RealTimeBackend<RealCluster> {
     @Override
     public Optional<RemoteEngine> remoteEngine() {
         return provider.remoteEngine();
+    }
+
+    @Override
+    public Predicate<String> foreignContainers() {
+        return provider.foreignContainers();
     }
 
     @Override
