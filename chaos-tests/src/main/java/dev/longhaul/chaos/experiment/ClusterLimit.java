@@ -60,9 +60,13 @@ final class ClusterLimit {
         return limit + extra.peak();
     }
 
-    /** Returns whether a cluster may open or begin a trial beside so many that are opening or running one. */
-    boolean admits(long others) {
-        return others == 0 || others < extra.maxTrials() && extra.hasRoom();
+    /**
+     * Returns whether a cluster may open or begin a trial beside so many that are opening or running one.
+     *
+     * @param idle whether that cluster is new or paused
+     */
+    boolean admits(long others, boolean idle) {
+        return others == 0 || others < extra.maxTrials() && extra.hasRoom(idle);
     }
 
     /** Returns whether the limit follows the CPU load, so that many clusters may share few cores. */

@@ -18,6 +18,9 @@ final class ExtraClusters {
     private static final long WINDOW = 10_000_000_000L;
     /** Another cluster may open if the CPUs are then expected to be busy for less than this share of the time. */
     private static final double TARGET = 0.8;
+    /** Replaces the target after an overload, and for clusters that may have to wait. One calm window proves little. */
+    private static final double CAUTIOUS_TARGET = 0.6;
+    private static final long CAUTION = 180_000_000_000L;
     private static final double SATURATED = 0.85;
     /** A cluster that is opening or resting hides its load from the window, so each trial needs room of its own. */
     private static final long RECENT = 3_000_000_000L;
@@ -39,8 +42,10 @@ final class ExtraClusters {
     private volatile int peak;
     private CpuTicks ticks;
     private long sampled;
+    private long cautiousUntil;
     private final NavigableMap<Long, CpuTicks> recent = new TreeMap<>();
-    private volatile boolean room = true;
+    private volatile double recentLoad;
+    private volatile double loadPerCluster;
     /** The lowest median lag since there was no extra cluster. Fewer clusters cannot change that part. */
     private long idleLag;
 
@@ -60,6 +65,7 @@ final class ExtraClusters {
         this.console = console;
         this.ticks = cpu.get();
         this.sampled = clock.getAsLong();
+        this.cautiousUntil = sampled;
     }
 
     /** Returns an instance that never allows an extra cluster. */
@@ -81,9 +87,13 @@ final class ExtraClusters {
         return extra;
     }
 
-    /** Returns whether the CPUs had room for a further trial in the last seconds. */
-    boolean hasRoom() {
-        return room;
+    /**
+     * Returns whether the CPUs had room for a further trial in the last seconds.
+     *
+     * @param idle whether the trial's cluster was idle then, so that its load is still to come
+     */
+    boolean hasRoom(boolean idle) {
+        return recentLoad <= MAX_BUSY_FOR_TRIAL && (!idle || recentLoad + loadPerCluster <= TARGET);
     }
 
     /** Returns the highest number so far. */
@@ -107,7 +117,9 @@ final class ExtraClusters {
         recent.put(now, current);
         Optional.ofNullable(recent.floorEntry(now - RECENT)).ifPresent(then -> {
             recent.headMap(then.getKey()).clear();
-            room = current.since(then.getValue()).busy() <= MAX_BUSY_FOR_TRIAL;
+            recentLoad = current.since(then.getValue()).busy();
+            // Paused clusters and the harness itself use about as much as one more cluster.
+            loadPerCluster = recentLoad / (open + 1);
         });
         if (now - sampled < WINDOW) {
             return;
@@ -118,13 +130,15 @@ final class ExtraClusters {
         ticks = current;
         sampled = now;
         int limit = base + extra;
+        double target = now < cautiousUntil || limit >= maxTrials ? CAUTIOUS_TARGET : TARGET;
         idleLag = extra == 0 ? lag.usual() : Math.min(idleLag, lag.usual());
         if (busy > SATURATED || lag.usual() - idleLag > MAX_ADDED_LAG || lag.often() > MAX_P90_LAG) {
+            cautiousUntil = open > base ? now + CAUTION : cautiousUntil;
             // While too many clusters are still running, the previous reduction has not taken effect yet.
             if (extra > 0 && open <= limit) {
-                change(Math.max(base, open - 1), base, spent, lag);
+                change(Math.max(base, Math.min(open, limit - 1)), base, spent, lag);
             }
-        } else if (open >= limit && limit < ceiling && busy + busy / (base + peak) < TARGET) {
+        } else if (open >= limit && limit < ceiling && busy + busy / (base + peak) < target) {
             change(limit + 1, base, spent, lag);
         }
     }

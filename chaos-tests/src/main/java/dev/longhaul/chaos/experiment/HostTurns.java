@@ -31,7 +31,7 @@ final class HostTurns {
 
     /** Admits a new cluster, unless the host is reserved before it would have opened in {@code nanos}. */
     synchronized Optional<Turn> enter(TrialQueue queue, long nanos) {
-        if (blocks(nanos) || isFull()) {
+        if (blocks(nanos) || isFull(true)) {
             return Optional.empty();
         }
         Turn turn = new Turn(queue);
@@ -45,8 +45,8 @@ final class HostTurns {
         return (int) turns.stream().filter(turn -> !turn.paused).count();
     }
 
-    private boolean isFull() {
-        return !limit.admits(turns.stream().filter(turn -> turn.loaded).count());
+    private boolean isFull(boolean idle) {
+        return !limit.admits(turns.stream().filter(turn -> turn.loaded).count(), idle);
     }
 
     private boolean isReserved() {
@@ -134,7 +134,7 @@ final class HostTurns {
                 boolean surplus = limit.withPaused() > limit.get() && ahead >= limit.get();
                 boolean early = paused && !queue.plan().cell().yardstick() && sharesHost() && now < nextResume;
                 boolean waits = isReserved() && blocks(queue.nextDuration(time, forLongTrials))
-                        || (surplus || early || isFull()) && queue.hasTrial(time);
+                        || (surplus || early || isFull(paused)) && queue.hasTrial(time);
                 if (paused && !waits) {
                     nextResume = now + RESUME_GAP;
                 }

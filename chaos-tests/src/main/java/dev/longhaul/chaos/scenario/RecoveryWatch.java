@@ -24,6 +24,8 @@ import java.util.stream.LongStream;
  */
 final class RecoveryWatch {
     private static final long POLL = 5_000_000;
+    /** Over packet links, a rejoin takes seconds. The probe records its instant whenever the wait ends. */
+    private static final long PACKET_POLL = 50_000_000;
     /** A wait this short only confirms a state. */
     private static final long PROMPT = Trials.SECOND;
     private static final long JUST_AFTER = 5 * Trials.SECOND;
@@ -125,7 +127,7 @@ final class RecoveryWatch {
     /** Returns the nodes that are still absent at the deadline. */
     private List<String> awaitRejoined(RecoveryProbe running, long deadline) {
         while (!absent(running).isEmpty() && cluster.now() < deadline) {
-            cluster.advanceTo(Math.min(deadline, cluster.now() + POLL));
+            cluster.advanceTo(Math.min(deadline, cluster.now() + (cluster.dropsPackets() ? PACKET_POLL : POLL)));
         }
         running.stop();
         return absent(running);

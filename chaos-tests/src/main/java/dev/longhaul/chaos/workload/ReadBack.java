@@ -34,6 +34,8 @@ final class ReadBack {
     private static final int ROUNDS_PER_MARKERS = 20;
     /** A round that waits for markers stays short. */
     private static final int REREADS_WHILE_WAITING = 32;
+    /** On a busy host, a region reads about this many keys in each pause. */
+    private static final int READERS_PER_PAUSE = 6;
     private static final int MISSES = 3;
     /** Reads that have shown lag may miss a key by chance. */
     private static final int MISSES_AFTER_LAG = 20;
@@ -175,15 +177,15 @@ final class ReadBack {
             misses.keySet().stream().limit(converged ? misses.size() : REREADS_WHILE_WAITING).forEach(due::add);
         }
 
-        /** A reader near its node could use a whole core. */
-        private void readSoon() {
-            if (unreadInRound <= 0 || !hostIsBusy.getAsBoolean()) {
+        /** A reader near its node could use a whole core, so it waits for a busy host up to {@code pauses} times. */
+        private void readSoon(int pauses) {
+            if (pauses == 0 || unreadInRound <= 0 || !hostIsBusy.getAsBoolean()) {
                 readNext();
                 return;
             }
             running++;
             client.schedule(PAUSE, () -> {
-                readNext();
+                readSoon(pauses - 1);
                 requestEnded();
             });
         }
@@ -207,7 +209,7 @@ final class ReadBack {
                     } else if (present) {
                         seenMarkers.add(key);
                     }
-                    readSoon();
+                    readSoon(1 + plan.readers(site) / READERS_PER_PAUSE);
                 } else if (first) {
                     unanswered.add(key);
                     unread.add(key);

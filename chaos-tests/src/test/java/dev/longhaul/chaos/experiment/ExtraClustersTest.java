@@ -96,11 +96,35 @@ class ExtraClustersTest {
             ticks = new CpuTicks(ticks.total() + 100, ticks.idle() + idle, 0, 0);
             now += WINDOW / 10;
             limit.update(1);
-            admitted.add(limit.admits(1));
-            assertThat(limit.admits(0)).isTrue();
+            admitted.add(limit.admits(1, false));
+            assertThat(limit.admits(0, true)).isTrue();
         }
 
         assertThat(admitted).containsExactly(true, true, true, true, true, false, true, true);
+    }
+
+    @Test
+    void aPausedClusterResumesOnlyIfItsOwnLoadFitsToo() {
+        assertThat(after(20, 23)).isEqualTo(3);
+        assertThat(extra.hasRoom(false)).isTrue();
+        assertThat(extra.hasRoom(true)).isFalse();
+        after(1, 18);
+        assertThat(extra.hasRoom(true)).isTrue();
+    }
+
+    @Test
+    void aCalmWindowSoonAfterAnOverloadAddsNoCluster() {
+        assertThat(after(20, 19)).isEqualTo(4);
+        assertThat(after(1, 25)).isEqualTo(3);
+        assertThat(after(17, 19)).isEqualTo(3);
+        assertThat(after(1, 19)).isEqualTo(4);
+    }
+
+    @Test
+    void aClusterBeyondTheNumberOfTrialsNeedsPlentyOfRoom() {
+        extra.withMaxTrials(3);
+        assertThat(after(20, 16)).isEqualTo(3);
+        assertThat(after(20, 14)).isEqualTo(4);
     }
 
     @Test

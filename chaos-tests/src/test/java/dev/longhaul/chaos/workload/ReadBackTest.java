@@ -206,7 +206,7 @@ class ReadBackTest {
         check(probes.readAllBack(SECOND));
 
         assertThat(recorded).hasSize(300).allMatch(probe -> probe.result() == Result.OK);
-        // 32 readers pause for half a second after each key.
-        assertThat(now - begun).isBetween(4 * SECOND, 6 * SECOND);
+        // Each of 32 readers pauses for three seconds after a key.
+        assertThat(now - begun).isBetween(27 * SECOND, 30 * SECOND);
     }
 }
