@@ -1,5 +1,7 @@
 package dev.longhaul.chaos.experiment;
 
+import dev.longhaul.chaos.schedule.Schedule;
+import dev.longhaul.results.record.FaultNature;
 import java.util.Map;
 import java.util.HashMap;
 import java.util.LongSummaryStatistics;
@@ -9,6 +11,7 @@ import dev.longhaul.chaos.scenario.TrialType;
 import dev.longhaul.chaos.scenario.TrialType.Stage;
 import dev.longhaul.chaos.scenario.Trials;
 import java.util.HashSet;
+import java.util.Optional;
 import java.util.Set;
 import java.util.SortedSet;
 import java.util.TreeSet;
@@ -21,6 +24,7 @@ final class Lane {
 
     final TrialType type;
     private final Trials trials;
+    private final Rounds rounds;
     /** The ordinal of the first trial in the whole plan, and the number of trials that other shards run. */
     final int first;
     final int elsewhere;
@@ -46,6 +50,9 @@ final class Lane {
     long duration;
     /** What the plan expected of each trial. */
     final long estimate;
+    private final Map<Integer, Long> firstRound = new HashMap<>();
+    /** What the plan expected of the finished trials together. */
+    long expected;
     /** The nanoseconds of the finished trials: in total, and each without its watch. */
     long spent;
     final LongSummaryStatistics durations = new LongSummaryStatistics();
@@ -63,6 +70,7 @@ final class Lane {
         this.duration = is(Stage.STEADY_STATE) ? Trials.LEAST_QUIET : type.estimate(trials);
         this.estimate = duration;
         this.trials = trials;
+        this.rounds = plan.rounds();
     }
 
     /** Returns the expected nanoseconds of the next {@code count} trials. */
@@ -72,6 +80,28 @@ final class Lane {
         return watch + (is(Stage.RECOVERY)
                 ? IntStream.range(first + taken, first + taken + count).mapToLong(trials::estimateRecovery).sum()
                 : count * duration);
+    }
+
+    /** Returns the expected nanoseconds of the next trial. */
+    long nextDuration() {
+        return nextSchedule().map(trials::estimate).orElse(next(1));
+    }
+
+    Optional<Schedule> nextSchedule() {
+        return is(Stage.SCHEDULE) ? Optional.of(schedule(nextIndex())) : Optional.empty();
+    }
+
+    private Schedule schedule(int index) {
+        int perRound = rounds.choices().size();
+        return rounds.round(index / perRound).get(index % perRound);
+    }
+
+    /** Returns what the plan expects of a trial, without its watch. Later rounds are like the first. */
+    long estimate(int index) {
+        if (is(Stage.SCHEDULE)) {
+            return firstRound.computeIfAbsent(index % rounds.choices().size(), one -> trials.estimate(schedule(one)));
+        }
+        return is(Stage.RECOVERY) ? trials.estimateRecovery(index) : estimate;
     }
 
     long watch(int index) {
@@ -109,6 +139,7 @@ final class Lane {
             duration = taken == 1 ? usual : (duration + usual) / 2;
         }
         spent += nanos;
+        expected += estimate(index);
         durations.accept(usual);
     }
 
@@ -142,5 +173,14 @@ final class Lane {
 
     boolean isFault() {
         return is(Stage.FAILOVER) || is(Stage.ASYMMETRIC);
+    }
+
+    boolean restartsNode() {
+        return type.kind().nature().leader() == FaultNature.Leader.ENDS;
+    }
+
+    /** Between nearby nodes, write latency hardly depends on the leader. */
+    boolean isExtra() {
+        return is(Stage.WRITE_LATENCY) && trials.nodesAreNear();
     }
 }

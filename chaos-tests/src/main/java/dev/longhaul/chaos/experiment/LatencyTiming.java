@@ -35,7 +35,7 @@ final class LatencyTiming {
 
     /** @param others how many other clusters are open */
     Latency of(TrialQueue queue, int others) {
-        if (!manyClusters || queue.plan().in(queue.topology()).hasLongLatencyWindows()) {
+        if (!manyClusters) {
             return Latency.ANY_TIME;
         }
         return due ? Latency.NOW : others > 0 ? Latency.LATER : Latency.ANY_TIME;

@@ -64,8 +64,11 @@ final class RunProgress {
         Map.Entry<Long, Work> then = history.floorEntry(Math.max(history.firstKey(), begun + (now - begun) / 2));
         history.headMap(then.getKey()).clear();
         long shared = Math.max(0, now - then.getKey() - (work.spentAlone() - then.getValue().spentAlone()));
+        long inTrials = work.spent() - then.getValue().spent();
+        // Time in which hardly a trial ran went to opening clusters or to the load search, and will not recur.
+        shared = Math.min(shared, 2 * Math.max(0, inTrials));
         long unseen = Math.max(0, MIN_OBSERVED - shared);
-        long spent = work.spent() - then.getValue().spent() + limit.get() * unseen;
+        long spent = inTrials + limit.get() * unseen;
         return spent <= 0 ? limit.get() : (double) spent / (shared + unseen);
     }
 }

@@ -34,6 +34,11 @@ final class SharedLoad {
         settled = settled.or(() -> Optional.of(earlier.stream().findFirst().map(this::trials).orElse(planned)));
     }
 
+    /** Returns the trials with the load that was found, or with the default load until then. */
+    Trials latest() {
+        return settled.orElse(planned);
+    }
+
     private Trials trials(SustainedLoad load) {
         return new LoadLevel(load.probeRate(), load.clientRate()).applyTo(planned);
     }

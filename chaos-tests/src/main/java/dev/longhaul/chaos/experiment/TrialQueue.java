@@ -106,12 +106,25 @@ final class TrialQueue {
             // Between nearby nodes, any leader will do, so the faults go first.
             boolean faultsWait = next.filter(Lane::isFault).isPresent();
             Optional<Lane> writes = pending(Stage.WRITE_LATENCY).findFirst().filter(lane -> fits(lane, time))
-                    .filter(lane -> !faultsWait || !isExtra(lane) || time.fits(Priority.EXTRA, lane.duration));
+                    .filter(lane -> !faultsWait || !lane.isExtra() || time.fits(Priority.EXTRA, lane.duration));
             if (writes.isPresent()) {
                 return Optional.of(take(writes.get(), newLeader.getAsInt(), leader));
             }
         }
         return next.map(lane -> take(lane, index(lane), leader));
+    }
+
+    /** If a kill is next and can wait, takes a trial that restarts no node instead. */
+    synchronized Optional<Entry> pollBeforeKill(Allowance time, OptionalInt leader) {
+        return next(time, leader).filter(kill -> kill.restartsNode() && priority(kill) != Priority.REQUIRED)
+                .flatMap(kill -> Stream.of(Stage.ASYMMETRIC, Stage.FAILOVER, Stage.TOLERANCE).flatMap(this::pending)
+                        .filter(lane -> !lane.restartsNode() && fits(lane, time) && hasRoom(lane, leader)).findFirst())
+                .map(lane -> take(lane, index(lane), leader));
+    }
+
+    private boolean hasRoom(Lane lane, OptionalInt leader) {
+        return leader.isEmpty() || !lane.is(Stage.FAILOVER)
+                || regions.hasRoom(lane.type.kind(), lane.pending, leader.getAsInt());
     }
 
     /** Takes the write latency trial of the current leader ahead of its turn. */
@@ -129,7 +142,7 @@ final class TrialQueue {
 
     /** Returns the expected nanoseconds of the next trial, or 0 if none fits. */
     synchronized long nextDuration(Allowance time, boolean onlyLong) {
-        return (onlyLong ? nextLong(time) : next(time, OptionalInt.empty())).map(this::duration).orElse(0L);
+        return (onlyLong ? nextLong(time) : next(time, OptionalInt.empty())).map(Lane::nextDuration).orElse(0L);
     }
 
     synchronized boolean awaitsColdStart() {
@@ -172,7 +185,7 @@ final class TrialQueue {
     private Optional<Lane> next(Allowance time, OptionalInt leader) {
         List<Lane> order = new ArrayList<>(pending(Stage.START).toList());
         if (trials.hasLongLatencyWindows() || time.latency() == Allowance.Latency.NOW) {
-            // Later, each window would wait minutes for the other clusters' faults to end.
+            // Between faults, each window would wait minutes for the other clusters' trials to end.
             pending(Stage.WRITE_LATENCY).forEach(order::add);
         }
         nextFault(leader).ifPresent(order::add);
@@ -185,15 +198,10 @@ final class TrialQueue {
         // If one kind of fault visits all services without interruption, one of its trials must hit the leader.
         boolean byKind = trials.traits().faultsServices() && !trials.hasBudget();
         Optional<Lane> failover = pending(Stage.FAILOVER).min(Comparator
-                .comparing((Lane lane) -> leader.isPresent()
-                        && !regions.hasRoom(lane.type.kind(), lane.pending, leader.getAsInt()))
+                .comparing((Lane lane) -> !hasRoom(lane, leader))
                 .thenComparingInt(lane -> byKind ? 0 : lane.taken));
         return failover.filter(lane -> !plan.cell().own() || lane.taken < ROUNDS_BEFORE_ASYMMETRIC)
                 .or(() -> pending(Stage.ASYMMETRIC).findFirst()).or(() -> failover);
-    }
-
-    private long duration(Lane lane) {
-        return schedule(lane).map(trials::estimate).orElse(lane.next(1));
     }
 
     private boolean fits(Lane lane, Allowance time) {
@@ -201,7 +209,7 @@ final class TrialQueue {
             return false;
         }
         Priority priority = priority(lane);
-        return time.fits(priority, duration(lane) + (priority == Priority.REQUIRED ? 0 : demand().required()));
+        return time.fits(priority, lane.nextDuration() + (priority == Priority.REQUIRED ? 0 : demand().required()));
     }
 
     private Priority priority(Lane lane) {
@@ -210,7 +218,7 @@ final class TrialQueue {
         if (firstFaults || required(lane) > 0) {
             return Priority.REQUIRED;
         }
-        return isExtra(lane) ? Priority.EXTRA : Priority.REGULAR;
+        return lane.isExtra() ? Priority.EXTRA : Priority.REGULAR;
     }
 
     /** Returns how many of a lane's pending trials a verdict needs. */
@@ -227,11 +235,6 @@ final class TrialQueue {
         return Math.max(0, Math.min(lane.pending, quota - done));
     }
 
-    /** Between nearby nodes, write latency hardly depends on the leader. */
-    private boolean isExtra(Lane lane) {
-        return lane.is(Stage.WRITE_LATENCY) && trials.nodesAreNear();
-    }
-
     /** Returns how many types of failover are planned. */
     int failoverTypes() {
         return sum(lane -> lane.is(Stage.FAILOVER), lane -> 1);
@@ -245,17 +248,9 @@ final class TrialQueue {
         return lane.nextIndex();
     }
 
-    private Optional<Schedule> schedule(Lane lane) {
-        if (!lane.is(Stage.SCHEDULE)) {
-            return Optional.empty();
-        }
-        int perRound = plan.rounds().choices().size();
-        return Optional.of(plan.rounds().round(index(lane) / perRound).get(index(lane) % perRound));
-    }
-
     private Entry take(Lane lane, int index, OptionalInt leader) {
-        Entry entry = new Entry(lane.type, index, schedule(lane),
-                lane.is(Stage.FAILOVER) ? leader : OptionalInt.empty(), duration(lane));
+        Entry entry = new Entry(lane.type, index, lane.nextSchedule(),
+                lane.is(Stage.FAILOVER) ? leader : OptionalInt.empty(), lane.nextDuration());
         count(entry, 1);
         lane.take(index);
         if (lane.is(Stage.WRITE_LATENCY)) {
@@ -358,7 +353,7 @@ final class TrialQueue {
         long regular = 0;
         for (Lane lane : lanes) {
             required += lane.next(required(lane));
-            regular += isExtra(lane) ? 0 : lane.beyond(required(lane));
+            regular += lane.isExtra() ? 0 : lane.beyond(required(lane));
         }
         return new Demand(required, regular);
     }
@@ -369,7 +364,7 @@ final class TrialQueue {
     }
 
     synchronized Work work(long now) {
-        return Work.of(lanes, now);
+        return Work.of(lanes, load.latest(), now);
     }
 
     synchronized int finished() {

@@ -1,7 +1,11 @@
 package dev.longhaul.chaos.experiment;
 
 import dev.longhaul.chaos.scenario.TrialType.Stage;
+import dev.longhaul.chaos.scenario.Trials;
 import java.util.List;
+import java.util.LongSummaryStatistics;
+import java.util.function.IntToLongFunction;
+import java.util.stream.IntStream;
 
 /**
  * The nanoseconds that trials have taken and will take on their clusters.
@@ -14,36 +18,52 @@ record Work(long spent, long left, long spentAlone, long leftAlone, long longest
     static final Work NONE = new Work(0, 0, 0, 0, 0, false);
     /** A trial that is overdue is expected to go on for this part of its length so far. */
     private static final int OVERDUE_PARTS = 4;
+    /** Pending trials beyond so many are extrapolated. */
+    private static final int MAX_LISTED = 256;
 
-    /** @param now an instant of {@link System#nanoTime()} */
-    static Work of(List<Lane> lanes, long now) {
+    /**
+     * @param loaded the configuration's trials at its actual rates, which decide the length of a latency window
+     * @param now an instant of {@link System#nanoTime()}
+     */
+    static Work of(List<Lane> lanes, Trials loaded, long now) {
         // A kind of fault without a finished trial probably misses its estimate as the other kinds have.
-        double error = lanes.stream().filter(lane -> lane.isFault() && lane.durations.getCount() > 0)
-                .mapToDouble(lane -> lane.durations.getAverage() / Math.max(1, lane.estimate)).average().orElse(1);
-        return lanes.stream().map(lane -> of(lane, error, now)).reduce(NONE, Work::plus);
+        double error = lanes.stream().filter(lane -> lane.isFault() && lane.expected > 0)
+                .mapToDouble(lane -> (double) lane.durations.getSum() / lane.expected).average()
+                .orElseGet(() -> lanes.stream().filter(Lane::isFault).mapToDouble(lane -> overdue(lane, now))
+                        .reduce(1, Math::max));
+        return lanes.stream().map(lane -> lane.is(Stage.WRITE_LATENCY)
+                ? alone(lane, lane.type.estimate(loaded))
+                : of(lane, lane.isFault() ? error : 1, now)).reduce(NONE, Work::plus);
+    }
+
+    /** Returns the multiple of its estimate that the oldest running trial has taken so far. */
+    private static double overdue(Lane lane, long now) {
+        return lane.starts.entrySet().stream()
+                .mapToDouble(start -> now - start.getValue() - lane.watch(start.getKey())).reduce(0, Math::max)
+                / Math.max(1, lane.estimate);
+    }
+
+    /** A write latency trial takes longer than its window, but nobody pauses while it moves the leader. */
+    private static Work alone(Lane lane, long window) {
+        long running = lane.running * window / 2;
+        return new Work(0, 0, lane.durations.getCount() * window + running, lane.pending * window + running, 0, false);
     }
 
     private static Work of(Lane lane, double error, long now) {
+        // The estimate counts as one trial, so that a single slow trial does not multiply the time left.
+        long typical = lane.estimate(lane.first);
+        double factor = (lane.durations.getSum() + error * typical) / Math.max(1, lane.expected + typical);
+        IntToLongFunction length = index -> (long) (factor * lane.estimate(index)) + lane.watch(index);
         int count = Math.min(lane.pending, lane.likely);
-        if (lane.is(Stage.WRITE_LATENCY)) {
-            // Such a trial takes longer, but nobody pauses while it moves the leader.
-            long running = lane.running * lane.estimate / 2;
-            return new Work(0, 0, lane.durations.getCount() * lane.estimate + running,
-                    count * lane.estimate + running, 0, false);
-        }
-        long each = lane.isFault() ? mean(lane, error) : lane.duration;
-        Work pending = new Work(lane.spent, lane.next(count) + count * (each - lane.duration), 0, 0,
-                count > 0 ? each : 0, count > 0);
+        LongSummaryStatistics next = IntStream.range(0, Math.min(count, MAX_LISTED))
+                .map(ahead -> lane.first + lane.taken + ahead).mapToLong(length).summaryStatistics();
+        Work pending = new Work(lane.spent, (long) (count * next.getAverage()), 0, 0, Math.max(0, next.getMax()),
+                count > 0);
         return lane.starts.entrySet().stream().map(start -> {
             long spent = Math.max(0, now - start.getValue());
-            long left = Math.max(each + lane.watch(start.getKey()) - spent, spent / OVERDUE_PARTS);
+            long left = Math.max(length.applyAsLong(start.getKey()) - spent, spent / OVERDUE_PARTS);
             return new Work(spent, left, 0, 0, left, false);
         }).reduce(pending, Work::plus);
-    }
-
-    /** The estimate counts as one trial, so that a single slow trial does not multiply the time left. */
-    private static long mean(Lane lane, double error) {
-        return (long) ((lane.durations.getSum() + error * lane.estimate) / (lane.durations.getCount() + 1));
     }
 
     static Work total(List<TrialQueue> queues, long now) {

@@ -11,8 +11,10 @@ import dev.longhaul.results.record.TrialKind;
 import dev.longhaul.results.record.TrialRecord.Phases;
 import java.nio.file.Path;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.OptionalInt;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -39,6 +41,18 @@ class LatencyWindowTest {
         Phases phases = run.trials().stream().filter(trial -> trial.kind() == kind).findFirst().orElseThrow().phases();
         long requests = run.operations().stream().filter(op -> op.t() >= phases.from() && op.t() < phases.to()).count();
         return requests * 1e9 / (phases.to() - phases.from());
+    }
+
+    @Test
+    void longWindowsWaitForTheEndIfManyClustersShareTheHost() {
+        List<TrialQueue> queues = Scheduler.queues(
+                Plan.of(new RunProperties(Map.of("deployments", "stretched", "trials", "6")).decision(1)), true);
+        LatencyTiming timing = new LatencyTiming(queues, new TimeBudget(Long.MAX_VALUE, Long.MAX_VALUE), true);
+
+        assertThat(timing.of(queues.get(0), 2)).isEqualTo(Allowance.Latency.LATER);
+        queues.get(0).remove(type -> type.kind() != TrialKind.WRITES);
+        assertThat(timing.becomesDue(0, 0)).isTrue();
+        assertThat(timing.of(queues.get(0), 2)).isEqualTo(Allowance.Latency.NOW);
     }
 
     @ParameterizedTest

@@ -6,6 +6,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.longhaul.chaos.experiment.TrialQueue.Entry;
 import dev.longhaul.chaos.scenario.Plan;
 import dev.longhaul.chaos.scenario.RunProperties;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
@@ -14,6 +17,8 @@ import java.util.OptionalInt;
 import java.util.PriorityQueue;
 import java.util.Random;
 import java.util.TreeMap;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -56,6 +61,44 @@ class TimeLeftTest {
         estimates.keySet().removeIf(at -> at < end / 5 || at > end * 0.85);
         assertThat(estimates.entrySet().stream().map(one -> (double) one.getValue() / (end - one.getKey())))
                 .isNotEmpty().allMatch(ratio -> ratio >= 0.75 && ratio <= 1.25);
+    }
+
+    @Test
+    void aScenarioIsExpectedToTakeItsLength(@TempDir Path folder) throws IOException {
+        Path file = Files.writeString(folder.resolve("scenario.yaml"), """
+                topology: three-az
+                timeouts: 150-300
+                length: 600s
+                schedule: [{at: 2s, fault: kill, target: leader, for: 8s}]
+                """);
+        List<TrialQueue> queues = Scheduler.queues(Plan.of(new RunProperties(Map.of()).scenario(file, 1)), true);
+
+        long left = new RunProgress(queues, ClusterLimit.fixed(1), Long.MAX_VALUE, false).now().left();
+        assertThat(left / 1e9).isBetween(600.0, 630.0);
+    }
+
+    @Test
+    void anOverdueFirstTrialProlongsThePendingOnes() {
+        TrialQueue queue = Scheduler.queues(Plan.of(new RunProperties(
+                Map.of("systems", "etcd", "suites", "TimeToLeader", "faults", "kill", "watch", "0s")).decision(1)),
+                true)
+                .get(0);
+        queue.begin(queue.poll(Allowance.unlimited(0), OptionalInt.empty(), OptionalInt.empty()).orElseThrow(), 0);
+
+        assertThat(queue.work(200_000_000_000L).left() / 1e9).isBetween(19 * 200.0, 20 * 200.0);
+    }
+
+    @Test
+    void aLongOpeningDoesNotMultiplyTheTimeLeft() {
+        List<TrialQueue> queues = Scheduler.queues(
+                Plan.of(new RunProperties(Map.of("systems", "etcd", "suites", "TimeToLeader")).decision(1)), true);
+        RunProgress progress = new RunProgress(queues, ClusterLimit.fixed(2), Long.MAX_VALUE, false);
+        long planned = progress.now().left();
+        long opened = System.nanoTime() + 180_000_000_000L;
+        TrialQueue queue = queues.get(0);
+        queue.begin(queue.poll(Allowance.unlimited(0), OptionalInt.empty(), OptionalInt.empty()).orElseThrow(), opened);
+
+        assertThat((double) progress.at(opened + 3_000_000_000L).left() / planned).isBetween(0.9, 1.1);
     }
 
     /** Like the scheduler, this gives each configuration clusters in proportion to its remaining work. */
