@@ -91,6 +91,11 @@ record StarvedTrials(LongFunction<Totals> cpu, ProbeDelays probeDelays, Timeouts
         return spans(period, CpuStarvation.BURST * CpuStarvation.PERIOD, Totals::backlogged);
     }
 
+    /** Returns when the CPUs were saturated, however briefly. Another cluster's restart can stall writes that long. */
+    List<Span> saturations(Span period) {
+        return spans(period, 0, Totals::saturated);
+    }
+
     /** @param lead the nanoseconds for which the condition holds before it is detected */
     private List<Span> spans(Span period, long lead, ToLongFunction<Totals> kind) {
         Deque<Span> found = new ArrayDeque<>();
@@ -140,6 +145,10 @@ record StarvedTrials(LongFunction<Totals> cpu, ProbeDelays probeDelays, Timeouts
             long recovered = result.recovery().map(RecoveryRecord::until).orElse(phases.end());
             return List.of(Limit.capped(Math.max(earliest, phases.to() - window), phases.to()),
                     Limit.capped(Math.max(earliest, recovered - window), recovered), mostly);
+        }
+        if (stage == Stage.TOLERANCE && result.reusable()) {
+            // The report leaves out each injection that met an overload.
+            return List.of(mostly);
         }
         // The watch after the recovery must not dilute an overload. The timeline bounds the outages in it.
         long end = Math.min(phases.end(),

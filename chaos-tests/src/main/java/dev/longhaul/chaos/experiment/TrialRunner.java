@@ -100,6 +100,9 @@ final class TrialRunner {
         if (dependsOnHost()) {
             recordStalls(starved.overloads(period, shared), RunEvent.Stall.HOST);
             recordStalls(starved.backlogs(period), RunEvent.Stall.BACKLOG);
+            List<Span> crowded = shared ? starved.saturations(period) : List.of();
+            recordStalls(crowded, RunEvent.Stall.CROWDING);
+            cluster.runningProbes().ifPresent(probes -> probes.history().crowded(crowded));
         }
     }
 
@@ -132,9 +135,7 @@ final class TrialRunner {
             Allowance time = slot.allowance();
             boolean canMoveLeader = cluster.faultsAreCheap() && !cluster.view().isLeaderless();
             OptionalInt leader = afterElection || !canMoveLeader ? servingLeader() : OptionalInt.empty();
-            Optional<Entry> next = meanwhile.or(() -> slot.isForLongTrials()
-                    ? queue.pollLong(time)
-                    : queue.poll(time, leader, rotatesLeader() ? servingLeader() : OptionalInt.empty()));
+            Optional<Entry> next = meanwhile.or(() -> poll(time, leader));
             if (next.isEmpty()) {
                 return;
             }
@@ -154,6 +155,17 @@ final class TrialRunner {
             afterElection = ELECTIONS.contains(entry.type().stage());
             faults += entry.type().stage() == Stage.FAILOVER ? 1 : 0;
         }
+    }
+
+    /** Spare processes warm up one at a time, so a cluster runs its other trials until the leader has one. */
+    private Optional<Entry> poll(Allowance time, OptionalInt newLeader) {
+        if (slot.isForLongTrials()) {
+            return queue.pollLong(time);
+        }
+        OptionalInt leader = rotatesLeader() ? servingLeader() : OptionalInt.empty();
+        boolean waits = cell.own() && servingLeader().stream().anyMatch(cluster::lacksSpare);
+        return (waits ? queue.pollBeforeKill(time, leader) : Optional.<Entry>empty())
+                .or(() -> queue.poll(time, newLeader, leader));
     }
 
     /** Returns whether the cluster is still usable. A cold start is already under way, and needs no load. */

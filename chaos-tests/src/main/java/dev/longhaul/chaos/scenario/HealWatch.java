@@ -107,6 +107,7 @@ public final class HealWatch {
      * @return false if requests fail in the end, although they succeeded before the fault
      */
     boolean afterHeal(Trials trials, long rejoined, long planned) {
+        history.rejoined(rejoined);
         cluster.advanceTo(
                 Math.max(cluster.now(), rejoined + (planned > 0 || !hadLateOutage() ? planned : trials.watch())));
         boolean wasDown = history.has(Fact.STAYS_DOWN);
@@ -133,11 +134,7 @@ public final class HealWatch {
     }
 
     private boolean hadLateOutage() {
-        if (!history.has(Fact.LATE_OUTAGE) && timeline().outages().stream()
-                .anyMatch(outage -> outage.is(Cause.Type.HEAL) && outage.length().least() >= Trials.SECOND)) {
-            history.note(Fact.LATE_OUTAGE);
-        }
-        return history.has(Fact.LATE_OUTAGE);
+        return history.hadLateOutage(timeline().outages(), cluster.world().nodes());
     }
 
     private boolean awaitSteady(long patience) {

@@ -1,13 +1,21 @@
 package dev.longhaul.chaos.workload;
 
+import dev.longhaul.results.measure.Span;
 import dev.longhaul.results.record.FaultRecord;
 import dev.longhaul.results.record.Probe;
+import dev.longhaul.results.timeline.Cause;
+import dev.longhaul.results.timeline.Outage;
+import dev.longhaul.results.timeline.Wait;
 import java.util.ArrayDeque;
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.Deque;
 import java.util.EnumSet;
+import java.util.HashSet;
 import java.util.List;
+import java.util.NavigableSet;
 import java.util.Set;
+import java.util.TreeSet;
 import org.apiguardian.api.API;
 
 /** What the probes of one cluster carry from trial to trial. */
@@ -15,18 +23,20 @@ import org.apiguardian.api.API;
 public final class ProbeHistory {
     private static final int MAX_PROBES = 6000;
     private static final int MAX_FAULTS = 200;
+    private static final long NOTABLE_OUTAGE = 1_000_000_000;
 
     private final Deque<Probe> earlier = new ArrayDeque<>();
     private final Deque<FaultRecord> faults = new ArrayDeque<>();
     private final Set<Fact> facts = EnumSet.noneOf(Fact.class);
+    private final NavigableSet<Long> rejoins = new TreeSet<>();
+    private final Set<Span> lateOutages = new HashSet<>();
+    private final List<Span> crowded = new ArrayList<>();
     private long watchUntil;
 
     /** What is known about the cluster. */
     public enum Fact {
         /** The probes have measured the background error rate. */
         BASELINE,
-        /** An outage began after a heal. */
-        LATE_OUTAGE,
         /** Latency did not return to normal within the time limit. */
         STAYS_SLOW,
         /** An outage did not end within the time limit. */
@@ -55,6 +65,36 @@ public final class ProbeHistory {
 
     public List<FaultRecord> faults() {
         return List.copyOf(faults);
+    }
+
+    /** Records when the cluster had recovered from a heal. */
+    public void rejoined(long time) {
+        rejoins.add(time);
+    }
+
+    /** Records when the CPUs were saturated while other clusters ran. */
+    public void crowded(List<Span> periods) {
+        crowded.addAll(periods);
+    }
+
+    /**
+     * Remembers the outages that followed a heal, and returns whether any so far calls for a longer watch. As in the
+     * report, an outage is the host's if saturation covers most of it.
+     *
+     * @param nodes the region of each node
+     */
+    public boolean hadLateOutage(List<Outage> latest, List<String> nodes) {
+        latest.stream().filter(outage -> outage.is(Cause.Type.HEAL) && outage.length().least() >= NOTABLE_OUTAGE
+                && !isPartOfRejoin(outage, nodes)).map(Outage::span).forEach(lateOutages::add);
+        return lateOutages.stream().anyMatch(span -> 2 * crowded.stream()
+                .mapToLong(new Span(span.from() - Wait.IN_FLIGHT, span.to())::overlap).sum() <= span.length());
+    }
+
+    /** The connections of an isolated region leave TCP's backoff one by one, and every trial waits for that. */
+    private boolean isPartOfRejoin(Outage outage, List<String> nodes) {
+        Long rejoined = rejoins.ceiling(outage.cause().t());
+        return rejoined != null && outage.span().from() < rejoined && faults.stream()
+                .anyMatch(fault -> fault.healBegun() == outage.cause().t() && fault.cutsOff(outage.client(), nodes));
     }
 
     public boolean has(Fact fact) {

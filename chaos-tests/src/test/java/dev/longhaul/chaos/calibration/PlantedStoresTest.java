@@ -241,6 +241,18 @@ class PlantedStoresTest {
     }
 
     @Test
+    void crowdingExplainsAnOutageAfterTheHealButNotTheFailover() throws IOException {
+        ProgramRun planted = kills(Program.of(FAILOVER, down(Anchor.HEAL, 0, 5, 3)), 1, 10);
+        List<RunEvent> events = new ArrayList<>(planted.run().events());
+        planted.periods().forEach(period -> events.add(new RunEvent.Stall(period.from(), "c1", "", RunEvent.NO_NODE,
+                period.to() - period.from(), RunEvent.Stall.CROWDING)));
+        report(new ProgramRun(planted.spec(), planted.run().withEvents(events), planted.periods(), planted.truth()));
+
+        assertDowntimes(1.2, 1);
+        assertThat(console).doesNotContain("outage after a heal");
+    }
+
+    @Test
     void anOutageOfTheHostIsNoFinding() throws IOException {
         report(kills(Program.of(FAILOVER, episode(Effect.OVERLOAD, Anchor.HEAL, 1, 10, 5)), 1, 10));
 

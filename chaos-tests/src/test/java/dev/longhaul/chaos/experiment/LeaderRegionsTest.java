@@ -48,6 +48,21 @@ class LeaderRegionsTest {
     }
 
     @Test
+    void killsWaitForASpareProcessAndTheSharesStayEqual() throws Exception {
+        Run run = failovers("processes", 6).withFaults(new Altered() {
+            @Override
+            public boolean lacksSpare(Cluster cluster) {
+                return true;
+            }
+        }).run(runs);
+
+        assertThat(run.trials().get(0).kind()).as("the required kill").isEqualTo(TrialKind.KILL);
+        assertThat(run.trials().subList(1, 4)).extracting(TrialRecord::kind).containsOnly(TrialKind.CUT_OFF);
+        assertThat(byLeader(run, TrialKind.KILL)).containsExactly(2L, 2L, 2L);
+        assertThat(byLeader(run, TrialKind.CUT_OFF)).containsExactly(2L, 2L, 2L);
+    }
+
+    @Test
     void aSimulatedRunKeepsTheUnevenTrialsOfItsSeed() throws Exception {
         Run run = failovers("simulated", 20).run(runs);
 

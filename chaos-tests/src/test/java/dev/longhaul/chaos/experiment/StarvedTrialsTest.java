@@ -73,6 +73,15 @@ class StarvedTrialsTest {
         assertThat(p95(kept)).isCloseTo(p95(planted), withinPercentage(5));
     }
 
+    @ParameterizedTest
+    @CsvSource({"4, NONE", "120, CROWDED"})
+    void aToleranceSearchSurvivesABriefOverload(long seconds, TrialCause expected) {
+        overloads.add(new Span(10 * SECOND, (10 + seconds) * SECOND));
+
+        assertThat(judge(Stage.TOLERANCE, trial(Stage.TOLERANCE, 0, 180 * SECOND), TrialCause.CROWDED))
+                .isEqualTo(expected);
+    }
+
     /** Each range is a skipped probe, in milliseconds. The fault lasts 100 s. */
     @ParameterizedTest
     @CsvSource({"FAILOVER, true, 95372-95603 95788-96248 96372-96843, CROWDED",

@@ -323,6 +323,8 @@ class TrialRunnerTest {
         Run alone = ofProduct(new ScheduledRun(kills)).backloggedUntil(Long.MAX_VALUE).run(runs);
 
         assertThat(brief.trials()).hasSize(4).allMatch(TrialRecord::valid);
+        assertThat(brief.events()).filteredOn(RunEvent.Stall.class::isInstance)
+                .extracting(stall -> ((RunEvent.Stall) stall).where()).containsOnly(RunEvent.Stall.CROWDING);
         assertThat(lasting.trials()).extracting(TrialRecord::valid).startsWith(false).filteredOn(valid -> valid)
                 .hasSize(4);
         assertThat(alone.trials()).hasSize(4).allMatch(TrialRecord::valid);

@@ -78,7 +78,7 @@ public final class ApplicationFigures {
         return run.events().stream().filter(event -> event.node() == RunEvent.NO_NODE
                 && event.cluster().equals(step.cluster()) && event.t() >= step.t()
                 && event.t() < step.t() + step.length())
-                .mapToLong(event -> event instanceof RunEvent.Stall stall
+                .mapToLong(event -> event instanceof RunEvent.Stall stall && stall.delaysTimers()
                         && !stall.where().equals(RunEvent.Stall.BACKLOG) ? stall.length() : 0)
                 .sum();
     }

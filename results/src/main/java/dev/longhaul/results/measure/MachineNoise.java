@@ -55,7 +55,7 @@ final class MachineNoise {
 
     void accept(RunEvent.Stall stall) {
         boolean byFault = stall.node() != RunEvent.NO_NODE && held[stall.node()] > 0;
-        if (!byFault && stall.length() >= least) {
+        if (!byFault && stall.delaysTimers() && stall.length() >= least) {
             stalls.addLast(stall);
         }
     }

@@ -42,7 +42,7 @@ final class FaultMoments {
                         "The schedule ends, and Longhaul heals the remaining faults.", List.of(LineText.text(fault)),
                         true)));
         for (RunEvent.Stall stall : scene.stalls) {
-            if (stall.length() >= LONG_STALL && !stall.where().equals(RunEvent.Stall.BACKLOG)) {
+            if (stall.length() >= LONG_STALL && stall.delaysTimers() && !stall.where().equals(RunEvent.Stall.BACKLOG)) {
                 told.add(new FilmMoment(stall.t(), (stall.node() < 0
                         ? stall.where().equals(RunEvent.Stall.HOST) ? "The host" : "Longhaul itself"
                         : scene.names.first(stall.node())) + " stalled for " + TimeWords.text(stall.length())

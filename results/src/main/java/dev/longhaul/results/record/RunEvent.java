@@ -37,7 +37,7 @@ public sealed interface RunEvent extends RunLine {
     /**
      * A process was late or busy for {@code length} ns from {@code t}: noise of the machine.
      *
-     * @param where wakeup, step, write, fsync (node), links (link server), harness, host, backlog
+     * @param where wakeup, step, write, fsync (node), links (link server), harness, host, backlog, crowding
      */
     record Stall(long t, String cluster, String trial, int node, long length, String where) implements RunEvent {
         /** The {@code where} of a period in which other programs or clusters saturated the host's CPUs. */
@@ -46,6 +46,15 @@ public sealed interface RunEvent extends RunLine {
         /** The {@code where} of a period without idle CPU time, which the cluster itself may have caused. */
         @API(status = API.Status.INTERNAL)
         public static final String BACKLOG = "backlog";
+        /** The {@code where} of any second of saturation beside other clusters. It slows requests, but no timer. */
+        @API(status = API.Status.INTERNAL)
+        public static final String CROWDING = "crowding";
+
+        /** Returns whether this is more than {@link #CROWDING}, which only the timeline of the probes considers. */
+        @API(status = API.Status.INTERNAL)
+        public boolean delaysTimers() {
+            return !where.equals(CROWDING);
+        }
     }
 
     /** The node's process ended, by a kill or by itself. */

@@ -20,7 +20,7 @@ public record Wait(long least, long most, boolean over) {
     public static final Wait ZERO = new Wait(0, 0, true);
     private static final Wait NONE = new Wait(-1, -1, true);
     /** What began so shortly before the end may just not have been answered yet. */
-    static final long IN_FLIGHT = 1_000_000_000;
+    public static final long IN_FLIGHT = 1_000_000_000;
 
     /**
      * From the begin, and from each later moment at which an operation was due, until one that was due then or later

@@ -72,7 +72,7 @@ public record Tolerances(List<Tolerance> real, List<Tolerance> simulated) {
         Span span = new Span(injection.t(), injection.t() + Math.min(injection.length(), 2 * length));
         boolean ofNode = kind == DisturbanceKind.PAUSE || kind == DisturbanceKind.DISK_STALL;
         double limit = MAX_STALL * length;
-        return stalls.stream().anyMatch(stall -> stall.cluster().equals(injection.cluster())
+        return stalls.stream().anyMatch(stall -> stall.cluster().equals(injection.cluster()) && stall.delaysTimers()
                 && (stall.node() == RunEvent.NO_NODE || !ofNode)
                 && span.overlap(new Span(stall.t(), stall.t() + stall.length())) > limit);
     }
