@@ -19,7 +19,8 @@ final class ObjectiveSettings {
                     .help("Maximum median time to leader, such as `2s`."),
             objective("timeToFirstWrite", "TIME", Parsers::duration)
                     .help("Maximum time from a leader failure to the next successful write, at p99. If the run has too "
-                            + "few trials for a p99 (under 299), the limit applies to the slowest trial."),
+                            + "few trials for a p99 (under 299), every trial must meet the limit. A single slower "
+                            + "trial leaves the objective undecided."),
             objective("spuriousPerDay", "N", Parsers.whole(1, MAX_OBJECTIVE))
                     .help("Maximum number of spurious elections per day."),
             objective("writeFactor", "N", Parsers.whole(1, MAX_OBJECTIVE))

@@ -35,6 +35,7 @@ import java.util.stream.Stream;
 record CandidateTable(Facts facts, List<Product> products) {
     /** With the name and the verdict, the table has seven columns. */
     private static final int MOST_FIGURES = 5;
+    private static final String READ_OUTAGE = "longest read outage";
 
     private record Shown(Value head, String section, Function<Product, Answer> answer) {}
 
@@ -111,7 +112,8 @@ record CandidateTable(Facts facts, List<Product> products) {
                 .map(worst -> Answer.of(Words.longest(worst.observed())).flag(true, Status.MISSES_OBJECTIVE)
                         .brief(outage(product, worst) + share(ServiceText.partial(product.choice().cell().targets(),
                                 worst.kinds().get(0), worst.observed())) + "; RTO "
-                                + Numbers.duration(product.assessment().goals().service())));
+                                + Numbers.duration(product.assessment().goals().service())
+                                + medianBesideReads(product, worst)));
     }
 
     /** The RTO also limits reads, whose outage must not pass for one of writes. */
@@ -120,7 +122,14 @@ record CandidateTable(Facts facts, List<Product> products) {
                 .filter(trial -> rto.kinds().contains(trial.trial().kind()))
                 .flatMap(trial -> trial.longest(Downtime.Region::writes).stream())
                 .anyMatch(wait -> wait.most() >= rto.observed().longest());
-        return writes || rto.kinds().contains(TrialKind.QUIET) ? "longest outage" : "longest read outage";
+        return writes || rto.kinds().contains(TrialKind.QUIET) ? "longest outage" : READ_OUTAGE;
+    }
+
+    private static String medianBesideReads(Product product, Claim rto) {
+        Sample writes = product.assessment().rankedDowntime();
+        return outage(product, rto).equals(READ_OUTAGE) && !writes.isEmpty()
+                ? "; writes: " + Answer.typical(writes)
+                : "";
     }
 
     /** A forecast says the most about elections, and a count in a few quiet minutes the least. */

@@ -28,6 +28,8 @@ import java.util.Optional;
 /** The whole answer on one screen or printed page, for a reader who has never seen Longhaul. */
 record FirstScreen(Facts facts, List<Product> products) {
     private static final int MOST_QUESTIONS = 4;
+    private static final String TERMS = "RTO: longest acceptable downtime. RPO: acceptable data loss. Heal: end of a "
+            + "fault. Recovery: time until every node has rejoined. Provisional: too few trials to be sure. ";
 
     /** @param more the number of products that only the sections show */
     void write(Section top, int more, List<Documented> documented) {
@@ -51,7 +53,8 @@ record FirstScreen(Facts facts, List<Product> products) {
         new ApplicationSection(facts).summarize(top);
         new ProcedureText(facts).summarize(top, false);
         new KernelAdvice(facts).findings().forEach(top::text);
-        top.note(((more == 0 ? "" : "Products not shown here: " + more + " (see Verdicts). ") + (documented.isEmpty()
+        String hidden = more == 0 ? "" : "Products not shown here: " + more + " (see Verdicts). ";
+        top.note((TERMS + hidden + (documented.isEmpty()
                 ? ""
                 : "The sections below also quote documentation for "
                         + Words.count(documented.size(), "unmeasured product.", "unmeasured products.")))
