@@ -10,6 +10,7 @@ final class RunProgress {
     private static final long SAMPLE = 5_000_000_000L;
     /** Parallelism is averaged over at least this many nanoseconds. The cluster limit is assumed for missing time. */
     private static final long MIN_OBSERVED = 120_000_000_000L;
+    private static final double EARLY = 0.2;
 
     private final List<TrialQueue> queues;
     private final ClusterLimit limit;
@@ -65,8 +66,10 @@ final class RunProgress {
         history.headMap(then.getKey()).clear();
         long shared = Math.max(0, now - then.getKey() - (work.spentAlone() - then.getValue().spentAlone()));
         long inTrials = work.spent() - then.getValue().spent();
-        // Time in which hardly a trial ran went to opening clusters or to the load search, and will not recur.
-        shared = Math.min(shared, 2 * Math.max(0, inTrials));
+        if (work.spent() < EARLY * work.left()) {
+            // Time in which hardly a trial ran went to opening clusters or to the load search, and will not recur.
+            shared = Math.min(shared, 2 * Math.max(0, inTrials));
+        }
         long unseen = Math.max(0, MIN_OBSERVED - shared);
         long spent = inTrials + limit.get() * unseen;
         return spent <= 0 ? limit.get() : (double) spent / (shared + unseen);
