@@ -89,6 +89,11 @@ class DecisionScreenTest {
     }
 
     @Test
+    void theLoadIsStatedAfterAToleranceSearch() {
+        assertHas(firstScreen(page(searched(configured(List.of(), List.of())))), "requests a second.");
+    }
+
+    @Test
     void theAdviceIsInTheProductsTermsWithItsConditionAndItsGaps() {
         String page = page(configured(List.of(), List.of()));
 
@@ -105,7 +110,7 @@ class DecisionScreenTest {
     void eachRejectedCandidateHasItsFigureItsReasonAndAQuestion() {
         String page = page(deployments().run());
 
-        assertHas(new ReportParts(page).row("database"), "database | ! 8.02 s longest read outage; RTO 7 s");
+        assertHas(new ReportParts(page).row("database"), "database | ! 8.02 s longest read outage; RTO 7 s; writes: ");
         assertHas(firstScreen(page), "stretched: Write downtime is 4 s longer", "database: Clients waited 8.02 s after",
                 "far-replica: 1 acknowledged write was lost", "database: What is the longest downtime",
                 "far-replica: Which setup keeps every acknowledged write?");

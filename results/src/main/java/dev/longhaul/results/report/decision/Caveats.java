@@ -9,6 +9,7 @@ import dev.longhaul.results.measure.MissRate;
 import dev.longhaul.results.measure.Span;
 import dev.longhaul.results.measure.TrialResult;
 import dev.longhaul.results.measure.summary.ScenarioFigures;
+import dev.longhaul.results.record.Measurement.Impact;
 import dev.longhaul.results.record.Probe;
 import dev.longhaul.results.record.Run;
 import dev.longhaul.results.record.RunHeader;
@@ -122,7 +123,7 @@ final class Caveats {
         long requests = Stream.concat(run.operations().stream(),
                 run.probes().stream().filter(Probe::measuresService).map(Probe::request))
                 .filter(one -> faults.containsKey(one.trial()) && faults.get(one.trial()).contains(one.t())).count();
-        return requests == 0 || !product.figures().application().isEmpty()
+        return requests == 0 || product.figures().application().lines(Impact.class).findAny().isPresent()
                 ? OptionalDouble.empty()
                 : OptionalDouble.of(requests * SECOND / faults.values().stream().mapToLong(Span::length).sum());
     }
