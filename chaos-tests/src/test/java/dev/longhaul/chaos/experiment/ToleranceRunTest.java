@@ -76,6 +76,13 @@ class ToleranceRunTest {
                 .contains("Tolerance").doesNotContain("Expected");
     }
 
+    @Test
+    void theBreakEvenPointNeverCallsAFragileSettingBetter() throws IOException {
+        assertThat(ending(run("", "timeouts=150-300,1500-2000/100")))
+                .contains("Use 1500-2000/100 ms", "150-300 ms is fragile, but has less downtime than 1500-2000/100 ms")
+                .doesNotContain("is better than");
+    }
+
     @Tag("long")
     @Test
     void theExposureDecidesTheRecommendation() throws IOException {

@@ -89,15 +89,21 @@ public final class ToleranceText {
         TrialKind fault = faster.rankedFault();
         return silence(faster).flatMap(own -> silence(slower).flatMap(other -> BreakEven.of(own,
                 faster.figures().writeDowntime(fault), other, slower.figures().writeDowntime(fault))))
-                .map(even -> place(contest, trade(name(faster), name(slower), even)));
+                .map(even -> place(contest, faster.status() == Status.FRAGILE
+                        ? name(faster) + " is fragile, but has less downtime than " + name(slower) + condition(even)
+                        : trade(name(faster), name(slower), even)));
     }
 
     /** Returns the sentence that states a break-even point. */
     public static String trade(String faster, String slower, BreakEven even) {
-        return faster + " is better than " + slower + (even.added() > 0
+        return faster + " is better than " + slower + (even.added() > 0 ? "" : " in downtime") + condition(even);
+    }
+
+    private static String condition(BreakEven even) {
+        return even.added() > 0
                 ? " unless silences of " + rough(even.from() / SECOND) + " to " + rough(even.to() / SECOND)
                         + " seconds are over " + rough(even.ratio()) + " times as frequent as leader failures."
-                : " in downtime: its extra elections take no longer than waiting out a silence.");
+                : ": its extra elections take no longer than waiting out a silence.";
     }
 
     private static String rough(double number) {
