@@ -196,9 +196,10 @@ final class TrialRunner {
         return !(cluster.faultsAreCheap() && slot.wearsOut(faults)) && spreadLeader();
     }
 
-    /** Returns whether the cluster is still usable. */
+    /** Returns whether the cluster is still usable. After the last trial, a move can still speed up the read-back. */
     private boolean placeCompanions() {
-        boolean usable = cluster.placement().isEmpty() || !queue.hasTrial(slot.allowance())
+        boolean usable = cluster.placement().isEmpty()
+                || !queue.hasTrial(slot.allowance()) && !HealWatch.hadSlowReads(cluster)
                 || PlacementWait.await(cluster, trials, started == 0);
         if (!usable) {
             slot.abandonCluster();

@@ -39,6 +39,9 @@ public final class HealWatch {
     private static final int BASELINE = 100;
     /** This many estimate it. */
     private static final int BASELINE_WITH_ERRORS = 400;
+    /** Reads are slow if most of those in the window took longer than this. */
+    private static final long SLOW_READ = Trials.SECOND;
+    private static final long SLOW_READ_WINDOW = 15 * Trials.SECOND;
 
     private final Cluster cluster;
     private final Probes probes;
@@ -118,6 +121,27 @@ public final class HealWatch {
         }
         history.watchUntil(steady ? rejoined + Math.min(trials.watch(), hadLateOutage() ? MAX : CLOSING) : 0);
         return steady || wasDown;
+    }
+
+    /**
+     * Completes the watch if reads are slow, and returns whether they are. The probes must then stop: they could write
+     * faster than the read-back reads, and both together could overload the system.
+     */
+    boolean yieldsToReadBack() {
+        List<Probe> reads = probes.since(cluster.now() - SLOW_READ_WINDOW).stream()
+                .filter(probe -> !probe.writes() && probe.result() == Probe.Result.OK).toList();
+        if (2 * reads.stream().filter(read -> read.end() - read.t() > SLOW_READ).count() <= reads.size()) {
+            history.forget(Fact.SLOW_READS);
+            return false;
+        }
+        history.note(Fact.SLOW_READS);
+        cluster.advanceTo(Math.max(cluster.now(), history.watchUntil()));
+        return true;
+    }
+
+    /** Returns whether reads were slow at the end of a cluster's latest fault trial. */
+    public static boolean hadSlowReads(Cluster cluster) {
+        return cluster.probes().filter(probes -> probes.history().has(Fact.SLOW_READS)).isPresent();
     }
 
     private boolean hasEnded(SlowPeriod slow) {

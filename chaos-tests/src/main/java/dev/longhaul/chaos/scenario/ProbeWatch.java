@@ -191,7 +191,8 @@ public final class ProbeWatch {
      */
     void beginFinish(boolean serves) {
         if (finished == null) {
-            running.ifPresent(probes -> finished = watch.isPresent() && serves
+            boolean keepsWatching = serves && watch.isPresent() && !watch.get().yieldsToReadBack();
+            running.ifPresent(probes -> finished = keepsWatching
                     ? probes.verify(patience(true))
                     : probes.finish(patience(serves)));
         }

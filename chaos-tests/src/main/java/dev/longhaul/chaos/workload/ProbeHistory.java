@@ -39,6 +39,8 @@ public final class ProbeHistory {
         BASELINE,
         /** Latency did not return to normal within the time limit. */
         STAYS_SLOW,
+        /** Reads were too slow for the latest read-back to run beside the probes. */
+        SLOW_READS,
         /** An outage did not end within the time limit. */
         STAYS_DOWN
     }

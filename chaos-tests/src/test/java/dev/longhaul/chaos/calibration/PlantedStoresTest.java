@@ -195,6 +195,15 @@ class PlantedStoresTest {
     }
 
     @Test
+    void probesStopBeforeAStoreWithSlowReadsIsReadBack() {
+        ProgramRun done = kills(Program.of(FAILOVER, episode(Effect.SLOW, Anchor.FAULT, 0, 1.2, 10_000)), 1, 10);
+
+        assertThat(done.run().probes().stream().sorted(Comparator.comparingLong(Probe::t)).map(Probe::kind)
+                .dropWhile(kind -> kind != Probe.Kind.READ_BACK)).containsOnly(Probe.Kind.READ_BACK);
+        assertThat(done.assessment().passes()).isTrue();
+    }
+
+    @Test
     void aSlowMinuteIsReportedApartFromDowntime() throws IOException {
         report(kills(Program.of(FAILOVER, episode(Effect.SLOW, Anchor.FAULT, 0, 1.2, 60)), 1, 10,
                 "objective.degraded=30s"));
