@@ -98,16 +98,16 @@ final class Series {
                         pieces.add(new Found(span, span, outage.over(), Optional.of(outage.failed())));
                     });
             pieces.sort(Comparator.comparingLong(piece -> piece.span.from()));
-            pieces.forEach(next -> add(all, next, part));
+            pieces.forEach(next -> add(all, next, part, changes));
         }
         return List.copyOf(all);
     }
 
-    private void add(Deque<Found> all, Found next, Span part) {
+    private void add(Deque<Found> all, Found next, Span part, Periods changes) {
         Found last = all.peekLast();
         if (last != null && next.span.from() <= last.span.to()) {
             all.add(all.removeLast().plus(next));
-        } else if (last != null && !last.over && last.span.from() < part.from() && continues(last, next)) {
+        } else if (last != null && !last.over && last.span.from() < part.from() && continues(last, next, changes)) {
             Span both = new Span(all.removeLast().span.from(), next.span.to());
             all.add(new Found(both, both, next.over, last.partial.or(() -> next.partial)));
         } else {
@@ -115,10 +115,11 @@ final class Series {
         }
     }
 
-    /** An outage that is seen on both sides of a pause is one outage. */
-    private boolean continues(Found before, Found after) {
+    /** An outage that is seen on both sides of a pause is one outage, unless a new fault has stopped the service. */
+    private boolean continues(Found before, Found after, Periods changes) {
+        boolean provoked = changes.touches(after.span.from() - interval, after.span.from() + Wait.IN_FLIGHT);
         return during(probes, new Span(before.span.to(), after.span.from()))
-                .size() <= (before.partial.isPresent() ? PartialOutage.MAX_GAP : 0);
+                .size() <= (before.partial.isPresent() && !provoked ? PartialOutage.MAX_GAP : 0);
     }
 
     /** Returns the wait of each probe that failed, or that began an unusually long time without any response. */

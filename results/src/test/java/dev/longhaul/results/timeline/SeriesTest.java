@@ -1,0 +1,37 @@
+package dev.longhaul.results.timeline;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import dev.longhaul.results.measure.Lateness;
+import dev.longhaul.results.measure.Span;
+import dev.longhaul.results.record.Probe;
+import java.util.List;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Test;
+
+/** Each character is a second: '.' is a success, 'x' a failure, 'F' a failure as a fault begins, and ' ' a pause. */
+class SeriesTest {
+    private static final long SECOND = 1_000_000_000;
+
+    private static List<Long> outageStarts(String seconds) {
+        List<Probe> probes = IntStream.range(0, seconds.length()).filter(at -> seconds.charAt(at) != ' ')
+                .mapToObj(at -> new Probe(at * SECOND, "c1", "t1", "us", Probe.Kind.WRITE, "key" + at, false,
+                        seconds.charAt(at) == '.' ? Probe.Result.OK : Probe.Result.FAILED, at * SECOND + 1, 0, ""))
+                .toList();
+        Periods faults = new Periods(IntStream.range(0, seconds.length()).filter(at -> seconds.charAt(at) == 'F')
+                .mapToObj(at -> new Span(at * SECOND - 2, at * SECOND - 1)));
+        return new Series(probes, SECOND).outages(0, faults, Lateness.NONE).stream()
+                .map(outage -> outage.span().from() / SECOND).toList();
+    }
+
+    @Test
+    void anOutageOnBothSidesOfAPauseIsOneOutage() {
+        assertEquals(List.of(3L), outageStarts("...x.x.x.x.         ..xxxx......"));
+        assertEquals(List.of(3L), outageStarts("...xxxxxxxx         Fxxxxx......"));
+    }
+
+    @Test
+    void aNewFaultDoesNotContinueAPartialOutageFromBeforeAPause() {
+        assertEquals(List.of(3L, 30L), outageStarts("...x.x.x.x.         ..........Fxxx......"));
+    }
+}
