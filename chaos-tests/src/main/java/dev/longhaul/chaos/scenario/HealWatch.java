@@ -136,6 +136,7 @@ public final class HealWatch {
         }
         history.note(Fact.SLOW_READS);
         cluster.advanceTo(Math.max(cluster.now(), history.watchUntil()));
+        awaitSteady(PATIENCE);
         return true;
     }
 
@@ -162,13 +163,22 @@ public final class HealWatch {
     }
 
     private boolean awaitSteady(long patience) {
-        boolean steady = poll(history.has(Fact.STAYS_DOWN) ? 0 : patience, () -> isSteady());
+        boolean steady = history.has(Fact.STAYS_DOWN) ? isSteady() : poll(patience, this::isSteady) || awaitProof();
         if (steady) {
             history.forget(Fact.STAYS_DOWN);
         } else {
             history.note(Fact.STAYS_DOWN);
         }
         return steady;
+    }
+
+    /** At a low rate, the successes that end a partial outage can outlast a wait. Goes on while no probe fails. */
+    private boolean awaitProof() {
+        Probes.Plan plan = probes.plan();
+        long from = cluster.now() - plan.timeout() - plan.interval();
+        poll(PartialOutage.MAX_GAP * plan.interval(), () -> isSteady()
+                || since(from).anyMatch(probe -> probe.result() == Probe.Result.FAILED && probe.end() != Probes.OPEN));
+        return isSteady();
     }
 
     /** Most clusters have no background errors, and a poll need not estimate them again. */

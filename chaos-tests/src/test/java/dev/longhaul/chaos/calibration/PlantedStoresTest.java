@@ -204,6 +204,16 @@ class PlantedStoresTest {
     }
 
     @Test
+    void slowProbesGetTheTimeToShowThatAPartialOutageIsOver() {
+        ProgramRun done = kills(Program.of(down(Anchor.HEAL, 0, 5, 2), down(Anchor.HEAL, 0, 27, 2),
+                down(Anchor.HEAL, 0, 49, 2)), 1, 60, "probe.rate=0.5", "watch=55s");
+
+        assertThat(done.run().trials().get(0).reason()).isEmpty();
+        assertThat(done.assessment().figures().writeDowntime(TrialKind.KILL).observed()).singleElement()
+                .satisfies(time -> assertThat(time).isBetween(44 * SECOND, 48 * SECOND));
+    }
+
+    @Test
     void aSlowMinuteIsReportedApartFromDowntime() throws IOException {
         report(kills(Program.of(FAILOVER, episode(Effect.SLOW, Anchor.FAULT, 0, 1.2, 60)), 1, 10,
                 "objective.degraded=30s"));

@@ -7,6 +7,7 @@ import dev.longhaul.chaos.cluster.Cluster;
 import dev.longhaul.chaos.cluster.CompanionPlacement;
 import dev.longhaul.chaos.fault.Effect;
 import dev.longhaul.chaos.fault.Fault;
+import dev.longhaul.chaos.workload.ProbeHistory.Fact;
 import dev.longhaul.results.record.Run;
 import dev.longhaul.results.record.TrialRecord;
 import java.nio.file.Path;
@@ -28,6 +29,7 @@ class CompanionPlacementTest implements Altered, CompanionPlacement {
     private int attemptsAfterFault = 3;
     private int attemptsLeft;
     private int transfers;
+    private boolean slowReads;
 
     private Run run(String suite) throws Exception {
         return new ScheduledRun(Map.of("cluster", "processes", "regions", "us-eu-ap", "timeouts", "800-1200", "suites",
@@ -40,6 +42,13 @@ class CompanionPlacementTest implements Altered, CompanionPlacement {
         assertThat(run("TimeToLeader").trials()).allMatch(trial -> trial.cluster().equals("c1") && trial.leader() == 1);
         assertThat(placedAtFault).containsExactly(true, true, true);
         assertThat(attemptsLeft).as("no move follows the last trial").isEqualTo(attemptsAfterFault);
+    }
+
+    @Test
+    void aClusterWithSlowReadsIsPlacedBeforeItsLastReadBack() throws Exception {
+        slowReads = true;
+        assertThat(run("TimeToLeader").trials()).hasSize(3);
+        assertThat(attemptsLeft).isNegative();
     }
 
     @Test
@@ -80,6 +89,7 @@ class CompanionPlacementTest implements Altered, CompanionPlacement {
     public Optional<CompanionPlacement> placement(Cluster cluster) {
         attemptsLeft = cluster.id().equals(current) ? attemptsLeft : attemptsAtStart;
         current = cluster.id();
+        cluster.probes().filter(any -> slowReads).ifPresent(probes -> probes.history().note(Fact.SLOW_READS));
         return warnings.isEmpty() ? Optional.of(this) : Optional.empty();
     }
 
