@@ -13,6 +13,8 @@ import dev.longhaul.results.record.DisturbanceKind;
 import dev.longhaul.results.record.ExposureRecord;
 import dev.longhaul.results.record.ManualStep;
 import dev.longhaul.results.record.Measurement;
+import dev.longhaul.results.record.Measurement.SustainedLoad;
+import dev.longhaul.results.record.Measurement.SustainedLoad.Attempt;
 import dev.longhaul.results.record.Operation.Outcome;
 import dev.longhaul.results.record.Probe;
 import dev.longhaul.results.record.Run;
@@ -94,6 +96,19 @@ class DecisionScreenTest {
     }
 
     @Test
+    void aRejectedCandidatesLowerLoadIsStated() {
+        Run run = deployments().run();
+        List<Measurement> search = run.trials().stream().filter(trial -> trial.cell().system().equals("database"))
+                .limit(1).<Measurement>map(trial -> new SustainedLoad(0, trial.cluster(), "", trial.cell(), "ap", 0.5,
+                        0.1, List.of(new Attempt(67, 200, 3, false), new Attempt(5, 60, 60, false),
+                                new Attempt(10, 60, 30, false))))
+                .toList();
+
+        assertHas(firstScreen(page(run.withMeasurements(search))), "The load was lowered to about ", " for database.");
+        assertFalse(firstScreen(page(run)).contains("lowered"));
+    }
+
+    @Test
     void theAdviceIsInTheProductsTermsWithItsConditionAndItsGaps() {
         String page = page(configured(List.of(), List.of()));
 
@@ -110,7 +125,8 @@ class DecisionScreenTest {
     void eachRejectedCandidateHasItsFigureItsReasonAndAQuestion() {
         String page = page(deployments().run());
 
-        assertHas(new ReportParts(page).row("database"), "database | ! 8.02 s longest read outage; RTO 7 s; writes: ");
+        assertHas(new ReportParts(page).row("database"),
+                "database | ! 8.02 s longest read outage; RTO 7 s; median for writes: 2.1 s");
         assertHas(firstScreen(page), "stretched: Write downtime is 4 s longer", "database: Clients waited 8.02 s after",
                 "far-replica: 1 acknowledged write was lost", "database: What is the longest downtime",
                 "far-replica: Which setup keeps every acknowledged write?");

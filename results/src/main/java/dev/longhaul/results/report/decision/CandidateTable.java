@@ -128,7 +128,7 @@ record CandidateTable(Facts facts, List<Product> products) {
     private static String medianBesideReads(Product product, Claim rto) {
         Sample writes = product.assessment().rankedDowntime();
         return outage(product, rto).equals(READ_OUTAGE) && !writes.isEmpty()
-                ? "; writes: " + Answer.typical(writes)
+                ? "; median for writes: " + Answer.typical(writes)
                 : "";
     }
 

@@ -16,6 +16,7 @@ import dev.longhaul.results.record.RunHeader;
 import dev.longhaul.results.record.SystemRecord;
 import dev.longhaul.results.record.TrialRecord;
 import dev.longhaul.results.report.page.Facts;
+import dev.longhaul.results.report.page.LoadText;
 import dev.longhaul.results.report.page.Prose;
 import dev.longhaul.results.report.page.TimelineText;
 import dev.longhaul.results.report.page.Untested;
@@ -103,13 +104,25 @@ final class Caveats {
             return "These results apply only to the faults in this run’s schedule.";
         }
         List<String> rates = favorites.stream().flatMapToDouble(one -> requestRate(one).stream()).sorted()
-                .mapToObj(rate -> Numbers.significant(new BigDecimal(rate).round(new MathContext(2)).doubleValue()))
-                .distinct().toList();
+                .mapToObj(Caveats::rough).distinct().toList();
         return "The figures hold for " + (facts.backend().existingCluster() ? "this cluster" : "the layout below")
                 + (rates.isEmpty()
                         ? "."
                         : ", at about " + rates.get(0) + (rates.size() == 1 ? "" : " to " + rates.get(rates.size() - 1))
-                                + " requests a second.");
+                                + " requests a second." + loweredLoads());
+    }
+
+    /** The table would otherwise suggest that a rejected candidate had the same load. */
+    private String loweredLoads() {
+        List<String> lowered = products.stream()
+                .filter(one -> !favorites.contains(one) && new LoadText(facts, one.cell()).warning().isPresent())
+                .flatMap(one -> requestRate(one).stream().mapToObj(rate -> rough(rate) + " for " + one.name()))
+                .toList();
+        return lowered.isEmpty() ? "" : " The load was lowered to about " + Words.list(lowered) + ".";
+    }
+
+    private static String rough(double rate) {
+        return Numbers.significant(new BigDecimal(rate).round(new MathContext(2)).doubleValue());
     }
 
     /** Counts the requests during the faults, because a run can lower its load. An application's are not recorded. */

@@ -36,7 +36,7 @@ public record LoadText(Facts facts, Cell cell) {
     }
 
     /** Returns the sentences about a lowered load. */
-    Optional<String> warning() {
+    public Optional<String> warning() {
         return lowest().map(LoadText::describe);
     }
 
