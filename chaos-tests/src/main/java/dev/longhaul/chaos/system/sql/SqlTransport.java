@@ -200,7 +200,9 @@ final class SqlTransport extends EventLoopTransport {
         /** Ends its connection; what had been sent may be done all the same. */
         private void giveUp() {
             if (endsNow()) {
-                SqlConnector.close(opened());
+                // To abort a running statement, MariaDB's driver opens another connection, which blocks.
+                Connection busy = opened();
+                threads.execute(() -> SqlConnector.close(busy));
                 exchange.failed(wasSent());
             }
         }
