@@ -13,6 +13,8 @@ import java.util.stream.Stream;
 final class HostTurns {
     /** Paused products resume this far apart. Simultaneous failovers would overload the host. */
     static final long RESUME_GAP = 5_000_000_000L;
+    /** After a pause of this many ns, a cluster goes before those whose configurations have had more trials. */
+    private static final long MAX_PAUSE = 120_000_000_000L;
 
     private final ClusterLimit limit;
     private final LongSupplier clock;
@@ -68,6 +70,8 @@ final class HostTurns {
         private boolean reserves;
         private long busyUntil;
         private long waitingSince;
+        /** From when other clusters make room for this one. */
+        private long overdue = Long.MAX_VALUE;
         private long waited;
         private boolean acquired;
 
@@ -132,12 +136,15 @@ final class HostTurns {
                 int finished = queue.finished();
                 long ahead = others().filter(turn -> !turn.paused || turn.queue.finished() < finished).count();
                 boolean surplus = limit.withPaused() > limit.get() && ahead >= limit.get();
+                boolean yields = others()
+                        .anyMatch(turn -> turn.paused && now > turn.overdue && turn.queue.finished() < finished);
                 boolean early = paused && !queue.plan().cell().yardstick() && sharesHost() && now < nextResume;
                 boolean waits = isReserved() && blocks(queue.nextDuration(time, forLongTrials))
-                        || (surplus || early || isFull(paused)) && queue.hasTrial(time);
+                        || (surplus || yields || early || isFull(paused)) && queue.hasTrial(time);
                 if (paused && !waits) {
                     nextResume = now + RESUME_GAP;
                 }
+                overdue = waits && !isReserved() ? Math.min(overdue, now + MAX_PAUSE) : Long.MAX_VALUE;
                 paused = waits;
                 loaded = !waits;
                 return paused;

@@ -127,4 +127,23 @@ class HostTurnsTest {
         second.rest();
         assertThat(first.mustPause(TIME, false)).isFalse();
     }
+
+    @Test
+    void aClusterThatHasLongWaitedGoesBeforeOneWithMoreTrials() {
+        HostTurns narrow = new HostTurns(ClusterLimit.fixed(3).plus(ExtraClusters.none().withMaxTrials(1)), () -> now,
+                () -> {});
+        Turn waiting = narrow.enter(queue("vault"), 0).orElseThrow();
+        waiting.rest();
+        TrialQueue ahead = queue("etcd");
+        Turn working = narrow.enter(ahead, 0).orElseThrow();
+        ahead.finish(ahead.poll(TIME, OptionalInt.empty(), OptionalInt.empty()).orElseThrow(), SECOND, true, true);
+
+        assertThat(List.of(waiting, working)).map(turn -> turn.mustPause(TIME, false)).containsExactly(true, false);
+        now += 121 * SECOND;
+        assertThat(List.of(waiting, working, waiting)).map(turn -> turn.mustPause(TIME, false))
+                .containsExactly(true, true, false);
+        waiting.rest();
+        now += HostTurns.RESUME_GAP;
+        assertThat(working.mustPause(TIME, false)).isFalse();
+    }
 }
