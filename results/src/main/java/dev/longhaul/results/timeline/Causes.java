@@ -135,7 +135,7 @@ final class Causes {
                 && disturbed.at(from).isEmpty()) {
             return new Cause(Type.START, name, from);
         }
-        Cause cause = trial.flatMap(one -> step(one, outage)).or(() -> faultOrHeal(from, onset, interval))
+        Cause cause = trial.flatMap(one -> step(one, outage, onset)).or(() -> faultOrHeal(from, onset, interval))
                 .orElseGet(() -> new Cause(Type.UNKNOWN, name, from));
         long stalled = (cause.type() == Type.UNKNOWN ? stallsAndBacklogs : stalls).overlap(from - Wait.IN_FLIGHT,
                 outage.to());
@@ -172,8 +172,9 @@ final class Causes {
     }
 
     /** In a procedure, an outage belongs to the latest step that acted before it began, for its whole length. */
-    private Optional<Cause> step(TrialRecord trial, Span outage) {
+    private Optional<Cause> step(TrialRecord trial, Span outage, long onset) {
         long from = outage.from();
+        long inFlight = Math.max(Wait.IN_FLIGHT, onset - from);
         List<ManualStep> acts = steps.stream().filter(step -> step.trial().equals(trial.trial())).toList();
         // What follows the heal of the faults that a procedure has left belongs to that heal.
         if (acts.isEmpty() || from >= trial.phases().to()
@@ -183,7 +184,7 @@ final class Causes {
         Optional<ManualStep> before = acts.stream().filter(step -> step.t() <= from).reduce((earlier, later) -> later);
         return acts.stream().filter(step -> isFault(step) && step.t() <= from && step.end() + Wait.IN_FLIGHT >= from)
                 .findFirst().or(() -> before.filter(step -> step.end() >= from))
-                .or(() -> acts.stream().filter(step -> outage.contains(step.t()) && step.t() - from < Wait.IN_FLIGHT)
+                .or(() -> acts.stream().filter(step -> outage.contains(step.t()) && step.t() - from < inFlight)
                         .findFirst())
                 .or(() -> before)
                 // Maintenance is not to blame for an outage that a fault has prolonged.

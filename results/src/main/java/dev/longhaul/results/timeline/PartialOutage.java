@@ -60,7 +60,7 @@ public record PartialOutage(long from, long to, Proportion failed, boolean over)
      * @param end of the observation; a later success may be due to the heal
      */
     static List<PartialOutage> find(List<Operation> probes, Periods changes, long end) {
-        Deque<List<Burst>> chains = chains(bursts(probes, changes));
+        Deque<List<Burst>> chains = chains(probes, bursts(probes, changes));
         List<PartialOutage> found = new ArrayList<>();
         while (!chains.isEmpty()) {
             List<Burst> chain = chains.pop();
@@ -69,7 +69,7 @@ public record PartialOutage(long from, long to, Proportion failed, boolean over)
             }
             int widest = IntStream.range(1, chain.size()).boxed()
                     .max(Comparator.comparingInt(burst -> gapBefore(chain, burst))).orElseThrow();
-            if (isOneOutage(chain, gapBefore(chain, widest))) {
+            if (isOneOutage(probes, chain, gapBefore(chain, widest))) {
                 found.add(of(probes, chain, end));
             } else {
                 chains.push(chain.subList(widest, chain.size()));
@@ -110,12 +110,11 @@ public record PartialOutage(long from, long to, Proportion failed, boolean over)
                 .stream().anyMatch(next -> !next.failed() && probe.end() - next.end() >= STALL + next.end() - next.t());
     }
 
-    /** Long bursts mean that nearly every probe fails, so a short gap between two of them already shows a recovery. */
-    private static Deque<List<Burst>> chains(List<Burst> bursts) {
+    private static Deque<List<Burst>> chains(List<Operation> probes, List<Burst> bursts) {
         Deque<List<Burst>> chains = new ArrayDeque<>();
         for (int burst = 0; burst < bursts.size(); burst++) {
-            if (burst == 0 || gapBefore(bursts, burst) >= Math.max(MIN_GAP,
-                    MAX_GAP / Math.min(bursts.get(burst - 1).length(), bursts.get(burst).length()))) {
+            if (burst == 0
+                    || gapBefore(bursts, burst) >= recoveryGap(probes, bursts.get(burst - 1), bursts.get(burst))) {
                 chains.add(new ArrayList<>());
             }
             chains.getLast().add(bursts.get(burst));
@@ -123,10 +122,27 @@ public record PartialOutage(long from, long to, Proportion failed, boolean over)
         return chains;
     }
 
-    private static boolean isOneOutage(List<Burst> chain, int widestGap) {
+    /**
+     * Returns how many successes between two bursts show a recovery. Few are enough between long bursts, in which
+     * nearly every probe fails, and before the fault of a new trial, which waits for a healthy cluster.
+     */
+    private static int recoveryGap(List<Operation> probes, Burst before, Burst after) {
+        boolean newTrial = after.explained && !probes.get(before.last).trial().equals(probes.get(after.last).trial());
+        return newTrial ? MIN_GAP : Math.max(MIN_GAP, MAX_GAP / Math.min(before.length(), after.length()));
+    }
+
+    /** A gap whose successes were all still waiting at the next failure is part of one stall, and does not count. */
+    private static double meanGap(List<Operation> probes, List<Burst> chain) {
+        return IntStream.range(1, chain.size())
+                .filter(burst -> probes.subList(chain.get(burst - 1).last + 1, chain.get(burst).first).stream()
+                        .anyMatch(success -> success.end() <= probes.get(chain.get(burst).first).t()))
+                .map(burst -> gapBefore(chain, burst)).average().orElse(0);
+    }
+
+    private static boolean isOneOutage(List<Operation> probes, List<Burst> chain, int widestGap) {
         long gaps = chain.size() - 1;
         return widestGap < MIN_GAP || chain.stream().skip(1).filter(burst -> !burst.explained).count() >= 2
-                && successes(chain) <= Math.min(MAX_MEAN_GAP, MEAN_GAP_PER_BURST * chain.size()) * gaps
+                && meanGap(probes, chain) <= Math.min(MAX_MEAN_GAP, MEAN_GAP_PER_BURST * chain.size())
                 && widestGap * (gaps - 1) < OUTLIER * (successes(chain) - widestGap)
                 && (gaps < GAPS_FOR_MEDIAN || widestGap < MEDIAN_OUTLIER * IntStream.range(1, chain.size())
                         .map(burst -> gapBefore(chain, burst)).sorted().toArray()[(int) gaps / 2]);

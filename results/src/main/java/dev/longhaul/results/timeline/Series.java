@@ -85,6 +85,12 @@ final class Series {
         return InOrder.between(inOrder, Operation::t, span.from(), span.to());
     }
 
+    /** Returns for how long a probe that was due at an instant may be under way in a healthy system. */
+    long inFlight(long due) {
+        int at = InOrder.before(probes, Operation::t, due);
+        return Math.max(Wait.IN_FLIGHT, normalWait(probes.subList(Math.max(0, at - NEIGHBORS), at)));
+    }
+
     /** Returns the outages in order. They never overlap. */
     List<Found> outages(double backgroundRate, Periods changes, Lateness lateness) {
         List<Operation> unusual = Background.without(probes, backgroundRate, changes);
@@ -192,7 +198,10 @@ final class Series {
                 Span span = new Span(sent.get(first).t(), sent.get(Math.max(first, end - 1)).t() + interval);
                 if (end - first >= Math.max(PAUSE_INTERVALS, MIN_SLOW / interval)) {
                     long median = Sample.of(Arrays.stream(times, first, end)).median().orElseThrow().value();
-                    if (median > limit) {
+                    // Every other probe opens a connection, and SQL's handshake needs a margin of its own.
+                    boolean alsoKept = Arrays.stream(times, first, end).filter(time -> time > limit)
+                            .count() > 2 * (end - first) / 3;
+                    if (median > (alsoKept ? limit : limit + margin)) {
                         found.add(new SlowPeriod(client, writes, span, median, end + 1 < times.length,
                                 causes.apply(span)));
                     }

@@ -147,8 +147,9 @@ public final class Timeline {
         long blur = rate(series.client, series.writes) == 0
                 ? 0
                 : Math.min(span.length() / 2, (found.partial().isPresent() ? BLUR : FEW_ERRORS) * interval);
+        long inFlight = series.inFlight(span.from());
         long cut = isolation
-                .map(fault -> fault.t() - span.from() > Math.max(blur, Wait.IN_FLIGHT) ? fault.t() : span.from())
+                .map(fault -> fault.t() - span.from() > Math.max(blur, inFlight) ? fault.t() : span.from())
                 .orElse(span.to());
         if (cut > span.from()) {
             Span connected = new Span(span.from(), cut);
@@ -156,7 +157,7 @@ public final class Timeline {
             boolean starting = series.running.at(span.from()).filter(part -> part.from() == span.from()).isPresent();
             Outage outage = outage(series, isolation.isEmpty() ? found : new Series.Found(connected, true),
                     causes.of(connected,
-                            Math.max(span.from() + blur, Math.min(first.end(), span.from() + Wait.IN_FLIGHT)),
+                            Math.max(span.from() + blur, Math.min(first.end(), span.from() + inFlight)),
                             starting, interval));
             if (isNoticeable(outage, first)) {
                 outages.add(outage);

@@ -14,7 +14,10 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
-/** In the patterns, each character is a probe: "x" failed, and "." succeeded after 1 ms. */
+/**
+ * In the patterns, each character is a probe: "x" failed, "." succeeded after 1 ms, and "w" succeeded after a wait of
+ * 500 ms. "T" is a success that begins a trial.
+ */
 class PartialOutageTest {
     private static final long INTERVAL = 100_000_000;
     private static final long LATENCY = 1_000_000;
@@ -22,9 +25,10 @@ class PartialOutageTest {
 
     private static List<PartialOutage> find(String pattern, int... faults) {
         List<Operation> probes = IntStream.range(0, pattern.length())
-                .mapToObj(at -> new Probe(at * INTERVAL, "c1", "t1", "eu", Probe.Kind.WRITE, "k" + at, false,
-                        pattern.charAt(at) == 'x' ? Probe.Result.FAILED : Probe.Result.OK, at * INTERVAL + LATENCY, 0)
-                        .request())
+                .mapToObj(at -> new Probe(at * INTERVAL, "c1", "t" + pattern.lastIndexOf('T', at), "eu",
+                        Probe.Kind.WRITE, "k" + at, false,
+                        pattern.charAt(at) == 'x' ? Probe.Result.FAILED : Probe.Result.OK,
+                        at * INTERVAL + (pattern.charAt(at) == 'w' ? 5 * INTERVAL : LATENCY), 0).request())
                 .toList();
         return PartialOutage.find(probes,
                 new Periods(IntStream.of(faults).mapToObj(at -> new Span(at * INTERVAL, at * INTERVAL))),
@@ -71,6 +75,21 @@ class PartialOutageTest {
         String pattern = ("x" + ".".repeat(19)).repeat(4) + HEALTHY;
         assertEquals(1, find(pattern).size());
         assertEquals(List.of(), find(pattern, 0, 20, 40, 60));
+    }
+
+    /** Galera stalls at each fault, and again when the node rejoins. */
+    @Test
+    void theFaultOfTheNextTrialBeginsAnotherOutage() {
+        String trial = "Txxxxxxxx" + ".".repeat(20) + "x" + ".".repeat(20);
+        assertEquals(List.of(), find(trial.repeat(3), 1, 51, 101));
+        assertEquals(1, find("Tx........".repeat(9), 1).size());
+    }
+
+    @Test
+    void failuresAmongTheWaitingProbesOfOneStallAreNoSignOfALastingOutage() {
+        assertEquals(List.of(), find("xxxxxxxxwwwx" + ".".repeat(30) + "x" + HEALTHY));
+        assertEquals(List.of(81L), find("xwww".repeat(20) + "x" + HEALTHY).stream()
+                .map(outage -> outage.failed().n()).toList());
     }
 
     /** A tenth of the new connections is a twentieth of the probes, and needs twice the time. */
