@@ -104,6 +104,7 @@ public record ToleranceTrial(Trials trials, String name, DisturbanceKind kind, i
                 if (trials.clients() == Clients.RESTING) {
                     steps.stopClients();
                 }
+                cluster.runningProbes().ifPresent(probes -> probes.history().ignore(name));
                 steps.begin();
                 search(cluster, steps, random.named("search").generator());
                 steps.end();

@@ -31,6 +31,7 @@ public final class ProbeHistory {
     private final NavigableSet<Long> rejoins = new TreeSet<>();
     private final Set<Span> lateOutages = new HashSet<>();
     private final List<Span> crowded = new ArrayList<>();
+    private final Set<String> ignored = new HashSet<>();
     private long watchUntil;
 
     /** What is known about the cluster. */
@@ -45,9 +46,14 @@ public final class ProbeHistory {
         STAYS_DOWN
     }
 
+    /** Leaves out a trial whose faults are not recorded here. Its failed probes would pass for background errors. */
+    public synchronized void ignore(String trial) {
+        ignored.add(trial);
+    }
+
     synchronized void add(List<Probe> probes) {
-        probes.stream().filter(probe -> probe.end() != Probes.OPEN).sorted(Comparator.comparingLong(Probe::t))
-                .forEach(earlier::add);
+        probes.stream().filter(probe -> probe.end() != Probes.OPEN && !ignored.contains(probe.trial()))
+                .sorted(Comparator.comparingLong(Probe::t)).forEach(earlier::add);
         while (earlier.size() > MAX_PROBES) {
             earlier.removeFirst();
         }

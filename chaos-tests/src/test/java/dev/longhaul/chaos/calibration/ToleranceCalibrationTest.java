@@ -2,10 +2,12 @@ package dev.longhaul.chaos.calibration;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.within;
+import static org.assertj.core.api.InstanceOfAssertFactories.LONG;
 
 import dev.longhaul.chaos.random.Streams;
 import dev.longhaul.chaos.scenario.ToleranceTrial;
 import dev.longhaul.chaos.scenario.TrialResult;
+import dev.longhaul.chaos.scenario.Trials;
 import dev.longhaul.chaos.workload.Workload;
 import dev.longhaul.results.record.DisturbanceKind;
 import dev.longhaul.results.record.Measurement.Injection;
@@ -101,5 +103,26 @@ class ToleranceCalibrationTest {
                 new PlantedThreshold(1, 1, SECOND, false, new SplittableRandom(1)), 1);
 
         assertThat(ToleranceText.interval(found)).isEqualTo("under 10 ms");
+    }
+
+    /** If they did, the next trial would overlook a partial outage, and heal its fault too soon. */
+    @Test
+    void theFailuresOfASearchDoNotCountAsBackgroundErrors() {
+        long outage = 30 * SECOND;
+        VirtualCase spec = new VirtualCase(1, new Plant(Behavior.SOME_KEYS_DOWN, Plant.Symptom.REFUSAL, outage, 0, 0),
+                VirtualCase.Style.LEADER, "three-az", TrialKind.KILL, false, Workload.Kind.MIXED, 0.5);
+        Trials trials = spec.trials(Map.of("probe.rate", "5", "watch", "1s"));
+        try (VirtualCluster cluster = new VirtualCluster(spec, line -> {}, line -> {})) {
+            cluster.plant(new PlantedThreshold(SECOND / 4, SECOND / 2, SECOND / 10, false, new SplittableRandom(1)));
+            cluster.trial("t1");
+            new ToleranceTrial(trials, "t1", DisturbanceKind.SILENCE, ToleranceTrial.MAX_INJECTIONS, 180 * SECOND,
+                    Long.MAX_VALUE, line -> {}).run(cluster, new Streams(1));
+            cluster.removeThreshold();
+            cluster.trial("t2");
+
+            assertThat(trials.fault(TrialKind.KILL, "t2", 0).run(cluster, new Streams(1)).faults(cluster, "t2"))
+                    .singleElement().extracting(fault -> fault.healBegun() - fault.inEffect(), LONG)
+                    .isGreaterThan(outage);
+        }
     }
 }

@@ -111,6 +111,10 @@ final class VirtualCluster implements Cluster {
         threshold = Optional.of(planted);
     }
 
+    void removeThreshold() {
+        threshold = Optional.empty();
+    }
+
     private Effect disturb(Fault fault, List<Integer> hit, PlantedThreshold planted) {
         boolean ofLeader = hit.contains(leader);
         int before = heals;
