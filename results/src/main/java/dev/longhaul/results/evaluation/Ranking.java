@@ -9,8 +9,8 @@ import dev.longhaul.results.record.SystemRecord;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
+import java.util.TreeMap;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import org.apiguardian.api.API;
@@ -99,9 +99,10 @@ public record Ranking(String topology, List<Assessment> products, List<Assessmen
 
     /** Returns the products by the job that they do. One without a category competes only with its own variants. */
     public Map<String, Ranking> byCategory(RunHeader run) {
+        Map<String, String> spellings = new TreeMap<>(String.CASE_INSENSITIVE_ORDER);
         return products.stream().collect(Collectors.groupingBy(
                 one -> run.system(one.cell()).map(SystemRecord::category).filter(category -> !category.isEmpty())
-                        .map(category -> category.toLowerCase(Locale.ROOT))
+                        .map(category -> spellings.computeIfAbsent(category, first -> first))
                         .orElse(Cell.withoutFill(one.cell().system()).replaceFirst("\\+.*", "")),
                 LinkedHashMap::new,
                 Collectors.collectingAndThen(Collectors.toList(), same -> new Ranking(topology, same, List.of()))));

@@ -161,7 +161,7 @@ public final class FigureSet {
     FigureValue toleratedSilence() {
         return tolerances().get(DisturbanceKind.SILENCE).map(one -> FigureValue.of(one.estimate(), one.simulated()
                 && !tolerances().real().contains(one)).with(one.inferred() ? "inferred from downtime" : ""))
-                .orElse(FigureValue.NONE);
+                .orElse(ofLeader(FigureValue.NONE));
     }
 
     /** Returns what the configuration can expect from its topology's exposure. */

@@ -4,6 +4,7 @@ import dev.longhaul.results.chart.WorldDrawing;
 import dev.longhaul.results.record.RunHeader.WorldRecord;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Collections;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
@@ -23,6 +24,8 @@ final class MapLayout {
     private static final double HIGH = 100;
     /** How much more room a region with several nodes needs. */
     private static final double CROWDED = 120;
+    /** Three or more nodes surround their region's clients, and need this much more room on each side. */
+    private static final double RING = 27;
     /** So many regions fit on the usual map; each other one makes it higher. */
     private static final int USUAL = 4;
     private static final double MORE = 45;
@@ -88,9 +91,10 @@ final class MapLayout {
         if (count == 1) {
             return centre;
         }
-        double radius = regions.size() == 1 ? 2.6 * NEAR : 1.3 * NEAR;
+        double radius = regions.size() == 1 ? 2.6 * NEAR : 1.3 * NEAR + (count > 2 ? RING : 0);
+        double stretch = regions.size() == 1 ? 1.4 : 1.2;
         double angle = Math.PI * (2.0 * index / count - 0.5);
-        return new Point(centre.x + 1.4 * radius * Math.cos(angle), centre.y + radius * Math.sin(angle));
+        return new Point(centre.x + stretch * radius * Math.cos(angle), centre.y + radius * Math.sin(angle));
     }
 
     /** Whether a region has several nodes, which need room. */
@@ -123,7 +127,8 @@ final class MapLayout {
                 WIDTH / 2.0 + scale * (p[0] - (low[0] + high[0]) / 2), scale * (p[1] - low[1])})
                 .toArray(double[][]::new);
         double room = crowded() ? CROWDED : 0;
-        for (int step = 0; step < STEPS && push(placed, BROAD + room, HIGH + room); step++) {
+        double ring = regions.stream().anyMatch(region -> Collections.frequency(world.nodes(), region) > 2) ? RING : 0;
+        for (int step = 0; step < STEPS && push(placed, BROAD + room + 2 * ring, HIGH + room, SIDE + ring); step++) {
             continue;
         }
         double top = Arrays.stream(placed).mapToDouble(p -> p[1]).min().orElse(0);
@@ -131,7 +136,7 @@ final class MapLayout {
     }
 
     /** Moves regions apart that cover each other; whether there were any. */
-    private static boolean push(double[][] at, double width, double height) {
+    private static boolean push(double[][] at, double width, double height, double side) {
         boolean moved = false;
         for (int i = 0; i < at.length; i++) {
             for (int j = 0; j < i; j++) {
@@ -148,7 +153,7 @@ final class MapLayout {
             }
         }
         for (double[] point : at) {
-            point[0] = Math.max(SIDE, Math.min(WIDTH - SIDE, point[0]));
+            point[0] = Math.max(side, Math.min(WIDTH - side, point[0]));
         }
         return moved;
     }

@@ -50,6 +50,20 @@ class MapLayoutTest {
     }
 
     @Test
+    void theNamesOfThreeNodesAtOneSiteHaveRoom() {
+        int name = 145;
+        List<Point> nodes = of(0, 0, 0, 35, 35, 35).nodes;
+        for (int i = 0; i < nodes.size(); i++) {
+            Point one = nodes.get(i);
+            assertTrue(Math.min(one.x(), MapLayout.WIDTH - one.x()) > name / 2.0, nodes.toString());
+            for (Point other : nodes.subList(0, i)) {
+                assertTrue(Math.abs(one.x() - other.x()) > name || Math.abs(one.y() - other.y()) > 100,
+                        nodes.toString());
+            }
+        }
+    }
+
+    @Test
     void theLongestWayIsThatBetweenTheFarthest() {
         List<Point> at = of(0, 35, 110).nodes;
         assertEquals(at.get(0).y(), at.get(2).y(), 1);

@@ -143,6 +143,21 @@ class DecisionScreenTest {
     }
 
     @Test
+    void aLeaderlessCandidateLacksNoTolerance() {
+        Run run = searched(tested(deployments().system("peers", "peers").leaderless(), 3000).run());
+
+        assertHas(new ReportParts(page(run)).row("peers"), "Leaderless");
+    }
+
+    @Test
+    void aGapOfOneCandidateNamesIt() {
+        Drill drill = tested(new Drill().system("first", "first").category("cache"), 1000).trial(TrialKind.TOLERANCE);
+        Run run = searched(tested(drill.system("second", "second").category("vault"), 1000).run());
+
+        assertHas(firstScreen(page(run)), "network silences (for second)");
+    }
+
+    @Test
     void aRunWithoutFailoversShowsWhatItDidMeasure() {
         String page = page(searched(new Drill().trial(TrialKind.TOLERANCE).run()));
 

@@ -62,7 +62,7 @@ class DecisionTitleTest {
         String screen = firstScreen(page(drill.run()));
         assertHas(screen, "different jobs (cache, vault)");
         assertFalse(screen.contains("Recommended"), screen);
-        assertHas(title(tried(drill, "c", "C", 5000).category("Vault")), ". Best vault: C");
+        assertHas(title(tried(drill, "c", "C", 5000).category("Vault")), ". Best Vault: C");
         Drill unknown = tried(tried(new Drill(), "a", "A", 3200).category(""), "b", "B", 9000).category("");
         assertHas(firstScreen(page(unknown.run())), "Write downtime is 2.2 s", "the same “category”");
     }

@@ -46,9 +46,12 @@ public final class Untested {
         tested.put(facts.backend().existingCluster() ? "remote clients" : "production hardware", any -> false);
         List<String> gaps = new ArrayList<>();
         tested.forEach((name, test) -> {
-            long lacking = all.stream().filter(test.negate()).count();
-            if (lacking > 0) {
-                gaps.add(name + (lacking == all.size() ? "" : " (for " + lacking + " of " + all.size() + ")"));
+            List<Assessment> lacking = all.stream().filter(test.negate()).toList();
+            if (!lacking.isEmpty()) {
+                String whom = lacking.size() == 1 && !lacking.get(0).cell().yardstick()
+                        ? facts.name(lacking.get(0).cell())
+                        : lacking.size() + " of " + all.size();
+                gaps.add(name + (lacking.size() == all.size() ? "" : " (for " + whom + ")"));
             }
         });
         return gaps.isEmpty() ? "" : Words.sentence(Words.list(gaps)) + ".";
