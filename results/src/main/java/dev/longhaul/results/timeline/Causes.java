@@ -38,6 +38,8 @@ final class Causes {
     private final Periods stalls;
     /** A product may use every core, so a backlog explains only an outage that nothing else does. */
     private final Periods stallsAndBacklogs;
+    private final Periods busyCpus;
+    private final Periods readingBack;
 
     /** @param nodes the region of each node */
     Causes(List<String> nodes, List<TrialRecord> ran, List<FaultRecord> injected, List<ManualStep> manual,
@@ -60,7 +62,10 @@ final class Causes {
         List<RunEvent.Stall> ofCpus = stalled.stream().filter(one -> !one.where().matches("write|fsync")).toList();
         stalls = new Periods(Stream.concat(readBacks.stream(),
                 spans(ofCpus.stream().filter(one -> !one.where().equals(RunEvent.Stall.BACKLOG)))));
-        stallsAndBacklogs = new Periods(Stream.concat(readBacks.stream(), spans(ofCpus.stream())));
+        busyCpus = new Periods(spans(ofCpus.stream()));
+        stallsAndBacklogs = new Periods(Stream.concat(readBacks.stream(), busyCpus.spans()));
+        readingBack = new Periods(probes.stream().filter(one -> one.kind() == Probe.Kind.READ_BACK)
+                .map(read -> new Span(read.t(), read.end() + READ_BACK_ROUND)));
     }
 
     private static Stream<Span> spans(Stream<RunEvent.Stall> stalls) {
@@ -137,6 +142,11 @@ final class Causes {
         }
         Cause cause = trial.flatMap(one -> step(one, outage, onset)).or(() -> faultOrHeal(from, onset, interval))
                 .orElseGet(() -> new Cause(Type.UNKNOWN, name, from));
+        // A read-back cannot have caused an outage that began before it.
+        if (!readingBack.touches(from - Wait.IN_FLIGHT, onset)
+                && !busyCpus.touches(from - Wait.IN_FLIGHT, outage.to())) {
+            return cause;
+        }
         long stalled = (cause.type() == Type.UNKNOWN ? stallsAndBacklogs : stalls).overlap(from - Wait.IN_FLIGHT,
                 outage.to());
         boolean election = (starting || cause.type() == Type.UNKNOWN) && outage.length() - stalled < ELECTION
