@@ -2,11 +2,16 @@ package dev.longhaul.results.timeline;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import dev.longhaul.results.decision.Drill;
 import dev.longhaul.results.measure.Span;
 import dev.longhaul.results.record.FaultRecord;
+import dev.longhaul.results.record.ManualStep;
 import dev.longhaul.results.record.Probe;
+import dev.longhaul.results.record.TrialKind;
+import dev.longhaul.results.record.TrialRecord;
 import java.util.List;
 import java.util.stream.LongStream;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 class CausesTest {
@@ -35,5 +40,20 @@ class CausesTest {
     @Test
     void aReadBackDoesNotExcuseAnOutageThatBeganBeforeIt() {
         assertEquals(Cause.Type.HEAL, withReadBackFrom(OUTAGE.from() + 2 * SECOND));
+    }
+
+    @Test
+    void aSlowProbeThatAnOperatorStepHitBelongsToThatStep() {
+        TrialRecord trial = new Drill().trial(TrialKind.SCHEDULE).run().trials().get(0);
+        long due = trial.phases().from() + 3 * SECOND;
+        List<ManualStep> steps = Stream.of(due - 2 * SECOND, due + 3 * SECOND / 2)
+                .map(begun -> new ManualStep(begun, trial.cluster(), trial.trial(), "restart",
+                        ManualStep.Purpose.PLANNED, ManualStep.By.COMMAND, begun + SECOND, true, "Upgrade", ""))
+                .toList();
+        Causes causes = new Causes(List.of("us"), List.of(trial), List.of(), steps, List.of(), List.of());
+        Span outage = new Span(due, due + 5 * SECOND);
+
+        assertEquals(steps.get(1), causes.of(outage, due + 2 * SECOND, false, INTERVAL).step().orElseThrow());
+        assertEquals(steps.get(0), causes.of(outage, due + SECOND, false, INTERVAL).step().orElseThrow());
     }
 }
