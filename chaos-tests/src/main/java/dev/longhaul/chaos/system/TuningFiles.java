@@ -6,9 +6,7 @@ import dev.longhaul.chaos.tuning.TuningForms;
 import dev.longhaul.regions.Fields;
 import dev.longhaul.regions.Yaml;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
-import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Stream;
 import org.apiguardian.api.API;
 
@@ -19,14 +17,14 @@ public final class TuningFiles {
     /** Patroni's file can mention etcd and Consul, and OpenBao's can mention Consul. */
     static final ProjectFiles SHIPPED = new ProjectFiles("systems/settings",
             List.of("patroni", "openbao", "etcd", "zookeeper", "sentinel", "consul"));
-    private static final Map<String, Tuning> LOADED = new ConcurrentHashMap<>();
 
     private TuningFiles() {
     }
 
+    /** Not cached, because a run on Spark finds the files to send by watching which ones are read. */
     public static Tuning named(String name) {
-        return LOADED.computeIfAbsent(name, first -> TuningForms
-                .read(Fields.of(SHIPPED.file(name), "", SHIPPED.document(name).orElseThrow(), TuningForms.KEYS)));
+        return TuningForms
+                .read(Fields.of(SHIPPED.file(name), "", SHIPPED.document(name).orElseThrow(), TuningForms.KEYS));
     }
 
     /** Returns the first product that one of the sources configures. */

@@ -11,6 +11,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import org.junit.jupiter.api.RepeatedTest;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -36,8 +37,9 @@ class SparkInputsTest {
         assertThat(inputs.checksums()).isNotEqualTo(before);
     }
 
-    @Test
-    void aDescriptorBringsItsClientProgram() throws IOException {
+    /** The repetition shows that an earlier read in this JVM hides no file. */
+    @RepeatedTest(2)
+    void aDescriptorBringsItsClientProgramAndItsTimingSettings() throws IOException {
         List<Path> read = new ArrayList<>();
         RunConfig config = TextFile.tracking(read::add,
                 () -> new RunProperties(Map.of("systems", "clients/zookeeper.yaml")).run(1));
@@ -46,7 +48,8 @@ class SparkInputsTest {
             inputs.add(file);
         }
         inputs.add(config.others().get(0).descriptor());
-        assertThat(inputs.files).extracting(file -> file.getFileName().toString())
-                .containsExactlyInAnyOrder("zookeeper.yaml", "ZooKeeperClient.java");
+        assertThat(inputs.files).map(Path.of("").toAbsolutePath()::relativize).containsExactlyInAnyOrder(
+                Path.of("clients/zookeeper.yaml"), Path.of("clients/ZooKeeperClient.java"),
+                Path.of("systems/settings/zookeeper.yaml"));
     }
 }
