@@ -20,11 +20,6 @@ import java.util.stream.Stream;
 final class Causes {
     /** An outage belongs to a heal until the end of the trial, and at least this long. */
     static final long AFTERMATH = 30_000_000_000L;
-    /** After an overload, a cluster may need this long for an election. */
-    private static final long ELECTION = 3_000_000_000L;
-    /** A host that stalls for less of the time explains no outage. */
-    private static final double STALLED_SHARE = 0.1;
-    private static final long READ_BACK_ROUND = 600_000_000;
 
     /** The periods in which a fault was being injected or healed, or an operator acted. */
     final Periods changes;
@@ -34,12 +29,7 @@ final class Causes {
     private final List<FaultRecord> faults;
     private final List<ManualStep> steps;
     private final NavigableMap<Long, TrialRecord> trials = new TreeMap<>();
-    private final Periods overload;
-    private final Periods stalls;
-    /** A product may use every core, so a backlog explains only an outage that nothing else does. */
-    private final Periods stallsAndBacklogs;
-    private final Periods busyCpus;
-    private final Periods readingBack;
+    private final Interference host;
 
     /** @param nodes the region of each node */
     Causes(List<String> nodes, List<TrialRecord> ran, List<FaultRecord> injected, List<ManualStep> manual,
@@ -54,22 +44,7 @@ final class Causes {
                 Stream.concat(changes(faults), steps.stream().map(step -> new Span(step.t(), step.end()))));
         disturbed = new Periods(Stream.concat(faults.stream().map(this::active), ran.stream()
                 .filter(TrialRecord::ranProcedure).map(trial -> between(trial.phases().from(), trial.phases().to()))));
-        overload = new Periods(spans(stalled.stream().filter(stall -> stall.where().equals(RunEvent.Stall.HOST))));
-        // A read-back at full speed can exhaust a system's rate limit.
-        List<Span> readBacks = probes.stream()
-                .filter(one -> one.kind() == Probe.Kind.READ_BACK && one.result() != Probe.Result.FAILED)
-                .map(read -> new Span(read.end(), read.end() + READ_BACK_ROUND)).toList();
-        List<RunEvent.Stall> ofCpus = stalled.stream().filter(one -> !one.where().matches("write|fsync")).toList();
-        stalls = new Periods(Stream.concat(readBacks.stream(),
-                spans(ofCpus.stream().filter(one -> !one.where().equals(RunEvent.Stall.BACKLOG)))));
-        busyCpus = new Periods(spans(ofCpus.stream()));
-        stallsAndBacklogs = new Periods(Stream.concat(readBacks.stream(), busyCpus.spans()));
-        readingBack = new Periods(probes.stream().filter(one -> one.kind() == Probe.Kind.READ_BACK)
-                .map(read -> new Span(read.t(), read.end() + READ_BACK_ROUND)));
-    }
-
-    private static Stream<Span> spans(Stream<RunEvent.Stall> stalls) {
-        return stalls.map(stall -> new Span(stall.t(), stall.t() + stall.length()));
+        host = new Interference(stalled, probes);
     }
 
     static Span between(long from, long to) {
@@ -121,8 +96,10 @@ final class Causes {
         }
         // Without a record of when the trial went wrong, all of it is in doubt.
         boolean doubtful = trial.filter(one -> !one.valid()
-                && (!one.cause().starved() || overload.overlap(one.t(), one.phases().end()) == 0)).isPresent();
-        return doubtful ? to - from : (cause.type() == Type.HOST ? stallsAndBacklogs : overload).overlap(from, to);
+                && (!one.cause().starved() || host.overload.overlap(one.t(), one.phases().end()) == 0)).isPresent();
+        return doubtful
+                ? to - from
+                : (cause.type() == Type.HOST ? host.stallsAndBacklogs : host.overload).overlap(from, to);
     }
 
     /**
@@ -142,16 +119,7 @@ final class Causes {
         }
         Cause cause = trial.flatMap(one -> step(one, outage, onset)).or(() -> faultOrHeal(from, onset, interval))
                 .orElseGet(() -> new Cause(Type.UNKNOWN, name, from));
-        // A read-back cannot have caused an outage that began before it.
-        if (!readingBack.touches(from - Wait.IN_FLIGHT, onset)
-                && !busyCpus.touches(from - Wait.IN_FLIGHT, outage.to())) {
-            return cause;
-        }
-        long stalled = (cause.type() == Type.UNKNOWN ? stallsAndBacklogs : stalls).overlap(from - Wait.IN_FLIGHT,
-                outage.to());
-        boolean election = (starting || cause.type() == Type.UNKNOWN) && outage.length() - stalled < ELECTION
-                && stalled > STALLED_SHARE * (outage.length() + Wait.IN_FLIGHT);
-        boolean byHost = disturbed.at(onset).isEmpty() && (election || 2 * stalled > outage.length());
+        boolean byHost = disturbed.at(onset).isEmpty() && host.explains(outage, onset, cause.type(), starting);
         return byHost ? new Cause(Type.HOST, name, from) : cause;
     }
 
