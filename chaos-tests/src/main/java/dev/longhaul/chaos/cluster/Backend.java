@@ -215,4 +215,10 @@ public interface Backend extends AutoCloseable {
     /** Closes the clusters that are still open and leaves nothing behind. Idempotent. */
     @Override
     void close();
+
+    /** Releases what would outlive the process. A shutdown hook calls it while trials may still be running. */
+    @API(status = API.Status.INTERNAL)
+    default void abort() {
+        close();
+    }
 }

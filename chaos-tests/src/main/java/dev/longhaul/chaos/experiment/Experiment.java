@@ -376,16 +376,18 @@ public final class Experiment {
 
     /** Runs in the process's shutdown: what there is stays readable; the janitor removes what is left of the clusters. */
     static void interrupt(Backend backend, RunWriter writer, Header header, long begun, TrialLog log) {
-        try {
+        try (writer) {
             header.trialsEnded(backend.now(), begun, log);
             writer.header(header.interrupted(ExitCode.UNKNOWN));
             writer.end();
             writer.header(header.interrupted(ExitCode.UNKNOWN));
-            backend.close();
-            if (Safety.quick(RunReader.readOwn(writer.directory())).answer() == CheckResult.Answer.ILLEGAL) {
-                writer.header(header.interrupted(ExitCode.UNSAFE));
+            try {
+                backend.abort();
+            } finally {
+                if (Safety.quick(RunReader.readOwn(writer.directory())).answer() == CheckResult.Answer.ILLEGAL) {
+                    writer.header(header.interrupted(ExitCode.UNSAFE));
+                }
             }
-            writer.close();
         } catch (IOException lost) {
             System.err.println("longhaul: cannot close the run directory: " + lost.getMessage());
         }

@@ -64,7 +64,7 @@ public final class SystemTry {
     public Optional<String> run() {
         try (Backend backend = Backend.open(config.backend(), config.images())) {
             // after a signal, the containers are gone before the process is
-            Thread hook = new Thread(backend::close, "longhaul-interrupted");
+            Thread hook = new Thread(backend::abort, "longhaul-interrupted");
             Runtime.getRuntime().addShutdownHook(hook);
             try {
                 return run(backend);

@@ -270,7 +270,7 @@ final class TestSession implements AutoCloseable {
         try {
             recording.header("interrupted", ExitCode.HARNESS_FAILED);
             recording.close();
-            backend.close();
+            backend.abort();
         } catch (IOException lost) {
             System.err.println("Longhaul could not close the run directory: " + lost.getMessage());
         }

@@ -71,24 +71,29 @@ class ShardTaskTest {
         Thread worker = new Thread(new FutureTask<>(() -> run(endless)));
         worker.start();
         Path root;
+        Path run;
         try {
             root = await().atMost(Duration.ofMinutes(1))
                     .until(() -> Stream.of(temporary.toFile().listFiles()).map(File::toPath)
                             .filter(one -> Files.exists(one.resolve("in" + input))).findAny(), Optional::isPresent)
                     .orElseThrow();
-            await().atMost(Duration.ofMinutes(1)).until(() -> PackedFile.tree(root).stream()
-                    .anyMatch(file -> file.endsWith("trials.ndjson") && file.toFile().length() > 0));
+            run = await().atMost(Duration.ofMinutes(1)).until(() -> runWithTrial(root), Optional::isPresent)
+                    .orElseThrow();
         } finally {
             worker.interrupt();
             worker.join();
         }
 
-        Path run = PackedFile.tree(root).stream().filter(file -> file.endsWith("run.json")).findAny().orElseThrow()
-                .getParent();
         await().atMost(Duration.ofMinutes(1)).until(() -> Files.notExists(run.resolve("run.lock")));
         assertThat(RunReader.read(run).trials()).isNotEmpty();
         assertThat(root.resolve("in" + input)).doesNotExist();
         Files.move(root, folder.resolve("removed"));
+    }
+
+    /** Does not walk the tree, because a walk fails if the shard renames a file meanwhile. */
+    private static Optional<Path> runWithTrial(Path root) {
+        return Stream.ofNullable(root.resolve("out").toFile().listFiles()).flatMap(Stream::of)
+                .filter(run -> new File(run, "trials.ndjson").length() > 0).map(File::toPath).findAny();
     }
 
     @Test

@@ -165,4 +165,9 @@ public final class SimulatedBackend implements Backend {
     public void close() {
         List.copyOf(open).forEach(SimulatedCluster::close);
     }
+
+    @Override
+    public void abort() {
+        // Nothing outlives the process, and only the thread that runs a simulation may close it.
+    }
 }

@@ -68,7 +68,7 @@ public final class ManualRun {
         String label = name.orElse(system.name().replaceAll("[^\\w.-]", "-"));
         try (ControlSocket socket = new ControlSocket(ControlDirectory.ofUser(), label);
                 Backend backend = Backend.open(config.backend(), config.images())) {
-            Runtime.getRuntime().addShutdownHook(new Thread(backend::close, "longhaul-interrupted"));
+            Runtime.getRuntime().addShutdownHook(new Thread(backend::abort, "longhaul-interrupted"));
             socket.serve(request -> request.get(0).equals(LiveTry.COMMAND)
                     ? tries.handle(request, label)
                     : ControlSocket.starting(label));
