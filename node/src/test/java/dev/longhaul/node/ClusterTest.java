@@ -16,6 +16,7 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -23,18 +24,18 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Three nodes in this JVM, over real sockets. */
 class ClusterTest {
+    /** For tests that need one leader throughout. With short timeouts, a stall of the host causes an election. */
+    private static final List<String> STABLE = List.of("--election-timeout", "2000-3000", "--heartbeat", "100");
+
     @TempDir
     private Path temporary;
 
     private LocalNodes open(String... flags) throws IOException {
-        String[] all = java.util.stream.Stream.concat(java.util.stream.Stream.of("--election-timeout", "300-600"),
-                java.util.stream.Stream.of(flags)).toArray(String[]::new);
-        return new LocalNodes(temporary, 3, all);
+        return open(List.of("--election-timeout", "300-600"), flags);
     }
 
-    private static int awaitLeader(LocalNodes nodes) {
-        Awaitility.await().pollDelay(Duration.ZERO).atMost(Duration.ofSeconds(30)).until(() -> nodes.leader() >= 0);
-        return nodes.leader();
+    private LocalNodes open(List<String> timing, String... flags) throws IOException {
+        return new LocalNodes(temporary, 3, Stream.concat(timing.stream(), Stream.of(flags)).toArray(String[]::new));
     }
 
     /** On a busy machine a leader may be lost just then: a client that is told to try again does, or that puts the same once more. */
@@ -47,7 +48,7 @@ class ClusterTest {
     @Test
     void aWriteAtOneNodeIsReadAtEveryOther() throws IOException {
         try (LocalNodes nodes = open()) {
-            awaitLeader(nodes);
+            nodes.awaitLeader();
             for (int id = 0; id < 3; id++) {
                 put(nodes, id, "/kv/k", "from " + id);
                 assertEquals("from " + id, nodes.read((id + 1) % 3, "/kv/k").body());
@@ -55,7 +56,7 @@ class ClusterTest {
                         nodes.read((id + 1) % 3, "/kv/k").headers().firstValue("longhaul-node").get());
             }
             String large = "x".repeat(KeyOperation.MAX_VALUE);
-            int follower = (nodes.leader() + 1) % 3;
+            int follower = (nodes.awaitLeader() + 1) % 3;
             put(nodes, follower, "/kv/large", large);
             assertEquals(large, nodes.read(follower, "/kv/large").body());
         }
@@ -66,7 +67,7 @@ class ClusterTest {
     @Test
     void aReadIsMadeSureOfAsTheClientWants() throws IOException {
         try (LocalNodes nodes = open("--reads", "lease")) {
-            awaitLeader(nodes);
+            nodes.awaitLeader();
             put(nodes, 0, "/kv/k", "v");
             for (int id = 0; id < 3; id++) {
                 int asked = id;
@@ -86,11 +87,11 @@ class ClusterTest {
     @Test
     void aNodeWhoseDataAreGoneSaysSoWhenItRejoins() throws IOException {
         try (LocalNodes nodes = open()) {
-            int lost = (awaitLeader(nodes) + 1) % 3;
+            int lost = (nodes.awaitLeader() + 1) % 3;
             put(nodes, lost, "/kv/k", "v");
             nodes.stop(lost);
             nodes.start(lost);
-            awaitLeader(nodes);
+            nodes.awaitLeader();
             assertEquals(List.of(), nodes.remarks);
             nodes.stop(lost);
             Files.move(temporary.resolve("node-" + lost), temporary.resolve("gone"));
@@ -107,7 +108,7 @@ class ClusterTest {
     void aNodeWithOtherMembersIsToldThatAllNeedTheSame() throws IOException {
         List<String> said = new CopyOnWriteArrayList<>();
         try (LocalNodes nodes = open()) {
-            awaitLeader(nodes);
+            nodes.awaitLeader();
             NodeConfig fourth = new ConfigReader(Flags.read(new String[]{"3", "--listen", "127.0.0.1:0", "--rest",
                     "127.0.0.1:0", "--data-dir", temporary.resolve("node-3").toString(), "--peers", "0="
                             + nodes.peerAddress(0) + ",1=" + nodes.peerAddress(1) + ",2=" + nodes.peerAddress(2)
@@ -125,8 +126,8 @@ class ClusterTest {
 
     @Test
     void aFollowerRedirectsWhenToldTo() throws IOException {
-        try (LocalNodes nodes = open("--follower", "redirect")) {
-            int leader = awaitLeader(nodes);
+        try (LocalNodes nodes = open(STABLE, "--follower", "redirect")) {
+            int leader = nodes.awaitLeader();
             int follower = (leader + 1) % 3;
             Awaitility.await().until(
                     () -> nodes.send(follower, "PUT", "/kv/k?x=1", "v").headers().firstValue("location").isPresent());
@@ -140,26 +141,27 @@ class ClusterTest {
 
     @Test
     void aStoppedNodeComesBackWithWhatItHadAndCatchesUp() throws IOException {
-        try (LocalNodes nodes = open()) {
-            int first = awaitLeader(nodes);
+        try (LocalNodes nodes = open(STABLE)) {
+            int first = nodes.awaitLeader();
             put(nodes, first, "/kv/a", "1");
             nodes.stop(first);
             int second = Awaitility.await().atMost(Duration.ofSeconds(30)).until(nodes::leader,
                     leader -> leader >= 0 && leader != first);
             put(nodes, second, "/kv/b", "2");
-            nodes.start(first);
+            // Its timer expires long before the others would start an election.
+            nodes.start(first, "--election-timeout", "300-600");
             Awaitility.await().atMost(Duration.ofSeconds(20))
                     .until(() -> nodes.get(first, "/kv/b?stale=true").statusCode() == 200);
             assertEquals("1", nodes.get(first, "/kv/a?stale=true").body());
-            assertEquals(nodes.leader(), second, "the returned node did not disturb");
+            assertEquals(second, nodes.awaitLeader(), "the returned node did not disturb");
         }
     }
 
     @Tag("long")
     @Test
     void aDirectionThatStopsLeavesTheOthersUntouched() throws IOException {
-        try (LocalNodes nodes = open()) {
-            int leader = awaitLeader(nodes);
+        try (LocalNodes nodes = open(STABLE)) {
+            int leader = nodes.awaitLeader();
             int cut = (leader + 1) % 3;
             int other = (leader + 2) % 3;
             nodes.relay(cut, other).stop();
@@ -181,7 +183,7 @@ class ClusterTest {
     @Test
     void aLeaderThatIsNotHeardIsReplacedAndOneThatHearsNobodyStepsDown() throws IOException {
         try (LocalNodes nodes = open()) {
-            int deaf = awaitLeader(nodes);
+            int deaf = nodes.awaitLeader();
             nodes.relay((deaf + 1) % 3, deaf).stop();
             nodes.relay((deaf + 2) % 3, deaf).stop();
             Awaitility.await().atMost(Duration.ofSeconds(20))
@@ -191,14 +193,14 @@ class ClusterTest {
                     "Longhaul-Timeout-Ms", "1000").statusCode() == 200);
             nodes.relay((deaf + 1) % 3, deaf).resume();
             nodes.relay((deaf + 2) % 3, deaf).resume();
-            awaitLeader(nodes);
+            nodes.awaitLeader();
         }
     }
 
     @Test
     void withoutAMajorityAWriteTimesOutAndSaysThatItsOutcomeIsUnknown() throws IOException {
-        try (LocalNodes nodes = open("--protection", "none")) {
-            int leader = awaitLeader(nodes);
+        try (LocalNodes nodes = open(STABLE, "--protection", "none")) {
+            int leader = nodes.awaitLeader();
             nodes.stop((leader + 1) % 3);
             nodes.stop((leader + 2) % 3);
             HttpResponse<String> put = nodes.send(leader, "PUT", "/kv/k", "v", "Longhaul-Timeout-Ms", "200");
@@ -214,7 +216,7 @@ class ClusterTest {
     @Test
     void withoutALeaderAClientIsToldToTryAgain() throws IOException {
         try (LocalNodes nodes = open()) {
-            int leader = awaitLeader(nodes);
+            int leader = nodes.awaitLeader();
             nodes.stop((leader + 1) % 3);
             nodes.stop((leader + 2) % 3);
             Awaitility.await().atMost(Duration.ofSeconds(20))
@@ -230,7 +232,7 @@ class ClusterTest {
     @Test
     void concurrentIncrementsAllCount() throws IOException {
         try (LocalNodes nodes = open()) {
-            awaitLeader(nodes);
+            nodes.awaitLeader();
             List<CompletableFuture<Integer>> all = IntStream.range(0, 60)
                     .mapToObj(i -> CompletableFuture
                             .supplyAsync(() -> nodes.send(i % 3, "POST", "/kv/n/increment", "").statusCode()))
@@ -245,8 +247,8 @@ class ClusterTest {
 
     @Test
     void eventsArriveAsTheyHappenWithTheirOwnTime() throws IOException {
-        try (LocalNodes nodes = open()) {
-            int leader = awaitLeader(nodes);
+        try (LocalNodes nodes = open(STABLE)) {
+            int leader = nodes.awaitLeader();
             int follower = (leader + 1) % 3;
             try (EventReader events = new EventReader(nodes.rest(follower), 0)) {
                 long stopping = System.nanoTime();
@@ -264,8 +266,8 @@ class ClusterTest {
 
     @Test
     void theMonitorShowsWhoLeadsAndWhoCannotBeReached() throws IOException {
-        try (LocalNodes nodes = open()) {
-            int leader = awaitLeader(nodes);
+        try (LocalNodes nodes = open(STABLE)) {
+            int leader = nodes.awaitLeader();
             int down = (leader + 1) % 3;
             Address gone = nodes.rest(down);
             nodes.stop(down);
@@ -289,7 +291,7 @@ class ClusterTest {
     @Test
     void aLeaderThatIsToldToStopHandsItsLeadershipOnFirst() throws IOException {
         try (LocalNodes nodes = new LocalNodes(temporary, 3, "--election-timeout", "3000-4000")) {
-            int leader = awaitLeader(nodes);
+            int leader = nodes.awaitLeader();
             // the versions that the others tell are those of the present program
             Awaitility.await().atMost(Duration.ofSeconds(30)).until(
                     () -> nodes.get(leader, "/status").body().matches(".*\"versions\":\\{\"[0-2]\":3,\"[0-2]\":3}.*"));
@@ -300,8 +302,8 @@ class ClusterTest {
 
     @Test
     void leadershipIsHandedToWhoIsNamed() throws IOException {
-        try (LocalNodes nodes = open()) {
-            int leader = awaitLeader(nodes);
+        try (LocalNodes nodes = open(STABLE)) {
+            int leader = nodes.awaitLeader();
             int next = (leader + 1) % 3;
             Awaitility.await().atMost(Duration.ofSeconds(30))
                     .until(() -> nodes.send(leader, "POST", "/leader?to=" + next, "").body()
@@ -315,7 +317,7 @@ class ClusterTest {
     @Test
     void trafficIsCountedPerPeer() throws IOException {
         try (LocalNodes nodes = open()) {
-            int leader = awaitLeader(nodes);
+            int leader = nodes.awaitLeader();
             int follower = (leader + 1) % 3;
             String body = nodes.get(leader, "/status").body();
             assertTrue(body.matches(".*\"traffic\":\\{.*\"" + follower
@@ -344,7 +346,7 @@ class ClusterTest {
     @Test
     void aNodeThatNeedsEntriesThatAreGoneGetsTheSnapshot() throws IOException {
         try (LocalNodes nodes = open("--segment-bytes", "65536")) {
-            int leader = awaitLeader(nodes);
+            int leader = nodes.awaitLeader();
             int away = (leader + 1) % 3;
             String value = "x".repeat(5000);
             put(nodes, leader, "/kv/k0", "old");

@@ -202,6 +202,11 @@ final class LocalNodes implements AutoCloseable {
                 "");
     }
 
+    int awaitLeader() {
+        return Awaitility.await().pollDelay(Duration.ZERO).atMost(Duration.ofSeconds(60)).until(this::leader,
+                leader -> leader >= 0);
+    }
+
     /** The leader on which all running nodes agree; -1 when there is none. */
     int leader() {
         String agreed = null;

@@ -85,7 +85,7 @@ class LonghaulClientTest {
                 LonghaulClient client = new LonghaulClient(List.of(uri(nodes, 0), uri(nodes, 1), uri(nodes, 2)),
                         PATIENCE)) {
             assertEquals(1, client.increment("n", 1));
-            nodes.stop(nodes.leader());
+            nodes.stop(nodes.awaitLeader());
             assertEquals(2, client.increment("n", 1));
             assertEquals(3, client.increment("n", 1));
         }
@@ -102,7 +102,7 @@ class LonghaulClientTest {
             client.put("known", "x");
             assertThrows(UnknownOutcomeException.class, () -> client.increment("n", 1));
             assertThrows(NotDoneException.class, () -> client.get("n"));
-            assertEquals("1", nodes.get(1, "/kv/n").body());
+            assertEquals("1", nodes.read(1, "/kv/n").body());
         }
         try (LonghaulClient client = new LonghaulClient(List.of(nobody), Duration.ofSeconds(1))) {
             assertThrows(NotDoneException.class, () -> client.put("k", "v"));

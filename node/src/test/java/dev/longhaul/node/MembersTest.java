@@ -71,6 +71,7 @@ class MembersTest {
             nodes.join(3);
             await(() -> knows(nodes, 3, "0,voter 1,voter 2,voter 3,voter"));
             write(nodes, 3, 1);
+            assertTrue(nodes.remarks.isEmpty(), nodes.remarks::toString);
             // whoever was away meanwhile hears of the new member, perhaps from itself
             for (int id = 0; id < 4; id++) {
                 nodes.stop(id);
@@ -81,7 +82,9 @@ class MembersTest {
             await(() -> nodes.leader() >= 0);
             write(nodes, 3, 1);
             assertReads(nodes, 0, 1, 2, 3);
-            assertTrue(nodes.remarks.isEmpty(), nodes.remarks::toString);
+            // The relay of a stopped node still accepts connections, so a slow restart causes this warning.
+            assertTrue(nodes.remarks.stream().allMatch(text -> text.contains("closes them immediately")),
+                    nodes.remarks::toString);
         }
     }
 
@@ -92,7 +95,7 @@ class MembersTest {
         try (LocalNodes nodes = new LocalNodes(temporary, 3, FLAGS)) {
             await(() -> nodes.leader() >= 0);
             write(nodes, 0, 1);
-            int away = (nodes.leader() + 1) % 3;
+            int away = (nodes.awaitLeader() + 1) % 3;
             nodes.stop(away);
             nodes.join(3);
             int asked = (away + 1) % 3;
@@ -130,7 +133,7 @@ class MembersTest {
         try (LocalNodes nodes = new LocalNodes(temporary, 3, FLAGS)) {
             await(() -> nodes.leader() >= 0);
             write(nodes, 0, 1);
-            int removed = nodes.leader();
+            int removed = nodes.awaitLeader();
             int next = (removed + 1) % 3;
             int last = (removed + 2) % 3;
             remove(nodes, removed, next);

@@ -29,7 +29,6 @@ import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
-import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.locks.LockSupport;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -138,16 +137,17 @@ class RecorderTest {
 
     @Test
     void aSlowFsyncIsAStall() throws Exception {
-        Recorder recorder = recorder("a", 1_000_000, Long.MAX_VALUE);
-        AtomicInteger syncs = new AtomicInteger();
+        Recorder recorder = recorder("a", 1_000_000, Duration.ofSeconds(30).toNanos());
         try (RecordingWriter writer = new RecordingWriter(file("a"), "a", 1_000_000)) {
             recorder.run(writer, () -> {
-                long end = System.nanoTime() + (syncs.incrementAndGet() == 1 ? 600 * Heartbeat.MILLI : 0);
+                // An fsync that overlaps a pause of this JVM is no stall, so one slow fsync may not be enough.
+                if (lines("a", Type.STALL).stream().anyMatch(stall -> stall.longest() >= 600)) {
+                    recorder.stop();
+                    return;
+                }
+                long end = System.nanoTime() + 600 * Heartbeat.MILLI;
                 while (System.nanoTime() < end) {
                     LockSupport.parkNanos(end - System.nanoTime());
-                }
-                if (syncs.get() == 3) {
-                    recorder.stop();
                 }
             });
         }
