@@ -40,12 +40,16 @@ class ProcessLinkFaultsIT extends LinkFaultContract {
     @Tag("long")
     @Test
     void packetLossStallsEchoesButNotThoseOfACalibration() {
-        Effect effect = inEffect(Which.ONE_LINK, Target.node(0), new Trouble.PacketLoss(0.99));
+        // Loss is random, and a single echo that gets through would fail the test.
+        Effect effect = inEffect(Which.ONE_LINK, Target.node(0), new Trouble.PacketLoss(0.999_999));
         int other = effect.nodes().get(1);
-        assertEquals("", cluster().calibrate().silent());
-        long stalled = roundTrip(0, other);
-        assertTrue(stalled < 0 || stalled >= 200 * MILLI, stalled + " ns");
-        heal(effect);
+        try {
+            assertEquals("", cluster().calibrate().silent());
+            long stalled = roundTrip(0, other);
+            assertTrue(stalled < 0 || stalled >= 200 * MILLI, stalled + " ns");
+        } finally {
+            heal(effect);
+        }
         assertTrue(roundTrip(0, other) >= 0);
     }
 
