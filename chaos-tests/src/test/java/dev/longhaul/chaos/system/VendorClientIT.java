@@ -1,5 +1,6 @@
 package dev.longhaul.chaos.system;
 
+import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
@@ -117,6 +118,7 @@ class VendorClientIT {
     }
 
     /** Three real servers, of which two die. */
+    @Tag("extended")
     @Test
     void natsRefusesAWriteAtAnOldRevisionAndWithoutAMajority() throws Exception {
         assumeTrue(List.of(System.getenv("PATH").split(":")).stream().anyMatch(at -> Files.exists(Path.of(at, SERVER))),
@@ -153,7 +155,10 @@ class VendorClientIT {
         for (int node : List.of(leader, other)) {
             servers.get(node).destroyForcibly().waitFor();
         }
-        assertEquals("not_leader", put(leader, "k", "v4"));
-        assertEquals("not_leader", put((leader + 2) % ports.size(), "k", "v5"));
+        // Until the closed connections are noticed, a write is still sent, and its outcome is unknown.
+        for (int node : List.of(leader, (leader + 2) % ports.size())) {
+            assertEquals("not_leader",
+                    await().until(() -> put(node, "k", "v4"), outcome -> !outcome.equals("unknown")));
+        }
     }
 }
