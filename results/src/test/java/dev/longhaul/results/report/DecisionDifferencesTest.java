@@ -43,7 +43,7 @@ class DecisionDifferencesTest {
 
     @Test
     void fewTrialsGiveADifferenceWithoutAnInterval() {
-        assertHas(firstScreen(page(two(3, 7000).run())), "B: Write downtime is 5 s longer (too few independent trials");
+        assertHas(firstScreen(page(two(3, 7000).run())), "B: Write downtime is 5 s longer (the trials’ ranges do not");
     }
 
     @Test

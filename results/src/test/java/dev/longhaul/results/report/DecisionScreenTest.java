@@ -104,8 +104,9 @@ class DecisionScreenTest {
                                 new Attempt(10, 60, 30, false))))
                 .toList();
 
-        assertHas(firstScreen(page(run.withMeasurements(search))), "The load was lowered to about ", " for database.");
-        assertFalse(firstScreen(page(run)).contains("lowered"));
+        assertHas(firstScreen(page(run.withMeasurements(search))), "had to lower the load to about ",
+                " a second for database.");
+        assertFalse(firstScreen(page(run)).contains("lower the load"));
     }
 
     @Test
@@ -126,7 +127,7 @@ class DecisionScreenTest {
         String page = page(deployments().run());
 
         assertHas(new ReportParts(page).row("database"),
-                "database | ! 8.02 s longest read outage; RTO 7 s; median for writes: 2.1 s");
+                "database | ! Reads: 8.02 s longest outage; RTO 7 s; median for writes: 2.1 s");
         assertHas(firstScreen(page), "stretched: Write downtime is 4 s longer", "database: Clients waited 8.02 s after",
                 "far-replica: 1 acknowledged write was lost", "database: What is the longest downtime",
                 "far-replica: Which setup keeps every acknowledged write?");
@@ -140,6 +141,15 @@ class DecisionScreenTest {
         assertHas(firstScreen(page), "until an election",
                 "Condition tuned is better than stretched unless silences of");
         assertFalse(firstScreen(page).contains("network silences"), firstScreen(page));
+    }
+
+    @Test
+    void theKeyDefinesOnlyTheTermsOfTheFirstScreen() {
+        String screen = firstScreen(page(searched(configured(List.of(), List.of()))));
+
+        assertHas(screen, "RTO: longest acceptable downtime.", "Silence: a brief network outage.", "Provisional: too");
+        assertFalse(screen.contains("Heal:"), screen);
+        assertFalse(firstScreen(page(deployments().objective(Goals.RTO, 500 * MS).run())).contains("Provisional:"));
     }
 
     @Test

@@ -100,7 +100,7 @@ class DecisionTitleTest {
         Drill drill = tried(new Drill(), "zookeeper", "ZooKeeper, a coordination service", 2000)
                 .trial(TrialKind.CUT_OFF).write("eu", 1100, 9000, Outcome.OK);
         assertHas(title(tried(drill, "etcd", "etcd, a key-value store", 3200)), "Run etcd",
-                "8 s after a leader partition for ZooKeeper");
+                "Write downtime is 2.2 s for etcd and 8 s for ZooKeeper, each after its worst fault.");
     }
 
     @Test

@@ -35,7 +35,6 @@ import java.util.stream.Stream;
 record CandidateTable(Facts facts, List<Product> products) {
     /** With the name and the verdict, the table has seven columns. */
     private static final int MOST_FIGURES = 5;
-    private static final String READ_OUTAGE = "longest read outage";
 
     private record Shown(Value head, String section, Function<Product, Answer> answer) {}
 
@@ -109,27 +108,26 @@ record CandidateTable(Facts facts, List<Product> products) {
     private static Optional<Answer> missedRto(Product product) {
         return product.assessment().claims(Criterion.RTO).stream().filter(claim -> claim.misses() > 0)
                 .max(Comparator.comparingLong(claim -> claim.observed().longest()))
-                .map(worst -> Answer.of(Words.longest(worst.observed())).flag(true, Status.MISSES_OBJECTIVE)
-                        .brief(outage(product, worst) + share(ServiceText.partial(product.choice().cell().targets(),
-                                worst.kinds().get(0), worst.observed())) + "; RTO "
-                                + Numbers.duration(product.assessment().goals().service())
-                                + medianBesideReads(product, worst)));
+                .map(worst -> longestOutage(product, worst));
+    }
+
+    private static Answer longestOutage(Product product, Claim rto) {
+        boolean reads = isReadOutage(product, rto);
+        Sample writes = product.assessment().rankedDowntime();
+        return Answer.of((reads ? "Reads: " : "") + Words.longest(rto.observed())).flag(true, Status.MISSES_OBJECTIVE)
+                .brief("longest outage"
+                        + share(ServiceText.partial(product.choice().cell().targets(), rto.kinds().get(0),
+                                rto.observed()))
+                        + "; RTO " + Numbers.duration(product.assessment().goals().service())
+                        + (reads && !writes.isEmpty() ? "; median for writes: " + Answer.typical(writes) : ""));
     }
 
     /** The RTO also limits reads, whose outage must not pass for one of writes. */
-    private static String outage(Product product, Claim rto) {
-        boolean writes = product.figures().disruptions().trials().stream()
+    private static boolean isReadOutage(Product product, Claim rto) {
+        return !rto.kinds().contains(TrialKind.QUIET) && product.figures().disruptions().trials().stream()
                 .filter(trial -> rto.kinds().contains(trial.trial().kind()))
                 .flatMap(trial -> trial.longest(Downtime.Region::writes).stream())
-                .anyMatch(wait -> wait.most() >= rto.observed().longest());
-        return writes || rto.kinds().contains(TrialKind.QUIET) ? "longest outage" : READ_OUTAGE;
-    }
-
-    private static String medianBesideReads(Product product, Claim rto) {
-        Sample writes = product.assessment().rankedDowntime();
-        return outage(product, rto).equals(READ_OUTAGE) && !writes.isEmpty()
-                ? "; median for writes: " + Answer.typical(writes)
-                : "";
+                .noneMatch(wait -> wait.most() >= rto.observed().longest());
     }
 
     /** A forecast says the most about elections, and a count in a few quiet minutes the least. */

@@ -116,9 +116,9 @@ final class Caveats {
     private String loweredLoads() {
         List<String> lowered = products.stream()
                 .filter(one -> !favorites.contains(one) && new LoadText(facts, one.cell()).warning().isPresent())
-                .flatMap(one -> requestRate(one).stream().mapToObj(rate -> rough(rate) + " for " + one.name()))
+                .flatMap(one -> requestRate(one).stream().mapToObj(rate -> rough(rate) + " a second for " + one.name()))
                 .toList();
-        return lowered.isEmpty() ? "" : " The load was lowered to about " + Words.list(lowered) + ".";
+        return lowered.isEmpty() ? "" : " Longhaul had to lower the load to about " + Words.list(lowered) + ".";
     }
 
     private static String rough(double rate) {
@@ -158,7 +158,8 @@ final class Caveats {
                 + (n.getMin() == n.getMax() ? "" : n.getMin() + " to ") + Words.count(n.getMax(), "trial", "trials")
                 + " per fault.", "limits");
         missRate.ifPresent(bound -> text.text(bound < INFORMATIVE_BOUND
-                ? " Up to " + Numbers.percent(bound) + " of failures could still miss the RTO (95% confidence)."
+                ? " That cannot rule out that up to " + Numbers.percent(bound)
+                        + " of failures miss the RTO (95% bound)."
                 : " A product that passed might still miss the RTO."));
         // Two favorites that compete are a tie.
         new Differences(facts, favorites).ofBest().filter(any -> favorites.get(0).competesWith(favorites.get(1)))

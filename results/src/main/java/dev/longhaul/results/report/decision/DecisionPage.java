@@ -83,7 +83,7 @@ public final class DecisionPage {
                         facts))
                 .quoting(ProductTerms.syntax(facts));
         new DataSizeSection(facts).addAlerts(page.top(), true);
-        new FirstScreen(facts, shortlist).write(page.top(), products.size() - shortlist.size(), documented);
+        new FirstScreen(facts, shortlist).write(page, products.size() - shortlist.size(), documented);
         verdicts(page.section("verdicts", "Verdicts"));
         Section downtime = page.section("downtime", "Downtime");
         DowntimeChart.of(facts, products).ifPresent(downtime::chart);

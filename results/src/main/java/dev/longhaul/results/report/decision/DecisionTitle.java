@@ -116,8 +116,7 @@ public final class DecisionTitle {
                     + tolerance.yearly(passing) + ". " + (passing.size() > 2 ? passed : "Both" + met(passing));
         }
         if (passing.size() > 1 && (best.size() == 1 || ranking.byCategory(run).size() > 1)) {
-            return "Write downtime is " + downtime(first) + " for " + name(first) + " and "
-                    + downtime(passing.get(1), first) + " for " + name(passing.get(1))
+            return "Write downtime is " + downtimes(first, " and ", passing.get(1))
                     + timeouts(passing.subList(0, 2)) + ". " + (passing.size() > 2 ? passed : "Both" + met(passing))
                     + (ranking.byCategory(run).size() > 1 ? bestByCategory(ranking) : "");
         }
@@ -126,8 +125,7 @@ public final class DecisionTitle {
                     + (passing.size() > best.size()
                             ? "; " + fastest(best)
                             : " with no clear difference in write downtime")
-                    + ": " + downtime(first) + " for " + name(first) + ", " + downtime(best.get(1), first) + " for "
-                    + name(best.get(1)) + timeouts(passing);
+                    + ": " + downtimes(first, ", ", best.get(1)) + timeouts(passing);
         }
         boolean only = ranking.products().size() > 1 && unknown(ranking.products()) == 0;
         return (only ? "Only " : "") + passed + ": write downtime is " + downtime(first)
@@ -216,10 +214,12 @@ public final class DecisionTitle {
                 + Words.kind(product.rankedFault(), run, product.choice().cell().cell());
     }
 
-    /** Names the fault only if it differs from that of the product before it. */
-    private String downtime(Assessment product, Assessment before) {
-        return product.rankedFault() == before.rankedFault()
-                ? Answer.typical(product.rankedDowntime())
-                : downtime(product);
+    /** Naming two different faults would read as an unfair comparison. */
+    private String downtimes(Assessment first, String separator, Assessment second) {
+        String others = " for " + name(first) + separator + Answer.typical(second.rankedDowntime()) + " for "
+                + name(second);
+        return first.rankedFault() == second.rankedFault()
+                ? downtime(first) + others
+                : Answer.typical(first.rankedDowntime()) + others + ", each after its worst fault";
     }
 }

@@ -62,6 +62,11 @@ final class Differences {
             return difference().interval().map(Differences::interval).orElse("too few independent trials for a CI");
         }
 
+        /** Says why a clear difference is clear. */
+        String evidence() {
+            return difference().interval().map(Differences::interval).orElse("the trials’ ranges do not overlap");
+        }
+
         boolean uneven() {
             return shorter.fault == longer.fault && LeaderRegions.uneven(shorter.product, longer.product, longer.fault);
         }
@@ -92,7 +97,7 @@ final class Differences {
                 new Side(other, other.assessment().rankedFault()))
                 .map(pair -> pair.shorter.product != winner || !pair.difference().clear()
                         ? "Write downtime is longer once discarded trials count."
-                        : "Write downtime is " + pair.amount() + " longer (" + pair.interval() + ")."
+                        : "Write downtime is " + pair.amount() + " longer (" + pair.evidence() + ")."
                                 + (pair.uneven() ? UNEVEN : ""));
     }
 

@@ -9,6 +9,7 @@ import dev.longhaul.results.measure.summary.ScenarioFigures;
 import dev.longhaul.results.report.application.ApplicationSection;
 import dev.longhaul.results.report.application.ApplicationText;
 import dev.longhaul.results.report.finding.VendorQuestions;
+import dev.longhaul.results.report.page.Document;
 import dev.longhaul.results.report.page.Facts;
 import dev.longhaul.results.report.page.LayoutCards;
 import dev.longhaul.results.report.page.ObjectiveText;
@@ -28,11 +29,10 @@ import java.util.Optional;
 /** The whole answer on one screen or printed page, for a reader who has never seen Longhaul. */
 record FirstScreen(Facts facts, List<Product> products) {
     private static final int MOST_QUESTIONS = 4;
-    private static final String TERMS = "RTO: longest acceptable downtime. RPO: acceptable data loss. Heal: end of a "
-            + "fault. Recovery: time until every node has rejoined. Provisional: too few trials to be sure. ";
 
     /** @param more the number of products that only the sections show */
-    void write(Section top, int more, List<Documented> documented) {
+    void write(Document page, int more, List<Documented> documented) {
+        Section top = page.top();
         if (new ApplicationText(facts).isWholeRun()) {
             RunNotes.addWarnings(top, facts);
             new ApplicationSection(facts).summarize(top);
@@ -54,7 +54,7 @@ record FirstScreen(Facts facts, List<Product> products) {
         new ProcedureText(facts).summarize(top, false);
         new KernelAdvice(facts).findings().forEach(top::text);
         String hidden = more == 0 ? "" : "Products not shown here: " + more + " (see Verdicts). ";
-        top.note((TERMS + hidden + (documented.isEmpty()
+        top.note((Terms.key(page.firstScreen()) + " " + hidden + (documented.isEmpty()
                 ? ""
                 : "The sections below also quote documentation for "
                         + Words.count(documented.size(), "unmeasured product.", "unmeasured products.")))

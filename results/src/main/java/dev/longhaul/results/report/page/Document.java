@@ -105,10 +105,14 @@ public final class Document {
         return html;
     }
 
+    /** Returns the title and the first screen as Markdown. */
+    public String firstScreen() {
+        return "# Longhaul: " + Markdown.escape(title) + "\n\n" + Markdown.escape(context) + "\n\n" + top.markdown();
+    }
+
     /** Returns the whole page as Markdown. */
     public String markdown() {
-        StringBuilder text = new StringBuilder(
-                "# Longhaul: " + Markdown.escape(title) + "\n\n" + Markdown.escape(context) + "\n\n" + top.markdown());
+        StringBuilder text = new StringBuilder(firstScreen());
         shown().forEach(section -> text.append("\n## ").append(Markdown.escape(section.heading())).append("\n\n")
                 .append(section.body().markdown()));
         return text.toString();
