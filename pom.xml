@@ -31,7 +31,6 @@
     <!-- Unit tests run in `mvn verify`; the main job (-Pcross-region) and the benchmarks (-Pbench) leave them out. -->
     <skipTests>false</skipTests>
     <skipUnitTests>${skipTests}</skipUnitTests>
-    <checkstyle.skip>${skipUnitTests}</checkstyle.skip>
     <!-- Tags of tests that are left out; see the profile "short". Only .ci/full runs the tag "acceptance". -->
     <leftOut>acceptance</leftOut>
     <!-- The profiles that measure skip the style checks, which take minutes in a new clone. -->
