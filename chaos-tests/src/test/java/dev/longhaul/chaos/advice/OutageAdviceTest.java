@@ -57,7 +57,7 @@ class OutageAdviceTest {
         assertThat(slow.forecast().orElseThrow().failures()).isCloseTo(4 * slow.downtime().mean(), within(1e6));
     }
 
-    @Tag("long")
+    @Tag("extended")
     @Test
     void theExposureDecidesTheRecommendation() {
         assertThat(text(silent("perMonth: 6"), new HashicorpRules())).contains("Recommended: multiplier 2.",

@@ -73,7 +73,7 @@ class TimeoutAdviceTest {
     }
 
     @Test
-    @Tag("long")
+    @Tag("extended")
     void aggressiveAdviceStatesItsDepartureAndTheCostOfTheDefault() {
         World world = threeSites(TOWNS);
         Effort enoughForP99 = new Effort(300, 2000);
@@ -87,6 +87,7 @@ class TimeoutAdviceTest {
                 "(250 ms instead of 1 s)", "Disk stalls");
     }
 
+    @Tag("extended")
     @Test
     void aLongRttRaisesTheTimeouts() {
         TimeoutAdvice advice = advice(threeSites(FAR), false);
@@ -96,6 +97,7 @@ class TimeoutAdviceTest {
                 "Consul requires an average RTT below 50 ms");
     }
 
+    @Tag("extended")
     @Test
     void distantNonVotersDoNotRaiseTheTimeouts() {
         World world = Topologies.load(folder, "nodes: [a, a, a, b]\nnonVoters: [3]\nroundTrips: {a: {b: 300}}\n");
@@ -112,6 +114,7 @@ class TimeoutAdviceTest {
                 + "again.", text(advice(world, false)));
     }
 
+    @Tag("extended")
     @Test
     void aLayoutThatStopsWithItsLargerSiteStillGetsTimeouts() {
         TimeoutAdvice advice = advice(topology(folder, "[a, a, b]", "{a: {b: 20}}"), false);
@@ -119,6 +122,7 @@ class TimeoutAdviceTest {
         assertEquals("performance_multiplier = 1", recommended(advice, 1));
     }
 
+    @Tag("extended")
     @Test
     void packetLossIsBlamedWhereTheSettingPassesWithoutIt() throws IOException {
         Files.writeString(folder.resolve("pings.csv"), """

@@ -40,6 +40,7 @@ class ApplicationIT {
         return ApplicationFigures.of(analysis.run(), analysis.cells().get(0).cell());
     }
 
+    @Tag("extended")
     @Test
     void etcdKeepsItsLeasesAndWatchesThroughALeaderKill() throws IOException {
         Containers.setup();

@@ -40,7 +40,7 @@ class AgreeCommandTest {
         }
     }
 
-    @Tag("long")
+    @Tag("extended")
     @Test
     void aRunThatIsThereStandsForItsBackend() throws IOException {
         Path run = simulated();

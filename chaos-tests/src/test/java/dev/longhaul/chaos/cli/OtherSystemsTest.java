@@ -55,7 +55,7 @@ class OtherSystemsTest {
     }
 
     @Test
-    @Tag("long")
+    @Tag("extended")
     void nativeWindowsNeedsWsl2ExceptForSimulations() throws Exception {
         assertThat(run(WINDOWS, 2)).contains("need WSL2").hasLineCount(1);
         assertThat(run(WINDOWS, 0, "-Dcluster=simulated")).contains("report: ");

@@ -73,7 +73,7 @@ class WorkloadCheckTest {
         return operations.stream().filter(o -> o.op().equals(op) && o.outcome() == outcome).count();
     }
 
-    @Tag("long")
+    @Tag("extended")
     @ParameterizedTest
     @CsvSource(delimiter = '|', value = {"kind: mixed|register|put", "kind: register|cas-register|put cas",
             "kind: append|list|append", "kind: counter|counter|add", "kind: lock|lock|acquire release",

@@ -259,7 +259,7 @@ class ContainerClusterIT extends ClusterContract {
         awaitLeader();
     }
 
-    @Tag("long")
+    @Tag("extended")
     @Test
     void theNextClusterFindsPodsAndNothingOfTheOneBefore() {
         NodeOptions options = new NodeOptions(new Timeouts(150 * MILLI, 300 * MILLI, 75 * MILLI), "all");

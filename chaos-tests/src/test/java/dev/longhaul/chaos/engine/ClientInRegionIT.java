@@ -33,7 +33,7 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A Java client program runs in a container inside each region, and dials the built-in nodes' own addresses. */
-@Tag("long")
+@Tag("extended")
 @Timeout(240)
 class ClientInRegionIT {
     private static final long SECOND = 1_000_000_000;

@@ -42,7 +42,7 @@ class ChaosRunTest {
         return RunReader.read(finished.directory());
     }
 
-    @Tag("long")
+    @Tag("extended")
     @Test
     void schedulesOfChanceFollowEachOtherUntilTheTimeIsUp() throws IOException {
         RunProperties twoWorlds = properties("for", "3m", "regions", "single-zone,three-az");

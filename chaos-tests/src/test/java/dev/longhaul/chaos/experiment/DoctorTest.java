@@ -43,7 +43,7 @@ class DoctorTest {
     }
 
     @Test
-    @Tag("long")
+    @Tag("extended")
     void aFailedCheckNamesItsFixAndSetsTheExitCode() throws Exception {
         assertThat(withoutEngine(Files.createFile(runs.resolve("file")), 2)).filteredOn(line -> line.startsWith("FAIL"))
                 .singleElement().asString().endsWith("--runs DIR");

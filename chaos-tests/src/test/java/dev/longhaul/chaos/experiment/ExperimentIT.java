@@ -24,7 +24,7 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A whole run of real processes. */
-@Tag("long")
+@Tag("extended")
 @Timeout(120)
 @NeedsLinux
 class ExperimentIT {

@@ -23,7 +23,7 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Whole runs with nodes that print without end, do not answer, or send garbage: each ends, and says why. */
-@Tag("long")
+@Tag("extended")
 @Timeout(120)
 @NeedsLinux
 class HostileNodesIT {
@@ -47,7 +47,6 @@ class HostileNodesIT {
         assertTrue(all.contains(what), all);
     }
 
-    @Tag("extended")
     @Test
     void aNodeThatPrintsWithoutEndIsMeasuredAllTheSame() throws IOException {
         Finished finished = run(BrokenNode.of("prints-without-end", "dev/longhaul/node/Main.java",
@@ -67,7 +66,6 @@ class HostileNodesIT {
         assertEquals(1, finished.analysis().trials().size());
     }
 
-    @Tag("extended")
     @Test
     void aNodeThatAnswersNoClientEndsTheTrialAndNotTheRun() throws IOException {
         Finished finished = run(BrokenNode.of("answers-no-client", "dev/longhaul/node/RestApi.java",
@@ -81,7 +79,6 @@ class HostileNodesIT {
         assertTold(repeated ? "2/2 trials" : "Not enough data");
     }
 
-    @Tag("extended")
     @Test
     void aNodeWhoseEventsAreGarbageFailsTheRunByName() throws IOException {
         Finished finished = run(BrokenNode.of("sends-garbage", "dev/longhaul/node/NodeFacts.java",

@@ -79,7 +79,7 @@ class KilledHarnessIT {
         }
     }
 
-    @Tag("long")
+    @Tag("extended")
     @Test
     void aRunToldToStopSaysWhereItIsAndNothingElse() throws Exception {
         Path runs = folder.resolve("stopped");

@@ -31,7 +31,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A run at nodes none of which ever leads: what is waited for is that the clients of each region are served. */
-@Tag("long")
+@Tag("extended")
 class LeaderlessRunTest {
     private static final Path LIKE = Path.of("src", "test", "resources", "installations", "equal-nodes.yaml")
             .toAbsolutePath();
@@ -113,7 +113,6 @@ class LeaderlessRunTest {
                 .map(Operation::client).collect(Collectors.toSet());
     }
 
-    @Tag("extended")
     @Test
     void aFaultThatLeavesNobodyServedIsToldAsSuch() throws IOException {
         Run run = run(

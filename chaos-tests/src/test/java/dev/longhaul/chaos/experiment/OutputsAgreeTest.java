@@ -103,7 +103,7 @@ class OutputsAgreeTest {
         assertThat(run.exit()).isEqualTo(ExitCode.OBJECTIVE_MISSED);
         assertThat(console).containsSubsequence("cannot measure -Dobjective.writeFactor", "trials run",
                 "Misses an objective", "missed in 6 of 6 trials").doesNotContain("measure -Dobjective.rto");
-        assertStatusesAgree(run.directory(), console);
+        assertStatusesAgree(run.directory(), outputs(run.directory(), console));
     }
 
     @ParameterizedTest
@@ -146,14 +146,17 @@ class OutputsAgreeTest {
             Analysis analysis = Analysis.of(run.withHeader(RunReader.header(folder)), safety);
             String console = Summary.ending(analysis, Report.write(analysis, folder));
             int exit = ExitCode.of(analysis, false).code();
-            assertStatusesAgree(folder, console);
-            assertObjectiveAgrees(objective, exit, console);
+            Map<String, String> outputs = outputs(folder, console);
+            assertStatusesAgree(folder, outputs);
+            assertObjectiveAgrees(objective, exit, outputs);
             codes.append(exit);
         }
         return codes.toString();
     }
 
-    private void assertObjectiveAgrees(Objective objective, int exit, String console) throws IOException {
+    private void assertObjectiveAgrees(Objective objective, int exit, Map<String, String> outputs)
+            throws IOException {
+        String console = outputs.get("console");
         List<String> outcomes = JSON.readTree(folder.resolve("metrics.json").toFile()).findParents("criterion").stream()
                 .filter(one -> one.get("criterion").asText().equals(objective.key) && one.get("chosen").asBoolean())
                 .map(one -> one.get("outcome").asText().replace('_', ' ')).toList();
@@ -169,9 +172,8 @@ class OutputsAgreeTest {
         for (String outcome : List.of("missed", "undecided", "not measured")) {
             boolean expected = outcomes.contains(outcome);
             Pattern named = Pattern.compile(objective.name + " (≤ |<= )?[\\d.,]+( \\S+){0,2}? " + outcome);
-            outputs(folder, console)
-                    .forEach((file, text) -> assertThat(named.matcher(text.toLowerCase(Locale.ROOT)).find())
-                            .as("%s says %s: %s", file, named, console).isEqualTo(expected));
+            outputs.forEach((file, text) -> assertThat(named.matcher(text.toLowerCase(Locale.ROOT)).find())
+                    .as("%s says %s: %s", file, named, console).isEqualTo(expected));
             assertThat(junit.contains((outcome.equals("missed") ? "<failure" : "<error") + " message=\"objective "
                     + outcome + ": " + objective.name) || exit == 1 && expected).as(junit).isEqualTo(expected);
         }
@@ -182,7 +184,7 @@ class OutputsAgreeTest {
     }
 
     /** Each output names the status of every configuration, and no other status. */
-    private static void assertStatusesAgree(Path run, String console) throws IOException {
+    private static void assertStatusesAgree(Path run, Map<String, String> pages) throws IOException {
         List<JsonNode> cells = JSON.readTree(run.resolve("metrics.json").toFile()).get("cells").valueStream().toList();
         List<String> rows = Files.readAllLines(run.resolve("summary.csv"));
         Set<String> all = new HashSet<>();
@@ -195,11 +197,11 @@ class OutputsAgreeTest {
                 assessed.add(LABELS.get(status));
             }
         }
-        Map<String, String> outputs = outputs(run, console);
+        Map<String, String> outputs = new TreeMap<>(pages);
         outputs.put("junit.xml", Files.readString(run.resolve("junit.xml")));
         Pattern label = Pattern.compile("\\b(" + String.join("|", LABELS.values()) + ")\\b(?! if | Invalid| \\(95)");
         outputs.forEach((file, text) -> assertThat(label.matcher(text).results().map(found -> found.group(1)).toList())
-                .as("%s: %s", file, console).containsAll(assessed).isSubsetOf(all));
+                .as("%s: %s", file, pages.get("console")).containsAll(assessed).isSubsetOf(all));
     }
 
     /** Returns the plain text of the console and of each page, without the legend and the single safety checks. */

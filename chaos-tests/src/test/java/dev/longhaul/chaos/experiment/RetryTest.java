@@ -63,7 +63,7 @@ class RetryTest {
         assertThat(ClusterWorker.isHarnessFailure(new ClusterFailure("a node exited"))).isFalse();
     }
 
-    @Tag("long")
+    @Tag("extended")
     @Test
     void theSimulationsRunAlthoughTheHarnessFailed() throws IOException {
         Finished run = new PlantedFailures(Set.of(1, 2), Map.of("timeouts", "8000-12000")).run(runs);

@@ -79,7 +79,7 @@ class SimulatedExperimentTest {
         assertTrue(told.contains("No quorum when one of two nodes fails"), told);
     }
 
-    @Tag("long")
+    @Tag("extended")
     @Test
     void aSeedRepeatsEveryLineAndAnotherSeedDoesNot() throws IOException {
         Map<String, String> small = Map.of("regions", "single-zone,us-eu-ap", "timeouts", "150-300", "trials", "3");

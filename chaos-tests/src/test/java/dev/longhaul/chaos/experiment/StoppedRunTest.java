@@ -61,6 +61,7 @@ class StoppedRunTest {
         assertEquals(ExitCode.UNKNOWN.code(), header().exitCode());
     }
 
+    @Tag("extended")
     @Test
     void killedItHasNoEnd() throws IOException, InterruptedException {
         run.destroyForcibly().waitFor();

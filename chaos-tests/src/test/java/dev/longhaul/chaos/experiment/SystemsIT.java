@@ -249,6 +249,7 @@ class SystemsIT {
     }
 
     /** Clients take any member for one that may answer, also one that is cut off. */
+    @Tag("extended")
     @Test
     void readsThatOnlyClaimToBeLinearizableAreFoundOut() throws IOException {
         Containers.system("etcd");

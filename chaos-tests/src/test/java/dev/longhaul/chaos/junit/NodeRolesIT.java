@@ -25,7 +25,7 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Real nodes with roles. The cluster keeps accepting writes while most of its nodes are down. */
-@Tag("long")
+@Tag("extended")
 @Timeout(240)
 class NodeRolesIT {
     static final String SPARE_SITE = "src/test/resources/roles/spare-site.yaml";

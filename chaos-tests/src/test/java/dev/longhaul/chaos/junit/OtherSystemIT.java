@@ -26,7 +26,7 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A system that a descriptor tells, at the nodes of a test: Longhaul's own node as a stranger describes it, as processes; and etcd in containers. */
-@Tag("long")
+@Tag("extended")
 @Timeout(240)
 @NeedsLinux
 class OtherSystemIT {
@@ -83,7 +83,6 @@ class OtherSystemIT {
                 LinkKind.of(RunReader.header(runs.resolve(Product.class.getName()).resolve("isHeldToTheSame"))));
     }
 
-    @Tag("extended")
     @Test
     void itsLeaderIsKnownAndLonghaulsClientsSpeakToIt() throws IOException {
         Files.writeString(Path.of(DESCRIPTOR),

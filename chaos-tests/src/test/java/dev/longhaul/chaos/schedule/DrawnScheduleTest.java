@@ -150,7 +150,7 @@ class DrawnScheduleTest {
         }
     }
 
-    @Tag("long")
+    @Tag("extended")
     @Test
     void whatABackendCannotHaveIsNotDrawn() {
         Set<FaultKind> some = EnumSet.of(FaultKind.KILL, FaultKind.SLOW);

@@ -60,7 +60,7 @@ class ShardTaskTest {
         assertThat(failure.toString()).contains("exit code 2").doesNotContain("hunter2");
     }
 
-    @Tag("long")
+    @Tag("extended")
     @Test
     void aStoppedShardLeavesItsRunButNotItsInputsOnTheWorker() throws Exception {
         Path input = Files.writeString(folder.resolve("input.txt"), "secret");
