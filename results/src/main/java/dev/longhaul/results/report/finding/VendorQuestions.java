@@ -31,7 +31,7 @@ public final class VendorQuestions {
             Map.entry("stale-leader", "How is an old leader fenced?"),
             Map.entry("no-recovery", "How do we restore a node that does not rejoin?"),
             Map.entry("slow-recovery", "How can a returning node rejoin sooner?"),
-            Map.entry("manual-steps", "Can the recovery run without an operator?"));
+            Map.entry("manual-steps", "Can the operator’s steps be automated?"));
 
     private VendorQuestions() {
     }
