@@ -4,6 +4,7 @@ import java.math.BigDecimal;
 import java.math.MathContext;
 import java.math.RoundingMode;
 import java.util.Locale;
+import org.apiguardian.api.API;
 
 /** How numbers are written: three significant digits, one unit, always in the same way whatever the locale. */
 public final class Numbers {
@@ -84,6 +85,12 @@ public final class Numbers {
         BigDecimal rounded = new BigDecimal(number).round(new MathContext(3, RoundingMode.HALF_UP));
         return (rounded.scale() > 3 ? rounded.setScale(3, RoundingMode.HALF_UP) : rounded).stripTrailingZeros()
                 .toPlainString();
+    }
+
+    /** Rounds an estimate to two significant digits: 410, 3.4. */
+    @API(status = API.Status.INTERNAL)
+    public static String rough(double number) {
+        return significant(new BigDecimal(number).round(new MathContext(2)).doubleValue());
     }
 
     /** A share from 0 to 1 as per cent: 0.4%, 12%, 100%. Never rounds to 0 or 100 what is neither. */

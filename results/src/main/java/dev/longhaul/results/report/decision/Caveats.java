@@ -23,8 +23,6 @@ import dev.longhaul.results.report.page.Untested;
 import dev.longhaul.results.report.page.Words;
 import dev.longhaul.results.report.recovery.RecoveryText;
 import dev.longhaul.results.report.tolerance.ToleranceText;
-import java.math.BigDecimal;
-import java.math.MathContext;
 import java.util.IntSummaryStatistics;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -104,7 +102,7 @@ final class Caveats {
             return "These results apply only to the faults in this run’s schedule.";
         }
         List<String> rates = favorites.stream().flatMapToDouble(one -> requestRate(one).stream()).sorted()
-                .mapToObj(Caveats::rough).distinct().toList();
+                .mapToObj(Numbers::rough).distinct().toList();
         return "The figures hold for " + (facts.backend().existingCluster() ? "this cluster" : "the layout below")
                 + (rates.isEmpty()
                         ? "."
@@ -116,13 +114,10 @@ final class Caveats {
     private String loweredLoads() {
         List<String> lowered = products.stream()
                 .filter(one -> !favorites.contains(one) && new LoadText(facts, one.cell()).warning().isPresent())
-                .flatMap(one -> requestRate(one).stream().mapToObj(rate -> rough(rate) + " a second for " + one.name()))
+                .flatMap(one -> requestRate(one).stream()
+                        .mapToObj(rate -> Numbers.rough(rate) + " a second for " + one.name()))
                 .toList();
         return lowered.isEmpty() ? "" : " Longhaul had to lower the load to about " + Words.list(lowered) + ".";
-    }
-
-    private static String rough(double rate) {
-        return Numbers.significant(new BigDecimal(rate).round(new MathContext(2)).doubleValue());
     }
 
     /** Counts the requests during the faults, because a run can lower its load. An application's are not recorded. */

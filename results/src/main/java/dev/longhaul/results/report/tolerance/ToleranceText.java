@@ -17,8 +17,6 @@ import dev.longhaul.results.report.page.Words;
 import dev.longhaul.results.tolerance.BreakEven;
 import dev.longhaul.results.tolerance.Forecast;
 import dev.longhaul.results.tolerance.Tolerance;
-import java.math.BigDecimal;
-import java.math.MathContext;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
@@ -101,13 +99,10 @@ public final class ToleranceText {
 
     private static String condition(BreakEven even) {
         return even.added() > 0
-                ? " unless silences of " + rough(even.from() / SECOND) + " to " + rough(even.to() / SECOND)
-                        + " seconds are over " + rough(even.ratio()) + " times as frequent as leader failures."
+                ? " unless silences of " + Numbers.rough(even.from() / SECOND) + " to "
+                        + Numbers.rough(even.to() / SECOND) + " seconds are over " + Numbers.rough(even.ratio())
+                        + " times as frequent as leader failures."
                 : ": its extra elections take no longer than waiting out a silence.";
-    }
-
-    private static String rough(double number) {
-        return Numbers.significant(new BigDecimal(number).round(new MathContext(2)).doubleValue());
     }
 
     private static Optional<Tolerance> silence(Assessment one) {
