@@ -1,11 +1,13 @@
 package dev.longhaul.chaos.experiment;
 
 import dev.longhaul.chaos.experiment.Allowance.Latency;
+import dev.longhaul.results.record.TrialKind;
 import java.util.List;
+import java.util.Set;
 
 /**
  * Decides when write latency is measured. Each such trial pauses all other clusters and waits for their trials, so a
- * run with many clusters measures it once, when no other trial is left to start.
+ * run with many clusters measures it as late as it can.
  */
 final class LatencyTiming {
     private final List<TrialQueue> queues;
@@ -38,6 +40,11 @@ final class LatencyTiming {
         if (!manyClusters) {
             return Latency.ANY_TIME;
         }
-        return due ? Latency.NOW : others > 0 ? Latency.LATER : Latency.ANY_TIME;
+        return due ? Latency.NOW : others > 0 && !isLastChance(queue) ? Latency.LATER : Latency.ANY_TIME;
+    }
+
+    /** Once a configuration has closed its clusters, the others may keep every slot until the budget ends. */
+    private boolean isLastChance(TrialQueue queue) {
+        return budget.deadline() != Long.MAX_VALUE && queue.pending().keySet().equals(Set.of(TrialKind.WRITES));
     }
 }

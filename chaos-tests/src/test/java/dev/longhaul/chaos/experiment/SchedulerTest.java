@@ -263,6 +263,21 @@ class SchedulerTest {
 
     @Test
     void clustersThatShareTheCpusMeasureWriteLatencyLast() throws Exception {
+        runOneProductAhead();
+
+        assertThat(finished.subList(0, 7)).doesNotContain(TrialKind.WRITES);
+    }
+
+    @Test
+    void withABudgetAProductMeasuresWriteLatencyBeforeItGivesUpItsCluster() throws Exception {
+        deadline = Duration.ofDays(1).toNanos();
+        runOneProductAhead();
+
+        assertThat(finished.subList(0, 6)).doesNotContain(TrialKind.WRITES);
+        assertThat(finished.subList(6, 9)).containsOnly(TrialKind.WRITES);
+    }
+
+    private void runOneProductAhead() throws Exception {
         AtomicLong time = new AtomicLong();
         ClusterLimit limit = ClusterLimit.fixed(2).plus(new ExtraClusters(2,
                 () -> new CpuTicks(time.get(), time.get(), 0, 0), since -> lag, time::get, line -> {}));
@@ -278,7 +293,6 @@ class SchedulerTest {
                 });
 
         assertThat(finished).hasSize(18);
-        assertThat(finished.subList(0, 7)).doesNotContain(TrialKind.WRITES);
     }
 
     @Test
