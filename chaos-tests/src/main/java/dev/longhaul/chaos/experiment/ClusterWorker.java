@@ -5,7 +5,6 @@ import dev.longhaul.chaos.cluster.Cluster;
 import dev.longhaul.chaos.cluster.ClusterFailure;
 import dev.longhaul.chaos.cluster.LateLinks;
 import dev.longhaul.chaos.engine.EngineException;
-import dev.longhaul.chaos.experiment.Scheduler.Slot;
 import dev.longhaul.chaos.random.Streams;
 import dev.longhaul.chaos.scenario.ProbeWatch;
 import dev.longhaul.chaos.simulation.invariant.Violation;
@@ -18,79 +17,81 @@ import dev.longhaul.results.record.RunEvent;
 import dev.longhaul.results.record.RunHeader;
 import dev.longhaul.results.record.RunWriter;
 import dev.longhaul.results.record.Shard;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.LongFunction;
 
-/** Opens a cluster for a slot, runs trials on it, closes it, and decides who is to blame if it fails. */
+/**
+ * Opens a cluster for a slot, runs trials on it, closes it, and decides who is to blame if it fails.
+ *
+ * @param hardEnd when a chaos run aborts its trials, in nanoseconds since the run's origin
+ */
 record ClusterWorker(Backend backend, RunSystems systems, RunWriter writer, RunHeader header, TrialLog log,
-        LongFunction<CpuStarvation.Totals> cpu)
+        LongFunction<CpuStarvation.Totals> cpu, BooleanSupplier hostIsBusy, long hardEnd)
         implements
             Consumer<Slot> {
     @Override
     public void accept(Slot slot) {
         try {
-            do {
-                run(slot);
-            } while (slot.renew());
+            run(slot);
         } catch (ClusterFailure | SystemFailure | EngineException | LinkException | IllegalStateException failure) {
             handle(slot, failure);
         }
     }
 
     private void run(Slot slot) {
-        TrialQueue queue = slot.queue();
-        Cell cell = queue.plan().cell();
-        Streams random = new Streams(header.seed()).named(queue.topology().name())
-                .named(cell.label() + (slot.number() == 1 ? "" : " cluster " + slot.number())
+        Backlog backlog = slot.backlog;
+        Cell cell = backlog.plan().cell();
+        Streams random = new Streams(header.seed()).named(backlog.topology().name())
+                .named(cell.label() + (slot.number == 1 ? "" : " cluster " + slot.number)
                         + Shard.of(header).map(shard -> " shard " + shard).orElse(""));
         ClusterRecorder recorder = new ClusterRecorder(writer, header);
         if (cell.own()) {
             recorder.confirm();
         }
-        try (Cluster cluster = systems.open(cell, queue.topology(), random.named("cluster"), recorder,
+        try (Cluster cluster = systems.open(cell, backlog.topology(), random.named("cluster"), recorder,
                 (fill, loading) -> log.loading(cell, fill, loading))) {
-            slot.clusterReady();
             try {
                 new TrialRunner(cluster, slot, random.named("trials"), recorder, log,
                         Goals.of(header.objectives()).revocation(), cpu, backend.remoteEngine().isPresent()).run();
                 recorder.confirm();
                 ProbeWatch.readAllBack(cluster);
             } catch (Violation violation) {
-                report(violation, queue, recorder, cluster.id());
+                report(violation, backlog, recorder, cluster.id());
             } catch (ClusterFailure | EngineException | LinkException | IllegalStateException failure) {
                 // Unlike a wrong descriptor, these failures leave the earlier measurements valid.
                 recorder.confirm();
                 throw failure;
             }
         } catch (Violation whileOpening) {
-            report(whileOpening, queue, recorder, "");
+            report(whileOpening, backlog, recorder, "");
         } catch (RuntimeException failure) {
             recorder.failed(backend.now(), TrialLog.oneLine(String.valueOf(failure.getMessage())));
             throw failure;
         }
     }
 
-    private void report(Violation violation, TrialQueue queue, ClusterRecorder recorder, String cluster) {
+    private void report(Violation violation, Backlog backlog, ClusterRecorder recorder, String cluster) {
         recorder.accept(new RunEvent.InvariantBroken(backend.now(), cluster, "", violation.node(),
                 violation.invariant(), violation.getMessage()));
-        log.violated(queue, violation.getMessage());
+        log.violated(backlog, violation.getMessage());
     }
 
     /** A product that fails by itself would fail again, so only failures of the harness get a second cluster. */
     private void handle(Slot slot, RuntimeException failure) {
-        TrialQueue queue = slot.queue();
-        boolean ours = queue.plan().cell().own() || isHarnessFailure(failure);
-        if (backend.now() >= slot.allowance().hardEnd() && !(failure instanceof DescriptorFailure)) {
-            log.skip(queue, Skip.ABORTED);
-        } else if (failure.getCause() instanceof LateLinks && slot.hostIsBusy()) {
-            log.skip(queue, Skip.HOST_BUSY);
-        } else if ((ours || isHarnessFailure(failure.getCause())) && !Thread.currentThread().isInterrupted()
-                && log.isWritable() && log.retries(queue, failure.getMessage())) {
-            slot.retry();
-        } else if (ours) {
-            log.failed(queue, failure.getMessage());
-        } else {
-            log.notMeasured(queue, failure.getMessage());
+        Backlog backlog = slot.backlog;
+        boolean ours = backlog.plan().cell().own() || isHarnessFailure(failure);
+        if (backend.now() >= hardEnd && !(failure instanceof DescriptorFailure)) {
+            log.skip(backlog, Skip.ABORTED);
+        } else if (failure.getCause() instanceof LateLinks && hostIsBusy.getAsBoolean()) {
+            log.skip(backlog, Skip.HOST_BUSY);
+        } else if (!(ours || isHarnessFailure(failure.getCause())) || Thread.currentThread().isInterrupted()
+                || !log.isWritable() || !log.retries(backlog, failure.getMessage())) {
+            if (ours) {
+                log.failed(backlog, failure.getMessage());
+            } else {
+                log.notMeasured(backlog, failure.getMessage());
+            }
         }
     }
 

@@ -118,6 +118,13 @@ final class Console {
         block("[" + Progress.clock(System.nanoTime() - begun) + "] " + text);
     }
 
+    /** A line that only a log shows: a terminal has the progress bar, and a verbose run has a line per trial. */
+    synchronized void progress(String text) {
+        if (!verbose() && display.terminal().isEmpty()) {
+            line(text);
+        }
+    }
+
     /** A line that only a verbose run shows. */
     synchronized void detail(String text) {
         if (verbose()) {

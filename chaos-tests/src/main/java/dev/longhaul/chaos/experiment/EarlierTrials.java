@@ -1,5 +1,6 @@
 package dev.longhaul.chaos.experiment;
 
+import dev.longhaul.chaos.scenario.LoadLevel;
 import dev.longhaul.results.record.Measurement.SustainedLoad;
 import dev.longhaul.chaos.scenario.BadChoice;
 import dev.longhaul.chaos.scenario.TrialSettings;
@@ -78,11 +79,12 @@ record EarlierTrials(Path directory, RunHeader header, long end, int clusters, i
     }
 
     /** Gives a configuration the load that its earlier trials had, if the later ones will be pooled with them. */
-    void keepLoad(TrialQueue queue, RunHeader later) {
+    void keepLoad(Backlog backlog, RunHeader later) {
         UnaryOperator<Cell> renamed = renaming(later);
-        Predicate<Cell> same = cell -> renamed.apply(cell).equals(queue.plan().cell());
-        if (header.cells().stream().map(PlannedCell::cell).anyMatch(same)) {
-            queue.load.keep(loads.stream().filter(load -> same.test(load.cell())).toList());
+        Predicate<Cell> same = cell -> renamed.apply(cell).equals(backlog.plan().cell());
+        if (header.cells().stream().map(PlannedCell::cell).anyMatch(same)
+                && LoadLevel.choices(backlog.plan().in(backlog.topology())).size() > 1) {
+            backlog.settleLoad(loads.stream().filter(load -> same.test(load.cell())).findFirst());
         }
     }
 

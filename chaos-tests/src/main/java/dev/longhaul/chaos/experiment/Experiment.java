@@ -3,10 +3,12 @@ package dev.longhaul.chaos.experiment;
 import dev.longhaul.chaos.cluster.Backend;
 import dev.longhaul.chaos.cluster.Operator;
 import dev.longhaul.chaos.engine.EngineException;
+import dev.longhaul.chaos.engine.EngineSize;
 import dev.longhaul.chaos.engine.Host;
 import dev.longhaul.chaos.engine.LinkServer;
 import dev.longhaul.chaos.network.Capability;
 import dev.longhaul.chaos.scenario.BadChoice;
+import dev.longhaul.chaos.scenario.Phase;
 import dev.longhaul.chaos.scenario.Plan;
 import dev.longhaul.chaos.scenario.Plan.WorldPlan;
 import dev.longhaul.chaos.scenario.RunConfig;
@@ -36,12 +38,15 @@ import java.nio.file.Path;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
-import java.util.OptionalLong;
 import java.util.function.Supplier;
+import java.util.function.ToIntFunction;
 import org.apiguardian.api.API;
 
-/** A whole run: plan, trials in all worlds side by side, run directory, report. */
+/** A whole run: plan, trials, run directory, report. */
 public final class Experiment {
+    /** A chaos run's last trials may overrun its duration by this many nanoseconds. */
+    private static final long GRACE = 30_000_000_000L;
+
     private RunConfig config;
     private Plan plan;
     private final Console console;
@@ -161,11 +166,7 @@ public final class Experiment {
             if (plan.cells().stream().anyMatch(cell -> cell.cell().own())) {
                 backend.expectKills();
             }
-            ClusterLimit limit = host.limit(concurrency(backend), length());
-            if (sideBySide(backend) && config.find(Settings.CONCURRENCY).isEmpty()
-                    && HostMonitor.toleratesSharing(plan)) {
-                limit.plus(host.extraClusters(backend));
-            }
+            ToIntFunction<Phase> workers = workers(backend, host);
             RunSystems systems = new RunSystems(config, backend,
                     earlier.map(before -> before.header().systems()).orElse(List.of()));
             earlier.ifPresent(before -> {
@@ -188,7 +189,7 @@ public final class Experiment {
                         earlier.get().copyTo(writer, header.own(), "",
                                 cell -> config.get(Settings.TWIN) == 0 || fellBack(backend));
                     }
-                    failed = trials(backend, host, limit, systems, writer, header,
+                    failed = trials(backend, host, workers, systems, writer, header,
                             earlier, stop);
                 } catch (IOException | UncheckedIOException lost) {
                     if (writer.failure().isEmpty()) {
@@ -220,18 +221,18 @@ public final class Experiment {
                 : runs.reserveKeeping(started, config.namedPaths(), console::block);
     }
 
-    private boolean sideBySide(Backend backend) {
-        return backend.sideBySide() && config.systems().stream().allMatch(system -> system.packaging().sideBySide());
-    }
-
-    private int concurrency(Backend backend) {
-        int usual = HostMonitor.defaultConcurrency(plan, backend.remoteEngine().map(remote -> remote.engine().size()));
-        return sideBySide(backend) ? config.find(Settings.CONCURRENCY).map(Long::intValue).orElse(usual) : 1;
-    }
-
-    /** NO_BUDGET is more than any plan takes. */
-    private long length() {
-        return Math.min(config.budget(), plan.length());
+    /** A host that is busy at the start lowers the number of workers, once. */
+    private ToIntFunction<Phase> workers(Backend backend, HostMonitor host) {
+        if (backend.description().simulated()) {
+            return phase -> 1;
+        }
+        boolean sideBySide = backend.sideBySide()
+                && config.systems().stream().allMatch(system -> system.packaging().sideBySide());
+        Optional<EngineSize> remote = backend.remoteEngine().map(one -> one.engine().size());
+        ToIntFunction<Phase> usual = phase -> sideBySide ? HostMonitor.workers(phase, remote) : 1;
+        int carried = host.carries(Phase.real(plan).stream().mapToInt(usual).max().orElse(1),
+                plan.endless() ? config.budget() : plan.length());
+        return phase -> Math.min(carried, usual.applyAsInt(phase));
     }
 
     private Backend backend() {
@@ -305,9 +306,15 @@ public final class Experiment {
         }
     }
 
-    private boolean trials(Backend backend, HostMonitor host, ClusterLimit limit, RunSystems systems, RunWriter writer,
-            Header header, Optional<EarlierTrials> earlier, ShutdownHook stop) throws IOException {
-        console.block(header.told(console.verbose()));
+    private boolean trials(Backend backend, HostMonitor host, ToIntFunction<Phase> workers, RunSystems systems,
+            RunWriter writer, Header header, Optional<EarlierTrials> earlier, ShutdownHook stop) throws IOException {
+        boolean simulated = backend.description().simulated();
+        long begun = backend.now();
+        long deadline = config.budget() == RunConfig.NO_BUDGET
+                ? Long.MAX_VALUE
+                : plan.endless() ? begun + config.budget() : backend.deadline(config.budget());
+        PlanRunner runner = new PlanRunner(plan, simulated, workers, backend::now, deadline);
+        console.block(header.told(console.verbose(), simulated ? 0 : runner.duration(plan)));
         List<String> unpolled = config.others().stream().map(DescribedSystem::descriptor)
                 .filter(one -> one.packaging().has(SystemTrait.HIDDEN_ELECTIONS) && one.roles().polls().isEmpty())
                 .map(SystemDescriptor::name)
@@ -316,30 +323,20 @@ public final class Experiment {
                 .forEach(console::block);
         config.systems().forEach(system -> system.warnings().forEach(config::warn));
         config.warnings().stream().limit(Warnings.MAX).map(RunEvent.Note::input).forEach(writer::accept);
-        boolean simulated = backend.description().simulated();
-        long nanos = host.remaining(config.budget());
-        long begun = backend.now();
-        TimeBudget budget = TimeBudget.start(backend, plan, config.budget() == RunConfig.NO_BUDGET
-                ? OptionalLong.empty()
-                : OptionalLong.of(nanos));
-        List<TrialQueue> queues = Scheduler.queues(plan, !simulated);
-        earlier.ifPresent(before -> queues.forEach(queue -> before.keepLoad(queue, header.own())));
+        earlier.ifPresent(before -> runner.backlogs().forEach(backlog -> before.keepLoad(backlog, header.own())));
         int named = earlier.map(EarlierTrials::trials).orElse(0);
-        RunProgress progress = new RunProgress(queues, limit,
-                simulated || budget.deadline() == Long.MAX_VALUE ? Long.MAX_VALUE : System.nanoTime() + nanos,
-                simulated);
-        TrialLog log = new TrialLog(writer, console, config.suites(), progress);
+        TrialLog log = new TrialLog(writer, console, config.suites(), runner::progress);
         log.goOn(named);
         stop.trialsBegin(() -> stopping(writer.directory()), () -> interrupt(backend, writer, header, begun, log));
-        console.beginPhase(progress::now);
+        console.beginPhase(runner::progress);
         try {
-            Passes passes = new Passes(queues, budget, limit, backend::now, log,
-                    new ClusterWorker(backend, systems, writer, header.running(), log,
-                            host.watchStarvation(plan, backend)));
+            ClusterWorker worker = new ClusterWorker(backend, systems, writer, header.running(), log,
+                    host.watchStarvation(plan, backend), host::isBusy,
+                    plan.endless() && backend.endAt(deadline + GRACE) ? deadline + GRACE : Long.MAX_VALUE);
             if (config.get(Settings.UNTIL_CONFIDENT)) {
-                passes.run(new UntilConfident(passes.subjects(), writer, console), named > 0);
+                new UntilConfident(plan, runner, writer, console).run(named > 0, log, worker);
             } else {
-                passes.run();
+                runner.run(plan, log, worker);
             }
         } catch (InterruptedException interrupted) {
             Thread.currentThread().interrupt();
@@ -348,8 +345,6 @@ public final class Experiment {
         }
         boolean failed = Thread.currentThread().isInterrupted()
                 || log.failures().stream().anyMatch(failure -> !failure.retried());
-        log.allEnded();
-        boolean late = host.isBusy();
         host.stop();
         if (inRealTime && !simulated) {
             console.line("Trials finished in " + Console.time(backend.now() - begun) + ".");
@@ -362,7 +357,7 @@ public final class Experiment {
         stop.header(header.running());
         if (!Thread.currentThread().isInterrupted() && config.get(Settings.TWIN) > 0 && !fellBack(backend)) {
             new Twins(plan, config.seed(), config.get(Settings.TWIN), config.tuning().timer(), writer,
-                    console).inHurry(late).run(backend.now());
+                    console).run(backend.now());
         }
         return failed;
     }

@@ -1,10 +1,12 @@
 package dev.longhaul.chaos.experiment;
 
 import dev.longhaul.chaos.cluster.Backend;
+import dev.longhaul.chaos.scenario.Budget;
 import dev.longhaul.chaos.scenario.Plan;
 import dev.longhaul.chaos.scenario.Plan.WorldPlan;
 import dev.longhaul.chaos.scenario.RunConfig;
 import dev.longhaul.chaos.scenario.Settings;
+import dev.longhaul.chaos.scenario.Sharding;
 import dev.longhaul.chaos.scenario.WorldRecords;
 import dev.longhaul.chaos.workload.Probes;
 import dev.longhaul.regions.World;
@@ -17,6 +19,7 @@ import dev.longhaul.results.record.RunHeader;
 import dev.longhaul.results.record.RunHeader.LeftOut;
 import dev.longhaul.results.record.RunHeader.PlannedCell;
 import dev.longhaul.results.record.RunHeader.WorldRecord;
+import dev.longhaul.results.record.Shard;
 import dev.longhaul.results.record.SystemRecord;
 import dev.longhaul.results.record.TrialKind;
 import dev.longhaul.results.report.page.ImitatedTimers;
@@ -150,8 +153,9 @@ final class Header {
      * What will run, before it does.
      *
      * @param verbose whether to list the planned trials of each configuration
+     * @param duration the expected nanoseconds of the trials on real clusters
      */
-    String told(boolean verbose) {
+    String told(boolean verbose, long duration) {
         List<String> lines = new ArrayList<>(List.of(backendLine(), "Seed: " + config.seed()));
         Optional.of(backend.facts()).filter(EngineFacts::isRemote).flatMap(EngineFacts::describe)
                 .ifPresent(engine -> lines.add("Engine: " + engine));
@@ -161,12 +165,13 @@ final class Header {
         if (plan.endless()) {
             lines.add("Duration: " + seconds + " s" + (simulated ? " of simulated time" : ""));
         } else if (config.budget() != RunConfig.NO_BUDGET && !simulated) {
-            lines.add("Time budget: " + seconds + " s. Trials that do not fit are skipped.");
+            lines.add(budgetLine(seconds));
         }
         int trials = plan.cells().stream().mapToInt(cell -> TrialWords.total(cell.trials())).sum();
         lines.add("Plan: " + (plan.endless() ? "fault schedules" : TrialWords.count(trials, "trial")) + " in "
                 + TrialWords.count(plan.cells().size(), "configuration") + " ("
-                + worlds.stream().map(WorldRecord::name).collect(Collectors.joining(", ")) + ")");
+                + worlds.stream().map(WorldRecord::name).collect(Collectors.joining(", ")) + ")"
+                + (simulated || plan.endless() ? "" : ", about " + Progress.roughly(duration)));
         if (verbose && !plan.endless()) {
             RunHeader run = running();
             plan.cells().forEach(
@@ -184,11 +189,21 @@ final class Header {
         return String.join(System.lineSeparator(), lines);
     }
 
+    private String budgetLine(long seconds) {
+        Plan whole = Plan.unlimited(config);
+        int shards = config.find(Settings.SHARD).map(Shard::count).orElse(1);
+        int dropped = Sharding.trials(whole) - Sharding.trials(Budget.fit(whole, config.budget(), shards));
+        return "Time budget: " + seconds + " s" + (dropped == 0
+                ? "."
+                : ", which leaves out " + dropped + " of " + Sharding.trials(whole) + " trials. All of them need about "
+                        + Progress.roughly(whole.length() / shards) + ".");
+    }
+
     /** The owner of an existing cluster has to delete these keys afterwards. */
     private Optional<String> probeKeys() {
         World world = plan.worlds().get(0).world();
         double perSecond = world.clients().size() * plan.cells().get(0).in(world).probeRate();
-        long keys = Math.min(Probes.MAX_KEYS, Math.round(perSecond * Math.min(config.budget(), plan.length()) / 1e9));
+        long keys = Math.min(Probes.MAX_KEYS, Math.round(perSecond * plan.length() / 1e9));
         return Optional.of("Probes will create about " + Numbers.count(keys) + " keys that start with 'longhaul-' ("
                 + Numbers.significant(perSecond) + " per second of a fault trial, at most "
                 + Numbers.count(Probes.MAX_KEYS) + "). They only read if the workload only reads.")

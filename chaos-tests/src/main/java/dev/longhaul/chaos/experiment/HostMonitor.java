@@ -3,41 +3,24 @@ package dev.longhaul.chaos.experiment;
 import dev.longhaul.chaos.cluster.Backend;
 import dev.longhaul.chaos.engine.EngineSize;
 import dev.longhaul.chaos.engine.RemoteEngine;
+import dev.longhaul.chaos.scenario.Phase;
 import dev.longhaul.chaos.scenario.Plan;
-import dev.longhaul.chaos.workload.CpuTicks;
-import dev.longhaul.regions.World;
 import dev.longhaul.results.record.TrialKind;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Optional;
 import java.util.function.LongFunction;
 
-/** Watches the load of the host from before the first trial to after the last one, and derives the cluster limit. */
+/** Watches the load of the host from before the first trial to after the last one. */
 final class HostMonitor implements AutoCloseable {
     private static final long SAMPLE = 2_000_000_000L;
     /** A busy host is sampled at most this many more times before the run starts anyway. */
     private static final int MAX_RESAMPLES = 7;
     /** The wait for an idle host takes at most this fraction of the run's length. */
     private static final double MAX_WAIT = 0.1;
-    /**
-     * The cores that a product's cluster needs, with its clients and proxies. With fewer cores, clusters slow each
-     * other's writes severalfold before any link is late enough to show it.
-     */
-    private static final double CORES_PER_PRODUCT = 1.5;
     /** The bytes for a cluster and its share of the engine itself. An engine's VM may have no swap space. */
     private static final long MEMORY_PER_CLUSTER = 768L << 20;
-
-    /** With more clusters than this, their bursts of work would coincide even if the mean load is low. */
-    private static final int MAX_CLUSTERS_PER_CORE = 4;
-    /** With more, their timeouts and retries can keep an overload going for minutes. */
-    private static final int MAX_TRIALS_PER_CORE = 2;
-    /** Each cluster needs a container network, and Docker has addresses for about 30. */
-    private static final int MAX_CLUSTERS = 16;
-    /** From this RTT on, the milliseconds that clusters cost each other are small beside a write between regions. */
-    private static final long FAR = 50_000_000;
-    /** Shorter election timeouts could expire while another cluster starts. */
-    private static final long MIN_TIMEOUT = 500_000_000;
-    private static final Path STAT = Path.of("/proc/stat");
+    /** An idle host delays links by fewer nanoseconds. */
+    private static final long MAX_IDLE_LAG = 3_000_000;
 
     private final Console console;
     private final Runnable resumeOptimizer;
@@ -46,13 +29,12 @@ final class HostMonitor implements AutoCloseable {
     /** Null unless a remote engine is being watched. */
     private EngineLoad engineLoad;
     private boolean active;
-    /** Null before {@link #limit} and while the monitor is not active. */
+    /** Null before {@link #carries} and while the monitor is not active. */
     private LagWatch watch;
-    private long waited;
     private Optional<String> loadAtStart = Optional.empty();
 
     /**
-     * Creates a monitor. The time budget counts from now.
+     * Creates a monitor.
      *
      * @param realTime whether the trials run in real time
      * @param ownsJvm whether nothing else runs in this JVM, so that its optimizing compiler may pause
@@ -63,71 +45,40 @@ final class HostMonitor implements AutoCloseable {
         active = realTime;
     }
 
-    /** Returns one cluster per topology, or fewer if the host lacks the cores for that many product clusters. */
-    static int defaultConcurrency(Plan plan, int cores) {
-        // Loading and moving data takes all cores.
-        int topologies = plan.cells().stream().anyMatch(cell -> cell.fill().isPresent()) ? 1 : plan.inTurn().size();
-        return plan.cells().stream().allMatch(cell -> cell.cell().yardstick())
-                ? topologies
-                : (int) Math.max(1, Math.min(topologies, cores / CORES_PER_PRODUCT));
-    }
-
-    /** Returns how many clusters run at once by default, on the engine's cores and memory if it is remote. */
-    static int defaultConcurrency(Plan plan, Optional<EngineSize> remote) {
-        return remote.map(size -> (int) Math.max(1, Math.min(defaultConcurrency(plan, size.cores()),
-                Math.min(size.cores() / BackgroundLoad.A_WORLD, (double) size.memory() / MEMORY_PER_CLUSTER))))
-                .orElseGet(() -> defaultConcurrency(plan, Runtime.getRuntime().availableProcessors()));
-    }
-
-    /** Returns whether the figures of a plan hardly change if its clusters share the CPUs. */
-    static boolean toleratesSharing(Plan plan) {
-        return plan.cells().stream().anyMatch(cell -> !cell.cell().yardstick())
-                && plan.worlds().stream().allMatch(world -> world.cells().stream()
-                        .allMatch(cell -> cell.cell().timeouts().least() >= MIN_TIMEOUT && cell.fill().isEmpty()
-                                && !cell.in(world.world()).hasMaintenance()
-                                && (cell.count(TrialKind.WRITES) == 0 || isFar(world.world()))));
-    }
-
-    private static boolean isFar(World topology) {
-        return topology.nodeLinks().stream().anyMatch(link -> topology.roundTrip(link) >= FAR);
-    }
-
-    /** Returns the further clusters for which the CPUs have room. A remote engine gets none. */
-    ExtraClusters extraClusters(Backend backend) {
-        int ceiling = Math.min(MAX_CLUSTERS, MAX_CLUSTERS_PER_CORE * Runtime.getRuntime().availableProcessors());
-        return watch == null || backend.remoteEngine().isPresent() || !Files.isReadable(STAT)
-                ? ExtraClusters.none()
-                : new ExtraClusters(ceiling, CpuTicks::read, watch::since, System::nanoTime, console::detail)
-                        .withMaxTrials(MAX_TRIALS_PER_CORE * Runtime.getRuntime().availableProcessors());
+    /** Returns how many clusters a phase runs at once, on the engine's cores and memory if it is remote. */
+    static int workers(Phase phase, Optional<EngineSize> remote) {
+        int usual = phase.workers(remote.map(EngineSize::cores).orElse(Runtime.getRuntime().availableProcessors()));
+        return phase.hasChosenWorkers()
+                ? usual
+                : remote.map(size -> (int) Math.max(1, Math.min(usual, size.memory() / MEMORY_PER_CLUSTER)))
+                        .orElse(usual);
     }
 
     /**
-     * Samples the load, waits briefly if the host is busy, and returns the limit for the run.
+     * Samples the load, waits briefly if the host is busy, and returns how many clusters it can carry.
      *
-     * @param ceiling how many clusters may be open on an idle host
+     * @param wanted how many clusters would be open on an idle host
      * @param runLength the expected nanoseconds of the run
      */
-    ClusterLimit limit(int ceiling, long runLength) {
+    int carries(int wanted, long runLength) {
         if (!active) {
-            return ClusterLimit.fixed(ceiling);
+            return wanted;
         }
-        long from = System.nanoTime();
         watch = new LagWatch();
-        int initial = ceiling;
         try {
             watch.awaitFirst();
             int resamples = (int) Math.min(MAX_RESAMPLES, MAX_WAIT * runLength / SAMPLE);
             MachineCheck check = new MachineCheck(() -> BackgroundLoad.during(SAMPLE, watch), resamples, console::line);
-            initial = check.carries(ceiling);
+            int carried = check.carries(wanted);
             loadAtStart = check.busyLoad();
+            return carried;
         } catch (InterruptedException stop) {
             Thread.currentThread().interrupt();
+            return wanted;
         }
-        waited = System.nanoTime() - from;
-        return new ClusterLimit(initial, ceiling, watch::since, System::nanoTime, console::line);
     }
 
-    /** Describes the load of other programs if the host was still busy when {@link #limit} returned. */
+    /** Describes the load of other programs if the host was still busy when {@link #carries} returned. */
     Optional<String> loadAtStart() {
         return loadAtStart;
     }
@@ -149,14 +100,10 @@ final class HostMonitor implements AutoCloseable {
         return ago -> load.totals(System.nanoTime() - ago);
     }
 
-    /** Returns the rest of a budget. Preparing the nodes costs at most half of it, and sampling the load is free. */
-    long remaining(long budget) {
-        return watch == null ? budget : Math.max(budget / 2, budget - (System.nanoTime() - created - waited));
-    }
-
-    /** Returns whether the host delays links at this moment. */
+    /** Returns whether recent link delays can explain a failed link calibration. */
     boolean isBusy() {
-        return watch != null && watch.since(System.nanoTime() - SAMPLE).often() > BackgroundLoad.LATE;
+        LagWatch current = watch;
+        return current != null && current.since(created).often() > MAX_IDLE_LAG;
     }
 
     /** Stops watching, and lets the optimizing compiler resume. */

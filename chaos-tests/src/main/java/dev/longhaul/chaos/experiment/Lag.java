@@ -1,6 +1,5 @@
 package dev.longhaul.chaos.experiment;
 
-import dev.longhaul.results.record.Timeouts;
 import java.util.List;
 
 /**
@@ -10,8 +9,6 @@ import java.util.List;
  * @param often one in ten took this long or longer
  */
 record Lag(long usual, long often) {
-    /** What a link may be off by in any case, ns. */
-    private static final long LATE = 1_000_000;
     /** Where time is virtual, or nothing was measured. */
     static final Lag NONE = new Lag(0, 0);
 
@@ -27,8 +24,4 @@ record Lag(long usual, long often) {
         return Console.time(often);
     }
 
-    /** Whether a time-to-leader would tell more of this machine than a fault may be uncertain by, and not only while a process started. */
-    boolean blurs(Timeouts timeouts) {
-        return often > timeouts.smear() && usual > LATE;
-    }
 }

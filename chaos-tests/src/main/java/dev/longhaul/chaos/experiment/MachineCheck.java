@@ -31,7 +31,7 @@ final class MachineCheck {
         if (load.busy()) {
             if (patience > 0) {
                 told.accept("The host is busy: " + load.told() + ". Waiting up to " + 2 * patience
-                        + " s for it to become idle (not counted in the time budget).");
+                        + " s for it to become idle.");
             }
             for (int i = 0; i < patience && load.busy(); i++) {
                 load = look.load();
@@ -52,7 +52,7 @@ final class MachineCheck {
     private static String cost(BackgroundLoad load, int carries, int worlds) {
         if (carries < worlds) {
             return ". Testing " + TrialWords.count(carries, "cluster") + " at a time instead of " + worlds
-                    + ", so fewer trials will run.";
+                    + ", so the run takes longer.";
         }
         return load.busy() ? ". Timings will be less precise, and trials may be discarded." : ".";
     }

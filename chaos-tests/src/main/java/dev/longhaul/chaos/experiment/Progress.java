@@ -26,12 +26,17 @@ record Progress(String unit, int done, int total, long elapsed, long left) {
                 + (left == UNKNOWN ? "" : ", " + clock(left) + " left");
     }
 
-    /** The bar measures time, because a time budget can end a phase before all planned trials have run. */
+    /** The bar measures time, because trials differ in length. */
     String bar() {
         int filled = left == UNKNOWN
                 ? total == 0 ? 0 : BAR * done / total
                 : (int) (BAR * (double) elapsed / Math.max(1, elapsed + left));
         return "[" + "#".repeat(filled) + "-".repeat(BAR - filled) + "] " + text();
+    }
+
+    /** For example "40 s" or "17 min". */
+    static String roughly(long nanos) {
+        return nanos < 115e9 ? 10 * Math.max(1, Math.round(nanos / 1e10)) + " s" : Math.round(nanos / 6e10) + " min";
     }
 
     /** Minutes and seconds, such as "1:50". */

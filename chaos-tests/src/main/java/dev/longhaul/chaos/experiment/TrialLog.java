@@ -1,11 +1,12 @@
 package dev.longhaul.chaos.experiment;
 
 import dev.longhaul.chaos.cluster.Cluster;
+import dev.longhaul.chaos.scenario.Block;
+import dev.longhaul.chaos.scenario.Block.Step;
 import dev.longhaul.chaos.scenario.Fill;
 import dev.longhaul.chaos.scenario.Plan.CellPlan;
 import dev.longhaul.chaos.scenario.Suite;
 import dev.longhaul.chaos.scenario.TrialResult;
-import dev.longhaul.chaos.scenario.TrialType;
 import dev.longhaul.chaos.schedule.Schedule;
 import dev.longhaul.chaos.schedule.ScheduleWriter;
 import dev.longhaul.results.measure.Span;
@@ -26,13 +27,16 @@ import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
 import java.util.function.LongConsumer;
 import java.util.function.Predicate;
+import java.util.function.Supplier;
 
 /** Names trials, and records finished and skipped ones in the run directory and on the console. Thread-safe. */
 final class TrialLog {
@@ -51,9 +55,9 @@ final class TrialLog {
     private final List<Span> inside = new ArrayList<>();
     private final Map<Cell, List<LeftOut>> leftOut = new HashMap<>();
     private final List<HarnessFailure> failures = new CopyOnWriteArrayList<>();
-    private volatile boolean unmeasured;
+    private final Set<Cell> unmeasured = ConcurrentHashMap.newKeySet();
 
-    TrialLog(RunWriter writer, Console console, Set<Suite> suites, RunProgress progress) {
+    TrialLog(RunWriter writer, Console console, Set<Suite> suites, Supplier<Progress> progress) {
         this.writer = writer;
         this.console = console;
         this.suites = suites;
@@ -117,13 +121,12 @@ final class TrialLog {
     }
 
     /** Writes a trial that has ended and returns its line for {@link #print}. */
-    Line write(Cluster cluster, CellPlan plan, TrialQueue.Entry entry, String name, long seed, ClusterRecorder flight,
-            TrialResult result) {
+    Line write(Cluster cluster, CellPlan plan, TrialKind kind, Optional<Schedule> schedule, String name, long seed,
+            ClusterRecorder flight, TrialResult result) {
         Cell cell = plan.cell();
         List<FaultRecord> faults = result.faults(cluster, name);
-        TrialKind kind = entry.type().kind();
         List<String> fed = new ArrayList<>(Suite.fedBy(kind, faults.stream().map(FaultRecord::kind).toList(), suites));
-        entry.schedule().filter(schedule -> !schedule.procedure().isEmpty())
+        schedule.filter(one -> !one.procedure().isEmpty())
                 .ifPresent(any -> fed.add(Suite.MAINTENANCE.text()));
         TrialRecord trial = result.record(cluster, name, cell, kind, fed, seed, plan.in(cluster.world()).cap(kind));
         faults.forEach(writer::accept);
@@ -135,50 +138,47 @@ final class TrialLog {
                 flight.latest().filter(measured -> !measured.exact()).isPresent());
     }
 
-    void print(Line line) {
-        lines.trial(line.trial(), line.kind(), line.result(), line.imprecise());
+    /** @param repeats whether the trial will be repeated */
+    void print(Block block, Line line, boolean repeats) {
+        lines.trial(block, line, repeats);
     }
 
-    /** A configuration has closed a cluster, or could not start. */
-    void released(TrialQueue queue) {
-        lines.configuration(queue.plan().cell(), TrialWords.total(queue.pending()));
+    void planned(int blocks) {
+        lines.planned(blocks);
     }
 
-    /** No further trial will run. */
-    void allEnded() {
-        lines.skippedForTime();
+    void blockEnded(Block block) {
+        lines.blockEnded(block);
     }
 
-    /** Removes all pending trials from a queue, and records why. */
-    void skip(TrialQueue queue, Skip why) {
-        skip(queue, type -> true, why);
+    /** Removes all pending trials of a configuration, and records why. */
+    void skip(Backlog backlog, Skip why) {
+        skip(backlog, step -> true, why);
     }
 
-    /** Removes the pending trials of some types from a queue, and records why. */
-    void skip(TrialQueue queue, Predicate<TrialType> types, Skip why) {
-        Cell cell = queue.plan().cell();
-        Map<TrialKind, Integer> skipped = queue.remove(types);
-        boolean endless = skipped.values().removeIf(count -> count == 0);
-        if (!skipped.isEmpty()) {
+    /** Removes the matching pending trials of a configuration, and records why. */
+    void skip(Backlog backlog, Predicate<Step> steps, Skip why) {
+        Cell cell = backlog.plan().cell();
+        Map<TrialKind, Integer> skipped = backlog.remove(steps);
+        if (!backlog.plan().rounds().endless() && !skipped.isEmpty()) {
             leftOut(cell, skipped, why);
             lines.skipped(cell, skipped, why);
-        }
-        // Endless schedules are meant to end with the time budget.
-        if (endless && why.cause() != SkipCause.NO_TIME && why.cause() != SkipCause.ABORTED) {
+        } else if (!skipped.isEmpty() && why.cause() != SkipCause.ABORTED) {
+            // Endless schedules are meant to end with the run's time.
             leftOut(cell, Map.of(TrialKind.SCHEDULE, 0), why);
             console.line(writer.plan().label(cell) + ": skipped all further trials: " + why.text());
         }
     }
 
     /** Ends a simulated configuration that has violated an invariant. */
-    void violated(TrialQueue queue, String what) {
-        console.line(writer.plan().label(queue.plan().cell()) + ": VIOLATED: " + what);
-        skip(queue, Skip.because("an invariant was violated: " + what));
+    void violated(Backlog backlog, String what) {
+        console.line(writer.plan().label(backlog.plan().cell()) + ": VIOLATED: " + what);
+        skip(backlog, Skip.because("an invariant was violated: " + what));
     }
 
     /** Records and announces a retry on a new cluster; false if this configuration has had its one retry. */
-    synchronized boolean retries(TrialQueue queue, String why) {
-        String label = writer.plan().label(queue.plan().cell());
+    synchronized boolean retries(Backlog backlog, String why) {
+        String label = writer.plan().label(backlog.plan().cell());
         if (failures.stream().anyMatch(earlier -> earlier.where().equals(label))) {
             return false;
         }
@@ -189,12 +189,12 @@ final class TrialLog {
     }
 
     /** Ends a configuration after an unexpected exception. A full disk is reported elsewhere. */
-    void crashed(TrialQueue queue, Throwable failure) {
+    void crashed(Backlog backlog, Throwable failure) {
         if (isWritable()) {
-            String label = writer.plan().label(queue.plan().cell());
+            String label = writer.plan().label(backlog.plan().cell());
             failures.add(new HarnessFailure(label, failure.toString(), false));
             console.failure("HARNESS FAILED in " + label + ":", failure);
-            skip(queue, Skip.because(HarnessFailure.LEFT_OUT + failure));
+            skip(backlog, Skip.because(HarnessFailure.LEFT_OUT + failure));
         }
     }
 
@@ -203,20 +203,21 @@ final class TrialLog {
     }
 
     /** Ends a configuration in which the harness has failed. */
-    void failed(TrialQueue queue, String why) {
-        String label = writer.plan().label(queue.plan().cell());
+    void failed(Backlog backlog, String why) {
+        String label = writer.plan().label(backlog.plan().cell());
         console.line(label + ": HARNESS FAILED: " + why);
         failures.add(new HarnessFailure(label, why, false));
-        skip(queue, Skip.because(HarnessFailure.LEFT_OUT + why));
+        skip(backlog, Skip.because(HarnessFailure.LEFT_OUT + why));
     }
 
     /** Ends a configuration whose product has failed. Its earlier trials stay valid, and the run continues. */
-    void notMeasured(TrialQueue queue, String why) {
-        console.line(
-                writer.plan().label(queue.plan().cell()) + ": NOT MEASURED: "
-                        + why.strip().replaceAll("\\R", "\n            "));
-        unmeasured = true;
-        skip(queue, Skip.because(oneLine(why)));
+    void notMeasured(Backlog backlog, String why) {
+        // Several clusters of a product may fail in the same way.
+        if (unmeasured.add(backlog.plan().cell())) {
+            console.line(writer.plan().label(backlog.plan().cell()) + ": NOT MEASURED: "
+                    + why.strip().replaceAll("\\R", "\n            "));
+        }
+        skip(backlog, Skip.because(oneLine(why)));
     }
 
     /** Keeps only the first of the quoted log lines, which are indented by four spaces under a title. */
@@ -227,7 +228,7 @@ final class TrialLog {
 
     /** Whether there was such a system. */
     boolean unmeasured() {
-        return unmeasured;
+        return !unmeasured.isEmpty();
     }
 
     private void leftOut(Cell cell, Map<TrialKind, Integer> trials, Skip why) {

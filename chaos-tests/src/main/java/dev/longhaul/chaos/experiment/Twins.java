@@ -11,6 +11,7 @@ import dev.longhaul.chaos.twin.SimulatedTolerance;
 import dev.longhaul.chaos.twin.Twin;
 import dev.longhaul.chaos.twin.Workers;
 import dev.longhaul.raft.ElectionTimer;
+import dev.longhaul.regions.NodeRole;
 import dev.longhaul.regions.World;
 import dev.longhaul.results.measure.SimulatedCells;
 import dev.longhaul.results.record.DelayChange;
@@ -34,10 +35,6 @@ import java.util.concurrent.atomic.AtomicInteger;
 final class Twins {
     /** Failovers of each kind. */
     private static final int FAILOVERS = 1000;
-    /** The same where time is short: the least of which a p99 has an upper bound, and some more. */
-    static final int FEWER = 320;
-    /** What a cell may take of the time of all cores; where those before took more the later ones get fewer failovers, ns. */
-    private static final long A_CELL = 5_000_000_000L;
     /** Elections that end the quiet operation early. */
     private static final int ELECTIONS = 400;
 
@@ -47,7 +44,6 @@ final class Twins {
     private final RunWriter writer;
     private final Console console;
     private final ElectionTimer timer;
-    private final Hurry hurry = new Hurry(A_CELL);
     private final AtomicInteger simulated = new AtomicInteger();
     private int written;
 
@@ -62,14 +58,6 @@ final class Twins {
         this.quiet = quiet;
         this.writer = writer;
         this.console = console;
-    }
-
-    /** With fewer failovers from the first cell on. */
-    Twins inHurry(boolean hurried) {
-        if (hurried) {
-            hurry.begin();
-        }
-        return this;
     }
 
     /** @param place where it was simulated */
@@ -101,7 +89,7 @@ final class Twins {
         try {
             new Workers("longhaul-twin", Runtime.getRuntime().availableProcessors(),
                     cause -> "a simulation failed: " + cause).run(tasks, result -> write(result, now));
-            console.line("Simulations finished in " + Console.time(System.nanoTime() - begun) + ".");
+            console.detail("Simulations finished in " + Console.time(System.nanoTime() - begun) + ".");
         } catch (InterruptedException interrupted) {
             Thread.currentThread().interrupt();
         } finally {
@@ -111,12 +99,13 @@ final class Twins {
 
     private Result measure(World world, Measured place, CellPlan cell) {
         long begun = System.nanoTime();
-        int failovers = hurry.next(begun) ? FEWER : FAILOVERS;
         // The failover time depends on the leader's region, so the simulation needs the same mix as the real trials.
-        List<Integer> rotation = cell.in(world).rotatesLeader() ? new LeaderRegions(world).onePerRegion() : List.of();
+        List<Integer> rotation = cell.in(world).leaderRegions().stream().flatMap(region -> world
+                .nodesWith(NodeRole.VOTER).stream().filter(node -> world.nodes().get(node).equals(region)).limit(1))
+                .toList();
         SimulatedCell result = cell.system().own()
-                ? Twin.measure(world, place, cell.cell(), extent(cell, quiet, failovers).timedBy(timer), rotation, seed)
-                : Twin.measure(world, place, cell, extent(cell, 0, failovers), seed);
+                ? Twin.measure(world, place, cell.cell(), extent(cell, quiet, FAILOVERS).timedBy(timer), rotation, seed)
+                : Twin.measure(world, place, cell, extent(cell, 0, FAILOVERS), seed);
         List<Tolerance> tolerances = cell.disturbances().stream()
                 .map(kind -> SimulatedTolerance.measure(world, place, cell.cell(), timer,
                         cell.in(world).clients(), kind, seed))

@@ -28,8 +28,8 @@ public final class Unmeasured {
         return Optional.of(which + (wasBusy(analysis)
                 ? "The host was too busy for real trials"
                         + (analysis.run().twins().isEmpty() ? "." : ", so the report shows simulated results instead.")
-                        + " Close other programs, use another host, or allow more time with"
-                        + " -Dbudget=20m." + (analysis.cells().stream().anyMatch(cell -> cell.cell().own())
+                        + " Close other programs, or use another host."
+                        + (analysis.cells().stream().anyMatch(cell -> cell.cell().own())
                                 ? " A run with -Dcluster=simulated does not need an idle host."
                                 : "")
                 : UnfinishedRun.status(analysis.run().header()).isPresent()

@@ -1,7 +1,10 @@
 package dev.longhaul.chaos.experiment;
 
-import dev.longhaul.chaos.scenario.TrialTypes;
-import dev.longhaul.chaos.scenario.Trials;
+import dev.longhaul.chaos.scenario.Budget;
+import dev.longhaul.chaos.scenario.Plan;
+import dev.longhaul.chaos.scenario.Plan.CellPlan;
+import dev.longhaul.chaos.scenario.Plan.WorldPlan;
+import dev.longhaul.chaos.scenario.Sharding;
 import dev.longhaul.results.evaluation.Assessment;
 import dev.longhaul.results.evaluation.Confidence;
 import dev.longhaul.results.evaluation.Confidence.Claim;
@@ -19,10 +22,12 @@ import java.util.EnumMap;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
-/** Queues further trials for each objective that the trials so far neither prove nor disprove. */
+/** Appends batches of trials for each objective that the trials so far neither prove nor disprove. */
 final class UntilConfident {
     /** The results are looked at after this many trials of a kind at the latest, because misses may settle it early. */
     private static final int MAX_BATCH = 40;
@@ -32,46 +37,92 @@ final class UntilConfident {
     /** One objective of one configuration. */
     private record Question(Cell cell, Criterion objective, List<TrialKind> kinds) {}
 
-    private final List<TrialQueue> queues;
+    private final Plan plan;
+    private final PlanRunner runner;
+    /** The configurations that the run judges. In a decision run, the built-in node is only a reference. */
+    private final List<Backlog> subjects;
+    /** The number of trials of each kind that the earlier batches had. */
+    private final Map<Cell, Map<TrialKind, Integer>> planned = new HashMap<>();
     private final RunWriter writer;
     private final Console console;
-    /** The number of trials behind each question when trials were last queued for it. */
+    /** The number of trials behind each question when trials were last planned for it. */
     private final Map<Question, Integer> asked = new HashMap<>();
     private Map<Cell, Confidence> results = Map.of();
 
-    UntilConfident(List<TrialQueue> queues, RunWriter writer, Console console) {
-        this.queues = queues;
+    UntilConfident(Plan plan, PlanRunner runner, RunWriter writer, Console console) {
+        List<Backlog> products = runner.backlogs().stream().filter(backlog -> !backlog.plan().cell().yardstick()
+                && backlog.plan().in(backlog.topology()).isDecision()).toList();
+        this.plan = plan;
+        this.runner = runner;
+        this.subjects = products.isEmpty() ? List.copyOf(runner.backlogs()) : products;
         this.writer = writer;
         this.console = console;
     }
 
-    /** Reads the trials so far, and sets the pending trials of each configuration that has any. */
-    void look() throws IOException {
+    /** Runs the plan, and then batches until every objective is settled or no further batch fits the budget. */
+    void run(boolean hasEarlierTrials, TrialLog log, Consumer<Slot> worker) throws InterruptedException, IOException {
+        if (hasEarlierTrials) {
+            look();
+        }
+        announce();
+        Plan batch = batch(backlog -> {
+            Map<TrialKind, Integer> counts = new HashMap<>(backlog.plan().trials());
+            if (subjects.contains(backlog) && claims(backlog).stream().anyMatch(claim -> claim.trials() > 0)) {
+                counts.putAll(next(backlog));
+            }
+            return counts;
+        });
+        do {
+            Plan fitting = Budget.fit(batch, runner.timeLeft(), 1);
+            runner.run(fitting, log, worker);
+            fitting.cells().forEach(cell -> cell.trials().forEach((kind, count) -> planned
+                    .computeIfAbsent(cell.cell(), any -> new HashMap<>()).merge(kind, count, Integer::sum)));
+            if (log.isWritable()) {
+                look();
+            }
+            batch = batch(backlog -> subjects.contains(backlog) ? next(backlog) : Map.of());
+        } while (log.isWritable() && batch.cells().stream().anyMatch(cell -> !cell.trials().isEmpty())
+                && Budget.fit(batch, runner.timeLeft(), 1).length() <= runner.timeLeft());
+        conclude();
+    }
+
+    /** Reads the trials so far. */
+    private void look() throws IOException {
         writer.flush();
         results = new RunEvaluation(Analysis.of(RunReader.readOwn(writer.directory()))).assessments().stream()
                 .collect(Collectors.toMap(Assessment::cell, Assessment::confidence));
-        for (TrialQueue queue : queues) {
-            List<Claim> claims = claims(queue);
-            if (queue.finished() > 0 || claims.stream().anyMatch(claim -> claim.trials() > 0)) {
-                needed(queue, claim -> gainsFromTrials(queue, claim))
-                        .forEach((kind, count) -> queue.setPending(kind, scaled(queue, kind,
-                                Math.min(MAX_BATCH, count))));
-            }
-        }
+    }
+
+    private Map<TrialKind, Integer> next(Backlog backlog) {
+        Map<TrialKind, Integer> counts = needed(backlog, claim -> gainsFromTrials(backlog, claim));
+        counts.replaceAll((kind, count) -> scaled(backlog, kind, Math.min(MAX_BATCH, count)));
+        return counts;
+    }
+
+    /** Returns the plan with other numbers of trials, whose ordinals follow those of the earlier batches. */
+    private Plan batch(Function<Backlog, Map<TrialKind, Integer>> counts) {
+        Function<CellPlan, CellPlan> changed = cell -> {
+            Map<TrialKind, Integer> trials = new EnumMap<>(TrialKind.class);
+            trials.putAll(counts.apply(runner.backlog(cell)));
+            trials.values().removeIf(count -> count == 0);
+            return cell.with(trials, Map.copyOf(planned.getOrDefault(cell.cell(), Map.of())));
+        };
+        return new Plan(plan.worlds().stream()
+                .map(world -> new WorldPlan(world.world(), world.cells().stream().map(changed).toList())).toList());
     }
 
     /** Some trials give no evidence, for example if the clients rest. More of those would not help. */
-    private boolean gainsFromTrials(TrialQueue queue, Claim claim) {
-        Integer before = asked.put(new Question(queue.plan().cell(), claim.objective(), claim.kinds()), claim.trials());
+    private boolean gainsFromTrials(Backlog backlog, Claim claim) {
+        Integer before = asked.put(new Question(backlog.plan().cell(), claim.objective(), claim.kinds()), claim.trials());
         return claim.trials() < MAX_TRIALS * claim.kinds().size()
-                && claim.trials() > (before != null ? before : queue.finished() > 0 ? 0 : -1);
+                && claim.trials() > (before != null ? before : backlog.finished() > 0 ? 0 : -1);
     }
 
     /** Returns how many more trials of each kind would settle the chosen claims, if none of the trials misses. */
-    private Map<TrialKind, Integer> needed(TrialQueue queue, Predicate<Claim> chosen) {
+    private Map<TrialKind, Integer> needed(Backlog backlog, Predicate<Claim> chosen) {
         Map<TrialKind, Integer> counts = new EnumMap<>(TrialKind.class);
-        for (Claim claim : claims(queue)) {
-            List<TrialKind> kinds = repeatable(queue, claim.kinds());
+        for (Claim claim : claims(backlog)) {
+            List<TrialKind> kinds = repeatable(backlog, claim.kinds());
             int more = chosen.test(claim) ? claim.moreTrials() : 0;
             kinds.forEach(kind -> counts.merge(kind, (more + kinds.size() - 1) / kinds.size(), Math::max));
         }
@@ -79,54 +130,45 @@ final class UntilConfident {
     }
 
     /** Returns the claims about a configuration that its trials can test. Without results, they have no trials. */
-    private List<Claim> claims(TrialQueue queue) {
+    private List<Claim> claims(Backlog backlog) {
         List<Claim> untested = List.of(TrialKind.KILL, TrialKind.REGION_LOSS, TrialKind.CUT_OFF, TrialKind.WITHDRAWAL)
                 .stream().map(kind -> new Claim(kind == TrialKind.WITHDRAWAL
                         ? Criterion.REVOCATION
                         : Criterion.RTO, List.of(kind), 0, 0, 0, Sample.EMPTY))
                 .toList();
-        return results.getOrDefault(queue.plan().cell(), new Confidence(untested)).claims().stream()
-                .filter(claim -> claim.needsConfidence() && !repeatable(queue, claim.kinds()).isEmpty()).toList();
+        return results.getOrDefault(backlog.plan().cell(), new Confidence(untested)).claims().stream()
+                .filter(claim -> claim.needsConfidence() && !repeatable(backlog, claim.kinds()).isEmpty()).toList();
     }
 
-    private static List<TrialKind> repeatable(TrialQueue queue, List<TrialKind> kinds) {
-        return kinds.stream().filter(kind -> queue.plan().count(kind) > 0 && scaled(queue, kind, 1) > 0).toList();
+    private static List<TrialKind> repeatable(Backlog backlog, List<TrialKind> kinds) {
+        return kinds.stream().filter(kind -> backlog.plan().count(kind) > 0 && scaled(backlog, kind, 1) > 0).toList();
     }
 
     /** Revocation has one trial without a fault, and needs its further trials once for each of the other variants. */
-    private static int scaled(TrialQueue queue, TrialKind kind, int count) {
-        return kind == TrialKind.WITHDRAWAL ? count * (queue.plan().count(kind) - 1) : count;
+    private static int scaled(Backlog backlog, TrialKind kind, int count) {
+        return kind == TrialKind.WITHDRAWAL ? count * (backlog.plan().count(kind) - 1) : count;
     }
 
-    /** Says how long the run should take, given the nanoseconds of the budget. The host may never reach the ceiling. */
-    void announce(ClusterLimit limit, long budget) {
-        long nanos = 0;
-        int trials = 0;
-        for (TrialQueue queue : queues) {
-            for (Map.Entry<TrialKind, Integer> need : needed(queue, claim -> true).entrySet()) {
-                int count = scaled(queue, need.getKey(), need.getValue());
-                trials += count;
-                Trials planned = queue.plan().in(queue.topology());
-                nanos += count * (TrialTypes.of(need.getKey()).estimate(planned)
-                        + planned.opening() / Scheduler.FAULTS_PER_CLUSTER);
-            }
-        }
-        int clusters = limit.get();
+    /** Says how long the run should take. */
+    private void announce() {
+        Plan whole = batch(backlog -> {
+            Map<TrialKind, Integer> counts = needed(backlog, claim -> subjects.contains(backlog));
+            counts.replaceAll((kind, count) -> scaled(backlog, kind, count));
+            return counts;
+        });
+        long nanos = runner.duration(whole);
         console.block(TerminalText.paragraph("Each objective needs " + Assessment.CONCLUSIVE_TRIALS
                 + " trials of each failure without a miss, and more after a miss. That is "
-                + TrialWords.count(trials, "trial") + " from now, or about " + Console.time(nanos / clusters) + " with "
-                + TrialWords.count(clusters, "cluster") + " at a time."
-                + (limit.ceiling() > clusters
-                        ? " If the CPUs have room, up to " + limit.ceiling() + " clusters share the trials."
-                        : "")
-                + (nanos / clusters > budget ? " The time budget may end the run before it is complete." : "")));
+                + TrialWords.count(Sharding.trials(whole), "trial") + " from now, or about "
+                + Progress.roughly(nanos) + "."
+                + (nanos > runner.timeLeft() ? " The time budget may end the run before it is complete." : "")));
     }
 
     /** Says which objectives are still open, as of the latest {@link #look}. */
-    void conclude() {
-        List<String> open = queues.stream().filter(queue -> claims(queue).stream()
+    private void conclude() {
+        List<String> open = subjects.stream().filter(backlog -> claims(backlog).stream()
                 .anyMatch(claim -> claim.status() == Confidence.Status.OPEN))
-                .map(queue -> writer.plan().label(queue.plan().cell())).toList();
+                .map(backlog -> writer.plan().label(backlog.plan().cell())).toList();
         console.block(TerminalText.paragraph(open.isEmpty()
                 ? "Every tested objective is settled at 95% confidence."
                 : "Some objectives are not yet settled for " + String.join(", ", open) + ". To resume, repeat the"

@@ -55,7 +55,6 @@ final class ApplicationChoices {
     /** Supplies the defaults of a run with an application. Call this before any mode supplies its own. */
     static void imply(SettingValues values) {
         if (isUsed(values)) {
-            values.defaultTo(Settings.BUDGET, Setting.UNSET);
             values.defaultTo(Settings.CONCURRENCY, "1");
             values.defaultTo(Settings.TWIN, "off");
             if (values.has(ObjectiveSettings.LATENCY) && values.get(ObjectiveSettings.LATENCY) <= 60 * Trials.SECOND) {

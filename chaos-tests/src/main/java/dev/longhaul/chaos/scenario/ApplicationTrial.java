@@ -17,7 +17,7 @@ import java.util.Set;
 import java.util.stream.Stream;
 
 /** Measures the latency or the throughput of an application's operations, on a host that does nothing else. */
-record ApplicationTrial(TrialKind kind, Trials trials, HostReservation host) implements Trial {
+record ApplicationTrial(TrialKind kind, Trials trials) implements Trial {
 
     static final TrialType OPERATIONS = type(TrialKind.OPERATIONS, Set.of(Suite.OPERATIONS, Suite.THROUGHPUT));
     static final TrialType THROUGHPUT = type(TrialKind.THROUGHPUT, Set.of(Suite.THROUGHPUT));
@@ -26,8 +26,8 @@ record ApplicationTrial(TrialKind kind, Trials trials, HostReservation host) imp
 
     private static TrialType type(TrialKind kind, Set<Suite> suites) {
         return new TrialType(kind, Stage.OPERATION, suites, Optional.empty(), Set.of(Need.CLIENTS), any -> 1,
-                trials -> new ApplicationTrial(kind, trials, HostReservation.NONE).estimate(),
-                request -> new ApplicationTrial(kind, request.trials(), request.host()));
+                trials -> new ApplicationTrial(kind, trials).estimate(),
+                request -> new ApplicationTrial(kind, request.trials()));
     }
 
     private long estimate() {
@@ -64,16 +64,13 @@ record ApplicationTrial(TrialKind kind, Trials trials, HostReservation host) imp
         if (!steps.warm() || !placeLeader(cluster, steps)) {
             return steps.result();
         }
-        host.request();
         try (ApplicationRun run = new ApplicationRun(cluster, trials.settings(), operations())) {
-            WritesTrial.awaitIdleHost(cluster, host, steps, estimate());
+            cluster.suspendSpares(estimate());
             steps.begin();
             measure(run, steps);
             steps.end();
         } catch (Session.Unusable unusable) {
             steps.outcome().invalid(TrialCause.OPERATION_FAILED, unusable.getMessage());
-        } finally {
-            host.release();
         }
         return steps.finish();
     }

@@ -51,13 +51,6 @@ public final class DisturbanceChoices {
                 .toList();
     }
 
-    /** Several searches would not fit the default budget. */
-    static void implyBudget(SettingValues values) {
-        if (chosen(values).size() > 1) {
-            values.defaultTo(Settings.BUDGET, Setting.UNSET);
-        }
-    }
-
     static void implySuite(SettingValues values) {
         if (!chosen(values).isEmpty() && !values.get(Settings.SUITES).contains(Suite.ELECTION_FREQUENCY)) {
             values.set(Settings.SUITES, values.text(Settings.SUITES) + "," + Suite.ELECTION_FREQUENCY.text());

@@ -116,14 +116,11 @@ record FaultChoices(SettingValues values, List<World> worlds, List<SystemChoice>
         System.err.println(replay.summary());
     }
 
-    /** A replay takes as long as its recordings need, and by default is all that the run does. */
+    /** By default, a replay is all that the run does. */
     static void imply(SettingValues values) {
         List<String> words = values.get(Settings.FAULTS);
-        if (words.stream().anyMatch(RecordedSchedule.WORD::equalsIgnoreCase)) {
-            values.defaultTo(Settings.BUDGET, Setting.UNSET);
-            if (words.size() == 1) {
-                values.defaultTo(Settings.SUITES, Suite.SAFETY.text());
-            }
+        if (words.size() == 1 && RecordedSchedule.WORD.equalsIgnoreCase(words.get(0))) {
+            values.defaultTo(Settings.SUITES, Suite.SAFETY.text());
         }
     }
 

@@ -24,7 +24,7 @@ import java.util.random.RandomGenerator;
  * <p>A cut is held after the new leader is recognised until the old one has stepped down, at most for 2 T_max: what two leaders do to
  * clients is measured in the same trial.
  *
- * @param index the number of valid trials of this kind so far
+ * @param index the ordinal of this trial among those of its kind
  */
 record FaultTrial(TrialKind kind, Function<Target, Fault> fault, Trials trials, String name, int index)
         implements

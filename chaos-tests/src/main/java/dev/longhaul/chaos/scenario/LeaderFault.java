@@ -29,11 +29,11 @@ final class LeaderFault {
     static final TrialType REFUSE = failover(TrialKind.REFUSE,
             target -> new Fault.OnLinks(Which.AROUND, target, new Trouble.Refuse()), null, Set.of());
 
-    private static final int DEFAULT_TRIALS = 10;
-    /** Products take longer to recover, so a run with products plans fewer trials. */
-    private static final int TRIALS_WITH_PRODUCTS = 6;
-    /** A decision rests on the products' trials, and the built-in node is only its reference. */
-    private static final int TRIALS_FOR_DECISION = 20;
+    /** The fewest that give a median its confidence interval, and two for each of three regions. */
+    private static final int DEFAULT_TRIALS = 6;
+    /** A simulation keeps the counts of its releases, so that their seeds repeat. */
+    private static final int SIMULATED_TRIALS = 10;
+    private static final int SIMULATED_FOR_DECISION = 20;
 
     private LeaderFault() {
     }
@@ -74,10 +74,10 @@ final class LeaderFault {
     /** Returns the number of trials of each failover type. By default, each node of a leaderless system fails. */
     static int failovers(Configuration configuration) {
         RunConfig config = configuration.config();
-        int usual = config.others().isEmpty() ? DEFAULT_TRIALS : TRIALS_WITH_PRODUCTS;
-        if (config.values().isIn(Mode.DECISION) && !configuration.system().isOwnNode()
-                && config.installation().isEmpty()) {
-            usual = TRIALS_FOR_DECISION;
+        int usual = DEFAULT_TRIALS;
+        if (config.values().isIn(Mode.SIMULATED)) {
+            boolean candidate = config.values().isIn(Mode.DECISION) && !configuration.system().isOwnNode();
+            usual = candidate ? SIMULATED_FOR_DECISION : SIMULATED_TRIALS;
         }
         int nodes = configuration.system().traits().leaderless() ? configuration.world().nodes().size() : 0;
         return config.trials().orElse(Math.max(usual, nodes));

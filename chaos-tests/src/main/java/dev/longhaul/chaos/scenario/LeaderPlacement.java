@@ -1,6 +1,5 @@
 package dev.longhaul.chaos.scenario;
 
-import java.util.function.BooleanSupplier;
 import dev.longhaul.chaos.cluster.Cluster;
 import dev.longhaul.chaos.fault.Fault;
 import dev.longhaul.chaos.fault.Target;
@@ -21,7 +20,6 @@ public final class LeaderPlacement {
     private final List<Integer> wanted;
     private final long deadline;
     private int attempts;
-    private BooleanSupplier needless = () -> false;
 
     /** How a move between two trials ended. */
     public enum Result {
@@ -42,20 +40,17 @@ public final class LeaderPlacement {
 
     /** Moves the leader outside any trial, so that the move is part of no figure. */
     public static Result betweenTrials(Cluster cluster, Trials trials, List<Integer> wanted, long deadline) {
-        return betweenTrials(cluster, trials, wanted, deadline, () -> false);
-    }
-
-    /** @param needless ends the attempts early */
-    static Result betweenTrials(Cluster cluster, Trials trials, List<Integer> wanted, long deadline,
-            BooleanSupplier needless) {
         LeaderPlacement placement = new LeaderPlacement(cluster, trials,
                 new TrialSteps(cluster, trials, cluster.now()), wanted, deadline);
-        placement.needless = needless;
         HealWatch.pause(cluster);
         placement.transfer(trials.settle());
         // A built-in node that cannot take over by a transfer would not win an election either.
         if (!trials.isBuiltIn() && !placement.elect()) {
             return Result.DAMAGED;
+        }
+        // If its RTT to a quorum is near the election timeout, a new leader may fail its first quorum check.
+        if (trials.isBuiltIn() && 2 * trials.longestRtt() > trials.timeouts().least()) {
+            cluster.await(cluster.now() + trials.settle(), view -> !placement.leads());
         }
         return placement.leads() ? Result.MOVED : Result.NOT_MOVED;
     }
@@ -93,7 +88,7 @@ public final class LeaderPlacement {
 
     /** Partitions each unwanted leader in turn. Returns false if a partition failed, or the cluster did not recover. */
     private boolean elect() {
-        while (attempts < maxAttempts() && cluster.now() < deadline && !leads() && !needless.getAsBoolean()) {
+        while (attempts < maxAttempts() && cluster.now() < deadline && !leads()) {
             attempts++;
             if (awaitLeader(0) && !leads() && !replaceLeader()) {
                 return false;

@@ -16,7 +16,6 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.OptionalInt;
-import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 import org.apiguardian.api.API;
 
@@ -39,25 +38,24 @@ public final class LoadSearch {
 
     private final Cluster cluster;
     private final Trials trials;
-    private final HostReservation host;
     private final Supplier<CpuTicks> cpu;
     private final List<Attempt> attempts = new ArrayList<>();
 
-    public LoadSearch(Cluster cluster, Trials trials, HostReservation host, Supplier<CpuTicks> cpu) {
+    public LoadSearch(Cluster cluster, Trials trials, Supplier<CpuTicks> cpu) {
         this.cluster = cluster;
         this.trials = trials;
-        this.host = host;
         this.cpu = cpu;
     }
 
-    /**
-     * Tries to move the leader to the worst region, and returns whether the cluster is still usable.
-     *
-     * @param needless ends the attempts, once another cluster has got there first
-     */
-    public boolean placeLeader(long deadline, BooleanSupplier needless) {
+    /** Returns the nanoseconds of a search in which the default load is sustained; 0 if there is no search. */
+    static long estimate(Trials trials) {
+        return LoadLevel.choices(trials).size() == 1 ? 0 : 2 * (trials.move() + FIRST_WINDOW);
+    }
+
+    /** Tries to move the leader to the worst region, and returns whether the cluster is still usable. */
+    public boolean placeLeader() {
         return !trials.rotatesLeader() || LeaderPlacement.betweenTrials(cluster, trials, worstLeaders(),
-                Math.min(deadline, cluster.now() + MAX_MOVE), needless) != LeaderPlacement.Result.DAMAGED;
+                cluster.now() + MAX_MOVE) != LeaderPlacement.Result.DAMAGED;
     }
 
     /** The worst region is the farthest from the database if Longhaul places one, and else from a quorum. */
@@ -71,7 +69,7 @@ public final class LoadSearch {
         return voters.stream().filter(node -> world.nodes().get(node).equals(world.nodes().get(worst))).toList();
     }
 
-    /** Tries the default load. Only if that fails does it work upward from the lowest level, on an idle host. */
+    /** Tries the default load. Only if that fails does it work upward from the lowest level. */
     public SustainedLoad run(Cell cell) {
         long begun = cluster.now();
         new TrialSteps(cluster, trials, begun).warm();
@@ -79,14 +77,8 @@ public final class LoadSearch {
         List<LoadLevel> levels = LoadLevel.choices(trials);
         LoadLevel chosen = levels.get(levels.size() - 1);
         if (!sustains(chosen, FIRST_WINDOW)) {
-            host.request();
-            try {
-                WritesTrial.awaitIdleHost(cluster, host, new TrialSteps(cluster, trials, begun), 0);
-                LoadLevel lower = ascend(levels);
-                chosen = SustainedLoad.limit(attempts).isPresent() ? lower : chosen;
-            } finally {
-                host.release();
-            }
+            LoadLevel lower = ascend(levels);
+            chosen = SustainedLoad.limit(attempts).isPresent() ? lower : chosen;
         }
         return new SustainedLoad(begun, cluster.id(), "", cell,
                 leader.isPresent() ? cluster.world().nodes().get(leader.getAsInt()) : "", chosen.probeRate(),

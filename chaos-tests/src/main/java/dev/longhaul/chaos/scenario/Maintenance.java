@@ -67,7 +67,7 @@ final class Maintenance {
         }).refusedIn(Mode.CHAOS, why).refusedIn(Mode.SCENARIO, why).refusedIn(Mode.EXISTING_CLUSTER, why);
     }
 
-    /** Selects the suite for an upgrade, and lifts the default budget, which is too short for it. */
+    /** Selects the suite for an upgrade. */
     static void imply(SettingValues values) {
         if (values.has(TO)) {
             values.defaultTo(Settings.SUITES, Suite.MAINTENANCE.text());
@@ -75,12 +75,9 @@ final class Maintenance {
                 values.set(Settings.SUITES, values.text(Settings.SUITES) + "," + Suite.MAINTENANCE.text());
             }
         }
-        if (values.has(TO) || values.has(Settings.SUITES) && isChosen(values)) {
-            if (values.has(Settings.INSTALLATION)) {
-                throw values.error(Settings.SUITES,
-                        "procedures never run on an existing cluster. Remove the Maintenance suite.");
-            }
-            values.defaultTo(Settings.BUDGET, Setting.UNSET);
+        if (values.has(Settings.INSTALLATION) && (values.has(TO) || values.has(Settings.SUITES) && isChosen(values))) {
+            throw values.error(Settings.SUITES,
+                    "procedures never run on an existing cluster. Remove the Maintenance suite.");
         }
     }
 

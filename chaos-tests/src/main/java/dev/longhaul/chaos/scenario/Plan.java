@@ -12,10 +12,12 @@ import dev.longhaul.results.record.Cell;
 import dev.longhaul.results.record.DisturbanceKind;
 import dev.longhaul.results.record.FillRecord;
 import dev.longhaul.results.record.RunHeader.LeftOut;
+import dev.longhaul.results.record.Shard;
 import dev.longhaul.results.record.SkipCause;
 import dev.longhaul.results.record.Timeouts;
 import dev.longhaul.results.record.TrialKind;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.EnumMap;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -28,7 +30,7 @@ import org.apiguardian.api.API;
 /**
  * The table of a run: for each world its cells in order, and how often each kind of trial is to run in each.
  *
- * @param worlds one entry per world, run side by side; the cells of a world run one after another
+ * @param worlds one entry per world; {@link Phase} gives the order of their trials
  */
 public record Plan(List<WorldPlan> worlds) {
     /** @deprecated use {@link TrialTypes#in} with {@link Stage#FAILOVER} */
@@ -88,7 +90,8 @@ public record Plan(List<WorldPlan> worlds) {
         }
 
         /** Returns the types of a stage that have planned trials. */
-        private List<TrialType> types(Stage stage) {
+        @API(status = API.Status.INTERNAL)
+        public List<TrialType> types(Stage stage) {
             return TrialTypes.in(stage).stream().filter(type -> count(type.kind()) > 0).toList();
         }
 
@@ -97,13 +100,20 @@ public record Plan(List<WorldPlan> worlds) {
             return new CellPlan(cell, system, others, rounds, underLoad, workload, never, settings);
         }
 
+        /** The same with other numbers of trials, which follow the ordinals below {@code first}. */
+        @API(status = API.Status.INTERNAL)
+        public CellPlan with(Map<TrialKind, Integer> others, Map<TrialKind, Integer> first) {
+            return new CellPlan(cell, system, others, rounds, underLoad, workload, never, settings,
+                    new Sharding.Share(others, first, true));
+        }
+
         /** Makes its trials in its world. */
         public Trials in(World world) {
             return new Trials(cell.timeouts(), world, underLoad ? Clients.WORKING : Clients.RESTING, workload,
                     system.traits(), settings);
         }
 
-        /** Nanoseconds of what no deadline leaves out: the start, some quiet time and the first trials with a fault. */
+        /** Nanoseconds of the start, a short steady state and one trial of each failover. */
         public long least(World world) {
             Trials lengths = in(world);
             return lengths.opening() + types(Stage.STEADY_STATE).size() * Trials.LEAST_QUIET
@@ -136,12 +146,29 @@ public record Plan(List<WorldPlan> worlds) {
      * @throws BadChoice if nothing is left to run
      */
     public static Plan of(RunConfig config) {
+        Plan whole = unlimited(config);
+        Optional<Shard> shard = config.find(Settings.SHARD);
+        Plan plan = isLimited(config)
+                ? Budget.fit(whole, config.budget(), shard.map(Shard::count).orElse(1))
+                : whole;
+        return shard.map(part -> Sharding.part(plan, part)).orElse(plan);
+    }
+
+    /** Simulated time is free, and the duration of a chaos run is no budget. */
+    private static boolean isLimited(RunConfig config) {
+        return config.budget() != RunConfig.NO_BUDGET && !config.backend().equals(Backend.SIMULATED)
+                && config.rounds() != Rounds.ENDLESS;
+    }
+
+    /** Returns the plan of all shards without a budget. */
+    @API(status = API.Status.INTERNAL)
+    public static Plan unlimited(RunConfig config) {
         Plan plan = new Plan(
                 config.worlds().stream().flatMap(world -> placed(config, world).stream()).toList());
         if (plan.cells().isEmpty()) {
             SystemChoice first = config.systems().get(0);
             List<LeftOut> refused = new ArrayList<>();
-            rounds(new Configuration(config, first.place(config.worlds().get(0)), first, true),
+            rounds(new Configuration(config, first.place(config.worlds().get(0)), first, first.middle()),
                     first.nodeTimeouts(first.middle()), refused);
             if (!refused.isEmpty()) {
                 throw new BadChoice(Settings.SYSTEMS.name(), first.name(),
@@ -151,7 +178,7 @@ public record Plan(List<WorldPlan> worlds) {
                     "the selected faults and suites leave no trial to run. Select other"
                             + " faults, for example -Dfaults=each for the Safety suite.");
         }
-        return config.find(Settings.SHARD).map(shard -> Sharding.part(plan, shard)).orElse(plan);
+        return plan;
     }
 
     /** What is to be said where the budget has no room for the first trials of all cells. */
@@ -160,15 +187,15 @@ public record Plan(List<WorldPlan> worlds) {
             return Optional.empty();
         }
         Plan plan = of(config);
-        long least = plan.worlds().stream().mapToLong(world -> world.cells().stream()
-                .mapToLong(cell -> cell.least(world.world())).sum())
-                .max().orElse(0);
+        long least = plan.length();
         return least <= config.budget()
                 ? Optional.empty()
-                : Optional.of("-Dbudget=" + config.budget() / Trials.SECOND + "s is too short: the first trials"
+                : Optional.of((plan.endless() ? "-Dfor=" : "-Dbudget=") + config.budget() / Trials.SECOND
+                        + "s is too short: the first trials"
                         + (plan.cells().size() == 1 ? "" : " of all " + plan.cells().size() + " configurations")
-                        + " take about " + least / Trials.SECOND
-                        + " s. Increase -Dbudget, or select fewer systems, topologies or timeouts.");
+                        + " take about " + least / Trials.SECOND + " s, and a verdict needs them. "
+                        + (plan.endless() ? "Increase -Dfor, or" : "They run anyway. To save time,")
+                        + " select fewer systems, topologies, timeouts or suites.");
     }
 
     /** @deprecated use {@link #of(RunConfig)} */
@@ -183,10 +210,9 @@ public record Plan(List<WorldPlan> worlds) {
         return tooShort(selection.config());
     }
 
-    /** Nanoseconds that all of it takes, worlds side by side; a guess. */
+    /** Returns the expected nanoseconds of the plan on real clusters and two cores. */
     public long length() {
-        return worlds.stream().mapToLong(world -> world.cells().stream().mapToLong(cell -> cell.whole(world.world()))
-                .sum()).max().orElse(0);
+        return Phase.real(this).stream().mapToLong(phase -> phase.duration(phase.workers(Phase.REFERENCE_CORES))).sum();
     }
 
     /** All cells of all worlds. */
@@ -214,8 +240,7 @@ public record Plan(List<WorldPlan> worlds) {
             World place = system.place(world);
             List<CellPlan> cells = places.computeIfAbsent(place, first -> new ArrayList<>());
             for (Timeouts setting : system.timeouts()) {
-                Configuration configuration = new Configuration(config, place, system,
-                        setting.equals(system.middle()));
+                Configuration configuration = new Configuration(config, place, system, setting);
                 CellPlan cell = cell(configuration, system.nodeTimeouts(setting));
                 cells.add(cell);
                 unprotected(configuration, cell).ifPresent(cells::add);
@@ -279,12 +304,19 @@ public record Plan(List<WorldPlan> worlds) {
         return all.with(possible);
     }
 
+    /** One real control shows the effect, and the widest topology shows it best. */
+    private static boolean hasControl(RunConfig config, World world) {
+        return config.values().isIn(Mode.SIMULATED) || config.worlds().stream()
+                .max(Comparator.comparingLong(one -> one.nodeLinks().stream().mapToLong(one::roundTrip).max().orElse(0)))
+                .orElseThrow().name().equals(world.name());
+    }
+
     /** Repeats the split-brain suite's failovers without the built-in node's protections, to show what they prevent. */
     private static Optional<CellPlan> unprotected(Configuration configuration, CellPlan plan) {
         RunConfig config = configuration.config();
         if (!configuration.system().own() || !configuration.middle() || config.systems().size() > 1
                 || plan.fill().isPresent() || config.protection().equals("none")
-                || !config.suites().contains(Suite.SPLIT_BRAIN)) {
+                || !config.suites().contains(Suite.SPLIT_BRAIN) || !hasControl(config, configuration.world())) {
             return Optional.empty();
         }
         Map<TrialKind, Integer> counts = new EnumMap<>(TrialKind.class);

@@ -22,7 +22,15 @@ record QuietTrial(Trials trials, long first, long length, long patience) impleme
 
     static final TrialType TYPE = new TrialType(TrialKind.QUIET, Stage.STEADY_STATE, Set.of(Suite.ELECTION_FREQUENCY),
             Optional.empty(), Set.of(Need.LEADER), configuration -> count(configuration.config()),
-            trials -> LENGTH + Trials.SECOND, request -> within(request.trials(), request.deadline() - request.now()));
+            QuietTrial::estimate, request -> within(request.trials(), estimate(request.trials())));
+
+    /** A few seconds show whether the cluster keeps a leader, if a simulation supplies the rate of elections. */
+    private static long estimate(Trials trials) {
+        SettingValues settings = trials.settings();
+        boolean brief = trials.isBuiltIn() && settings.isIn(Mode.RUN) && settings.get(Settings.TWIN) > 0
+                && settings.get(Settings.SUITES).size() > 1;
+        return (brief ? Trials.LEAST_QUIET : LENGTH) + Trials.SECOND;
+    }
 
     /** {@code -Dtrials} applies to these trials only if the run measures nothing else. */
     private static int count(RunConfig config) {

@@ -19,20 +19,17 @@ import java.util.stream.IntStream;
  * partition lasts that long whether or not another leader is elected.
  *
  * @param index the trial's ordinal, which selects the length
- * @param deadline when the run aborts unfinished trials, in nanoseconds since the run's origin
  */
-record RecoveryTrial(Trials trials, String name, int index, long deadline) implements Trial {
+record RecoveryTrial(Trials trials, String name, int index) implements Trial {
     static final TrialType TYPE = new TrialType(TrialKind.RECOVERY, Stage.RECOVERY, Set.of(Suite.RECOVERY),
             Optional.empty(), Set.of(Need.CLIENTS, Need.NETWORK_FAULTS), RecoveryTrial::count,
             trials -> (long) IntStream.range(0, lengths(trials.settings()).size())
                     .mapToLong(index -> estimate(trials, index)).average().orElseThrow(),
-            request -> new RecoveryTrial(request.trials(), request.name(), request.index(), request.deadline()));
+            request -> new RecoveryTrial(request.trials(), request.name(), request.index()));
 
     static final String DEFAULT_LENGTHS = "10s,30s,60s,120s";
     private static final long LONGEST = 3600 * Trials.SECOND;
     private static final int MAX_LENGTHS = 100;
-    /** The time to record a lower bound before the run is aborted. */
-    private static final long WRAP_UP = 10 * Trials.SECOND;
 
     /** Parses {@code -Dpartitions} into nanoseconds. */
     static List<Long> parse(String name, String text) {
@@ -58,7 +55,7 @@ record RecoveryTrial(Trials trials, String name, int index, long deadline) imple
         return wanted ? rounds * lengths(config.values()).size() : 0;
     }
 
-    private static List<Long> lengths(SettingValues settings) {
+    static List<Long> lengths(SettingValues settings) {
         return settings.find(Settings.PARTITIONS).orElseGet(() -> parse(Settings.PARTITIONS.name(), DEFAULT_LENGTHS));
     }
 
@@ -89,7 +86,7 @@ record RecoveryTrial(Trials trials, String name, int index, long deadline) imple
 
     private void partitionAndHeal(Cluster cluster, TrialSteps course) {
         long length = length(trials, index);
-        course.expectPartition(length, deadline - WRAP_UP);
+        course.expectPartition(length);
         if (course.inject(new Fault.CutOff(FaultTrial.aim(cluster, TrialKind.CUT_OFF, trials, index))).isEmpty()) {
             return;
         }

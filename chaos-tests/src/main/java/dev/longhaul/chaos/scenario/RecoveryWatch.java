@@ -38,7 +38,6 @@ final class RecoveryWatch {
     private boolean followersReport;
     /** The chosen length of a recovery trial's partition; 0 in other trials. */
     private long chosenLength;
-    private long latestEnd = Long.MAX_VALUE;
     private boolean mayWrite = true;
     private int heals;
     /** When the last active fault began to heal; 0 while a fault is active, and after {@link #await}. */
@@ -56,10 +55,9 @@ final class RecoveryWatch {
         this.trials = trials;
     }
 
-    /** Makes this the watch of a recovery trial, whose wait must be over by {@code end}. */
-    void expectPartition(long partitionLength, long end) {
+    /** Makes this the watch of a recovery trial. */
+    void expectPartition(long partitionLength) {
         chosenLength = partitionLength;
-        latestEnd = end;
     }
 
     /** A fault has taken effect, which ends the observation of an earlier heal. */
@@ -156,7 +154,7 @@ final class RecoveryWatch {
         if (from == 0) {
             return Optional.empty();
         }
-        long deadline = mayWait ? Math.min(latestEnd, Math.max(healed, restored) + limit()) : 0;
+        long deadline = mayWait ? Math.max(healed, restored) + limit() : 0;
         Optional<String> unhealthy = awaitHealthy(deadline);
         Optional<String> missing = probe.isPresent()
                 ? measure(probe.get(), healed, deadline)

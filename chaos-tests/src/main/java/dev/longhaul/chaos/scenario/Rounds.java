@@ -6,6 +6,7 @@ import dev.longhaul.chaos.schedule.ScheduleChoice;
 import dev.longhaul.regions.World;
 import dev.longhaul.results.record.Timeouts;
 import java.util.List;
+import org.apiguardian.api.API;
 
 /**
  * The schedules of a cell, in rounds: each choice once a round, those of chance drawn anew.
@@ -48,6 +49,12 @@ public record Rounds(int count, List<ScheduleChoice> choices, World world, Timeo
     /** Whether a schedule of a round, by its place, was asked for by name. */
     public boolean isNamed(int schedule) {
         return choices.get(schedule).isNamed();
+    }
+
+    /** Returns the schedule with this ordinal among those of all rounds. */
+    @API(status = API.Status.INTERNAL)
+    public Schedule schedule(int ordinal) {
+        return round(ordinal / choices.size()).get(ordinal % choices.size());
     }
 
     /** The schedules of a round, in their order. */

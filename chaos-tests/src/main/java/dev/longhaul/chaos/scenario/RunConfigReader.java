@@ -60,21 +60,12 @@ final class RunConfigReader {
         if (values.get(Settings.UNTIL_CONFIDENT)) {
             values.defaultTo(Settings.BUDGET, "2h");
         }
-        if (values.has(Settings.FILL) || values.has(Settings.TRIALS)) {
-            // Loading alone can take longer than the default budget, and so can a chosen number of trials.
-            values.defaultTo(Settings.BUDGET, Setting.UNSET);
-        }
         Maintenance.imply(values);
         ApplicationChoices.imply(values);
-        DisturbanceChoices.implyBudget(values);
         FaultChoices.imply(values);
         values.enter(command);
         if (command == Mode.DECISION && values.has(Settings.OPTIONS)) {
             values.enter(Mode.DEPLOYMENTS);
-        }
-        // Long partitions would not fit the default budget.
-        if (values.get(Settings.SUITES).equals(Set.of(Suite.RECOVERY))) {
-            values.defaultTo(Settings.BUDGET, Setting.UNSET);
         }
         if (values.has(Settings.PARTITIONS) && !values.get(Settings.SUITES).contains(Suite.RECOVERY)) {
             values.set(Settings.SUITES, values.text(Settings.SUITES) + "," + Suite.RECOVERY.text());
@@ -168,7 +159,6 @@ final class RunConfigReader {
     /** Reads a run of the schedule in a scenario file. An error in a value from the file names its place there. */
     RunConfig scenario(Path file, long freshSeed) {
         values.enter(Mode.SCENARIO);
-        values.defaultTo(Settings.BUDGET, Setting.UNSET);
         boolean hasTopology = values.has(Settings.REGIONS) || values.has(Settings.SITES);
         worlds = hasTopology ? TopologyChoices.of(values) : List.of();
         Scenario header = ScheduleReader.withoutSteps(file, Settings.IN_FILES);

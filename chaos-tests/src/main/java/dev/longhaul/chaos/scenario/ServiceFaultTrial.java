@@ -22,7 +22,7 @@ import java.util.stream.Stream;
  * Fails one service or one region of a Compose project, whose internals Longhaul cannot see. The fault lasts at least
  * as long as a failover may take, because an outage can begin late, for example when a primary demotes itself.
  *
- * @param index the number of valid trials of this kind so far, which selects the target; or
+ * @param index the ordinal of this trial, which selects the target; or
  *            {@link TrialType#ON_LEADER}
  */
 record ServiceFaultTrial(TrialKind kind, Function<Target, Fault> fault, Trials trials, String name, int index)
@@ -68,12 +68,14 @@ record ServiceFaultTrial(TrialKind kind, Function<Target, Fault> fault, Trials t
         }
     }
 
+    static Target target(TrialKind kind, World world, int node) {
+        return kind == TrialKind.REGION_LOSS ? new Target.Region(world.nodes().get(node)) : Target.node(node);
+    }
+
     private Target target(Cluster cluster) {
         List<Target> targets = targets(kind, cluster.world());
         return cluster.view().leaders().stream().filter(any -> index == TrialType.ON_LEADER).findFirst()
-                .map(leader -> kind == TrialKind.REGION_LOSS
-                        ? new Target.Region(cluster.world().nodes().get(leader))
-                        : Target.node(leader))
+                .map(leader -> target(kind, cluster.world(), leader))
                 .orElse(targets.get(Math.max(0, index) % targets.size()));
     }
 

@@ -165,11 +165,9 @@ public final class Settings {
                     + "."));
     public static final Setting<Long> TRIALS = add(POOLED, Setting
             .of(TRIAL, "trials", "N", Parsers.whole(0, MAX_TRIALS))
-            .shownDefault("10").refusedIn(CHAOS, NOT_IN_CHAOS)
+            .shownDefault("6").refusedIn(CHAOS, NOT_IN_CHAOS)
             .help("How many times to repeat each leader failure (such as a kill), for each system, topology and "
-                    + "timeout setting. For a third-party product, the default is 6 in `longhaul run` and 20 in "
-                    + "`longhaul decision`. If you set this property, the run has no time limit unless you also set "
-                    + "`-Dbudget`."));
+                    + "timeout setting. With `-Dcluster=simulated`, the default is 10."));
     public static final Setting<List<Long>> PARTITIONS = add(POOLED, Setting
             .of(TRIAL, "partitions", "TIMES", RecoveryTrial::parse).shownDefault(RecoveryTrial.DEFAULT_LENGTHS)
             .defaultIn(DECISION, "30s").refusedIn(CHAOS, NOT_IN_CHAOS).ignoredIn(SCENARIO)
@@ -177,11 +175,9 @@ public final class Settings {
                     + "property turns those tests on."));
     public static final Setting<List<DisturbanceKind>> DISTURBANCES = add(POOLED, DisturbanceChoices.setting(TRIAL));
     public static final Setting<Long> BUDGET = add(POOLED, Setting.of(TRIAL, "budget", "TIME", Parsers::duration)
-            .byDefault("290s").defaultIn(DECISION, "18m").defaultIn(Mode.WITH_PRODUCTS, "10m")
-            .defaultIn(Mode.COMPOSE, Setting.UNSET)
             .refusedIn(CHAOS, NOT_IN_CHAOS).ignoredIn(SCENARIO)
-            .help("[Time limit](#time-budget) for all trials together. Trials that do not fit are skipped. When "
-                    + "`longhaul run` tests a third-party product, the default is `10m`."));
+            .help("[Shrinks the plan](#time-budget) beforehand, so that the trials take about this long on two "
+                    + "cores."));
     public static final Setting<Boolean> UNTIL_CONFIDENT = add(POOLED, Setting.flag(TRIAL, "until-confident")
             .refusedIn(CHAOS, NOT_IN_CHAOS).ignoredIn(SCENARIO)
             .help("[Adds trials](../guides/compare-systems.md#run-until-the-result-is-certain) until there is enough "
@@ -191,7 +187,7 @@ public final class Settings {
             .of(TRIAL, "concurrency", "N", Parsers.whole(1, 64))
             .shownDefault("automatic")
             .refusedIn(EXISTING_CLUSTER, "there is only one existing cluster. Remove this property.")
-            .help("Maximum number of [clusters that run at the same time](#concurrency). By default, the number "
+            .help("Number of [clusters that run at the same time](#concurrency). By default, the number "
                     + "depends on the host's cores."));
     public static final Setting<Long> FOR = add(POOLED,
             Setting.of(TRIAL, "for", "TIME", Parsers::duration).byDefault("30m")

@@ -21,12 +21,11 @@ import org.apiguardian.api.API;
  *
  * @param injections the most that the search may use
  * @param limit the nanoseconds after which it starts no further one, once it has made the minimum
- * @param deadline when the run aborts unfinished trials
  * @param sink takes each result as it comes
  */
 @API(status = API.Status.INTERNAL)
 public record ToleranceTrial(Trials trials, String name, DisturbanceKind kind, int injections, long limit,
-        long deadline, RunSink sink) implements Trial {
+        RunSink sink) implements Trial {
     static final TrialType TYPE = new TrialType(TrialKind.TOLERANCE, Stage.TOLERANCE, Set.of(Suite.ELECTION_FREQUENCY),
             Optional.empty(), Set.of(), configuration -> DisturbanceChoices.of(configuration).size(),
             ToleranceTrial::estimate, ToleranceTrial::create);
@@ -49,7 +48,7 @@ public record ToleranceTrial(Trials trials, String name, DisturbanceKind kind, i
         List<DisturbanceKind> kinds = trials.settings().find(Settings.DISTURBANCES).filter(list -> !list.isEmpty())
                 .orElse(List.of(DisturbanceKind.SILENCE));
         return new ToleranceTrial(trials, request.name(), kinds.get(request.index() % kinds.size()), injections(trials),
-                limit(trials), request.deadline(), request.sink());
+                limit(trials), request.sink());
     }
 
     private static int injections(Trials trials) {
@@ -126,8 +125,7 @@ public record ToleranceTrial(Trials trials, String name, DisturbanceKind kind, i
         for (int tries = 0; seen.size() < injections && tries < 2 * injections && disturber.canContinue(); tries++) {
             OptionalLong size = search.next(new Tolerance(kind, seen, false));
             long end = cluster.now() + (cluster.now() - begun) / Math.max(1, tries);
-            if (size.isEmpty() || tries >= MIN_INJECTIONS && end - begun > limit
-                    || end + 2 * Disturber.length(kind, size.getAsLong(), trials) > deadline) {
+            if (size.isEmpty() || tries >= MIN_INJECTIONS && end - begun > limit) {
                 return;
             }
             disturber.inject(kind, size.getAsLong()).ifPresent(one -> {

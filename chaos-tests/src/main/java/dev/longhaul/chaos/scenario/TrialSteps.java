@@ -160,8 +160,8 @@ final class TrialSteps implements SchedulePlayer.Hands {
     }
 
     /** See {@link RecoveryWatch#expectPartition}. */
-    void expectPartition(long length, long end) {
-        recovery.expectPartition(length, end);
+    void expectPartition(long length) {
+        recovery.expectPartition(length);
     }
 
     /** Stops the clients, if there are any. A trial with clients calls this in a {@code finally} block. */

@@ -6,6 +6,7 @@ import dev.longhaul.chaos.system.Snapshots;
 import dev.longhaul.regions.NodeRole;
 import dev.longhaul.regions.World;
 import dev.longhaul.results.record.FillRecord;
+import dev.longhaul.results.record.Timeouts;
 import dev.longhaul.results.record.TrialKind;
 import java.util.Collections;
 import java.util.Optional;
@@ -19,7 +20,7 @@ import org.apiguardian.api.API;
  * Everything that the planner and the scheduler know about one kind of trial. {@link TrialTypes} lists all types.
  *
  * @param kind the key of these trials in result files
- * @param stage the place of these trials in a cluster's queue
+ * @param stage the place of these trials in a {@link Block}
  * @param suites the suites that use these trials; a run plans the trials if it has one of the suites
  * @param fault the word that {@code -Dfaults} must also contain; empty if a suite alone selects the trials
  * @param needs what a configuration must have for these trials to run
@@ -31,7 +32,7 @@ import org.apiguardian.api.API;
 public record TrialType(TrialKind kind, Stage stage, Set<Suite> suites, Optional<String> fault, Set<Need> needs,
         ToIntFunction<Configuration> count, ToLongFunction<Trials> duration, Function<Request, Trial> factory) {
 
-    /** The groups of trials in a cluster's queue. */
+    /** The groups of trials in a block. */
     public enum Stage {
         /** The first election of a new cluster. */
         START,
@@ -115,34 +116,40 @@ public record TrialType(TrialKind kind, Stage stage, Set<Suite> suites, Optional
     /**
      * The configuration that trials are being planned for.
      *
-     * @param middle whether its timeouts are the median of the system's settings, where the rarer faults run
+     * @param setting one of the system's timeouts
      */
-    public record Configuration(RunConfig config, World world, SystemChoice system, boolean middle) {}
+    public record Configuration(RunConfig config, World world, SystemChoice system, Timeouts setting) {
+        /** Whether its timeouts are the median of the system's settings, where the rarer faults run. */
+        boolean middle() {
+            return setting.equals(system.middle());
+        }
+
+        boolean longest() {
+            return system.timeouts().stream().noneMatch(other -> other.max() > setting.max());
+        }
+    }
 
     /**
      * The input for creating one trial. Instants are nanoseconds since the run's origin.
      *
      * @param name the trial's name, which also keeps its keys apart from those of other trials
-     * @param index for a fault, the number of valid trials of this kind so far; for an operation or a recovery, its
-     * ordinal; for write latency, the node that must lead
-     * @param deadline when the trial should end, if it can shorten itself
+     * @param index the trial's ordinal; for write latency, the node that must lead
      * @param opened when the cluster's first node was started
      * @param lastUp when the cluster's last node first answered
      * @param revocation the revocation objective in nanoseconds
      * @param schedule the schedule to play, in {@link Stage#SCHEDULE} only
      * @param sink takes the measurements that a trial makes itself
      */
-    public record Request(Trials trials, String name, int index, long now, long deadline, long opened, long lastUp,
-            long revocation, Optional<Schedule> schedule, HostReservation host, RunSink sink) {
-        /** A request for a cluster that has no neighbors. */
-        public Request(Trials trials, String name, int index, long now, long deadline, long opened, long lastUp,
-                long revocation, Optional<Schedule> schedule) {
-            this(trials, name, index, now, deadline, opened, lastUp, revocation, schedule, HostReservation.NONE,
-                    line -> {});
+    public record Request(Trials trials, String name, int index, long opened, long lastUp, long revocation,
+            Optional<Schedule> schedule, RunSink sink) {
+        /** A request whose trial records no measurements of its own. */
+        public Request(Trials trials, String name, int index, long opened, long lastUp, long revocation,
+                Optional<Schedule> schedule) {
+            this(trials, name, index, opened, lastUp, revocation, schedule, line -> {});
         }
     }
 
-    /** The index of a trial that repeats a discarded fault on whichever service leads now. */
+    /** The index of a trial that takes whichever node leads at its start. */
     @API(status = API.Status.INTERNAL)
     public static final int ON_LEADER = -1;
 

@@ -6,6 +6,7 @@ import dev.longhaul.chaos.schedule.Schedule;
 import dev.longhaul.chaos.workload.Workload;
 import dev.longhaul.raft.ElectionTimer;
 import dev.longhaul.regions.LinkId;
+import dev.longhaul.regions.NodeRole;
 import dev.longhaul.regions.World;
 import dev.longhaul.results.decision.Goals;
 import dev.longhaul.results.decision.Withdrawn.Meanwhile;
@@ -14,6 +15,7 @@ import dev.longhaul.results.record.FillRecord;
 import dev.longhaul.results.record.Timeouts;
 import dev.longhaul.results.record.TrialKind;
 import dev.longhaul.results.timeline.Downtime;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -112,7 +114,7 @@ public record Trials(Timeouts timeouts, World world, Clients clients, Workload w
      */
     public Trial fault(TrialKind kind, String name, int before) {
         return TrialTypes.of(kind)
-                .create(new Request(this, name, before, 0, Long.MAX_VALUE, 0, 0, 0, Optional.empty()));
+                .create(new Request(this, name, before, 0, 0, 0, Optional.empty()));
     }
 
     /** A trial of several faults; {@code name} as of {@link #fault}. Its clients work throughout, unless there are none. */
@@ -230,9 +232,7 @@ public record Trials(Timeouts timeouts, World world, Clients clients, Workload w
     /** Returns how long the trial with this index watches after the rejoin, unless an outage prolongs that. */
     @API(status = API.Status.INTERNAL)
     public long watch(TrialKind kind, int index) {
-        int faults = traits.faultsServices() && kind.takesTheLeader()
-                ? ServiceFaultTrial.targets(kind, world).size()
-                : 1;
+        int faults = traits.faultsServices() && kind.takesTheLeader() ? targets(kind) : 1;
         return index < faults && (Downtime.measures(kind) || kind == TrialKind.RECOVERY) ? watch() : 0;
     }
 
@@ -274,16 +274,10 @@ public record Trials(Timeouts timeouts, World world, Clients clients, Workload w
         return RecoveryTrial.estimate(this, index);
     }
 
-    /** Whether the run has a time limit. */
-    @API(status = API.Status.INTERNAL)
-    public boolean hasBudget() {
-        return settings.find(Settings.BUDGET).isPresent();
-    }
-
     /** Whether each write latency trial takes a full sample, which can last minutes. */
     @API(status = API.Status.INTERNAL)
     public boolean hasLongLatencyWindows() {
-        return settings.isIn(Mode.DEPLOYMENTS) && !hasBudget() && !isBuiltIn();
+        return settings.isIn(Mode.DEPLOYMENTS) && settings.find(Settings.BUDGET).isEmpty() && !isBuiltIn();
     }
 
     /** Whether the run is a decision run, in which the built-in node is only a reference. */
@@ -307,6 +301,31 @@ public record Trials(Timeouts timeouts, World world, Clients clients, Workload w
                         .noneMatch(settings::has);
     }
 
+    /** Returns the regions over which the failovers rotate the leader; empty if they do not. */
+    @API(status = API.Status.INTERNAL)
+    public List<String> leaderRegions() {
+        return rotatesLeader()
+                ? world.nodesWith(NodeRole.VOTER).stream().map(world.nodes()::get).distinct().toList()
+                : List.of();
+    }
+
+    /** Returns the mean nanoseconds to move the leader before a trial. Most trials find it in place. */
+    long move() {
+        return !rotatesLeader() ? 0 : isBuiltIn() ? longestRtt() : election();
+    }
+
+    /** Returns how many services and regions of a Compose project the trials of a kind fail in turn. */
+    @API(status = API.Status.INTERNAL)
+    public int targets(TrialKind kind) {
+        return ServiceFaultTrial.targets(kind, world).size();
+    }
+
+    /** Returns the lowest index with which a trial of a Compose project fails this node. */
+    @API(status = API.Status.INTERNAL)
+    public int indexOf(TrialKind kind, int node) {
+        return ServiceFaultTrial.targets(kind, world).indexOf(ServiceFaultTrial.target(kind, world, node));
+    }
+
     /** Compares identities, because a product can have the same traits as the built-in node. */
     boolean isBuiltIn() {
         return traits == Traits.OWN || traits == Traits.OWN_BY_LAST_CONTACT;
@@ -314,14 +333,18 @@ public record Trials(Timeouts timeouts, World world, Clients clients, Workload w
 
     /** Whether writes take much the same time whoever leads. */
     public boolean nodesAreNear() {
-        return longestRtt() < NEAR;
+        return nodesAreNear(world);
+    }
+
+    static boolean nodesAreNear(World world) {
+        return votingLinks(world).allMatch(link -> world.roundTrip(link) < NEAR);
     }
 
     long longestRtt() {
-        return votingLinks().mapToLong(world::roundTrip).max().orElse(0);
+        return votingLinks(world).mapToLong(world::roundTrip).max().orElse(0);
     }
 
-    private Stream<LinkId> votingLinks() {
+    private static Stream<LinkId> votingLinks(World world) {
         return world.nodeLinks().stream().filter(
                 link -> world.roles().get(link.from().index()).votes() && world.roles().get(link.to().index()).votes());
     }
@@ -332,7 +355,7 @@ public record Trials(Timeouts timeouts, World world, Clients clients, Workload w
         if (n == 2) {
             return leaderWait();
         }
-        double oneWay = votingLinks().mapToLong(world::delay).average().orElse(0);
+        double oneWay = votingLinks(world).mapToLong(world::delay).average().orElse(0);
         return (long) Math.min(leaderWait(),
                 RaftTheory.timeToLeader(n, Math.max(1, n - 1), timeouts, oneWay, true));
     }

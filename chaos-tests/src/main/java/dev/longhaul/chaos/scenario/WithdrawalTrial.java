@@ -34,6 +34,9 @@ record WithdrawalTrial(Trials trials, String name, Meanwhile meanwhile, long len
     /** A trial lasts this much longer than the objective, so that a miss can be seen. */
     private static final long MARGIN = 2 * Trials.SECOND;
 
+    /** Without a fault, with a partition and with a region loss. */
+    static final int VARIANTS = 3;
+
     static final TrialType TYPE = new TrialType(TrialKind.WITHDRAWAL, Stage.OPERATION, Set.of(Suite.REVOCATION),
             Optional.empty(), Set.of(Need.CLIENTS, Need.LEADER, Need.NETWORK_FAULTS), WithdrawalTrial::count,
             trials -> Trials.OVERHEAD + USUAL_LENGTH, request -> new WithdrawalTrial(request.trials(),
@@ -57,7 +60,7 @@ record WithdrawalTrial(Trials trials, String name, Meanwhile meanwhile, long len
             return 1;
         }
         return configuration.system().traits().isCutByRegion() && Need.SEVERAL_REGIONS.isMet(configuration)
-                && LeaderFault.failovers(configuration) > 0 ? 3 : 2;
+                && LeaderFault.failovers(configuration) > 0 ? VARIANTS : VARIANTS - 1;
     }
 
     @Override

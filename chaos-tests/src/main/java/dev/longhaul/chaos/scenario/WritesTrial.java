@@ -21,7 +21,7 @@ import java.util.Set;
  * @param leader the node that should lead; where it cannot be placed nothing is measured. {@link RunEvent#NO_LEADER} where nobody ever leads
  * @param until when attempts to place it end, ns since the run's origin
  */
-record WritesTrial(Trials trials, String name, int leader, long until, HostReservation host) implements Trial {
+record WritesTrial(Trials trials, String name, int leader, long until) implements Trial {
     /** The measured time of all windows together. Each voter leads for an equal share. */
     private static final long ALL_WINDOWS = 10 * Trials.SECOND;
     /** A product's window lasts until each client has sent this many writes, up to {@link #MAX_WINDOW}. */
@@ -31,33 +31,31 @@ record WritesTrial(Trials trials, String name, int leader, long until, HostReser
     /** For a comparison of deployments without a time limit. */
     private static final int FULL_WRITES = 100;
     private static final long MAX_WINDOW = 30 * Trials.SECOND;
-    /** A window pauses every cluster, so a run with a budget keeps it brief. Slower clients get more time. */
-    private static final long BRIEF_WINDOW = 2 * Trials.SECOND;
-    private static final double BRIEF_RATE = 20;
     /** How long writes run before they count: a process just started is slow for reasons that are not distance. */
     private static final long WARM_UP = Trials.SECOND;
     /** Operations a second of all clients together while warming up. */
     private static final double WARM_UP_RATE = 300;
     /** So few that most of them have been written when the warm-up ends. */
     private static final int KEYS_OF_A_REGION = 10;
-    /** Only a long partition or schedule keeps another cluster working for longer. */
-    private static final long MAX_HOST_WAIT = 300 * Trials.SECOND;
-    private static final int MAX_WINDOWS_AHEAD = 16;
-    private static final long POLL = 50_000_000;
 
     static final TrialType TYPE = new TrialType(TrialKind.WRITES, Stage.WRITE_LATENCY, Set.of(Suite.WRITE_LATENCY),
             Optional.empty(), Set.of(Need.CLIENTS), WritesTrial::count, WritesTrial::estimate,
-            request -> new WritesTrial(request.trials(), request.name(), request.index(),
-                    request.deadline() - estimate(request.trials()), request.host()));
+            request -> new WritesTrial(request.trials(), request.name(), request.index(), Long.MAX_VALUE));
 
-    WritesTrial(Trials trials, String name, int leader, long until) {
-        this(trials, name, leader, until, HostReservation.NONE);
-    }
-
-    /** Each voter gets a window, unless Longhaul cannot move the leader or the system has none. */
+    /**
+     * Each voter gets a window, unless Longhaul cannot move the leader, the system has none, or the nodes are so near
+     * that any leader will do. Latency does not depend on the election timeout, so of the default timeouts only the
+     * longest is measured. A simulation measures all, as its releases did.
+     */
     private static int count(Configuration configuration) {
+        SettingValues values = configuration.config().values();
+        boolean real = !values.isIn(Mode.SIMULATED);
+        if (real && configuration.system().own() && !values.has(Settings.TIMEOUTS) && !configuration.longest()) {
+            return 0;
+        }
         boolean writesWithoutLeader = Need.CLIENTS.isMet(configuration) && !Need.LEADER.isMet(configuration);
-        if (configuration.config().installation().isPresent() || writesWithoutLeader) {
+        if (configuration.config().installation().isPresent() || writesWithoutLeader
+                || real && Trials.nodesAreNear(configuration.world())) {
             return 1;
         }
         // Outside the primary region, a node leads only after an operator has promoted it.
@@ -79,11 +77,6 @@ record WritesTrial(Trials trials, String name, int leader, long until, HostReser
     private static long window(Trials trials) {
         long share = ALL_WINDOWS
                 / (trials.traits().faultsServices() ? 1 : trials.world().nodesWith(NodeRole.VOTER).size());
-        // Bulk simulations have the default settings and no mode. Their seeds must keep their results.
-        boolean planned = trials.settings().isIn(Mode.RUN) || trials.isDecision();
-        if (planned && trials.isBuiltIn() && trials.hasBudget() && !trials.settings().isIn(Mode.SIMULATED)) {
-            return Math.min(share, (long) (BRIEF_WINDOW * Math.max(1, BRIEF_RATE / rate(trials))));
-        }
         if (trials.isDecision() && !trials.isBuiltIn() && !trials.settings().isIn(Mode.SIMULATED)) {
             long wanted = (long) (DECISION_WRITES * Trials.SECOND / rate(trials));
             share = Math.max(share, Math.min(ALL_WINDOWS, wanted));
@@ -105,17 +98,9 @@ record WritesTrial(Trials trials, String name, int leader, long until, HostReser
             return course.result();
         }
         if (new LeaderPlacement(cluster, trials, course, List.of(leader), until).place()) {
-            // The other clusters finish their trials during the warm-up.
-            host.request();
-            try {
-                warmUp(cluster);
-                // Other clusters' windows may come first.
-                long queue = trials.hasLongLatencyWindows() ? MAX_WINDOWS_AHEAD * estimate(trials) : 0;
-                awaitIdleHost(cluster, host, course, estimate(trials), MAX_HOST_WAIT + queue);
-                write(cluster, course);
-            } finally {
-                host.release();
-            }
+            cluster.suspendSpares(estimate(trials));
+            warmUp(cluster);
+            write(cluster, course);
         }
         return course.finish();
     }
@@ -131,26 +116,6 @@ record WritesTrial(Trials trials, String name, int leader, long until, HostReser
         warming.stop();
     }
 
-    /** Waits for a requested reservation, in which a measurement of {@code nanos} follows. */
-    static void awaitIdleHost(Cluster cluster, HostReservation host, TrialSteps course, long nanos) {
-        awaitIdleHost(cluster, host, course, nanos, MAX_HOST_WAIT);
-    }
-
-    private static void awaitIdleHost(Cluster cluster, HostReservation host, TrialSteps course, long nanos,
-            long patience) {
-        long deadline = cluster.now() + patience;
-        while (!host.tryAcquire()) {
-            if (cluster.now() >= deadline) {
-                host.release();
-                course.outcome()
-                        .reason("other clusters were still working after a wait of " + TrialSteps.seconds(patience));
-                break;
-            }
-            cluster.advanceTo(cluster.now() + POLL);
-        }
-        cluster.suspendSpares(nanos);
-    }
-
     private void write(Cluster cluster, TrialSteps course) {
         Workload chosen = trials.workload();
         // The fault trials of a Compose project have no calm period in which to measure reads.
@@ -163,7 +128,6 @@ record WritesTrial(Trials trials, String name, int leader, long until, HostReser
                 course.begin();
                 cluster.advanceTo(cluster.now() + window(trials));
                 course.end();
-                host.release();
                 if (!leads(cluster)) {
                     course.outcome().invalid(TrialCause.LEADER_CHANGED,
                             "node " + leader + " lost leadership during the measurement");

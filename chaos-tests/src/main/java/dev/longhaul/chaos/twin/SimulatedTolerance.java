@@ -44,7 +44,7 @@ public final class SimulatedTolerance {
                 Cluster cluster = backend.cluster(world,
                         new NodeOptions(cell.timeouts(), cell.protection()).timedBy(timer), random.named("cluster"),
                         line -> {})) {
-            new ToleranceTrial(trials, "t1", kind, ToleranceTrial.MAX_INJECTIONS, Long.MAX_VALUE, Long.MAX_VALUE,
+            new ToleranceTrial(trials, "t1", kind, ToleranceTrial.MAX_INJECTIONS, Long.MAX_VALUE,
                     line -> injections.add((Injection) line)).run(cluster, random);
         }
         return new Tolerance(kind, injections, true);

@@ -7,7 +7,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.longhaul.chaos.random.Streams;
 import dev.longhaul.chaos.scenario.LoadLevel;
 import dev.longhaul.chaos.scenario.LoadSearch;
-import dev.longhaul.chaos.scenario.HostReservation;
 import dev.longhaul.chaos.scenario.Plan;
 import dev.longhaul.chaos.scenario.RunConfig;
 import dev.longhaul.chaos.scenario.RunProperties;
@@ -62,7 +61,7 @@ class LoadSearchTest {
                 VirtualCluster cluster = new VirtualCluster(spec, writer::accept, line -> {})) {
             cluster.plant(capacity, 3600, hostLoad);
             cluster.store().limits.plantErrors(errorShare);
-            found = new LoadSearch(cluster, planned, HostReservation.NONE,
+            found = new LoadSearch(cluster, planned,
                     () -> new CpuTicks(cluster.now(), (long) (cluster.now() * (1 - hostLoad)), 0, 0)).run(plan.cell());
             writer.accept(found);
             cluster.store().limits.plantErrors(0);

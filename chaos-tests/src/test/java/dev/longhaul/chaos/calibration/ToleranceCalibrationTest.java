@@ -42,7 +42,7 @@ class ToleranceCalibrationTest {
         try (VirtualCluster cluster = new VirtualCluster(spec, line -> {}, line -> {})) {
             cluster.plant(planted);
             TrialResult result = new ToleranceTrial(spec.trials(Map.of("probe.rate", "5")), "t1", kind,
-                    ToleranceTrial.MAX_INJECTIONS, 180 * SECOND, Long.MAX_VALUE, line -> seen.add((Injection) line))
+                    ToleranceTrial.MAX_INJECTIONS, 180 * SECOND, line -> seen.add((Injection) line))
                     .run(cluster, new Streams(seed));
             assertThat(result.outcome()).as(result.reason()).isEqualTo(TrialRecord.Outcome.OK);
         }
@@ -116,7 +116,7 @@ class ToleranceCalibrationTest {
             cluster.plant(new PlantedThreshold(SECOND / 4, SECOND / 2, SECOND / 10, false, new SplittableRandom(1)));
             cluster.trial("t1");
             new ToleranceTrial(trials, "t1", DisturbanceKind.SILENCE, ToleranceTrial.MAX_INJECTIONS, 180 * SECOND,
-                    Long.MAX_VALUE, line -> {}).run(cluster, new Streams(1));
+                    line -> {}).run(cluster, new Streams(1));
             cluster.removeThreshold();
             cluster.trial("t2");
 

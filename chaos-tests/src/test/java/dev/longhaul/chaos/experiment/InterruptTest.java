@@ -72,9 +72,8 @@ class InterruptTest {
     }
 
     private void interrupt(Backend backend) {
-        ClusterLimit limit = new ClusterLimit(1, 1, since -> Lag.NONE, () -> 0, line -> {});
         TrialLog log = new TrialLog(writer, new Console(new PrintStream(OutputStream.nullOutputStream())),
-                config.suites(), new RunProgress(List.of(), limit, Long.MAX_VALUE, true));
+                config.suites(), () -> Progress.byPace("trials", 0, 0, 0));
         Experiment.interrupt(backend, writer, header, 0, log);
     }
 

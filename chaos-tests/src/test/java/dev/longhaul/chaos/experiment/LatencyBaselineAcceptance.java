@@ -88,7 +88,7 @@ class LatencyBaselineAcceptance {
     }
 
     private Backend watched(Backend backend) {
-        return LockstepRun.proxy(Backend.class, (proxy, method, arguments) -> {
+        return Proxies.proxy(Backend.class, (proxy, method, arguments) -> {
             if (!method.getName().equals("cluster")) {
                 return method.invoke(backend, arguments);
             }
@@ -100,7 +100,7 @@ class LatencyBaselineAcceptance {
     }
 
     private Cluster watched(Cluster cluster) {
-        return LockstepRun.proxy(Cluster.class, (proxy, method, arguments) -> {
+        return Proxies.proxy(Cluster.class, (proxy, method, arguments) -> {
             if (method.getName().equals("close")) {
                 closeWhenAllHaveFinished(cluster);
                 return null;

@@ -7,13 +7,17 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.longhaul.chaos.cluster.Altered;
 import dev.longhaul.chaos.cluster.Cluster;
 import dev.longhaul.results.record.Run;
+import dev.longhaul.results.record.RunHeader.LeftOut;
 import dev.longhaul.results.record.TrialKind;
 import dev.longhaul.results.record.TrialRecord;
 import java.nio.file.Path;
 import java.util.Collection;
+import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Failovers are spread evenly over the leader's regions. The nodes are simulated, but the run is planned as real. */
 class LeaderRegionsTest {
@@ -30,11 +34,11 @@ class LeaderRegionsTest {
                 .collect(groupingBy(TrialRecord::leader, counting())).values();
     }
 
-    private static Altered withoutTransfers() {
+    private static Altered neverTo(int refused) {
         return new Altered() {
             @Override
             public boolean handOver(Cluster cluster, int node) {
-                return false;
+                return node != refused && cluster.handOver(node);
             }
         };
     }
@@ -48,21 +52,6 @@ class LeaderRegionsTest {
     }
 
     @Test
-    void killsWaitForASpareProcessAndTheSharesStayEqual() throws Exception {
-        Run run = failovers("processes", 6).withFaults(new Altered() {
-            @Override
-            public boolean lacksSpare(Cluster cluster) {
-                return true;
-            }
-        }).run(runs);
-
-        assertThat(run.trials().get(0).kind()).as("the required kill").isEqualTo(TrialKind.KILL);
-        assertThat(run.trials().subList(1, 4)).extracting(TrialRecord::kind).containsOnly(TrialKind.CUT_OFF);
-        assertThat(byLeader(run, TrialKind.KILL)).containsExactly(2L, 2L, 2L);
-        assertThat(byLeader(run, TrialKind.CUT_OFF)).containsExactly(2L, 2L, 2L);
-    }
-
-    @Test
     void aSimulatedRunKeepsTheUnevenTrialsOfItsSeed() throws Exception {
         Run run = failovers("simulated", 20).run(runs);
 
@@ -71,10 +60,26 @@ class LeaderRegionsTest {
     }
 
     @Test
-    void allTrialsRunEvenIfTheLeaderCannotBeMoved() throws Exception {
-        Run run = failovers("processes", 20).withFaults(withoutTransfers()).run(runs);
+    void aRegionThatCannotLeadIsReportedAndNotSubstituted() throws Exception {
+        Run run = failovers("processes", 6).withFaults(neverTo(2)).run(runs);
+        List<LeftOut> skipped = run.header().cells().get(0).leftOut();
 
-        assertThat(run.trials()).hasSize(40).allMatch(TrialRecord::valid);
-        assertThat(run.faults()).as("moves are part of no trial").hasSize(40);
+        assertThat(skipped).isNotEmpty().extracting(LeftOut::why)
+                .containsOnly("no node in ap-northeast-1 could be made leader");
+        assertThat(run.trials().size() + skipped.stream().mapToInt(LeftOut::trials).sum()).isEqualTo(12);
+        assertThat(run.trials()).filteredOn(trial -> trial.leader() != 2).hasSize(8);
+        assertThat(run.faults()).as("moves are part of no trial").hasSameSizeAs(run.trials());
+    }
+
+    /** With these timeouts, Ireland and Tokyo are too far apart to keep a leader without Virginia. */
+    @ParameterizedTest
+    @ValueSource(strings = {"1", "2", "3"})
+    void failedFailoversInOneRegionCostTheOthersNoTrial(String seed) throws Exception {
+        Run run = new ScheduledRun(Map.of("cluster", "processes", "regions", "us-eu-ap", "timeouts", "150-300",
+                "protection", "all", "suites", "TimeToLeader", "faults", "kill,cut-off", "seed", seed)).run(runs);
+
+        assertThat(run.header().cells().get(0).leftOut()).isEmpty();
+        assertThat(byLeader(run, TrialKind.KILL)).hasSize(3).allMatch(count -> count >= 2);
+        assertThat(byLeader(run, TrialKind.CUT_OFF)).hasSize(3).allMatch(count -> count >= 2);
     }
 }

@@ -7,7 +7,6 @@ import dev.longhaul.chaos.cluster.NodeOptions;
 import dev.longhaul.chaos.cluster.RunSink;
 import dev.longhaul.chaos.engine.ImageNames;
 import dev.longhaul.chaos.experiment.CpuStarvation.Totals;
-import dev.longhaul.chaos.experiment.Scheduler.Slot;
 import dev.longhaul.chaos.random.Streams;
 import dev.longhaul.chaos.scenario.Plan;
 import dev.longhaul.chaos.scenario.Plan.CellPlan;
@@ -32,17 +31,16 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
-import java.util.concurrent.CountDownLatch;
-import java.util.function.Consumer;
+import java.util.concurrent.Semaphore;
 import java.util.function.UnaryOperator;
 
-/** Runs the real scheduler on simulated clusters, with a budget in simulated time and a host whose lag is given. */
+/** Runs a plan on simulated clusters, one at a time, on a host whose load is given. */
 final class ScheduledRun {
     private final Map<String, String> properties = new TreeMap<>(
             Map.of("cluster", "simulated", "regions", "single-zone", "timeouts", "150-300", "protection", "none"));
     private final ByteArrayOutputStream out = new ByteArrayOutputStream();
-    private TimeBudget budget = new TimeBudget(Long.MAX_VALUE, Long.MAX_VALUE);
-    private Lag lag = Lag.NONE;
+    private boolean busy;
+    private Optional<RunConfig> standIn = Optional.empty();
     private long starvedUntil;
     private long saturatedUntil;
     private long backloggedUntil;
@@ -56,17 +54,15 @@ final class ScheduledRun {
         this.properties.putAll(properties);
     }
 
-    ScheduledRun until(long deadline, long hardEnd) {
-        budget = new TimeBudget(deadline, hardEnd);
+    /** Plans a product that has its own timeouts, although the simulation cannot open it. */
+    ScheduledRun withoutImages() {
+        standIn = Optional.of(new RunProperties(Map.of("cluster", "simulated")).run(1));
+        properties.keySet().removeAll(List.of("timeouts", "protection"));
         return this;
     }
 
-    ScheduledRun until(long deadline) {
-        return until(deadline, Long.MAX_VALUE);
-    }
-
     ScheduledRun onOverloadedHost() {
-        lag = new Lag(40_000_000, 40_000_000);
+        busy = true;
         return this;
     }
 
@@ -137,14 +133,16 @@ final class ScheduledRun {
         try (Backend backend = backends.apply(Backend.open("simulated", ImageNames.DEFAULTS))) {
             Header header = new Header(config, plan, backend, List.of(), "run", Instant.EPOCH);
             RunWriter writer = new RunWriter(directory, header.running());
-            List<TrialQueue> queues = Scheduler.queues(plan, false);
-            ClusterLimit limit = new ClusterLimit(clusters, clusters, since -> lag, () -> 0, line -> {});
+            PlanRunner runner = new PlanRunner(plan, config.backend().equals(Backend.SIMULATED), phase -> 1,
+                    backend::now, Long.MAX_VALUE);
             Console console = new Console(new PrintStream(out, true, StandardCharsets.UTF_8)).showing(Display.VERBOSE);
-            TrialLog log = new TrialLog(writer, console, config.suites(),
-                    new RunProgress(queues, limit, Long.MAX_VALUE, true));
-            new Scheduler(queues, budget, limit, backend::now, log)
-                    .run(inTurn(new ClusterWorker(backend, new RunSystems(config, backend), writer, header.running(),
-                            log, ago -> cpuAt(backend.now() - ago))));
+            TrialLog log = new TrialLog(writer, console, config.suites(), runner::progress);
+            ClusterWorker worker = new ClusterWorker(backend, new RunSystems(standIn.orElse(config), backend), writer,
+                    header.running(), log, ago -> cpuAt(backend.now() - ago), () -> busy, Long.MAX_VALUE);
+            runner.run(plan, log, clusters == 1
+                    ? worker
+                    : slot -> worker.accept(new Slot(slot.block, slot.backlog, backend::now, slot.until,
+                            new BusyPermits(), clusters)));
             if (interruption.isPresent()) {
                 interruption.get().forEach(writer::accept);
                 Experiment.interrupt(backend, writer, header, 0, log);
@@ -162,18 +160,18 @@ final class ScheduledRun {
                 Math.min(instant, backloggedUntil), Math.min(instant, engineOverloadedUntil));
     }
 
-    /** A simulation runs one cluster at a time, so the workers take turns once all of them hold a slot. */
-    private Consumer<Slot> inTurn(ClusterWorker worker) {
-        CountDownLatch waiting = new CountDownLatch(clusters);
-        return slot -> {
-            waiting.countDown();
-            while (waiting.getCount() > 0) {
-                Thread.yield();
-            }
-            synchronized (worker) {
-                worker.accept(slot);
-            }
-        };
+    /** A simulation runs one cluster at a time, so this stands for neighbors that yield at once whenever asked. */
+    private static final class BusyPermits extends Semaphore {
+        private static final long serialVersionUID = 1;
+
+        BusyPermits() {
+            super(Short.MAX_VALUE);
+        }
+
+        @Override
+        public int availablePermits() {
+            return 0;
+        }
     }
 
     String printed() {

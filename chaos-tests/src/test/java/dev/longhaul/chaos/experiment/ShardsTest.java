@@ -66,7 +66,7 @@ class ShardsTest {
         assertThat(trials).extracting(TrialRecord::seed).doesNotHaveDuplicates();
         List<Integer> killed = trials.stream().filter(trial -> trial.kind() == TrialKind.KILL).map(TrialRecord::leader)
                 .toList();
-        assertThat(killed).containsExactlyInAnyOrder(0, 0, 0, 1, 1, 1, 2, 2, 2).endsWith(1, 2, 0, 1, 2);
+        assertThat(killed).containsExactlyInAnyOrder(0, 0, 0, 1, 1, 1, 2, 2, 2).endsWith(2, 0, 1, 2, 0);
         assertThat(trials).filteredOn(trial -> trial.kind() == TrialKind.WRITES).extracting(TrialRecord::leader)
                 .containsExactly(0, 1, 2);
     }

@@ -4,7 +4,6 @@ import static dev.longhaul.results.record.TrialKind.CUT_OFF;
 import static dev.longhaul.results.record.TrialKind.KILL;
 import static dev.longhaul.results.record.TrialKind.QUIET;
 import static dev.longhaul.results.record.TrialKind.REGION_LOSS;
-import static dev.longhaul.results.record.TrialKind.SCHEDULE;
 import static dev.longhaul.results.record.TrialKind.WRITES;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -14,11 +13,7 @@ import dev.longhaul.chaos.cluster.NoClusters;
 import dev.longhaul.chaos.fault.Effect;
 import dev.longhaul.chaos.fault.Fault;
 import dev.longhaul.chaos.fault.Target;
-import dev.longhaul.chaos.scenario.Plan;
 import dev.longhaul.chaos.scenario.Plan.CellPlan;
-import dev.longhaul.chaos.scenario.Plan.WorldPlan;
-import dev.longhaul.chaos.scenario.RunProperties;
-import dev.longhaul.chaos.scenario.SystemChoice;
 import dev.longhaul.results.measure.Analysis;
 import dev.longhaul.results.record.Cell;
 import dev.longhaul.results.record.HarnessFailure;
@@ -36,8 +31,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
-import java.util.OptionalInt;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -135,38 +128,11 @@ class TrialRunnerTest {
     }
 
     @Test
-    void anExtraWriteLatencyTrialMayUseSpareTimeToMoveTheLeader() throws Exception {
-        Run run = new ScheduledRun(Map.of("suites", "WriteLatency", "timeouts", "150-300,200-400"))
-                .withFaults(new Altered() {
-                    @Override
-                    public boolean handOver(Cluster cluster, int node) {
-                        return false;
-                    }
-                }).until(600 * SECOND).run(runs);
+    void anOverloadedHostCostsNoTrial() throws Exception {
+        Run run = new ScheduledRun(ALL_SUITES).withFaults(latePartitions(100)).onOverloadedHost().run(runs);
 
-        assertThat(run.trials()).hasSize(6).extracting(TrialRecord::reason)
-                .noneMatch(reason -> reason.contains("the time ran out"));
-    }
-
-    @Test
-    void writeLatencyStaysRequiredUntilOneTrialIsValid() {
-        WorldPlan plan = Plan.of(new RunProperties(Map.of("regions", "single-zone", "suites", "WriteLatency")).run(1))
-                .worlds().get(0);
-        TrialQueue queue = new TrialQueue(plan.cells().get(0), plan.world());
-        Allowance noTime = Allowance.unlimited(0).requiredOnly();
-
-        queue.finish(queue.poll(noTime, OptionalInt.of(0), OptionalInt.empty()).orElseThrow(), SECOND, false, false);
-        assertThat(queue.hasTrial(noTime)).isTrue();
-        queue.finish(queue.poll(noTime, OptionalInt.of(1), OptionalInt.empty()).orElseThrow(), SECOND, true, true);
-        assertThat(queue.hasTrial(noTime)).isFalse();
-    }
-
-    @Test
-    void anOverloadedHostEndsTheConfigurationWithoutReplacements() throws Exception {
-        Run run = new ScheduledRun(ALL_SUITES).withFaults(NOTHING_TAKES_EFFECT).onOverloadedHost().run(runs);
-
-        assertThat(counts(run, KILL, CUT_OFF, WRITES, QUIET)).containsExactly(1L, 1L, 0L, 0L);
-        assertThat(skipped(run)).extracting(LeftOut::cause).containsOnly(SkipCause.HOST_BUSY);
+        assertThat(counts(run, KILL, CUT_OFF, WRITES, QUIET)).containsExactly(3L, 4L, 3L, 1L);
+        assertThat(skipped(run)).isEmpty();
     }
 
     @Test
@@ -177,51 +143,6 @@ class TrialRunnerTest {
         assertThat(busy.header().harnessFailures()).isEmpty();
         assertThat(skipped(busy)).extracting(LeftOut::cause).containsOnly(SkipCause.HOST_BUSY);
         assertThat(idle.header().harnessFailures()).extracting(HarnessFailure::retried).containsExactly(true, false);
-    }
-
-    @Test
-    void withoutTimeOnlyTheRequiredTrialsRun() throws Exception {
-        Run run = new ScheduledRun(ALL_SUITES).until(1).run(runs);
-
-        assertThat(counts(run, KILL, CUT_OFF, WRITES, QUIET)).containsExactly(1L, 1L, 1L, 1L);
-        assertThat(skipped(run)).containsExactly(new LeftOut(KILL, 2, Skip.NO_TIME.text()),
-                new LeftOut(CUT_OFF, 2, Skip.NO_TIME.text()), new LeftOut(WRITES, 2, Skip.NO_TIME.text()));
-        assertThat(run.trials()).filteredOn(trial -> trial.kind() == QUIET)
-                .extracting(trial -> trial.phases().to() - trial.phases().from()).containsExactly(5 * SECOND);
-    }
-
-    @Test
-    void noTrialStartsThatTheRunWouldAbort() throws Exception {
-        Run run = new ScheduledRun(ALL_SUITES).until(1, 1).run(runs);
-
-        assertThat(run.trials()).isEmpty();
-        assertThat(skipped(run)).extracting(LeftOut::why).containsOnly(Skip.NO_TIME.text());
-    }
-
-    @Test
-    void withoutTimeAScheduleRunsOnlyIfItWasNamed() throws Exception {
-        Map<String, String> implied = Map.of("systems", "longhaul,longhaul-paxos", "timeouts", "default", "regions",
-                "three-az", "protection", "all", "faults", "region", "trials", "1");
-        Map<String, String> named = Map.of("regions", "three-az", "protection", "all", "faults", "region", "suites",
-                "TimeToLeader,RegionLoss", "trials", "1");
-
-        assertThat(counts(new ScheduledRun(implied).until(1, 30 * SECOND).run(runs), REGION_LOSS, SCHEDULE))
-                .containsExactly(1L, 0L);
-        assertThat(counts(new ScheduledRun(named).until(1).run(runs), SCHEDULE)).containsExactly(1L);
-    }
-
-    @Test
-    void aDeploymentWithoutTimeForItsFirstTrialsIsSkippedUnlessItIsTheFirst() throws Exception {
-        Run run = new ScheduledRun(
-                Map.of("timeouts", "150-300,300-600", "suites", "TimeToLeader", "faults", "kill", "trials", "2"))
-                .withCells(cell -> new CellPlan(cell.cell(),
-                        new SystemChoice(cell.system().described(), cell.system().timeouts(), Optional.of(List.of())),
-                        cell.trials(), cell.rounds(), cell.underLoad(), cell.workload(), cell.never()))
-                .until(1).run(runs);
-
-        assertThat(run.trials()).extracting(TrialRecord::cell).containsOnly(run.header().cells().get(0).cell());
-        assertThat(run.header().cells().get(1).leftOut())
-                .contains(new LeftOut(KILL, 2, "the time budget was too short for the first trials"));
     }
 
     @Test
@@ -255,7 +176,8 @@ class TrialRunnerTest {
 
     static CellPlan asProduct(CellPlan plan) {
         return new CellPlan(new Cell(plan.cell().world(), "another", plan.cell().timeouts(), plan.cell().protection()),
-                plan.system(), plan.trials(), plan.rounds(), plan.underLoad(), plan.workload(), plan.never());
+                plan.system(), plan.trials(), plan.rounds(), plan.underLoad(), plan.workload(), plan.never(),
+                plan.settings());
     }
 
     static ScheduledRun ofProduct(ScheduledRun run) {
@@ -264,8 +186,9 @@ class TrialRunnerTest {
     }
 
     @Test
-    void aProductGetsANewClusterAfterFifteenFaultsAndAfterEachFailedFailover() throws Exception {
-        Run many = ofProduct(failovers(12)).run(runs);
+    void aProductGetsANewClusterForEachBlockAndAfterEachFailedFailover() throws Exception {
+        Run many = ofProduct(new ScheduledRun(Map.of("cluster", "processes", "suites", "TimeToLeader", "faults",
+                "kill,cut-off", "trials", "12"))).run(runs);
         Run failing = ofProduct(new ScheduledRun(Map.of("regions", "single-zone", "suites", "TimeToLeader", "faults",
                 "kill", "trials", "5"))).withFaults(new Altered() {
                     @Override
@@ -274,8 +197,8 @@ class TrialRunnerTest {
                     }
                 }).run(runs);
 
-        assertThat(many.trials()).filteredOn(trial -> trial.cluster().equals("c1")).hasSize(15);
-        assertThat(many.trials()).filteredOn(trial -> trial.cluster().equals("c2")).hasSize(9);
+        assertThat(many.trials()).filteredOn(trial -> trial.cluster().equals("c1")).hasSize(12);
+        assertThat(many.trials()).filteredOn(trial -> trial.cluster().equals("c2")).hasSize(12);
         assertThat(failing.trials()).extracting(TrialRecord::cluster).containsExactly("c1", "c2");
         assertThat(skipped(failing)).containsExactly(new LeftOut(KILL, 3, NO_LEADER));
     }
@@ -301,16 +224,20 @@ class TrialRunnerTest {
     }
 
     @Test
-    void writeLatencyIsMeasuredAgainIfAClusterThatNeverPausesSaturatesTheCpus() throws Exception {
-        Map<String, String> writes = Map.of("suites", "WriteLatency", "timeouts", "150-300,800-1200");
-        long firstEnd = ofProduct(new ScheduledRun(writes)).run(runs).trials().get(0).phases().end();
-        ScheduledRun crowded = ofProduct(new ScheduledRun(writes)).saturatedBy(2, firstEnd + 300 * SECOND);
+    void aTrialThatOtherClustersCrowdedIsRepeatedAlone() throws Exception {
+        Run run = ofProduct(failovers(2)).saturatedBy(2, Long.MAX_VALUE).backloggedUntil(Long.MAX_VALUE).run(runs);
 
-        assertThat(crowded.run(runs).trials()).extracting(TrialRecord::cause).startsWith(TrialCause.CROWDED)
-                .filteredOn(TrialCause::valid).hasSize(6);
-        assertThat(crowded.printed()).contains("discarded: other clusters were running, and the CPUs were saturated");
-        assertThat(ofProduct(new ScheduledRun(writes)).saturatedBy(1, Long.MAX_VALUE).run(runs).trials()).hasSize(6)
-                .allMatch(TrialRecord::valid);
+        assertThat(run.trials()).extracting(TrialRecord::cause).filteredOn(TrialCause.CROWDED::equals).hasSize(4);
+        assertThat(run.trials()).filteredOn(TrialRecord::valid).hasSize(4);
+    }
+
+    @Test
+    void anyStarvedTrialIsRepeatedInKind() throws Exception {
+        Run run = ofProduct(new ScheduledRun(Map.of("suites", "ElectionFrequency", "disturbances", "none")))
+                .starvedUntil(10 * SECOND).run(runs);
+
+        assertThat(run.trials()).extracting(TrialRecord::kind).containsExactly(QUIET, QUIET);
+        assertThat(run.trials()).extracting(TrialRecord::valid).containsExactly(false, true);
     }
 
     @Test
@@ -380,16 +307,5 @@ class TrialRunnerTest {
         assertThat(clean.insideTrials()).isBetween(0.5, 1.0);
         assertThat(clean.exitCode()).isEqualTo(ExitCode.UNKNOWN.code());
         assertThat(unsafe.exitCode()).isEqualTo(ExitCode.UNSAFE.code());
-    }
-
-    @Test
-    void configurationsShareAShortBudgetAndUseAllOfIt() throws Exception {
-        Run run = new ScheduledRun(Map.of("timeouts", "150-300,200-400,250-500", "suites", "TimeToLeader", "faults",
-                "kill", "trials", "100")).until(120 * SECOND).run(runs);
-
-        assertThat(run.trials().get(run.trials().size() - 1).phases().end()).isBetween(110 * SECOND, 122 * SECOND);
-        assertThat(run.header().cells()).allSatisfy(cell -> assertThat(run.trials().stream()
-                .filter(trial -> trial.cell().equals(cell.cell())).mapToLong(trial -> trial.phases().end() - trial.t())
-                .sum()).isBetween(30 * SECOND, 50 * SECOND));
     }
 }

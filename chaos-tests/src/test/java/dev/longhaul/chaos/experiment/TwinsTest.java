@@ -84,12 +84,12 @@ class TwinsTest {
         try (Backend backend = Backend.open("simulated", ImageNames.DEFAULTS);
                 RunWriter writer = new RunWriter(directory,
                         new Header(config, plan, backend, List.of(), "run", Instant.EPOCH).running())) {
-            new Twins(plan, 1, 0, ElectionTimer.RESET, writer, new Console(System.out)).inHurry(true).run(8);
+            new Twins(plan, 1, 0, ElectionTimer.RESET, writer, new Console(System.out)).run(8);
         }
 
         var regions = RunReader.read(directory).twins().get(0).lostRegions();
         assertEquals(3, regions.size());
-        regions.forEach(region -> assertEquals(Twins.FEWER / 3.0, region.losses(), 5, regions.toString()));
+        regions.forEach(region -> assertEquals(1000 / 3.0, region.losses(), 5, regions.toString()));
     }
 
     @Test

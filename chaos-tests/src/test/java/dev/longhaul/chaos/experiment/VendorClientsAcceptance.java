@@ -111,7 +111,7 @@ class VendorClientsAcceptance {
     }
 
     private Backend watched(Backend backend, List<String> modes) {
-        return LockstepRun.proxy(Backend.class, (proxy, method, arguments) -> {
+        return Proxies.proxy(Backend.class, (proxy, method, arguments) -> {
             Object result = method.invoke(backend, arguments);
             return result instanceof Cluster cluster ? watched(cluster, modes) : result;
         });
@@ -119,7 +119,7 @@ class VendorClientsAcceptance {
 
     /** Each trial gets new clients, as it gets a new application. */
     private Cluster watched(Cluster cluster, List<String> modes) {
-        return LockstepRun.proxy(Cluster.class, (proxy, method, arguments) -> {
+        return Proxies.proxy(Cluster.class, (proxy, method, arguments) -> {
             if (method.getName().equals("close") || method.getName().equals("clientHost")) {
                 stop();
             }

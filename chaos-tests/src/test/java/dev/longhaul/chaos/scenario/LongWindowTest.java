@@ -8,35 +8,22 @@ import dev.longhaul.chaos.cluster.NodeOptions;
 import dev.longhaul.chaos.engine.ImageNames;
 import dev.longhaul.chaos.random.Streams;
 import java.util.Map;
-import java.util.function.LongSupplier;
 import org.junit.jupiter.api.Test;
 
-/** A deployment's write latency trial, on a host that other clusters use for four windows first. */
-class LongWindowTest implements HostReservation {
-    private static final long FREE_AT = 420 * Trials.SECOND;
-
-    private LongSupplier clock;
-
+/** A deployment's write latency trial takes a full sample. */
+class LongWindowTest {
     @Test
-    void itWaitsForTheWindowsAheadOfIt() {
+    void itLastsForOverAHundredWrites() {
         Plan.WorldPlan plan = Plan.of(new RunProperties(Map.of("deployments", "stretched", "trials", "20",
                 "client.rate", "0.1", "latency.rate", "1")).decision(1)).worlds().get(0);
         Trials trials = plan.cells().get(0).in(plan.world());
         try (Backend backend = Backend.open("simulated", ImageNames.DEFAULTS);
                 Cluster cluster = Cluster.open(backend, plan.world(), new NodeOptions(trials.timeouts(), "all"),
                         new Streams(1), line -> {})) {
-            clock = cluster::now;
-
-            TrialResult result = new WritesTrial(trials, "t1", 0, Long.MAX_VALUE, this).run(cluster, new Streams(2));
+            TrialResult result = new WritesTrial(trials, "t1", 0, Long.MAX_VALUE).run(cluster, new Streams(2));
 
             assertThat(result.reason()).isEmpty();
-            assertThat(result.phases().from()).isGreaterThan(FREE_AT);
             assertThat(result.phases().to() - result.phases().from()).isEqualTo(101 * Trials.SECOND);
         }
-    }
-
-    @Override
-    public boolean tryAcquire() {
-        return clock.getAsLong() >= FREE_AT;
     }
 }

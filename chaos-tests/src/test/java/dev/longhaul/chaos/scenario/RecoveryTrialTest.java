@@ -46,21 +46,21 @@ class RecoveryTrialTest {
         };
     }
 
-    private static TrialResult run(Altered faults, int index, long deadline) {
-        return run(TRIALS, faults, index, deadline);
+    private static TrialResult run(Altered faults, int index) {
+        return run(TRIALS, faults, index);
     }
 
-    private static TrialResult run(Trials trials, Altered faults, int index, long deadline) {
+    private static TrialResult run(Trials trials, Altered faults, int index) {
         try (Backend backend = Backend.open("simulated", ImageNames.DEFAULTS);
                 Cluster cluster = Cluster.open(backend, WORLD, new NodeOptions(TIMEOUTS, "all"), new Streams(1),
                         line -> {})) {
-            return new RecoveryTrial(trials, "t1", index, deadline).run(faults.of(cluster), new Streams(2));
+            return new RecoveryTrial(trials, "t1", index).run(faults.of(cluster), new Streams(2));
         }
     }
 
     @Test
     void theRecoveryLastsUntilTheReturnedNodeWorksAlthoughClientsUseOthers() {
-        TrialResult result = run(healsAfter(3 * SECOND), 0, Long.MAX_VALUE);
+        TrialResult result = run(healsAfter(3 * SECOND), 0);
 
         RecoveryRecord recovery = result.recovery().orElseThrow();
         assertThat(recovery.length()).isEqualTo(2 * SECOND).isEqualTo(recovery.from() - result.phases().from());
@@ -74,14 +74,14 @@ class RecoveryTrialTest {
     void aSlowClientsIntervalIsNotReportedAsRecoveryTime() {
         Trials slow = TRIALS.withWorkload(Workload.writes(0.125, ""));
 
-        RecoveryRecord recovery = run(slow, healsAfter(3 * SECOND), 0, Long.MAX_VALUE).recovery().orElseThrow();
+        RecoveryRecord recovery = run(slow, healsAfter(3 * SECOND), 0).recovery().orElseThrow();
 
         assertThat(recovery.served() - recovery.from()).isBetween(3 * SECOND, 5 * SECOND);
     }
 
     @Test
     void aNodeThatStaysAwayGivesALowerBoundThatGrowsWithThePartition() {
-        TrialResult result = run(healsAfter(Long.MAX_VALUE), 1, Long.MAX_VALUE);
+        TrialResult result = run(healsAfter(Long.MAX_VALUE), 1);
 
         RecoveryRecord recovery = result.recovery().orElseThrow();
         assertThat(List.of(recovery.served(), recovery.redundant())).containsOnly(0L);
@@ -106,7 +106,7 @@ class RecoveryTrialTest {
 
     @Test
     void redundancyAndTheNextTrialWaitForTheHealthChecks() {
-        TrialResult result = run(healthyAt(10 * SECOND), 0, Long.MAX_VALUE);
+        TrialResult result = run(healthyAt(10 * SECOND), 0);
 
         RecoveryRecord recovery = result.recovery().orElseThrow();
         assertThat(recovery.served() - recovery.from()).isBetween(0L, SECOND);
@@ -116,19 +116,11 @@ class RecoveryTrialTest {
 
     @Test
     void aClusterThatStaysUnhealthyGetsNoFurtherTrial() {
-        TrialResult result = run(healthyAt(Long.MAX_VALUE), 0, Long.MAX_VALUE);
+        TrialResult result = run(healthyAt(Long.MAX_VALUE), 0);
 
         assertThat(result.recovery().orElseThrow().redundant()).isZero();
         assertThat(result.reason()).startsWith("the standby did not become healthy within 18.0 s of the heal");
         assertThat(result.reusable()).isFalse();
-    }
-
-    @Test
-    void theLowerBoundIsRecordedBeforeTheRunIsAborted() {
-        TrialResult result = run(healsAfter(Long.MAX_VALUE), 0, 20 * SECOND);
-
-        assertThat(result.recovery().orElseThrow().redundant()).isZero();
-        assertThat(result.phases().end()).isLessThan(20 * SECOND);
     }
 
     @Test
@@ -144,7 +136,7 @@ class RecoveryTrialTest {
             public Effect heal(Cluster cluster, Effect effect) {
                 return healsAfter(3 * SECOND).heal(cluster, effect);
             }
-        }, 0, Long.MAX_VALUE);
+        }, 0);
 
         RecoveryRecord recovery = result.recovery().orElseThrow();
         assertThat(recovery.from()).isBetween(result.phases().to() + 3 * SECOND, result.phases().healed());

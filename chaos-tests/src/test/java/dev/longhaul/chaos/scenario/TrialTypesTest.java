@@ -43,7 +43,7 @@ class TrialTypesTest {
                 Cluster cluster = Cluster.open(backend, WORLD, new NodeOptions(TIMEOUTS, "all"), new Streams(1),
                         line -> {})) {
             long now = cluster.now();
-            TrialResult result = TrialTypes.of(kind).create(new Request(trials, "t1", 0, now, Long.MAX_VALUE, now, now,
+            TrialResult result = TrialTypes.of(kind).create(new Request(trials, "t1", 0, now, now,
                     Trials.SECOND, Optional.of(schedule))).run(cluster, new Streams(2));
 
             assertThat(result.valid()).as(result.reason()).isTrue();

@@ -79,13 +79,12 @@ class TrialsTest {
     @Test
     @SuppressWarnings("deprecation")
     void theDeprecatedFactoriesAgreeWithTheTypes() {
-        Request request = new Request(LED, "t1", 1, 0, 9 * Trials.SECOND, 2, 3, Trials.SECOND, Optional.empty());
+        Request request = new Request(LED, "t1", 1, 2, 3, Trials.SECOND, Optional.empty());
 
         assertEquals(ColdStartTrial.TYPE.create(request), LED.coldStart(2, 3));
-        assertEquals(QuietTrial.TYPE.create(request), LED.quietUntil(0, 9 * Trials.SECOND));
+        assertEquals(QuietTrial.TYPE.create(request), LED.quietUntil(0, 16 * Trials.SECOND));
         assertEquals(WithdrawalTrial.TYPE.create(request), LED.withdrawal("t1", Meanwhile.CUT_OFF, 3 * Trials.SECOND));
-        assertEquals(WritesTrial.TYPE.create(request),
-                LED.writes(1, "t1", request.deadline() - LED.estimate(TrialKind.WRITES)));
+        assertEquals(WritesTrial.TYPE.create(request), LED.writes(1, "t1", Long.MAX_VALUE));
         assertEquals(List.of(TrialKind.KILL, TrialKind.CUT_OFF, TrialKind.REGION_LOSS), Plan.LOSSES);
     }
 

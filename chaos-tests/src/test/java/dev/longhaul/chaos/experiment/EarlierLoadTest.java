@@ -16,22 +16,20 @@ import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 
-class SharedLoadTest {
+class EarlierLoadTest {
     @Test
     void addedTrialsKeepTheLoadOfEachEarlierConfiguration() {
         RunConfig config = new RunProperties(Map.of("systems", "etcd,openbao")).decision(1);
         Plan plan = Plan.of(config);
-        List<TrialQueue> queues = Scheduler.queues(plan, true);
+        List<Backlog> backlogs = List.copyOf(new PlanRunner(plan, false, phase -> 1, () -> 0, 0).backlogs());
         try (Backend backend = Backend.open("simulated", ImageNames.DEFAULTS)) {
             RunHeader header = new Header(config, plan, backend, List.of(), "run", Instant.EPOCH).running();
             EarlierTrials earlier = new EarlierTrials(Path.of("earlier"), header, 0, 0, 0, List.of(),
-                    List.of(new SustainedLoad(0, "c2", "", queues.get(1).plan().cell(), "", 1, 0.2, List.of())));
-            queues.forEach(queue -> earlier.keepLoad(queue, header));
+                    List.of(new SustainedLoad(0, "c2", "", backlogs.get(1).plan().cell(), "", 1, 0.2, List.of())));
+            backlogs.forEach(backlog -> earlier.keepLoad(backlog, header));
         }
 
-        // A settled load needs no cluster.
-        List<Trials> trials = queues.stream().map(queue -> queue.load.await(null, null, null, null).orElseThrow())
-                .toList();
+        List<Trials> trials = backlogs.stream().map(backlog -> backlog.load().orElseThrow()).toList();
 
         assertThat(trials).map(Trials::probeRate).containsExactly(5.0, 1.0);
         assertThat(trials).map(each -> each.workload().rate()).containsExactly(5.0, 0.2);

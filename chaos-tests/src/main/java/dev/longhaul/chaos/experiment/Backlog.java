@@ -1,0 +1,158 @@
+package dev.longhaul.chaos.experiment;
+
+import dev.longhaul.chaos.scenario.Block;
+import dev.longhaul.chaos.scenario.Block.Step;
+import dev.longhaul.chaos.scenario.LoadLevel;
+import dev.longhaul.chaos.scenario.Plan.CellPlan;
+import dev.longhaul.chaos.scenario.TrialType.Stage;
+import dev.longhaul.chaos.scenario.Trials;
+import dev.longhaul.regions.World;
+import dev.longhaul.results.record.Measurement.SustainedLoad;
+import dev.longhaul.results.record.TrialKind;
+import java.util.EnumMap;
+import java.util.EnumSet;
+import java.util.HashMap;
+import java.util.LinkedList;
+import java.util.List;
+import java.util.ListIterator;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Predicate;
+
+/** The trials that one configuration has yet to run, and what its clusters have learned so far. Thread-safe. */
+final class Backlog {
+    final LeaderlessStreaks streaks = new LeaderlessStreaks();
+
+    private final CellPlan plan;
+    private final World topology;
+    private final Map<Block, LinkedList<Step>> pending = new HashMap<>();
+    private final Set<TrialKind> timed = EnumSet.noneOf(TrialKind.class);
+    /** Matches the trials that have been given up, also in blocks that are added later. */
+    private Predicate<Step> skipped = step -> false;
+    private final Map<String, Integer> failedMoves = new HashMap<>();
+    private Optional<Trials> load = Optional.empty();
+    private int searches;
+    private int clusters;
+    private int running;
+    private int finished;
+    private int faults;
+
+    Backlog(CellPlan plan, World topology) {
+        this.plan = plan;
+        this.topology = topology;
+    }
+
+    CellPlan plan() {
+        return plan;
+    }
+
+    World topology() {
+        return topology;
+    }
+
+    synchronized void add(Block block) {
+        pending.put(block, new LinkedList<>(block.steps().stream().filter(skipped.negate()).toList()));
+    }
+
+    /** Returns the number of this configuration's next cluster, from 1. */
+    synchronized int nextCluster() {
+        return ++clusters;
+    }
+
+    synchronized Optional<Step> peek(Block block) {
+        return Optional.ofNullable(pending.get(block).peekFirst());
+    }
+
+    /** Removes and returns the first of a block's trials that matches. */
+    synchronized Optional<Step> take(Block block, Predicate<Step> wanted) {
+        Optional<Step> found = pending.get(block).stream().filter(wanted).findFirst();
+        found.ifPresent(pending.get(block)::removeFirstOccurrence);
+        return found;
+    }
+
+    /** Makes a trial the next one of its block. */
+    synchronized void addFirst(Block block, Step step) {
+        pending.get(block).addFirst(step);
+    }
+
+    /** Adds a trial after the last of its block's trials that matches, or else at the front. */
+    synchronized void addAfter(Block block, Predicate<Step> earlier, Step step) {
+        ListIterator<Step> steps = pending.get(block).listIterator(pending.get(block).size());
+        while (steps.hasPrevious()) {
+            if (earlier.test(steps.previous())) {
+                steps.next();
+                break;
+            }
+        }
+        steps.add(step);
+    }
+
+    /** Removes the matching trials of all blocks for good, and returns their number by kind. */
+    synchronized Map<TrialKind, Integer> remove(Predicate<Step> unwanted) {
+        Map<TrialKind, Integer> counts = new EnumMap<>(TrialKind.class);
+        pending.values().forEach(steps -> steps.removeIf(
+                step -> unwanted.test(step) && counts.merge(step.type().kind(), 1, Integer::sum) > 0));
+        skipped = skipped.or(unwanted);
+        return counts;
+    }
+
+    synchronized List<Step> pending() {
+        return pending.values().stream().flatMap(List::stream).toList();
+    }
+
+    /** Returns the number of trials that are pending or running. */
+    synchronized int unfinished() {
+        return running + pending.values().stream().mapToInt(List::size).sum();
+    }
+
+    /** Counts a trial as running, or with -1 no longer. */
+    synchronized void running(int change) {
+        running += change;
+    }
+
+    /** @param precise whether the trial is valid, and its measurement error is small enough to use its timing */
+    synchronized void finish(Step step, boolean precise) {
+        finished++;
+        faults += step.isFault() && !step.repeat() ? 1 : 0;
+        if (precise && step.isFault()) {
+            timed.add(step.type().kind());
+        }
+    }
+
+    synchronized int finished() {
+        return finished;
+    }
+
+    /** Returns whether each kind of failover has run, and at least two faults in all. */
+    synchronized boolean hasRunFirstFaults() {
+        return faults >= Math.max(2, plan.types(Stage.FAILOVER).size());
+    }
+
+    /** Returns whether any fault of these kinds has a usable timing. */
+    synchronized boolean hasTimedFault(Predicate<TrialKind> kinds) {
+        return timed.stream().anyMatch(kinds);
+    }
+
+    /** Records an attempt to move the leader to a region, and returns how many in a row have failed. */
+    synchronized int moved(String region, boolean succeeded) {
+        return failedMoves.compute(region, (key, before) -> succeeded ? 0 : before == null ? 1 : before + 1);
+    }
+
+    /** Returns the trials with the load that the product sustains, once that is known. */
+    synchronized Optional<Trials> load() {
+        return load;
+    }
+
+    /** @param found empty for the default load */
+    synchronized void settleLoad(Optional<SustainedLoad> found) {
+        Trials planned = plan.in(topology);
+        load = found.map(one -> new LoadLevel(one.probeRate(), one.clientRate()).applyTo(planned))
+                .or(() -> Optional.of(planned));
+    }
+
+    /** Counts an attempt to search for the load, and returns whether it is the first. */
+    synchronized boolean isFirstSearch() {
+        return searches++ == 0;
+    }
+}

@@ -1,0 +1,167 @@
+package dev.longhaul.chaos.experiment;
+
+import dev.longhaul.chaos.scenario.Block;
+import dev.longhaul.chaos.scenario.Block.Step;
+import dev.longhaul.chaos.scenario.Phase;
+import dev.longhaul.chaos.scenario.Plan;
+import dev.longhaul.chaos.scenario.Plan.CellPlan;
+import dev.longhaul.chaos.scenario.TrialTypes;
+import dev.longhaul.chaos.twin.Workers;
+import dev.longhaul.results.record.Cell;
+import dev.longhaul.results.record.TrialKind;
+import java.util.Collection;
+import java.util.Collections;
+import java.util.Deque;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.Callable;
+import java.util.concurrent.ConcurrentLinkedDeque;
+import java.util.concurrent.Semaphore;
+import java.util.function.Consumer;
+import java.util.function.LongSupplier;
+import java.util.function.ToIntFunction;
+
+/** Runs a plan's blocks in their order, on a fixed pool of workers. */
+final class PlanRunner {
+    /** The estimate counts as much as this share of the run, so that a slow start does not multiply the time left. */
+    private static final double PRIOR = 0.3;
+
+    private final Map<Cell, Backlog> backlogs = new LinkedHashMap<>();
+    private final boolean simulated;
+    private final ToIntFunction<Phase> workers;
+    private final LongSupplier clock;
+    private final long deadline;
+    private final long begun = System.nanoTime();
+    private volatile Pass pass;
+
+    /** The plan that is running: the whole plan, or a batch that {@link UntilConfident} has added. */
+    private record Pass(Plan plan, long begun, long duration, long work) {}
+
+    /** @param position the block's place in its phase */
+    private record Task(Block block, int position) {}
+
+    /**
+     * Creates a runner.
+     *
+     * @param clock nanoseconds since the run's origin
+     * @param deadline when the time of a chaos run or of {@link UntilConfident} ends, by that clock
+     */
+    PlanRunner(Plan plan, boolean simulated, ToIntFunction<Phase> workers, LongSupplier clock, long deadline) {
+        plan.worlds().forEach(
+                world -> world.cells().forEach(cell -> backlogs.put(cell.cell(), new Backlog(cell, world.world()))));
+        this.simulated = simulated;
+        this.workers = workers;
+        this.clock = clock;
+        this.deadline = deadline;
+        this.pass = new Pass(plan, begun, 0, 0);
+    }
+
+    Collection<Backlog> backlogs() {
+        return backlogs.values();
+    }
+
+    private List<Phase> phases(Plan plan) {
+        return simulated ? Phase.simulated(plan) : Phase.real(plan);
+    }
+
+    /** Returns the nanoseconds until the deadline. */
+    long timeLeft() {
+        return deadline == Long.MAX_VALUE ? deadline : deadline - clock.getAsLong();
+    }
+
+    /** Returns the expected nanoseconds of a plan on real clusters. */
+    long duration(Plan plan) {
+        return Phase.real(plan).stream().mapToLong(phase -> phase.duration(workers.applyAsInt(phase))).sum();
+    }
+
+    /**
+     * Runs a plan whose configurations are among those of the constructor's plan.
+     *
+     * @param worker opens a cluster for a slot, runs trials on it and closes it
+     * @throws InterruptedException after it has interrupted the workers
+     */
+    void run(Plan plan, TrialLog log, Consumer<Slot> worker) throws InterruptedException {
+        List<Phase> phases = phases(plan);
+        List<Block> blocks = phases.stream().flatMap(phase -> phase.blocks().stream()).toList();
+        blocks.forEach(block -> backlog(block.plan()).add(block));
+        log.planned(blocks.size());
+        pass = new Pass(plan, System.nanoTime(), simulated ? 0 : duration(plan), work());
+        for (Phase phase : phases) {
+            int count = simulated ? 1 : workers.applyAsInt(phase);
+            Semaphore host = new Semaphore(count, true);
+            Deque<Task> queue = new ConcurrentLinkedDeque<>();
+            phase.blocks().forEach(block -> queue.add(new Task(block, queue.size())));
+            int waves = (phase.blocks().size() + count - 1) / count;
+            Callable<Boolean> loop = () -> {
+                for (Task task = queue.poll(); task != null && log.isWritable()
+                        && !Thread.currentThread().isInterrupted(); task = queue.poll()) {
+                    if (!run(task.block(), waves - task.position() / count, host, count, log, worker)) {
+                        queue.addLast(task);
+                    }
+                }
+                return true;
+            };
+            new Workers("longhaul-cluster", count, Throwable::toString).run(Collections.nCopies(count, loop),
+                    done -> {});
+        }
+    }
+
+    /**
+     * Runs a block, on further clusters if one becomes unfit. Returns whether the block is done: a simulation postpones
+     * the rest, as its releases did.
+     *
+     * @param waves how many blocks this worker has left, which share the rest of a chaos run equally
+     */
+    private boolean run(Block block, int waves, Semaphore host, int count, TrialLog log, Consumer<Slot> worker) {
+        Backlog backlog = backlog(block.plan());
+        long until = Long.MAX_VALUE;
+        if (block.plan().rounds().endless()) {
+            long now = clock.getAsLong();
+            until = now + (deadline - now - block.opening() * (waves - 1)) / waves;
+            if (simulated || now < deadline) {
+                backlog.addFirst(block, new Step(TrialTypes.of(TrialKind.SCHEDULE), 0, "", 0, false));
+            }
+        }
+        while (backlog.peek(block).isPresent() && log.isWritable() && !Thread.currentThread().isInterrupted()) {
+            try (Slot slot = new Slot(block, backlog, clock, until, host, count)) {
+                worker.accept(slot);
+            } catch (RuntimeException | Error crash) {
+                log.crashed(backlog, crash);
+            }
+            if (simulated && until == Long.MAX_VALUE && backlog.peek(block).isPresent()) {
+                return false;
+            }
+        }
+        log.blockEnded(block);
+        return true;
+    }
+
+    Backlog backlog(CellPlan cell) {
+        return backlogs.get(cell.cell());
+    }
+
+    /** Returns the expected nanoseconds of the pending trials. One that runs alone delays about two other clusters. */
+    private long work() {
+        return backlogs().stream().flatMap(backlog -> backlog.pending().stream())
+                .mapToLong(step -> step.estimate() * (step.runsAlone() ? 3 : 1)).sum();
+    }
+
+    /** Returns the progress. The time left is the unfinished share of the plan's estimate, at the pace so far. */
+    Progress progress() {
+        Pass current = pass;
+        long now = System.nanoTime();
+        int finished = backlogs().stream().mapToInt(Backlog::finished).sum();
+        if (current.plan().endless()) {
+            return new Progress("trials", finished, 0, now - begun,
+                    simulated ? Progress.UNKNOWN : Math.max(0, timeLeft()));
+        }
+        int total = finished + backlogs().stream().mapToInt(Backlog::unfinished).sum();
+        if (simulated) {
+            return Progress.byPace("trials", finished, total, now - begun);
+        }
+        double left = Math.min(1, (double) work() / Math.max(1, current.work()));
+        double pace = (now - current.begun() + PRIOR * current.duration()) / (1 - left + PRIOR);
+        return new Progress("trials", finished, total, now - begun, left == 0 ? Progress.UNKNOWN : (long) (left * pace));
+    }
+}

@@ -1,0 +1,147 @@
+package dev.longhaul.chaos.experiment;
+
+import dev.longhaul.chaos.cluster.Cluster;
+import dev.longhaul.chaos.cluster.ClusterView;
+import dev.longhaul.chaos.cluster.Service;
+import dev.longhaul.chaos.scenario.Block;
+import dev.longhaul.chaos.scenario.Block.Step;
+import dev.longhaul.chaos.scenario.LeaderPlacement;
+import dev.longhaul.chaos.scenario.TrialType;
+import dev.longhaul.chaos.scenario.TrialType.Stage;
+import dev.longhaul.chaos.scenario.Trials;
+import dev.longhaul.regions.NodeRole;
+import dev.longhaul.results.record.TrialKind;
+import java.util.EnumSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.OptionalInt;
+import java.util.Set;
+
+/**
+ * Takes a block's next trial, and puts the leader where that trial needs it. The position of the leader may change the
+ * order of the trials, but never which ones run.
+ */
+final class TrialChooser {
+    /** A region cannot lead if this many moves in a row fail. One move of a product has several elections. */
+    private static final int MAX_PRODUCT_MOVES = 2;
+    private static final int MAX_BUILT_IN_MOVES = 6;
+
+    private final Cluster cluster;
+    private final Block block;
+    private final Backlog backlog;
+    private final TrialLog log;
+    private final Set<TrialKind> aimed = EnumSet.noneOf(TrialKind.class);
+    private boolean afterElection = true;
+    private boolean damaged;
+
+    TrialChooser(Cluster cluster, Slot slot, TrialLog log) {
+        this.cluster = cluster;
+        this.block = slot.block;
+        this.backlog = slot.backlog;
+        this.log = log;
+    }
+
+    /** Returns whether a move of the leader has left the cluster unfit for further trials. */
+    boolean damagedCluster() {
+        return damaged;
+    }
+
+    /** Returns a trial that can start now, or nothing if it had to be postponed or skipped. */
+    Optional<Step> next(Step first, Trials trials) {
+        Optional<Step> next;
+        if (!region(first).isEmpty()) {
+            next = inRegion(first, trials);
+        } else if (first.is(Stage.FAILOVER) && trials.traits().faultsServices() && aimed.add(first.type().kind())) {
+            next = onLeader(first, trials);
+        } else {
+            next = earlyLatency(first).or(() -> backlog.take(block, first::equals))
+                    .flatMap(step -> withLeader(step, trials));
+        }
+        next.ifPresent(step -> afterElection = step.isFault() || step.is(Stage.START));
+        return next;
+    }
+
+    /** Returns where a trial needs the leader. A system that places its supporting processes also places its leader. */
+    String region(Step step) {
+        return cluster.placement().isPresent() ? "" : step.region();
+    }
+
+    /** After its first faults, a simulation measures each new leader's write latency at once. Seeds depend on that. */
+    private Optional<Step> earlyLatency(Step first) {
+        boolean waits = first.is(Stage.START) || first.isFault() && !backlog.hasRunFirstFaults();
+        if (waits || !afterElection || !cluster.backend().description().simulated()) {
+            return Optional.empty();
+        }
+        OptionalInt leader = servingLeader();
+        return leader.isEmpty()
+                ? Optional.empty()
+                : backlog.take(block, step -> step.is(Stage.WRITE_LATENCY)
+                        && (step.index() == leader.getAsInt() || step.index() == TrialType.ON_LEADER));
+    }
+
+    /** Gives a write latency trial the current leader, if any leader will do. */
+    private Optional<Step> withLeader(Step step, Trials trials) {
+        if (!step.is(Stage.WRITE_LATENCY) || step.index() != TrialType.ON_LEADER) {
+            return Optional.of(step);
+        }
+        OptionalInt leader = awaitLeader(trials);
+        // Without a leader, the trial itself records that the cluster does not serve.
+        return Optional.of(step.withIndex(leader.orElse(cluster.view().leader())));
+    }
+
+    /** A short run of a Compose project would otherwise fail only its first services, which may never lead. */
+    private Optional<Step> onLeader(Step first, Trials trials) {
+        TrialKind kind = first.type().kind();
+        int targets = trials.targets(kind);
+        Optional<Integer> index = cluster.view().leaders().stream().findFirst().map(node -> trials.indexOf(kind, node));
+        boolean partial = block.plan().share().whole().get(kind) < targets;
+        return index.flatMap(leader -> backlog.take(block,
+                step -> step.type().kind() == kind && step.index() % targets == leader))
+                .or(() -> backlog.take(block, first::equals)
+                        .map(step -> index.filter(any -> partial).map(step::withIndex).orElse(step)));
+    }
+
+    /** Prefers a failover in the leader's current region, which saves a move. */
+    private Optional<Step> inRegion(Step first, Trials trials) {
+        OptionalInt leader = awaitLeader(trials);
+        if (leader.isEmpty()) {
+            return backlog.take(block, first::equals);
+        }
+        String current = cluster.world().nodes().get(leader.getAsInt());
+        return backlog.take(block, step -> step.region().equals(current) && step.repeat() == first.repeat())
+                .or(() -> move(first, trials) ? backlog.take(block, first::equals) : Optional.empty());
+    }
+
+    /** Returns whether the trial can start. If the cluster keeps no leader at all, the trial records that. */
+    private boolean move(Step step, Trials trials) {
+        List<Integer> voters = cluster.world().nodesWith(NodeRole.VOTER).stream()
+                .filter(node -> cluster.world().nodes().get(node).equals(step.region())).toList();
+        LeaderPlacement.Result result = LeaderPlacement.betweenTrials(cluster, trials, voters, Long.MAX_VALUE);
+        damaged = result == LeaderPlacement.Result.DAMAGED;
+        if (result == LeaderPlacement.Result.NOT_MOVED && awaitLeader(trials).isEmpty()) {
+            return true;
+        }
+        int failures = backlog.moved(step.region(), result == LeaderPlacement.Result.MOVED);
+        if (failures >= (block.plan().cell().yardstick() ? MAX_BUILT_IN_MOVES : MAX_PRODUCT_MOVES)) {
+            log.skip(backlog, other -> other.region().equals(step.region()),
+                    Skip.because("no node in " + step.region() + " could be made leader"));
+        } else if (failures > 0) {
+            backlog.take(block, step::equals).ifPresent(later -> backlog.addAfter(block, Step::isFault, later));
+        }
+        return failures == 0;
+    }
+
+    private OptionalInt awaitLeader(Trials trials) {
+        if (servingLeader().isEmpty()) {
+            cluster.await(cluster.now() + trials.leaderWait(), view -> servingLeader().isPresent());
+        }
+        return servingLeader();
+    }
+
+    private OptionalInt servingLeader() {
+        ClusterView view = cluster.view();
+        return Service.of(cluster).isThere(view, Optional.empty(), cluster.now())
+                ? OptionalInt.of(view.leader())
+                : OptionalInt.empty();
+    }
+}

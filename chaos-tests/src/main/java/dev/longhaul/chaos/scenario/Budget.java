@@ -1,0 +1,59 @@
+package dev.longhaul.chaos.scenario;
+
+import dev.longhaul.chaos.scenario.Plan.CellPlan;
+import dev.longhaul.chaos.scenario.Plan.WorldPlan;
+import dev.longhaul.results.record.TrialKind;
+import java.util.EnumMap;
+import java.util.Map;
+import org.apiguardian.api.API;
+
+/** Shrinks a plan to a time budget, by giving every configuration the same limit on the repetitions of each trial. */
+@API(status = API.Status.INTERNAL)
+public final class Budget {
+    private Budget() {
+    }
+
+    /**
+     * Returns the largest plan that is expected to fit, or else the smallest one.
+     *
+     * @param shards how many hosts have this many nanoseconds each
+     */
+    public static Plan fit(Plan plan, long nanos, int shards) {
+        if (plan.length() / shards <= nanos) {
+            return plan;
+        }
+        int fits = 1;
+        int tooMany = plan.cells().stream().flatMap(cell -> cell.trials().values().stream()).reduce(1, Math::max);
+        while (tooMany - fits > 1) {
+            int middle = (fits + tooMany) / 2;
+            if (limited(plan, middle).length() / shards <= nanos) {
+                fits = middle;
+            } else {
+                tooMany = middle;
+            }
+        }
+        int regions = plan.worlds().stream()
+                .flatMap(world -> world.cells().stream().map(cell -> cell.in(world.world()).leaderRegions().size()))
+                .reduce(1, Math::max);
+        Plan balanced = limited(plan, fits < regions ? fits : fits - fits % regions);
+        return Sharding.trials(balanced) < shards ? limited(plan, shards) : balanced;
+    }
+
+    private static Plan limited(Plan plan, int repetitions) {
+        return new Plan(plan.worlds().stream().map(world -> new WorldPlan(world.world(),
+                world.cells().stream().map(cell -> limited(cell, repetitions)).toList())).toList());
+    }
+
+    private static CellPlan limited(CellPlan cell, int repetitions) {
+        Map<TrialKind, Integer> counts = new EnumMap<>(TrialKind.class);
+        cell.trials().forEach((kind, count) -> counts.put(kind, (int) Math.min(count, (long) repetitions
+                * switch (TrialTypes.of(kind).stage()) {
+                    case FAILOVER, ASYMMETRIC, STEADY_STATE -> 1;
+                    case SCHEDULE -> cell.rounds().choices().size();
+                    case RECOVERY -> RecoveryTrial.lengths(cell.settings()).size();
+                    case OPERATION -> kind == TrialKind.WITHDRAWAL ? WithdrawalTrial.VARIANTS : count;
+                    case START, WRITE_LATENCY, TOLERANCE -> count;
+                })));
+        return cell.with(counts, cell.share().first());
+    }
+}

@@ -1,0 +1,140 @@
+package dev.longhaul.chaos.experiment;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import dev.longhaul.chaos.cluster.Backend;
+import dev.longhaul.chaos.engine.EngineSize;
+import dev.longhaul.chaos.engine.ImageNames;
+import dev.longhaul.chaos.scenario.Block.Step;
+import dev.longhaul.chaos.scenario.Phase;
+import dev.longhaul.chaos.scenario.Plan;
+import dev.longhaul.chaos.scenario.RunConfig;
+import dev.longhaul.chaos.scenario.RunProperties;
+import dev.longhaul.chaos.scenario.Sharding;
+import dev.longhaul.results.record.HarnessFailure;
+import dev.longhaul.results.record.RunWriter;
+import java.io.OutputStream;
+import java.io.PrintStream;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.BiConsumer;
+import java.util.function.Consumer;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** The pool of workers, with trials that take no time. */
+class PlanRunnerTest {
+    private final RunConfig config = new RunProperties(Map.of("timeouts", "150-300,800-1200")).run(1);
+    private final Plan plan = Plan.of(config);
+    private final PlanRunner runner = new PlanRunner(plan, false, phase -> 3, () -> 0, Long.MAX_VALUE);
+
+    @TempDir
+    private Path runs;
+
+    private TrialLog run(Consumer<Slot> worker) throws Exception {
+        try (Backend backend = Backend.open("simulated", ImageNames.DEFAULTS);
+                RunWriter writer = new RunWriter(runs.resolve("run"),
+                        new Header(config, plan, backend, List.of(), "run", Instant.EPOCH).running())) {
+            TrialLog log = new TrialLog(writer, new Console(new PrintStream(OutputStream.nullOutputStream())),
+                    config.suites(), runner::progress);
+            runner.run(plan, log, worker);
+            return log;
+        }
+    }
+
+    private static void drain(Slot slot, BiConsumer<Slot, Step> trial) {
+        for (Optional<Step> step = next(slot); step.isPresent(); step = next(slot)) {
+            slot.await(step.get().runsAlone(), () -> {});
+            trial.accept(slot, step.get());
+            slot.backlog.finish(step.get(), true);
+        }
+    }
+
+    private static Optional<Step> next(Slot slot) {
+        return slot.backlog.take(slot.block, any -> true);
+    }
+
+    private int finished() {
+        return runner.progress().done();
+    }
+
+    @Test
+    void threeClustersRunAtOnceAndWriteLatencyRunsAlone() throws Exception {
+        AtomicInteger opened = new AtomicInteger();
+        AtomicInteger working = new AtomicInteger();
+        List<Integer> besideLatency = new CopyOnWriteArrayList<>();
+
+        TrialLog log = run(slot -> {
+            opened.incrementAndGet();
+            await().until(() -> opened.get() >= 3);
+            drain(slot, (own, step) -> {
+                working.incrementAndGet();
+                await().pollDelay(Duration.ofMillis(2)).until(() -> true);
+                if (step.runsAlone()) {
+                    besideLatency.add(working.get() - 1 + (own.sharesHost() ? 1 : 0));
+                }
+                working.decrementAndGet();
+            });
+        });
+
+        assertThat(log.failures()).isEmpty();
+        assertThat(besideLatency).hasSize(10).containsOnly(0);
+        assertThat(finished()).isEqualTo(Sharding.trials(plan));
+    }
+
+    @Test
+    void aBlockContinuesOnANewCluster() throws Exception {
+        AtomicInteger clusters = new AtomicInteger();
+
+        run(slot -> {
+            clusters.incrementAndGet();
+            next(slot).ifPresent(step -> slot.backlog.finish(step, true));
+        });
+
+        assertThat(clusters).hasValue(Sharding.trials(plan));
+        assertThat(finished()).isEqualTo(Sharding.trials(plan));
+    }
+
+    @Test
+    void aCrashEndsOnlyItsOwnConfiguration() throws Exception {
+        TrialLog log = run(slot -> drain(slot, (own, step) -> {
+            if (step.runsAlone() && own.block.plan().cell().label().equals("three-az 800-1200")) {
+                throw new ArithmeticException("a bug");
+            }
+        }));
+
+        assertThat(log.failures()).extracting(HarnessFailure::where).containsExactly("three-az 800-1200");
+        assertThat(runner.backlogs()).filteredOn(one -> one.finished() < TrialWords.total(one.plan().trials()))
+                .hasSize(1);
+    }
+
+    @Test
+    void theTimeLeftStartsAtTheEstimateAndEndsWithTheLastTrial() throws Exception {
+        List<Long> left = new CopyOnWriteArrayList<>();
+
+        run(slot -> {
+            left.add(runner.progress().left());
+            drain(slot, (own, step) -> {});
+        });
+
+        assertThat(left.stream().mapToLong(Long::longValue).max().orElseThrow())
+                .isBetween(runner.duration(plan) / 2, 2 * runner.duration(plan));
+        assertThat(runner.progress().left()).isEqualTo(Progress.UNKNOWN);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"2, 8000, 3", "2, 1960, 2", "8, 1000, 1", "1, 0, 1"})
+    void aRemoteEngineSizesThePool(int cores, long mebibytes, int clusters) {
+        assertThat(HostMonitor.workers(Phase.real(plan).get(0), Optional.of(new EngineSize(cores, mebibytes << 20))))
+                .isEqualTo(clusters);
+    }
+}
