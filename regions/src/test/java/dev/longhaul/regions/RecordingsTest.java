@@ -81,6 +81,20 @@ class RecordingsTest {
                 .allMatch(one -> one.measured() && one.bins().isEmpty() && one.period() == 1_000_000 * MILLI));
     }
 
+    /** Release 4da79282 recorded these files on loopback. A relay held a-c for 1.5 s, and b was stopped for 0.8 s. */
+    @Test
+    void releasedRecordingsKeepTheirFigures() {
+        World world = World.load("src/test/resources/recordings/sites.yaml");
+        assertEquals(List.of("LINK_SILENCE ac 0-1523", "PAUSE a 90-112", "SILENCE b 0-121", "PAUSE b 798-815",
+                "DISK_STALL c 58-184", "DISK_STALL a 89-215", "DISK_STALL b 89-215"), events(world));
+        assertEquals(List.of("SILENCE abc 18", "SILENCE a 18", "SILENCE b 18", "SILENCE c 18", "LINK_SILENCE ab 18",
+                "LINK_SILENCE ac 18", "LINK_SILENCE bc 18", "PAUSE a 19", "DISK_STALL a 19", "PAUSE b 19",
+                "DISK_STALL b 19", "PAUSE c 19", "DISK_STALL c 19"), places(world));
+        assertEquals(534_500, world.oneWay().get(new RegionPair("a", "b")));
+        assertEquals(1_395_000, world.oneWay().get(new RegionPair("a", "c")));
+        assertEquals(360_750, world.oneWay().get(new RegionPair("b", "c")));
+    }
+
     @Test
     void eachSilenceCountsOnceAtItsWidestPlace() throws IOException {
         silence(10_000, 1000, "ab", "ac");

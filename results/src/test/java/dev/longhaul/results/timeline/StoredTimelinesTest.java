@@ -11,6 +11,7 @@ import dev.longhaul.results.record.Role;
 import dev.longhaul.results.record.Run;
 import dev.longhaul.results.record.RunEvent;
 import dev.longhaul.results.record.RunReader;
+import dev.longhaul.results.record.TrialKind;
 import dev.longhaul.results.record.TrialRecord;
 import dev.longhaul.results.report.Report;
 import java.io.IOException;
@@ -47,7 +48,10 @@ class StoredTimelinesTest {
                 .mapToLong(one -> one.background().hits() + one.outages().stream().mapToLong(Outage::failed).sum())
                 .sum();
 
-        assertEquals(run.probes().stream()
+        // A tolerance search measures its own outages.
+        List<String> searches = run.trials().stream().filter(trial -> trial.kind() == TrialKind.TOLERANCE)
+                .map(TrialRecord::trial).toList();
+        assertEquals(run.probes().stream().filter(probe -> !searches.contains(probe.trial()))
                 .filter(probe -> probe.measuresService() && probe.result() == Probe.Result.FAILED).count(), accounted);
     }
 
