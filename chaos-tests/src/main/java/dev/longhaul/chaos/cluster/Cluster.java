@@ -134,12 +134,6 @@ public interface Cluster extends AutoCloseable {
     default void suspendSpares(long nanos) {
     }
 
-    /** Returns whether a restart of this node would now wait for a pre-started process to warm up. */
-    @API(status = API.Status.INTERNAL)
-    default boolean lacksSpare(int node) {
-        return false;
-    }
-
     /** Asks whoever leads to hand its leadership to a node; whether anybody was asked. Await what comes of it. */
     default boolean handOver(int node) {
         return false;

@@ -88,11 +88,12 @@ final class Backlog {
         steps.add(step);
     }
 
-    /** Removes the matching trials of all blocks for good, and returns their number by kind. */
+    /** Removes the matching trials of all blocks for good, and returns the number of planned ones by kind. */
     synchronized Map<TrialKind, Integer> remove(Predicate<Step> unwanted) {
         Map<TrialKind, Integer> counts = new EnumMap<>(TrialKind.class);
-        pending.values().forEach(steps -> steps.removeIf(
-                step -> unwanted.test(step) && counts.merge(step.type().kind(), 1, Integer::sum) > 0));
+        pending().stream().filter(step -> unwanted.test(step) && !step.repeat())
+                .forEach(step -> counts.merge(step.type().kind(), 1, Integer::sum));
+        pending.values().forEach(steps -> steps.removeIf(unwanted));
         skipped = skipped.or(unwanted);
         return counts;
     }

@@ -273,14 +273,14 @@ final class TrialRunner {
                     || result.cause().starved() && !step.is(Stage.START);
         }
         // An existing cluster gets no fault just for precision, and a small sample needs only one precise trial.
-        return step.isFault() && cluster.faultsAreCheap() && (missedRegion(step, result)
+        return step.isFault() && !result.effects().isEmpty() && cluster.faultsAreCheap() && (missedRegion(step, result)
                 || !precise && (isLargeSample(step) || !backlog.hasTimedFault(kind::equals)
                         && backlog.pending().stream().noneMatch(other -> other.type().kind() == kind)));
     }
 
     /** Whether an election has moved the leader to another region just before the fault. */
     private boolean missedRegion(Step step, TrialResult result) {
-        return !chooser.region(step).isEmpty() && !result.effects().isEmpty() && result.leader() != RunEvent.NO_LEADER
+        return !chooser.region(step).isEmpty() && result.leader() != RunEvent.NO_LEADER
                 && !cluster.world().nodes().get(result.leader()).equals(step.region());
     }
 

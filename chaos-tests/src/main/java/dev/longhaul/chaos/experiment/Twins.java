@@ -25,6 +25,7 @@ import dev.longhaul.results.report.page.Words;
 import dev.longhaul.results.tolerance.Tolerance;
 import java.io.IOException;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -33,8 +34,8 @@ import java.util.concurrent.atomic.AtomicInteger;
 
 /** The simulated twin of each cell of a run: after its real trials, never beside them, on all cores. */
 final class Twins {
-    /** Failovers of each kind. */
-    private static final int FAILOVERS = 1000;
+    /** Failovers of each kind. A p99 needs 299 for its upper bound, and this number divides among 2, 3 or 5 regions. */
+    static final int FAILOVERS = 330;
     /** Elections that end the quiet operation early. */
     private static final int ELECTIONS = 400;
 
@@ -74,7 +75,9 @@ final class Twins {
                 RunReader.trials(writer.directory()), RunReader.events(writer.directory()));
         long begun = System.nanoTime();
         List<Callable<Result>> tasks = new ArrayList<>();
-        for (WorldPlan world : plan.worlds()) {
+        // Failovers take the longest to simulate where the nodes are far apart, so those start first.
+        for (WorldPlan world : plan.worlds().stream().sorted(Comparator.comparingLong(WorldPlan::longestRtt).reversed())
+                .toList()) {
             Measured place = places.get(world.world().name());
             world.cells().stream().filter(cell -> cell.system().isSimulated() && cell.share().primary())
                     .map(cell -> cell.with(cell.share().whole()))
@@ -100,7 +103,7 @@ final class Twins {
     private Result measure(World world, Measured place, CellPlan cell) {
         long begun = System.nanoTime();
         // The failover time depends on the leader's region, so the simulation needs the same mix as the real trials.
-        List<Integer> rotation = cell.in(world).leaderRegions().stream().flatMap(region -> world
+        List<Integer> rotation = cell.leaderRegions(world).stream().flatMap(region -> world
                 .nodesWith(NodeRole.VOTER).stream().filter(node -> world.nodes().get(node).equals(region)).limit(1))
                 .toList();
         SimulatedCell result = cell.system().own()

@@ -31,7 +31,7 @@ final class Blocks {
         this.plan = plan;
         this.topology = topology;
         this.trials = plan.in(topology);
-        this.regions = trials.leaderRegions();
+        this.regions = plan.leaderRegions(topology);
         this.schedules = plan.rounds().round(0).stream().map(trials::estimate).toList();
     }
 

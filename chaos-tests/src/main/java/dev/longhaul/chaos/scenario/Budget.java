@@ -33,7 +33,7 @@ public final class Budget {
             }
         }
         int regions = plan.worlds().stream()
-                .flatMap(world -> world.cells().stream().map(cell -> cell.in(world.world()).leaderRegions().size()))
+                .flatMap(world -> world.cells().stream().map(cell -> cell.leaderRegions(world.world()).size()))
                 .reduce(1, Math::max);
         Plan balanced = limited(plan, fits < regions ? fits : fits - fits % regions);
         return Sharding.trials(balanced) < shards ? limited(plan, shards) : balanced;

@@ -50,7 +50,7 @@ public final class LeaderPlacement {
         }
         // If its RTT to a quorum is near the election timeout, a new leader may fail its first quorum check.
         if (trials.isBuiltIn() && 2 * trials.longestRtt() > trials.timeouts().least()) {
-            cluster.await(cluster.now() + trials.settle(), view -> !placement.leads());
+            cluster.advanceTo(cluster.now() + trials.settle());
         }
         return placement.leads() ? Result.MOVED : Result.NOT_MOVED;
     }

@@ -3,6 +3,7 @@ package dev.longhaul.chaos.scenario;
 import dev.longhaul.chaos.scenario.Plan.CellPlan;
 import dev.longhaul.chaos.scenario.Plan.WorldPlan;
 import dev.longhaul.regions.World;
+import dev.longhaul.results.record.FaultNature;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
@@ -27,6 +28,8 @@ public record Phase(List<Block> blocks) {
     private static final int MAX_CLUSTERS = 16;
     /** A product's shorter election timeouts could expire while another cluster starts. */
     private static final long MIN_SHARED_TIMEOUT = 500_000_000;
+    /** Each restart of a built-in node needs a JVM that warms up for this long, and only one does so at a time. */
+    private static final long WARM_UP = 4 * Trials.SECOND;
 
     /** Returns the phases of a plan for real clusters. */
     public static List<Phase> real(Plan plan) {
@@ -98,6 +101,11 @@ public record Phase(List<Block> blocks) {
         blocks.forEach(block -> ends.add(ends.remove() + block.opening() + block.estimate(false)));
         long searches = blocks.stream().filter(block -> block.round() == 0 && block.estimate(true) > 0)
                 .mapToLong(block -> LoadSearch.estimate(block.plan().in(block.topology()))).sum();
-        return Collections.max(ends) + searches + blocks.stream().mapToLong(block -> block.estimate(true)).sum();
+        long restarts = blocks.stream().filter(block -> block.plan().cell().yardstick())
+                .flatMap(block -> block.steps().stream())
+                .filter(step -> step.estimate() > 0 && step.type().kind().nature().leader() == FaultNature.Leader.ENDS)
+                .count();
+        return Collections.max(ends) + searches + restarts * WARM_UP * (workers - 1) / workers
+                + blocks.stream().mapToLong(block -> block.estimate(true)).sum();
     }
 }

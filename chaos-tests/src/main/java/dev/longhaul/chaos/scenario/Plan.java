@@ -1,12 +1,14 @@
 package dev.longhaul.chaos.scenario;
 
 import dev.longhaul.chaos.cluster.Backend;
+import dev.longhaul.chaos.cluster.Protections;
 import dev.longhaul.chaos.random.Streams;
 import dev.longhaul.chaos.scenario.TrialType.Configuration;
 import dev.longhaul.chaos.scenario.TrialType.Need;
 import dev.longhaul.chaos.scenario.TrialType.Stage;
 import dev.longhaul.chaos.schedule.ScheduleChoice;
 import dev.longhaul.chaos.workload.Workload;
+import dev.longhaul.regions.NodeRole;
 import dev.longhaul.regions.World;
 import dev.longhaul.results.record.Cell;
 import dev.longhaul.results.record.DisturbanceKind;
@@ -38,8 +40,17 @@ public record Plan(List<WorldPlan> worlds) {
     public static final List<TrialKind> LOSSES = TrialTypes.in(Stage.FAILOVER).stream()
             .filter(type -> !type.suites().isEmpty()).map(TrialType::kind).toList();
 
+    /** Jitter and the links' overhead make a real round trip up to this many times as long as planned. */
+    private static final double LINK_MARGIN = 1.02;
+
     /** One world with its cells. */
-    public record WorldPlan(World world, List<CellPlan> cells) {}
+    public record WorldPlan(World world, List<CellPlan> cells) {
+        /** Returns the longest RTT between two nodes, in nanoseconds. */
+        @API(status = API.Status.INTERNAL)
+        public long longestRtt() {
+            return Plan.longestRtt(world);
+        }
+    }
 
     /**
      * One cell with the number of trials of each kind; kinds with none are left out.
@@ -87,6 +98,20 @@ public record Plan(List<WorldPlan> worlds) {
         @API(status = API.Status.INTERNAL)
         public List<DisturbanceKind> disturbances() {
             return count(TrialKind.TOLERANCE) == 0 ? List.of() : DisturbanceChoices.chosen(settings);
+        }
+
+        /** Returns the regions that can lead, over which the failovers rotate; empty if they do not rotate. */
+        @API(status = API.Status.INTERNAL)
+        public List<String> leaderRegions(World world) {
+            return world.nodesWith(NodeRole.VOTER).stream()
+                    .filter(node -> in(world).rotatesLeader() && canLead(world, node)).map(world.nodes()::get)
+                    .distinct().toList();
+        }
+
+        /** CheckQuorum deposes a new built-in leader whose first replies come too late. A product may differ. */
+        private boolean canLead(World world, int node) {
+            return !cell.own() || cell.timeouts().adaptive() || !Protections.parse(cell.protection()).checkQuorum()
+                    || LINK_MARGIN * world.commitBound(node) < system.timer().quorumTimeout(cell.timeouts().min());
         }
 
         /** Returns the types of a stage that have planned trials. */
@@ -307,8 +332,11 @@ public record Plan(List<WorldPlan> worlds) {
     /** One real control shows the effect, and the widest topology shows it best. */
     private static boolean hasControl(RunConfig config, World world) {
         return config.values().isIn(Mode.SIMULATED) || config.worlds().stream()
-                .max(Comparator.comparingLong(one -> one.nodeLinks().stream().mapToLong(one::roundTrip).max().orElse(0)))
-                .orElseThrow().name().equals(world.name());
+                .max(Comparator.comparingLong(Plan::longestRtt)).orElseThrow().name().equals(world.name());
+    }
+
+    private static long longestRtt(World world) {
+        return world.nodeLinks().stream().mapToLong(world::roundTrip).max().orElse(0);
     }
 
     /** Repeats the split-brain suite's failovers without the built-in node's protections, to show what they prevent. */

@@ -6,7 +6,6 @@ import dev.longhaul.chaos.schedule.Schedule;
 import dev.longhaul.chaos.workload.Workload;
 import dev.longhaul.raft.ElectionTimer;
 import dev.longhaul.regions.LinkId;
-import dev.longhaul.regions.NodeRole;
 import dev.longhaul.regions.World;
 import dev.longhaul.results.decision.Goals;
 import dev.longhaul.results.decision.Withdrawn.Meanwhile;
@@ -15,7 +14,6 @@ import dev.longhaul.results.record.FillRecord;
 import dev.longhaul.results.record.Timeouts;
 import dev.longhaul.results.record.TrialKind;
 import dev.longhaul.results.timeline.Downtime;
-import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -299,14 +297,6 @@ public record Trials(Timeouts timeouts, World world, Clients clients, Workload w
         return !nodesAreNear() && !traits.leaderless() && !traits.isCutByRegion() && !settings.isIn(Mode.SIMULATED)
                 && Stream.of(Settings.INSTALLATION, Settings.NODE_PREFERRED_LEADERS, Settings.NODE_TIMEOUTS)
                         .noneMatch(settings::has);
-    }
-
-    /** Returns the regions over which the failovers rotate the leader; empty if they do not. */
-    @API(status = API.Status.INTERNAL)
-    public List<String> leaderRegions() {
-        return rotatesLeader()
-                ? world.nodesWith(NodeRole.VOTER).stream().map(world.nodes()::get).distinct().toList()
-                : List.of();
     }
 
     /** Returns the mean nanoseconds to move the leader before a trial. Most trials find it in place. */

@@ -79,7 +79,7 @@ class LeaderRegionsTest {
                 "protection", "all", "suites", "TimeToLeader", "faults", "kill,cut-off", "seed", seed)).run(runs);
 
         assertThat(run.header().cells().get(0).leftOut()).isEmpty();
-        assertThat(byLeader(run, TrialKind.KILL)).hasSize(3).allMatch(count -> count >= 2);
-        assertThat(byLeader(run, TrialKind.CUT_OFF)).hasSize(3).allMatch(count -> count >= 2);
+        assertThat(byLeader(run, TrialKind.KILL)).containsExactly(3L, 3L);
+        assertThat(byLeader(run, TrialKind.CUT_OFF)).containsExactly(3L, 3L);
     }
 }

@@ -89,7 +89,7 @@ class TwinsTest {
 
         var regions = RunReader.read(directory).twins().get(0).lostRegions();
         assertEquals(3, regions.size());
-        regions.forEach(region -> assertEquals(1000 / 3.0, region.losses(), 5, regions.toString()));
+        regions.forEach(region -> assertEquals(Twins.FAILOVERS / 3.0, region.losses(), 5, regions.toString()));
     }
 
     @Test

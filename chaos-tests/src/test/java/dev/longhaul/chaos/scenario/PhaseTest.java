@@ -56,8 +56,11 @@ class PhaseTest {
                 .allMatch(cell -> cell.count(KILL) == 6 && cell.count(CUT_OFF) == 6);
         assertThat(plan.cells()).filteredOn(cell -> cell.cell().protection().equals("none"))
                 .map(cell -> cell.cell().world()).containsExactly("us-eu-ap");
-        assertThat(byRegion(plan, named("us-eu-ap 150-300"), KILL))
+        assertThat(byRegion(plan, named("us-eu-ap 800-1200"), KILL))
                 .isEqualTo(Map.of("us-east-1", 2L, "eu-west-1", 2L, "ap-northeast-1", 2L));
+        assertThat(byRegion(plan, named("us-eu-ap 150-300"), KILL)).as("Tokyo is 150 ms from a quorum")
+                .isEqualTo(Map.of("us-east-1", 3L, "eu-west-1", 3L));
+        assertThat(byRegion(plan, named("us-eu-ap 50-100"), KILL)).isEqualTo(Map.of("", 6L));
         assertThat(byRegion(plan, named("three-az 150-300"), KILL)).isEqualTo(Map.of("", 6L));
     }
 

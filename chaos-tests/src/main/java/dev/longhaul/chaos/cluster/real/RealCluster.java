@@ -305,11 +305,6 @@ public final class RealCluster extends RealTimeCluster {
     }
 
     @Override
-    public boolean lacksSpare(int node) {
-        return pool.lacksSpare(node);
-    }
-
-    @Override
     public void deferSteady() {
         healer.deferSteady();
     }
