@@ -6,6 +6,7 @@ import dev.longhaul.results.record.Probe;
 import dev.longhaul.results.record.Run;
 import dev.longhaul.results.record.RunEvent;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -17,11 +18,10 @@ public final class Lateness {
     @API(status = API.Status.INTERNAL)
     public static final Lateness NONE = new Lateness();
 
-    /** A request begun on time that was not answered for so long was kept waiting by the system, ns. */
+    /** A request that got no answer while Longhaul ran for this long was kept waiting by the system, ns. */
     private static final long PATIENCE = 1_000_000_000;
     /** Shorter stalls of the harness are ordinary, ns. */
     private static final long STALL = 100_000_000;
-    private static final String HARNESS = "harness";
 
     private record Client(String cluster, String region) {}
 
@@ -50,7 +50,7 @@ public final class Lateness {
                     .add(new Span(late.from(), late.to()));
         }
         for (RunEvent event : run.events()) {
-            if (event instanceof RunEvent.Stall stall && stall.where().equals(HARNESS) && stall.length() >= STALL) {
+            if (event instanceof RunEvent.Stall stall && stall.ofLonghaul() && stall.length() >= STALL) {
                 lateness.stalls.computeIfAbsent(stall.cluster(), c -> new ArrayList<>())
                         .add(new Span(stall.t(), stall.t() + stall.length()));
             }
@@ -65,9 +65,16 @@ public final class Lateness {
      * @param served when it was over, or when it was given up
      */
     public long of(String cluster, String client, long from, long served) {
-        long since = stretches(cluster, client)
-                .filter(late -> late.from() < served && late.to() > served - PATIENCE && late.to() > from)
-                .mapToLong(Span::from).min().orElse(served);
+        long since = served;
+        long running = 0;
+        for (Span late : stretches(cluster, client).filter(one -> one.from() < served && one.to() > from)
+                .sorted(Comparator.comparingLong(Span::to).reversed()).toList()) {
+            running += Math.max(0, since - late.to());
+            if (running >= PATIENCE) {
+                break;
+            }
+            since = Math.min(since, late.from());
+        }
         return served - Math.max(from, since);
     }
 

@@ -55,6 +55,12 @@ public sealed interface RunEvent extends RunLine {
         public boolean delaysTimers() {
             return !where.equals(CROWDING);
         }
+
+        /** Returns whether Longhaul's own process or its proxy stalled. */
+        @API(status = API.Status.INTERNAL)
+        public boolean ofLonghaul() {
+            return where.equals("harness") || where.equals("links");
+        }
     }
 
     /** The node's process ended, by a kill or by itself. */

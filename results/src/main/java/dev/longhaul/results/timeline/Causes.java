@@ -119,7 +119,9 @@ final class Causes {
         }
         Cause cause = trial.flatMap(one -> step(one, outage, onset)).or(() -> faultOrHeal(from, onset, interval))
                 .orElseGet(() -> new Cause(Type.UNKNOWN, name, from));
-        boolean byHost = disturbed.at(onset).isEmpty() && host.explains(outage, onset, cause.type(), starting);
+        long tolerated = trial.map(one -> one.cell().timeouts().toleratedPause()).orElse(Long.MAX_VALUE);
+        boolean byHost = disturbed.at(onset).isEmpty()
+                && host.explains(outage, onset, cause.type(), starting, tolerated);
         return byHost ? new Cause(Type.HOST, name, from) : cause;
     }
 

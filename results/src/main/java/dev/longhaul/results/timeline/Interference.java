@@ -6,7 +6,7 @@ import dev.longhaul.results.record.RunEvent.Stall;
 import java.util.List;
 import java.util.stream.Stream;
 
-/** When the host's load or Longhaul's read-back may have disturbed one cluster. */
+/** When the host's load, Longhaul's stalls or its read-back may have disturbed one cluster. */
 final class Interference {
     /** After an overload, a cluster may need this long for an election. */
     private static final long ELECTION = 3_000_000_000L;
@@ -21,6 +21,7 @@ final class Interference {
     private final Periods stalls;
     private final Periods busyCpus;
     private final Periods readingBack;
+    private final Periods ownStalls;
 
     Interference(List<Stall> stalled, List<Probe> probes) {
         List<Probe> reads = probes.stream().filter(one -> one.kind() == Probe.Kind.READ_BACK).toList();
@@ -30,9 +31,12 @@ final class Interference {
                 .map(read -> new Span(read.end(), read.end() + READ_BACK_ROUND)).toList();
         List<Stall> ofCpus = stalled.stream().filter(one -> !one.where().matches("write|fsync")).toList();
         overload = new Periods(spans(ofCpus.stream().filter(one -> one.where().equals(Stall.HOST))));
-        stalls = new Periods(Stream.concat(served.stream(),
+        ownStalls = new Periods(spans(stalled.stream().filter(Stall::ofLonghaul)));
+        List<Span> skipped = probes.stream().filter(one -> one.result() == Probe.Result.SKIPPED)
+                .map(one -> new Span(one.t(), one.end())).toList();
+        stalls = new Periods(Stream.concat(Stream.concat(served.stream(), skipped.stream()),
                 spans(ofCpus.stream().filter(one -> !one.where().equals(Stall.BACKLOG)))));
-        busyCpus = new Periods(spans(ofCpus.stream()));
+        busyCpus = new Periods(Stream.concat(skipped.stream(), spans(ofCpus.stream())));
         stallsAndBacklogs = new Periods(Stream.concat(served.stream(), busyCpus.spans()));
     }
 
@@ -46,8 +50,9 @@ final class Interference {
      * @param onset the latest time at which the outage may really have begun
      * @param otherwise its cause without the interference
      * @param starting whether it was under way when the probes started
+     * @param tolerated the longest pause that cannot cost the leader its role
      */
-    boolean explains(Span outage, long onset, Cause.Type otherwise, boolean starting) {
+    boolean explains(Span outage, long onset, Cause.Type otherwise, boolean starting, long tolerated) {
         long earliest = outage.from() - Wait.IN_FLIGHT;
         // A read-back cannot have caused an outage that began before it.
         if (!readingBack.touches(earliest, onset) && !busyCpus.touches(earliest, outage.to())) {
@@ -55,8 +60,11 @@ final class Interference {
         }
         boolean unexplained = otherwise == Cause.Type.UNKNOWN;
         long stalled = (unexplained ? stallsAndBacklogs : stalls).overlap(earliest, outage.to());
-        boolean election = (starting || unexplained) && outage.length() - stalled < ELECTION
-                && stalled > STALLED_SHARE * (outage.length() + Wait.IN_FLIGHT);
-        return election || 2 * stalled > outage.length();
+        // The proxy stalls with Longhaul, and the nodes then miss their heartbeats.
+        boolean silenced = ownStalls.spans()
+                .anyMatch(own -> own.length() > tolerated && own.from() <= onset && own.to() >= earliest);
+        boolean election = silenced
+                || (starting || unexplained) && stalled > STALLED_SHARE * (outage.length() + Wait.IN_FLIGHT);
+        return election && outage.length() - stalled < ELECTION || 2 * stalled > outage.length();
     }
 }
