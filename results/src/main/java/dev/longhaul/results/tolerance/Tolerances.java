@@ -3,6 +3,7 @@ package dev.longhaul.results.tolerance;
 import dev.longhaul.results.measure.Span;
 import dev.longhaul.results.record.Cell;
 import dev.longhaul.results.record.DisturbanceKind;
+import dev.longhaul.results.record.FaultRecord;
 import dev.longhaul.results.record.Measurement.Injection;
 import dev.longhaul.results.record.Run;
 import dev.longhaul.results.record.RunEvent;
@@ -21,7 +22,7 @@ import org.apiguardian.api.API;
 /**
  * The tolerances of one configuration.
  *
- * @param real from the trials, without injections that a stall of the host may have distorted
+ * @param real from the trials, without injections that a stall of the host or a slow proxy may have distorted
  * @param simulated from the simulation that follows the trials
  */
 @API(status = API.Status.INTERNAL)
@@ -37,7 +38,8 @@ public record Tolerances(List<Tolerance> real, List<Tolerance> simulated) {
         List<Stall> stalls = all.isEmpty()
                 ? List.of()
                 : run.events().stream().filter(Stall.class::isInstance).map(Stall.class::cast).toList();
-        List<Injection> undistorted = all.stream().filter(one -> !isDistorted(one, stalls)).toList();
+        List<Injection> undistorted = all.stream()
+                .filter(one -> !isDistorted(one, stalls) && !isImprecise(one, run.faults())).toList();
         return new Tolerances(
                 byKind(ofTrials(run, undistorted, cell::equals), ofTrials(run, undistorted, related),
                         run.header().backendDescription().simulated()),
@@ -75,6 +77,13 @@ public record Tolerances(List<Tolerance> real, List<Tolerance> simulated) {
         return stalls.stream().anyMatch(stall -> stall.cluster().equals(injection.cluster()) && stall.delaysTimers()
                 && (stall.node() == RunEvent.NO_NODE || !ofNode)
                 && span.overlap(new Span(stall.t(), stall.t() + stall.length())) > limit);
+    }
+
+    /** A proxy cuts and heals one link at a time, so a silence is longer than its size if the proxy is slow. */
+    private static boolean isImprecise(Injection injection, List<FaultRecord> faults) {
+        return injection.disturbance() == DisturbanceKind.SILENCE && faults.stream()
+                .anyMatch(fault -> fault.inEffect() == injection.t() && fault.cluster().equals(injection.cluster())
+                        && fault.inEffect() - fault.t() > MAX_STALL * injection.size());
     }
 
     /** Returns the tolerance to report. The simulation has more injections, but real ones must not contradict it. */
