@@ -34,6 +34,10 @@ record SplitBrainSection(Configurations run) {
                     + (run.facts().protections().contains("none")
                             ? " Configurations labeled “protection none” ran without PreVote, CheckQuorum and leader "
                                     + "stickiness."
+                            : "")
+                    + (run.all().stream().anyMatch(this::staleDespiteProtection)
+                            ? " CheckQuorum does not rule out a stale leader: a leader steps down late if its process "
+                                    + "stalls, or if its last acknowledgment was delayed."
                             : ""))
                     .grid(grid);
         } else if (partitions > 0) {
@@ -54,6 +58,11 @@ record SplitBrainSection(Configurations run) {
                                         + ". Two leaders can therefore appear to overlap by up to twice this error, "
                                         + "even if they never did."),
                 periods());
+    }
+
+    private boolean staleDespiteProtection(CellResult one) {
+        return one.cell().own() && one.cell().protection().equals("all")
+                && !run.figures(one).twoLeaders().stale().isEmpty();
     }
 
     private Grid grid() {
