@@ -83,12 +83,12 @@ final class HostMonitor implements AutoCloseable {
         return loadAtStart;
     }
 
-    /** Starts to watch the CPUs if the plan has products, whose trials do not probe their links. */
+    /** Starts to watch the CPUs. A remote engine is watched only for products, whose trials probe no links. */
     LongFunction<CpuStarvation.Totals> watchStarvation(Plan plan, Backend backend) {
-        if (!active || plan.cells().stream().allMatch(cell -> cell.cell().yardstick())) {
+        Optional<RemoteEngine> remote = backend.remoteEngine();
+        if (!active || remote.isPresent() && plan.cells().stream().allMatch(cell -> cell.cell().yardstick())) {
             return ago -> CpuStarvation.Totals.ZERO;
         }
-        Optional<RemoteEngine> remote = backend.remoteEngine();
         if (remote.isEmpty()) {
             starvation.knowing(backend.foreignContainers()).start();
             return ago -> starvation.totals(System.nanoTime() - ago);

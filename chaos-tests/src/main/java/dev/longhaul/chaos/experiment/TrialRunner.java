@@ -99,6 +99,8 @@ final class TrialRunner {
         if (dependsOnHost()) {
             recordStalls(starved.overloads(period, shared), RunEvent.Stall.HOST);
             recordStalls(starved.backlogs(period), RunEvent.Stall.BACKLOG);
+        }
+        if (cluster.faultsAreCheap()) {
             List<Span> crowded = shared ? starved.saturations(period) : List.of();
             recordStalls(crowded, RunEvent.Stall.CROWDING);
             cluster.runningProbes().ifPresent(probes -> probes.history().crowded(crowded));
@@ -197,10 +199,12 @@ final class TrialRunner {
             cluster.trial("");
         }
         // Each step of a throughput trial records the load of the host itself.
-        if (dependsOnHost() && type.kind() != TrialKind.THROUGHPUT) {
+        if (type.kind() != TrialKind.THROUGHPUT) {
             boolean crowded = shared || slot.sharesHost();
             recordOverloads(crowded);
-            result = starved.judge(type.stage(), result, trials.cap(type.kind()), crowded, isLargeSample(step));
+            if (dependsOnHost()) {
+                result = starved.judge(type.stage(), result, trials.cap(type.kind()), crowded, isLargeSample(step));
+            }
         }
         boolean restartedBefore = backlog.hasTimedFault(
                 kind -> kind == TrialKind.KILL || kind == TrialKind.REGION_LOSS);

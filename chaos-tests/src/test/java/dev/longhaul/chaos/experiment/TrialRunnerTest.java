@@ -232,6 +232,15 @@ class TrialRunnerTest {
     }
 
     @Test
+    void aBuiltInNodeRecordsCrowdingButLosesNoTrialToIt() throws Exception {
+        Run run = failovers(2).saturatedBy(2, Long.MAX_VALUE).backloggedUntil(Long.MAX_VALUE).run(runs);
+
+        assertThat(run.trials()).hasSize(4).allMatch(TrialRecord::valid);
+        assertThat(run.events()).filteredOn(RunEvent.Stall.class::isInstance)
+                .extracting(stall -> ((RunEvent.Stall) stall).where()).containsOnly(RunEvent.Stall.CROWDING);
+    }
+
+    @Test
     void anyStarvedTrialIsRepeatedInKind() throws Exception {
         Run run = ofProduct(new ScheduledRun(Map.of("suites", "ElectionFrequency", "disturbances", "none")))
                 .starvedUntil(10 * SECOND).run(runs);
