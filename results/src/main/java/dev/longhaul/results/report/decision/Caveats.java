@@ -87,7 +87,7 @@ final class Caveats {
         List<Product> led = products.stream().filter(one -> !one.choice().cell().leaderless()).toList();
         if (led.stream().filter(Product::best).anyMatch(best -> led.stream().anyMatch(
                 other -> best.competesWith(other) && best.cell().timeouts().min() < other.cell().timeouts().min()))) {
-            return tolerance.trades().isEmpty()
+            return tolerance.offeredTrades().isEmpty()
                     ? "Brief network silences must be rare at your sites, because shorter timeouts turn more of them "
                             + "into elections."
                     : "";

@@ -13,6 +13,7 @@ import dev.longhaul.results.record.TrialRecord;
 import dev.longhaul.results.report.page.ChoiceNames;
 import dev.longhaul.results.report.page.Facts;
 import dev.longhaul.results.report.page.FigureText;
+import dev.longhaul.results.report.page.Setting;
 import dev.longhaul.results.report.page.Words;
 import dev.longhaul.results.tolerance.BreakEven;
 import dev.longhaul.results.tolerance.Forecast;
@@ -55,7 +56,7 @@ public final class ToleranceText {
 
     /** Returns the sentences for a first screen. Of several topologies, only the last has its break-even point. */
     public List<String> summary() {
-        List<String> trades = trades();
+        List<String> trades = offeredTrades();
         List<Cell> featured = facts.featured().stream().map(CellResult::cell).toList();
         return Stream.of(troubles(trial -> trial.valid() && featured.contains(trial.cell())),
                 trades.subList(Math.max(0, trades.size() - 1), trades.size()), doubts()).flatMap(List::stream).toList();
@@ -75,9 +76,19 @@ public final class ToleranceText {
     }
 
     /** Returns the break-even point of each recommendation that trades downtime for tolerance without a forecast. */
-    public List<String> trades() {
+    List<String> trades() {
+        return trades(any -> true);
+    }
+
+    /** Returns the break-even points of the rivals whose setting fails in no topology. */
+    public List<String> offeredTrades() {
+        return trades(rival -> facts.evaluation().assessments().stream().noneMatch(
+                one -> one.status().rejects() && Setting.of(one.cell()).equals(Setting.of(rival.cell()))));
+    }
+
+    private List<String> trades(Predicate<Assessment> offered) {
         return contests().stream().filter(contest -> !isForecast(contest))
-                .flatMap(contest -> contest.rivals.stream().flatMap(rival -> Stream
+                .flatMap(contest -> contest.rivals.stream().filter(offered).flatMap(rival -> Stream
                         .of(trade(contest, contest.winner, rival), trade(contest, rival, contest.winner)))
                         .flatMap(Optional::stream).limit(1))
                 .toList();
