@@ -19,11 +19,13 @@ import dev.longhaul.results.measure.Verdict.Finding;
 import dev.longhaul.results.measure.summary.Estimate;
 import dev.longhaul.results.measure.summary.ScenarioFigures;
 import dev.longhaul.results.record.Cell;
+import dev.longhaul.results.record.DisturbanceKind;
 import dev.longhaul.results.record.RunHeader;
 import dev.longhaul.results.record.TrialKind;
 import dev.longhaul.results.record.TrialRecord;
 import dev.longhaul.results.timeline.Cause;
 import dev.longhaul.results.tolerance.Forecast;
+import dev.longhaul.results.tolerance.Tolerance;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -81,15 +83,25 @@ final class Criteria {
                 tuning(measured, objective, choice).ifPresent(results::add);
             }
         }
-        figures.forecast().ifPresent(forecast -> results.replaceAll(
-                result -> result.criterion() == Criterion.SPURIOUS_ELECTIONS
-                        ? withForecast(result, forecast)
-                        : result));
+        results.replaceAll(one -> one.criterion() == Criterion.SPURIOUS_ELECTIONS ? withExposure(one, figures) : one);
         Proportion tested = choice.cell().targets().coverage();
         results.replaceAll(result -> scenario ? result : covered(result, tested));
         // An outage without a known cause keeps a pass provisional.
         return new Evaluation(choice.cell(), results,
                 (!tuning || measured.thorough()) && figures.disruptions().outages(Cause.Type.UNKNOWN).isEmpty());
+    }
+
+    /** Without a forecast, zero elections show only that nothing in the steady state could cause one. */
+    private static CriterionResult withExposure(CriterionResult result, FigureSet figures) {
+        if (figures.forecast().isPresent()) {
+            return withForecast(result, figures.forecast().get());
+        }
+        if (result.finding().filter(steady -> steady.value() == 0).isEmpty()) {
+            return result;
+        }
+        long byTimers = figures.result().cell().own() ? Math.max(0, figures.result().toleratedPause()) : 0;
+        return result.conditionalOn(
+                figures.tolerances().get(DisturbanceKind.SILENCE).map(Tolerance::low).orElse(byTimers));
     }
 
     /**

@@ -5,6 +5,7 @@ import dev.longhaul.results.measure.Verdict.Finding;
 import dev.longhaul.results.measure.summary.Estimate;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalLong;
 import org.apiguardian.api.API;
 
 /**
@@ -14,10 +15,12 @@ import org.apiguardian.api.API;
  * @param claims the evidence for a service objective
  * @param figure the evidence, if the criterion has a {@link Criterion#figure() figure}
  * @param obstacle why the run could not measure or decide an objective; otherwise empty
+ * @param tolerated if the limit on spurious elections depends on the sites: the longest silence that causes no
+ *            election in nanoseconds, or 0 if that is unknown
  */
 @API(status = API.Status.INTERNAL)
 public record CriterionResult(Criterion criterion, Outcome outcome, Limit limit, Optional<Finding> finding,
-        List<Claim> claims, Estimate figure, String obstacle) {
+        List<Claim> claims, Estimate figure, String obstacle, OptionalLong tolerated) {
     /** From best to worst. */
     public enum Outcome {
         /** The objective is meant for other configurations of the run. */
@@ -26,6 +29,8 @@ public record CriterionResult(Criterion criterion, Outcome outcome, Limit limit,
         CONFIRMED,
         /** Met by the trials so far. */
         MET,
+        /** No election occurred, and the topology does not say how often the disturbances that cause one do. */
+        CONDITIONAL,
         NOT_MEASURED,
         /** Measured too briefly or too rarely to tell. */
         UNDECIDED,
@@ -41,6 +46,11 @@ public record CriterionResult(Criterion criterion, Outcome outcome, Limit limit,
      */
     public record Limit(double value, boolean chosen, boolean enforced) {
         static final Limit NONE = new Limit(0, false, false);
+    }
+
+    CriterionResult(Criterion criterion, Outcome outcome, Limit limit, Optional<Finding> finding, List<Claim> claims,
+            Estimate figure, String obstacle) {
+        this(criterion, outcome, limit, finding, claims, figure, obstacle, OptionalLong.empty());
     }
 
     static CriterionResult of(Criterion criterion, Outcome outcome) {
@@ -67,11 +77,17 @@ public record CriterionResult(Criterion criterion, Outcome outcome, Limit limit,
     }
 
     CriterionResult with(Limit other) {
-        return new CriterionResult(criterion, outcome, other, finding, claims, figure, obstacle);
+        return new CriterionResult(criterion, outcome, other, finding, claims, figure, obstacle, tolerated);
     }
 
     CriterionResult with(Outcome other, String why) {
-        return new CriterionResult(criterion, other, limit, finding, claims, figure, why);
+        return new CriterionResult(criterion, other, limit, finding, claims, figure, why, tolerated);
+    }
+
+    /** A limit that the user set stays undecided, because a run too short to check it must not exit with 0. */
+    CriterionResult conditionalOn(long silence) {
+        return new CriterionResult(criterion, open() && limit.chosen ? outcome : Outcome.CONDITIONAL, limit, finding,
+                claims, figure, obstacle, OptionalLong.of(silence));
     }
 
     public boolean met() {
@@ -82,7 +98,7 @@ public record CriterionResult(Criterion criterion, Outcome outcome, Limit limit,
         return outcome == Outcome.MISSED;
     }
 
-    /** Returns whether the criterion applies, but is neither met nor missed. */
+    /** Returns whether the criterion applies, but the run has too little evidence to judge it. */
     public boolean open() {
         return outcome == Outcome.NOT_MEASURED || outcome == Outcome.UNDECIDED;
     }

@@ -10,6 +10,7 @@ import dev.longhaul.results.figure.Figures;
 import dev.longhaul.results.measure.CellResult;
 import dev.longhaul.results.measure.summary.Estimate;
 import dev.longhaul.results.report.page.Facts;
+import dev.longhaul.results.report.page.ObjectiveText;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -55,6 +56,7 @@ final class EvaluationExport {
             MetricsJson.number(one, "value", result.value());
             one.put("limit", result.limit().value()).put("n", result.n()).put("simulated", result.simulated())
                     .put("chosen", result.limit().chosen()).put("enforced", result.limit().enforced());
+            ObjectiveText.condition(result).ifPresent(text -> one.put("condition", text));
         }
         ObjectNode figures = node.putObject("figures");
         FigureSet values = facts.figures(configuration.cell());

@@ -6,6 +6,7 @@ import dev.longhaul.results.check.Safety;
 import dev.longhaul.results.check.Violation;
 import dev.longhaul.results.evaluation.Criterion;
 import dev.longhaul.results.evaluation.CriterionResult;
+import dev.longhaul.results.evaluation.Evaluation;
 import dev.longhaul.results.evaluation.Status;
 import dev.longhaul.results.evaluation.UnmeasuredTopologies;
 import dev.longhaul.results.measure.CellResult;
@@ -16,6 +17,8 @@ import dev.longhaul.results.record.TrialRecord;
 import dev.longhaul.results.report.page.Facts;
 import dev.longhaul.results.report.page.ObjectiveText;
 import dev.longhaul.results.report.page.UnfinishedRun;
+import dev.longhaul.results.report.page.VerdictWords;
+import dev.longhaul.results.report.page.Words;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -42,8 +45,11 @@ public final class JunitXml {
             this(suite, name, seconds, tag, message, "");
         }
 
-        Case with(Status verdict) {
-            return new Case(suite, name, seconds, tag, message, "Verdict: " + verdict.label());
+        Case with(Evaluation verdict) {
+            return new Case(suite, name, seconds, tag, message, "Verdict: " + verdict.status().label()
+ + VerdictWords.condition(verdict)
+.filter(any -> suite.equals(JunitXml.suite(Criterion.SPURIOUS_ELECTIONS)))
+                            .map(text -> ". " + Words.sentence(text) + ".").orElse(""));
         }
     }
 
@@ -60,7 +66,7 @@ public final class JunitXml {
             Stream.concat(trials.entrySet().stream().map(own -> test(facts, own.getKey(), cell, own.getValue())),
                     otherObjectives(facts, cell, trials.keySet()))
                     .forEach(one -> suites.computeIfAbsent(one.suite, s -> new ArrayList<>())
-                            .add(one.with(facts.status(cell))));
+                            .add(one.with(facts.evaluation(cell))));
         }
         List<Case> checks = new ArrayList<>();
         facts.analysis.safety().checks().forEach(check -> checks.add(check(check, facts)));
@@ -134,7 +140,8 @@ public final class JunitXml {
             return "No trial was timed precisely enough to count"
                     + (facts.analysis.machine().busy() ? ", because the host was busy" : "");
         }
-        return "";
+        return messages(facts, cell, facts.evaluation(cell).objectives().stream().filter(one -> one.limit().chosen()
+                && one.outcome() == CriterionResult.Outcome.CONDITIONAL && suite.equals(suite(one.criterion()))));
     }
 
     /** Returns a case for each objective that no suite's case covers. Only one that is met passes. */

@@ -18,6 +18,7 @@ import dev.longhaul.results.measure.RecoveryTimes;
 import dev.longhaul.results.measure.Sample;
 import dev.longhaul.results.measure.SplitBrain;
 import dev.longhaul.results.measure.TrialResult;
+import dev.longhaul.results.measure.Verdict;
 import dev.longhaul.results.record.TransferRecord;
 import dev.longhaul.results.record.TransferRecord.Keys;
 import dev.longhaul.results.record.TrialCause;
@@ -231,10 +232,13 @@ final class Checks {
 
     /** The name includes the limit, so that a retest with a looser one does not fix the finding. */
     private void tuningObjective(CriterionResult result) {
-        if (result.claims().isEmpty() && (result.met() || result.missed())) {
+        // Enough steady state without an election fixes an earlier miss, whatever the sites add.
+        boolean met = result.met() || result.tolerated().isPresent()
+                && result.finding().orElseThrow().status() == Verdict.Status.MET;
+        if (result.claims().isEmpty() && (met || result.missed())) {
             Check check = Check.of("objective-" + Facts.slug(ObjectiveText.name(result)),
                     trials.values().stream().filter(TrialRecord::valid).count());
-            all.add(result.met()
+            all.add(met
                     ? check
                     : check.found(Words.sentence(ObjectiveText.result(result)),
                             Words.sentence(ObjectiveText.evidence(subject.facts().header(), subject.cell(), result))

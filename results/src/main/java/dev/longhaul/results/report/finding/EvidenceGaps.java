@@ -6,6 +6,7 @@ import dev.longhaul.results.evaluation.CriterionResult.Outcome;
 import dev.longhaul.results.measure.summary.ScenarioFigures;
 import dev.longhaul.results.report.page.ObjectiveText;
 import dev.longhaul.results.report.page.ServiceText;
+import dev.longhaul.results.report.page.VerdictWords;
 import dev.longhaul.results.report.page.Words;
 import java.util.ArrayList;
 import java.util.List;
@@ -30,6 +31,7 @@ final class EvidenceGaps {
                 || claim.outcome() == Outcome.MET && claim.needsConfidence()).toList();
         String uncertain = Stream.concat(open.stream().map(subject::objective), tuning(objectives, Outcome.UNDECIDED))
                 .collect(Collectors.joining("; "));
+        Optional<String> condition = VerdictWords.condition(subject.assessment().evaluation());
         boolean scenario = ScenarioFigures.onlySchedules(subject.facts().analysis);
         List<Check> all = new ArrayList<>();
         all.add(untested.isEmpty()
@@ -47,6 +49,9 @@ final class EvidenceGaps {
                                 : "No trial missed these objectives, but the trials are too few for 95% confidence: ")
                                 + uncertain + ".",
                         scenario ? RUN_SUITES : moreTrials(open)));
+        all.add(condition.map(text -> Check.of("exposure", 0).found("Election frequency depends on the sites",
+                Words.sentence(text) + ".", "Measure the silences at your sites with “longhaul record”."))
+                .orElse(Check.of("exposure", subject.assessment().figures().forecast().isPresent() ? 1 : 0)));
         Optional.of(subject.assessment().choice().cell().targets()).filter(targets -> targets.coverage().n() > 0)
                 .map(ServiceText::untested)
                 .ifPresent(faults -> all.add(faults.isEmpty()

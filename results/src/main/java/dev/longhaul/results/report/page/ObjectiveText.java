@@ -16,6 +16,7 @@ import dev.longhaul.results.record.RunHeader;
 import dev.longhaul.results.record.SystemTrait;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
@@ -63,10 +64,23 @@ public final class ObjectiveText {
     public static Status symbol(Outcome outcome) {
         return switch (outcome) {
             case CONFIRMED -> Status.PASS;
-            case MET -> Status.PROVISIONAL;
+            case MET, CONDITIONAL -> Status.PROVISIONAL;
             case MISSED -> Status.MISSES_OBJECTIVE;
             default -> Status.UNKNOWN;
         };
+    }
+
+    /** Returns "met if the leader has at most one silence of over 0.8 s a day", if the result has a condition. */
+    public static Optional<String> condition(CriterionResult result) {
+        double limit = result.limit().value();
+        return result.tolerated().stream().mapToObj(nanos -> "met if the leader has at most "
+                + (limit == 1 ? "one silence" : Numbers.significant(limit) + " silences")
+                + (nanos == 0 ? "" : " of over " + silence(nanos)) + " a day").findFirst();
+    }
+
+    /** Returns the length of a tolerated silence: "0.75 s". */
+    public static String silence(long nanos) {
+        return Numbers.rough(nanos / 1e9) + " s";
     }
 
     /** Returns "RTO 5 s missed". */
@@ -89,7 +103,8 @@ public final class ObjectiveText {
                     + " (n = " + Numbers.count(result.n()) + ")";
         }
         if (result.finding().isPresent()) {
-            return VerdictWords.finding(result.finding().get()) + (result.open() ? ", too little evidence" : "");
+            return VerdictWords.finding(result.finding().get()) + (result.open() ? ", too little evidence" : "")
+                    + condition(result).map(text -> "; " + text).orElse("");
         }
         List<Claim> deciding = result.claims().stream()
                 .filter(claim -> result.met() ? claim.trials() > 0 : claim.outcome() == result.outcome()).toList();
@@ -186,8 +201,13 @@ public final class ObjectiveText {
         return Collections.max(entries.stream().map(one -> one.result().outcome()).toList());
     }
 
-    /** Returns the worst outcome, and where it occurred unless that is everywhere. */
+    /** Returns the worst outcome, and where it occurred unless that is everywhere, or the strictest condition. */
     private static String summary(Facts facts, List<RunEvaluation.Entry> entries) {
+        if (worst(entries) == Outcome.CONDITIONAL) {
+            return entries.stream().map(RunEvaluation.Entry::result).filter(one -> one.tolerated().isPresent())
+                    .min(Comparator.comparingLong(one -> one.tolerated().getAsLong())).flatMap(ObjectiveText::condition)
+                    .orElseThrow();
+        }
         String worst = outcome(worst(entries));
         List<Cell> cells = entries.stream().filter(one -> outcome(one.result().outcome()).equals(worst))
                 .map(RunEvaluation.Entry::cell).toList();

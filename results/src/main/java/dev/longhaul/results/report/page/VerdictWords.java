@@ -12,6 +12,7 @@ import dev.longhaul.results.measure.Twin;
 import dev.longhaul.results.measure.Verdict;
 import dev.longhaul.results.record.TrialKind;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.apiguardian.api.API;
@@ -184,7 +185,8 @@ public final class VerdictWords {
                     ? failover(result)
                     : evaluation.result(Criterion.REGIONS_SERVED).flatMap(CriterionResult::finding)
                             .map(VerdictWords::finding).orElse("no objective missed"))
-                    + (open.isEmpty() ? "" : "; not confirmed: " + Words.list(open));
+                    + (open.isEmpty() ? "" : "; not confirmed: " + Words.list(open))
+                    + condition(evaluation).map(text -> "; " + text).orElse("");
         }
         CriterionResult deciding = evaluation.deciding().get();
         if (explains(deciding)) {
@@ -200,6 +202,12 @@ public final class VerdictWords {
             case DOWNTIME_OBSERVED -> "too little downtime data to judge the RTO";
             default -> ObjectiveText.result(deciding);
         };
+    }
+
+    /** Returns "spurious elections ≤ 1 per day: met if ...", if a configuration that works has such a condition. */
+    public static Optional<String> condition(Evaluation evaluation) {
+        return evaluation.result(Criterion.SPURIOUS_ELECTIONS).filter(any -> !evaluation.status().rejects()).flatMap(
+                limit -> ObjectiveText.condition(limit).map(text -> ObjectiveText.name(limit) + ": " + text));
     }
 
     /** Returns whether a result's finding is all that a reader needs. */

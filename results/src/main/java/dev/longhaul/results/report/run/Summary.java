@@ -129,7 +129,7 @@ final class Summary {
                 .strip());
         List<CellResult> shown = facts.products() ? List.of() : facts.featured();
         if (shown.stream().map(facts::status).anyMatch(Status.PROVISIONAL::equals)) {
-            legend.text(" A pass is provisional if the run was too short to confirm every objective.");
+            legend.text(" A pass is provisional until every objective is confirmed.");
         }
         if (shown.stream().anyMatch(result -> result.twin().filter(Twin::disagrees).isPresent())) {
             legend.text(" ").figure("The simulation disagrees", "simulation")
