@@ -30,6 +30,7 @@ import dev.longhaul.results.measure.summary.RunTotals;
 import dev.longhaul.results.measure.summary.ScenarioFigures;
 import dev.longhaul.results.record.Cell;
 import dev.longhaul.results.record.DisturbanceKind;
+import dev.longhaul.results.record.RunHeader;
 import dev.longhaul.results.record.SystemTrait;
 import dev.longhaul.results.record.TrialKind;
 import dev.longhaul.results.record.TrialRecord;
@@ -167,11 +168,20 @@ public final class FigureSet {
     /** Returns what the configuration can expect from its topology's exposure. */
     public Optional<Forecast> forecast() {
         if (forecast == null) {
-            forecast = analysis.stream().flatMap(run -> run.run().header().worlds().stream())
-                    .filter(topology -> topology.name().equals(result.cell().world())).findFirst()
+            forecast = topology()
                     .flatMap(topology -> Forecast.of(topology, tolerances().reported(), this::writeDowntime));
         }
         return forecast;
+    }
+
+    Optional<RunHeader.WorldRecord> topology() {
+        return analysis.stream().flatMap(run -> run.run().header().worlds().stream())
+                .filter(topology -> topology.name().equals(result.cell().world())).findFirst();
+    }
+
+    /** Returns the leader regions that a figure lacks, or for which writes never resume. */
+    public LeaderCoverage coverage(Figure figure) {
+        return LeaderCoverage.of(figure, this);
     }
 
     /** Returns how far the probes vouch for {@link #lostWrites()}. */

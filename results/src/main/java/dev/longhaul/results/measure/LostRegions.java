@@ -9,12 +9,14 @@ import dev.longhaul.results.record.FaultNature;
 import dev.longhaul.results.record.LostRegion;
 import dev.longhaul.results.record.RunHeader.WorldRecord;
 import dev.longhaul.results.record.TrialKind;
+import org.apiguardian.api.API;
 
 /**
  * Whether writes go on when the leader of a region is lost. A leader that a majority recognises and that is deposed before it serves anybody
  * ends the time to leader, and helps nobody.
  */
-final class LostRegions {
+@API(status = API.Status.INTERNAL)
+public final class LostRegions {
     private LostRegions() {
     }
 
@@ -23,7 +25,7 @@ final class LostRegions {
      *
      * @param leaderless whether nobody leads: a node then serves its own region, and only where all are served does the system go on
      */
-    static List<LostRegion> of(WorldRecord world, List<TrialResult> trials, boolean leaderless) {
+    public static List<LostRegion> of(WorldRecord world, List<TrialResult> trials, boolean leaderless) {
         TreeMap<String, LostRegion> regions = new TreeMap<>();
         for (TrialResult trial : trials) {
             if (!trial.firstWrite().isEmpty() && trial.trial().valid() && ExactTrials.waitedInVain(trial)

@@ -22,6 +22,8 @@ import dev.longhaul.results.record.RunHeader.WorldRecord;
 public record WorldWrites(List<WriteLatency> pairs, long sync) {
     /** Nobody knows what a sync takes there. */
     static final long UNMEASURED = -1;
+    /** Below this RTT between voters, in nanoseconds, it does not matter which of them leads. */
+    private static final long NEAR = 5_000_000;
 
     /** Puts the settings of a world together. */
     public static WorldWrites of(Collection<WriteLatency> writes, long sync) {
@@ -37,11 +39,19 @@ public record WorldWrites(List<WriteLatency> pairs, long sync) {
      * @param writes of the world
      */
     public static List<String> leadersMissing(WorldRecord world, Collection<WriteLatency> writes) {
-        Set<String> leaders = leaders(writes);
-        return leaders.isEmpty()
+        return otherLeaders(world, leaders(writes));
+    }
+
+    /** Returns the other regions that can lead; none if no region was tested, or if all voters are near. */
+    @API(status = API.Status.INTERNAL)
+    public static List<String> otherLeaders(WorldRecord world, Collection<String> tested) {
+        // An existing cluster has no configured delays, so its nodes may be far apart.
+        long longest = world.links().stream().filter(link -> world.votes(link.from()) && world.votes(link.to()))
+                .mapToLong(link -> 2 * link.delay()).max().orElse(0);
+        return tested.isEmpty() || longest > 0 && longest < NEAR
                 ? List.of()
                 : IntStream.range(0, world.nodes().size()).filter(world::mayLead).mapToObj(world.nodes()::get)
-                        .distinct().filter(region -> !leaders.contains(region)).toList();
+                        .distinct().filter(region -> !tested.contains(region)).toList();
     }
 
     /** Returns whether configurations of one topology had their writes measured under different leader regions. */

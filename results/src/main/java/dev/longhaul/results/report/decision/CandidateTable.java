@@ -86,13 +86,14 @@ record CandidateTable(Facts facts, List<Product> products) {
         boolean valid = times.n() == product.figures().writeDowntime(fault).n();
         boolean manual = product.choice().effort().work().stream().anyMatch(work -> work.fault() == fault);
         FigureValue yearly = product.figures().get(Figures.EXPECTED_DOWNTIME);
-        return Answer.of(Answer.typical(times))
+        Answer pooled = Answer.of(Answer.typical(times))
                 .figure(valid && !Assessment.bimodal(times) ? Figures.writeDowntime(fault).key() : "")
                 .brief(Words.kind(fault, facts.header(), product.cell()) + ", n = " + times.n()
                         + (valid ? "" : " with discarded trials") + (manual ? "; operator acts at once" : "")
                         + (yearly.measured() && yearly.note().isEmpty()
                                 ? "; expected " + FigureText.value(Figures.EXPECTED_DOWNTIME, yearly) + " a year"
                                 : ""));
+        return product.byLeaderRegion(Figures.writeDowntime(fault), pooled);
     }
 
     private static Optional<Answer> lasting(Product product) {

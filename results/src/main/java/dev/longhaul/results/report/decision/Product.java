@@ -15,11 +15,11 @@ import dev.longhaul.results.figure.Figure;
 import dev.longhaul.results.figure.FigureSet;
 import dev.longhaul.results.figure.FigureValue;
 import dev.longhaul.results.figure.Figures;
+import dev.longhaul.results.figure.LeaderCoverage;
 import dev.longhaul.results.measure.ClientView;
 import dev.longhaul.results.measure.RecoveryTimes.Stage;
 import dev.longhaul.results.measure.Sample;
 import dev.longhaul.results.measure.Targets;
-import dev.longhaul.results.measure.WorldWrites;
 import dev.longhaul.results.measure.WriteLatency;
 import dev.longhaul.results.record.Cell;
 import dev.longhaul.results.record.FollowerTimer;
@@ -102,6 +102,7 @@ record Product(Facts facts, Assessment assessment, String name, boolean best) {
             answer = Answer.of(Answer.typical(writes))
                     .detail(n + max + (interval.isEmpty() ? "" : " · 95% CI " + interval))
                     .figure(range ? "" : Figures.writeDowntime(fault).key());
+            answer = byLeaderRegion(Figures.writeDowntime(fault), answer);
         }
         if (!reads.isEmpty()) {
             answer.detail("Read downtime: " + Answer.typical(reads)
@@ -112,6 +113,13 @@ record Product(Facts facts, Assessment assessment, String name, boolean best) {
                         + (missed(rto) ? ", at worst " + Words.longest(rto.orElseThrow().observed()) : ""));
         downtimeNotes(fault).forEach(answer::detail);
         return answer;
+    }
+
+    /** Replaces a pooled figure if writes stop for some leader region, and names the regions that it lacks. */
+    Answer byLeaderRegion(Figure figure, Answer pooled) {
+        LeaderCoverage leaders = figures().coverage(figure);
+        return leaders.stall().map(when -> Answer.of(FigureText.WRITES_STOP).brief(when).detail(when)).orElse(pooled)
+                .caveat(leaders.gap());
     }
 
     Answer singlePoints() {
@@ -169,8 +177,8 @@ record Product(Facts facts, Assessment assessment, String name, boolean best) {
             return Answer.missing(value.note().isEmpty() ? Answer.NOT_MEASURED : Words.sentence(value.note()));
         }
         String basis = FigureText.basis(figure, value);
-        return Answer.of(FigureText.value(figure, value)).figure(figure.key()).brief(basis).detail(basis)
-                .detail(value.note());
+        return byLeaderRegion(figure, Answer.of(FigureText.value(figure, value)).figure(figure.key()).brief(basis)
+                .detail(basis).detail(value.note()));
     }
 
     Answer recovery(Figure figure, Stage stage) {
@@ -294,10 +302,7 @@ record Product(Facts facts, Assessment assessment, String name, boolean best) {
             answer.brief("fastest " + fastest)
                     .detail("Fastest: " + fastest + " " + route(pairs.get(0)));
         }
-        facts.world(cell().world()).map(world -> WorldWrites.leadersMissing(world, pairs))
-                .filter(missing -> !missing.isEmpty())
-                .ifPresent(missing -> answer.detail("Not measured with the leader in " + String.join(" or ", missing)));
-        return withFailedWrites(answer);
+        return byLeaderRegion(Figures.WRITE_LATENCY, withFailedWrites(answer));
     }
 
     private Answer withFailedWrites(Answer answer) {

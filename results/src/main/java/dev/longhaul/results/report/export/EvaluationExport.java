@@ -7,6 +7,7 @@ import dev.longhaul.results.figure.Figure;
 import dev.longhaul.results.figure.FigureSet;
 import dev.longhaul.results.figure.FigureValue;
 import dev.longhaul.results.figure.Figures;
+import dev.longhaul.results.figure.LeaderCoverage;
 import dev.longhaul.results.measure.CellResult;
 import dev.longhaul.results.measure.summary.Estimate;
 import dev.longhaul.results.report.page.Facts;
@@ -61,11 +62,12 @@ final class EvaluationExport {
         ObjectNode figures = node.putObject("figures");
         FigureSet values = facts.figures(configuration.cell());
         Figures.all().stream().filter(figure -> values.get(figure).measured())
-                .forEach(figure -> figure(figures.putObject(figure.key()), figure, values.get(figure)));
+                .forEach(figure -> figure(figures.putObject(figure.key()), figure, values));
         ToleranceExport.addTo(node, values);
     }
 
-    private static void figure(ObjectNode node, Figure figure, FigureValue value) {
+    private static void figure(ObjectNode node, Figure figure, FigureSet values) {
+        FigureValue value = values.get(figure);
         Estimate estimate = figure.estimate(value);
         node.put("unit", name(figure.unit())).put("statistic", name(figure.statistic()))
                 .put("scope", figure.scope().text()).put("note", value.note()).put("value", estimate.value())
@@ -75,6 +77,9 @@ final class EvaluationExport {
         if (figure.statistic() == Figure.Statistic.EVENTS) {
             node.put("observed", value.total());
         }
+        LeaderCoverage leaders = values.coverage(figure);
+        leaders.missing().forEach(region -> node.withArray("missingLeaderRegions").add(region));
+        leaders.stalled().forEach(region -> node.withArray("stalledLeaderRegions").add(region));
     }
 
     private static String name(Enum<?> constant) {

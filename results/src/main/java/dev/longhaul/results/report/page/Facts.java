@@ -6,6 +6,7 @@ import dev.longhaul.results.evaluation.Evaluation;
 import dev.longhaul.results.evaluation.RunEvaluation;
 import dev.longhaul.results.evaluation.Status;
 import dev.longhaul.results.figure.FigureSet;
+import dev.longhaul.results.figure.Figures;
 import dev.longhaul.results.measure.Analysis;
 import dev.longhaul.results.measure.CellResult;
 import dev.longhaul.results.measure.Schedules;
@@ -24,6 +25,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Stream;
 import org.apiguardian.api.API;
 
 /** A view of an analysis for pages. It orders topologies and settings, and gives each its color and marker. */
@@ -102,6 +104,14 @@ public final class Facts {
     /** Returns the headline figures of a configuration. */
     public FigureSet figures(Cell cell) {
         return evaluation().assessment(cell).figures();
+    }
+
+    /** Returns the figures that give a row its write latency. Timeouts do not affect it, so any setting's will do. */
+    public FigureSet withLatency(FigureSet row) {
+        Cell cell = row.result().cell();
+        return Stream.concat(usual(cell.world()).stream().map(CellResult::cell)
+                .filter(other -> other.system().equals(cell.system())).map(this::figures), Stream.of(row))
+                .filter(one -> one.get(Figures.WRITE_LATENCY).measured()).reduce((earlier, later) -> later).orElse(row);
     }
 
     /** Returns the configurations that offer only local reads. */

@@ -6,8 +6,10 @@ import dev.longhaul.results.figure.Figure;
 import dev.longhaul.results.figure.FigureSet;
 import dev.longhaul.results.figure.FigureValue;
 import dev.longhaul.results.figure.Figures;
+import dev.longhaul.results.figure.LeaderCoverage;
 import dev.longhaul.results.measure.summary.Estimate;
 import dev.longhaul.results.record.RunHeader;
+import java.util.Optional;
 import java.util.function.DoubleFunction;
 import java.util.regex.Pattern;
 import org.apiguardian.api.API;
@@ -15,6 +17,8 @@ import org.apiguardian.api.API;
 /** Formats any registered figure for pages and the console. */
 @API(status = API.Status.INTERNAL)
 public final class FigureText {
+    /** Replaces a median that would pool failovers that end with failovers that never do. */
+    public static final String WRITES_STOP = "writes stop";
     private static final double SMALLEST_EXPECTED = 0.01;
 
     private FigureText() {
@@ -103,12 +107,16 @@ public final class FigureText {
         if (sameTerm(figure, figures)) {
             return Value.of("Two leaders in one term").status(Status.UNSAFE);
         }
+        LeaderCoverage leaders = figures.coverage(figure);
+        if (leaders.stall().isPresent()) {
+            return Value.of(Words.sentence(WRITES_STOP)).note(leaders.stall().get());
+        }
         boolean median = figure.statistic() == Figure.Statistic.MEDIAN;
         Value cell = median && detailed && figure != Figures.WRITE_LATENCY
                 ? Value.median(value.times())
                 : Value.of(value(figure, value).replace("none", "None")).note(basis(figure, value))
                         .bar(median ? figure.estimate(value).value() : Double.NaN);
-        return cell.note(value.note()).figure(figure.key(), figures.result().cell());
+        return cell.note(value.note()).note(leaders.gap()).figure(figure.key(), figures.result().cell());
     }
 
     /** Returns a cell of a console table. An asterisk marks a simulated value. */
@@ -116,6 +124,9 @@ public final class FigureText {
         FigureValue value = figures.get(figure);
         if (!value.measured() || sameTerm(figure, figures)) {
             return value.measured() ? "same term" : "-";
+        }
+        if (figures.coverage(figure).stall().isPresent()) {
+            return WRITES_STOP;
         }
         return (value(figure, value).replace("over ", ">") + switch (figure.statistic()) {
             case EXPECTED_COUNT, EXPECTED_TIME ->
@@ -125,6 +136,11 @@ public final class FigureText {
             case EVENTS -> " in " + Numbers.duration(value.total());
             case MAXIMUM, PROPORTION, RATE -> "";
         } + (value.simulated() ? "*" : "")).replace('–', '-');
+    }
+
+    /** Returns "writes stop while us-east-1 is down", if that replaces the figure. */
+    public static Optional<String> stall(Figure figure, FigureSet figures) {
+        return figures.coverage(figure).stall().map(when -> WRITES_STOP + " " + when);
     }
 
     /** Two leaders in one term are a safety violation, whose duration does not matter. */

@@ -30,7 +30,7 @@ public final class Untested {
         } else {
             Assessment.FAULTS.forEach(fault -> tested.put(Words.kind(fault, facts.header()),
                     one -> !one.figures().writeDowntime(fault).isEmpty()));
-            tested.put("write latency", has(Figures.WRITE_LATENCY));
+            tested.put("write latency", one -> facts.withLatency(one.figures()).get(Figures.WRITE_LATENCY).measured());
             tested.put("disk faults", ran(TrialKind.SCHEDULE)
                     .and(any -> !DiskFigures.of(facts.analysis).isEmpty()));
             tested.put("upgrades", one -> !one.figures().procedures().isEmpty());

@@ -8,7 +8,6 @@ import dev.longhaul.results.measure.CellResult;
 import dev.longhaul.results.measure.RecoveryTimes;
 import dev.longhaul.results.measure.RecoveryTimes.Stage;
 import dev.longhaul.results.measure.WorldWrites;
-import dev.longhaul.results.record.Cell;
 import dev.longhaul.results.record.TrialKind;
 import dev.longhaul.results.report.page.Facts;
 import dev.longhaul.results.report.page.FigureText;
@@ -56,7 +55,7 @@ final class CostTable {
     /** Builds the table, without the columns that have no figure in any row. */
     Grid grid(String corner, Function<CellResult, Value> label) {
         List<Figure> columns = Figures
-                .columns(Stream.concat(figures.stream(), figures.stream().map(this::withLatency)).toList(),
+                .columns(Stream.concat(figures.stream(), figures.stream().map(facts::withLatency)).toList(),
                         facts.products() ? Figures.SPURIOUS_ELECTIONS : Figures.LOST_WRITES)
                 .stream().filter(figure -> !RECOVERY.containsKey(figure) || showsRecovery(facts)).toList();
         Grid grid = new Grid(Stream.concat(Stream.of(Value.of(corner)), columns.stream().map(this::head)).toList());
@@ -81,8 +80,8 @@ final class CostTable {
     private Value head(Figure figure) {
         Value head = Value.of(figure.label());
         if (figure == Figures.WRITE_LATENCY) {
-            boolean partial = rows.stream().anyMatch(row -> facts.world(row.cell().world())
-                    .filter(topology -> !WorldWrites.leadersMissing(topology, row.writes()).isEmpty()).isPresent());
+            boolean partial = figures.stream()
+                    .anyMatch(row -> !facts.withLatency(row).coverage(figure).missing().isEmpty());
             return head.note(figure.scope().text() + (partial ? " measured" : ""))
                     .note(WorldWrites.leadersDiffer(rows) ? Words.LEADERS_DIFFER : "");
         }
@@ -106,9 +105,9 @@ final class CostTable {
             return Value.of(FigureText.value(figure, row.get(figure))).bar(figure.estimate(row.get(figure)).value())
                     .figure(figure.key(), row.result().cell());
         }
-        if (figure == Figures.WRITE_LATENCY && withLatency(row) != row) {
-            return FigureText.cell(figure, withLatency(row), detailed)
-                    .note("with " + withLatency(row).result().cell().timeouts().text() + " timeouts");
+        if (figure == Figures.WRITE_LATENCY && facts.withLatency(row) != row) {
+            return FigureText.cell(figure, facts.withLatency(row), detailed)
+                    .note("with " + facts.withLatency(row).result().cell().timeouts().text() + " timeouts");
         }
         return Optional.ofNullable(RECOVERY.get(figure)).flatMap(row::recovery)
                 .map(times -> RecoveryText.median(times, RECOVERY.get(figure))
@@ -123,13 +122,5 @@ final class CostTable {
         return row.simulatedTimeToLeader().p99().filter(any -> trusted)
                 .map(p99 -> "simulated p99 " + (p99.beyond() ? "over " : "") + Numbers.duration(p99.value()))
                 .orElse("");
-    }
-
-    /** Timeouts do not affect write latency, so another setting's figure can fill a gap. */
-    private FigureSet withLatency(FigureSet row) {
-        Cell cell = row.result().cell();
-        return Stream.concat(facts.usual(cell.world()).stream().map(CellResult::cell)
-                .filter(other -> other.system().equals(cell.system())).map(facts::figures), Stream.of(row))
-                .filter(one -> one.get(Figures.WRITE_LATENCY).measured()).reduce((earlier, later) -> later).orElse(row);
     }
 }

@@ -4,6 +4,8 @@ import dev.longhaul.results.chart.Picture;
 import dev.longhaul.results.chart.Table;
 import dev.longhaul.results.decision.Gap;
 import dev.longhaul.results.decision.Interruptions;
+import dev.longhaul.results.figure.Figures;
+import dev.longhaul.results.figure.LeaderCoverage;
 import dev.longhaul.results.measure.Availability;
 import dev.longhaul.results.measure.CellClients;
 import dev.longhaul.results.measure.CellResult;
@@ -11,6 +13,7 @@ import dev.longhaul.results.measure.Healing;
 import dev.longhaul.results.measure.Recovery;
 import dev.longhaul.results.measure.Sample;
 import dev.longhaul.results.record.TrialKind;
+import dev.longhaul.results.report.page.FigureText;
 import dev.longhaul.results.report.page.Grid;
 import dev.longhaul.results.report.page.Section;
 import dev.longhaul.results.report.page.Value;
@@ -87,12 +90,16 @@ record DowntimeSection(Configurations run) {
     }
 
     private Value downtime(CellResult one, TrialKind fault) {
+        LeaderCoverage leaders = run.figures(one).coverage(Figures.writeDowntime(fault));
+        if (leaders.stall().isPresent()) {
+            return FigureText.cell(Figures.writeDowntime(fault), run.figures(one), true);
+        }
         Value value = Value.median(run.figures(one).writeDowntime(fault));
         Interruptions all = run.figures(one).interruptions();
         all.worst(fault, true).filter(any -> one.leaderless()).ifPresent(worst -> value
                 .note("· " + failed(worst.nodes()) + (all.tried(fault) > 1 ? ", worst of " + all.tried(fault) : "")));
         Sample reads = run.figures(one).readDowntime(fault);
-        value.note(reads.isEmpty() ? "" : "· reads " + Words.middle(reads));
+        value.note(reads.isEmpty() ? "" : "· reads " + Words.middle(reads)).note(leaders.gap());
         return measured(one, fault)
                 ? value.figure("write-downtime-" + fault.name().toLowerCase(Locale.ROOT), one.cell())
                 : value;

@@ -30,7 +30,8 @@ record FigureList(Configurations run) {
                 table.row(FigureText.name(figure, header), run.name(one.cell()),
                         Table.Cell.of(FigureText.value(figure, value), figure.estimate(value).value()),
                         Stream.of(FigureText.basis(figure, value), value.note(),
-                                recovery ? RecoveryText.mark(header) : "")
+                                FigureText.stall(figure, run.figures(one)).orElse(""),
+                                run.figures(one).coverage(figure).gap(), recovery ? RecoveryText.mark(header) : "")
                                 .filter(part -> !part.isEmpty()).collect(Collectors.joining(", ")));
             }
             if (!measured.isEmpty()) {

@@ -1,0 +1,76 @@
+package dev.longhaul.results.figure;
+
+import dev.longhaul.results.decision.Interruption;
+import dev.longhaul.results.measure.ExactTrials;
+import dev.longhaul.results.measure.LostRegions;
+import dev.longhaul.results.measure.TrialResult;
+import dev.longhaul.results.measure.WorldWrites;
+import dev.longhaul.results.record.LostRegion;
+import dev.longhaul.results.record.RunHeader.WorldRecord;
+import dev.longhaul.results.record.SystemTrait;
+import dev.longhaul.results.record.TrialKind;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.apiguardian.api.API;
+
+/**
+ * What a figure that pools the leader's regions would hide.
+ *
+ * @param missing the regions that can lead, but did not in any trial behind the figure
+ * @param stalled the regions whose failure usually stopped writes until the heal, while that of another did not
+ */
+@API(status = API.Status.INTERNAL)
+public record LeaderCoverage(List<String> missing, List<String> stalled) {
+    private static final LeaderCoverage COMPLETE = new LeaderCoverage(List.of(), List.of());
+
+    /** Only time to leader, write downtime and write latency can be incomplete. */
+    static LeaderCoverage of(Figure figure, FigureSet set) {
+        Optional<WorldRecord> found = set.topology();
+        if (found.isEmpty() || set.result().leaderless() || !set.get(figure).measured()
+                || set.analysis().orElseThrow().run().header().has(set.result().cell(), SystemTrait.SERVICE_FAULTS)) {
+            return COMPLETE;
+        }
+        WorldRecord topology = found.get();
+        if (figure == Figures.WRITE_LATENCY) {
+            return new LeaderCoverage(WorldWrites.leadersMissing(topology, set.result().writes()), List.of());
+        }
+        if (figure == Figures.TIME_TO_LEADER) {
+            return of(topology, set, FigureSet.LEADER_FAILURES, FigureSet.LEADER_FAILURES.stream()
+                    .flatMap(fault -> ExactTrials.ofLeader(trials(set, fault)).stream())
+                    .flatMap(trial -> trial.fault().stream()).flatMap(fault -> fault.nodes().stream().limit(1))
+                    .map(topology.nodes()::get));
+        }
+        return figure.scope().fault().filter(any -> Figures.WRITE_DOWNTIME.contains(figure))
+                .map(fault -> of(topology, set, List.of(fault), set.interruptions().trials().stream()
+                        .filter(trial -> trial.fault() == fault).map(Interruption::region)))
+                .orElse(COMPLETE);
+    }
+
+    private static LeaderCoverage of(WorldRecord topology, FigureSet set, List<TrialKind> faults,
+            Stream<String> tested) {
+        List<String> stalled = faults.stream().map(fault -> LostRegions.of(topology, trials(set, fault), false))
+                .filter(regions -> !regions.stream().allMatch(LeaderCoverage::stalls)).flatMap(List::stream)
+                .filter(LeaderCoverage::stalls).map(LostRegion::region).distinct().toList();
+        return new LeaderCoverage(WorldWrites.otherLeaders(topology, Stream.concat(tested, stalled.stream()).toList()),
+                stalled);
+    }
+
+    private static boolean stalls(LostRegion region) {
+        return 2 * region.unserved() > region.losses();
+    }
+
+    private static List<TrialResult> trials(FigureSet set, TrialKind fault) {
+        return set.trials().filter(one -> one.trial().kind() == fault).toList();
+    }
+
+    /** Returns "while us-east-1 is down", if writes stop for some leader region. */
+    public Optional<String> stall() {
+        return stalled.stream().findAny().map(any -> "while " + String.join(" or ", stalled) + " is down");
+    }
+
+    /** Returns "not measured with the leader in eu-west-1", or nothing. */
+    public String gap() {
+        return missing.isEmpty() ? "" : "not measured with the leader in " + String.join(" or ", missing);
+    }
+}
