@@ -23,6 +23,7 @@ import dev.longhaul.results.report.page.TimelineText;
 import dev.longhaul.results.report.page.Value;
 import dev.longhaul.results.report.procedure.ProcedureText;
 import dev.longhaul.results.report.recovery.RecoverySection;
+import dev.longhaul.results.report.section.KeyCharts;
 import dev.longhaul.results.report.size.DataSizeSection;
 import dev.longhaul.results.report.tolerance.ToleranceSection;
 import java.util.ArrayList;
@@ -84,6 +85,7 @@ public final class DecisionPage {
                 .quoting(ProductTerms.syntax(facts));
         new DataSizeSection(facts).addAlerts(page.top(), true);
         new FirstScreen(facts, shortlist).write(page, products.size() - shortlist.size(), documented);
+        new KeyCharts(facts).addTo(page);
         verdicts(page.section("verdicts", "Verdicts"));
         Section downtime = page.section("downtime", "Downtime");
         DowntimeChart.of(facts, products).ifPresent(downtime::chart);

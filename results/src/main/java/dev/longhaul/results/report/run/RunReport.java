@@ -16,6 +16,7 @@ import dev.longhaul.results.report.page.ProductTerms;
 import dev.longhaul.results.report.page.Prose;
 import dev.longhaul.results.report.page.RunNotes;
 import dev.longhaul.results.report.page.SystemNotes;
+import dev.longhaul.results.report.section.KeyCharts;
 import dev.longhaul.results.report.section.ReportSections;
 import dev.longhaul.results.report.size.DataSizeSection;
 import java.util.List;
@@ -41,6 +42,7 @@ public final class RunReport {
             ReportSections.addForService(page, facts);
             return page;
         }
+        new KeyCharts(facts).addTo(page);
         if (!ScenarioFigures.onlySchedules(facts.analysis)) {
             page.section("schedules", "Schedules").table("Schedules", ScenarioSummary.table(facts));
         }

@@ -1,31 +1,25 @@
 package dev.longhaul.results.report.section;
 
 import dev.longhaul.results.chart.Numbers;
-import dev.longhaul.results.chart.Picture;
-import dev.longhaul.results.chart.RateChart;
 import dev.longhaul.results.chart.Table;
 import dev.longhaul.results.figure.FigureSet;
 import dev.longhaul.results.measure.CellResult;
 import dev.longhaul.results.measure.Quiet;
 import dev.longhaul.results.measure.Rate;
 import dev.longhaul.results.measure.TrafficRate;
-import dev.longhaul.results.measure.Twin;
 import dev.longhaul.results.record.TrialKind;
 import dev.longhaul.results.report.page.Grid;
 import dev.longhaul.results.report.page.Section;
 import dev.longhaul.results.report.page.Value;
 import dev.longhaul.results.report.page.Words;
-import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
-import java.util.Optional;
 
 /** The steady state: spurious elections, time without a leader, and background traffic. */
 record ElectionsSection(Configurations run) {
     void write(Section section) {
         List<CellResult> observed = run.shown(one -> run.figures(one).spuriousElections().isPresent());
         Table table = table();
-        chart(observed.stream().filter(this::hadSpurious).toList()).ifPresent(section::chart);
         if (!observed.isEmpty()) {
             section.text("A spurious election replaces a healthy leader in steady state, when no fault is active. A "
                     + "latency spike can trigger a spurious election by delaying heartbeats beyond the election "
@@ -46,10 +40,6 @@ record ElectionsSection(Configurations run) {
         section.details("traffic", "Traffic between nodes in steady state").table("Traffic", traffic());
     }
 
-    private boolean hadSpurious(CellResult one) {
-        return run.figures(one).spuriousElections().orElseThrow().rate().events() > 0;
-    }
-
     private Grid grid(List<CellResult> observed) {
         Grid grid = new Grid(List.of(Value.of("Configuration"), Value.of("Spurious elections"),
                 Value.of("Time without a leader"))).compact();
@@ -64,38 +54,6 @@ record ElectionsSection(Configurations run) {
                             .note(real.excused() && !run.facts().rejected(one) ? "(host stalls)" : "")));
         }
         return grid;
-    }
-
-    private Optional<Picture> chart(List<CellResult> affected) {
-        if (affected.isEmpty()) {
-            return Optional.empty();
-        }
-        List<RateChart.Row> rows = new ArrayList<>();
-        Table data = new Table("Configuration", "Trials, per day (95% CI)", "Simulated, per day (95% CI)");
-        Rate unobserved = Rate.of(0, 0);
-        for (CellResult one : affected) {
-            Rate real = one.quiet().spurious();
-            Rate simulated = one.twin().map(Twin::spurious).orElse(unobserved);
-            rows.add(new RateChart.Row(run.name(one.cell()), run.color(one), line(real), line(simulated)));
-            data.row(run.name(one.cell()), real.events() == 0 ? Tables.NONE : Tables.perDay(real),
-                    Tables.perDay(simulated));
-        }
-        String id = run.facts().twins().isEmpty() ? "quiet-elections" : "simulated-rates";
-        String title = "Spurious elections per day, in the configurations that had any";
-        String description = "Each dot is a rate of spurious elections, and the line through it is the exact 95% "
-                + "Poisson confidence interval. Gray lines come from the real trials and colored lines from the "
-                + "simulation.";
-        return Optional.of(new Picture(id, title, description,
-                RateChart.draw(id, title, description, "spurious elections per day", rows), true, data));
-    }
-
-    /** An upper bound from a few seconds without an election says nothing, so it is not drawn. */
-    private static RateChart.Line line(Rate rate) {
-        String observed = Numbers.duration(rate.nanos());
-        return rate.events() == 0
-                ? new RateChart.Line(Double.NaN, Double.NaN, Double.NaN, rate.nanos() == 0 ? "" : "0 in " + observed)
-                : new RateChart.Line(rate.perDay(), rate.dailyInterval().low(), rate.dailyInterval().high(),
-                        Numbers.count(rate.events()) + " in " + observed);
     }
 
     private Table table() {

@@ -1,12 +1,10 @@
 package dev.longhaul.results.report.section;
 
-import dev.longhaul.results.chart.BarChart;
 import dev.longhaul.results.chart.Numbers;
 import dev.longhaul.results.chart.Picture;
 import dev.longhaul.results.chart.Table;
 import dev.longhaul.results.measure.CellResult;
 import dev.longhaul.results.measure.Expectation;
-import dev.longhaul.results.measure.Quantile;
 import dev.longhaul.results.measure.Recovery;
 import dev.longhaul.results.measure.Sample;
 import dev.longhaul.results.record.TrialKind;
@@ -17,18 +15,14 @@ import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** Time to leader: the median of each configuration, then distributions, phases and the trade-off of timeouts. */
+/** Time to leader: distributions, phases and the trade-off of timeouts. */
 record FailoverSection(Configurations run) {
     void write(Section section) {
-        List<CellResult> measured = run.shown(one -> !run.figures(one).timeToLeader().isEmpty());
         Table table = table();
         if (table.rows().isEmpty()) {
             return;
         }
         List<Picture> charts = new ArrayList<>();
-        if (measured.size() > 1) {
-            charts.add(medians(measured));
-        }
         run.widestFirst().forEach(topology -> charts.addAll(new FailoverCharts(run, topology).all()));
         int open = Math.min(2, charts.size());
         section.charts(charts.subList(0, open));
@@ -55,26 +49,6 @@ record FailoverSection(Configurations run) {
         List<String> names = run.all().stream().filter(CellResult::leaderless).map(one -> run.setting(one.cell()))
                 .distinct().toList();
         return names.isEmpty() ? "" : " Systems without a leader are not shown: " + Words.list(names) + ".";
-    }
-
-    private Picture medians(List<CellResult> measured) {
-        List<BarChart.Bar> bars = new ArrayList<>();
-        Table data = new Table("Configuration", "Median (95% CI)", "n", "Verdict");
-        for (CellResult one : measured) {
-            Sample sample = run.figures(one).timeToLeader();
-            Quantile median = sample.median().orElseThrow();
-            double unit = Words.interval(median).isEmpty() ? Double.NaN : Tables.SECOND;
-            bars.add(new BarChart.Bar(run.name(one.cell()), run.color(one), median.value() / Tables.SECOND,
-                    median.interval().low() / unit, median.interval().high() / unit, Double.NaN,
-                    (Words.middle(sample) + ", n = " + sample.n() + " " + run.rejection(one)).strip()));
-            data.row(run.name(one.cell()), Tables.quantile(sample.median()), Tables.size(sample),
-                    run.facts().status(one).text());
-        }
-        String title = "Median time to leader";
-        String description = "Each bar is the median time to leader of one configuration. A whisker shows the 95% "
-                + "confidence interval (CI), which needs at least six trials.";
-        return new Picture("time-to-leader", title, description,
-                BarChart.draw("time-to-leader", title, description, "seconds (whisker: 95% CI)", bars), false, data);
     }
 
     private Table table() {

@@ -1,0 +1,134 @@
+package dev.longhaul.results.report.section;
+
+import dev.longhaul.results.chart.ElectionChart;
+import dev.longhaul.results.chart.Numbers;
+import dev.longhaul.results.chart.Picture;
+import dev.longhaul.results.chart.RateChart;
+import dev.longhaul.results.chart.Table;
+import dev.longhaul.results.evaluation.Criterion;
+import dev.longhaul.results.evaluation.CriterionResult;
+import dev.longhaul.results.figure.FigureSet;
+import dev.longhaul.results.measure.CellResult;
+import dev.longhaul.results.measure.Rate;
+import dev.longhaul.results.measure.Twin;
+import dev.longhaul.results.record.DisturbanceKind;
+import dev.longhaul.results.report.tolerance.ToleranceText;
+import dev.longhaul.results.tolerance.Tolerance;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.LongSummaryStatistics;
+import java.util.Optional;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** The chart of election frequency without an exposure: by the length of a silence, or else in steady state. */
+record ElectionCharts(Configurations run) {
+    private static final int STEP = 5;
+
+    Optional<Picture> of(List<CellResult> all) {
+        if (all.stream().anyMatch(one -> silence(one).isPresent())) {
+            return Optional.of(bySilence(all));
+        }
+        return Optional.of(all).filter(any -> all.stream().map(run::figures)
+                .anyMatch(figures -> figures.spuriousElections().isPresent())).map(this::inSteadyState);
+    }
+
+    private Optional<Tolerance> silence(CellResult one) {
+        return run.figures(one).tolerances().get(DisturbanceKind.SILENCE);
+    }
+
+    private Picture bySilence(List<CellResult> all) {
+        List<ElectionChart.Curve> curves = new ArrayList<>();
+        Table data = new Table("Configuration", "From 5 to 95 elections per 100", "Silences", "Elections");
+        for (CellResult one : all) {
+            Optional<Tolerance> found = silence(one);
+            // A control shows split-brain, and has no tolerance search.
+            if (found.isEmpty() && !run.facts().usual(one.cell().world()).contains(one)) {
+                continue;
+            }
+            String text = Stream.of(found.map(ToleranceText::interval).orElseGet(() -> whyMissing(run, one)),
+                    found.filter(Tolerance::simulated).isPresent() ? "simulated" : "",
+                    found.filter(Tolerance::inferred).isPresent() ? "inferred from downtime" : "",
+                    steadyState(run.figures(one))).filter(part -> !part.isEmpty()).collect(Collectors.joining(", "));
+            curves.add(new ElectionChart.Curve((run.name(one.cell()) + ": " + text + " " + run.rejection(one)).strip(),
+                    run.facts().marker(one.cell()), run.color(one),
+                    found.map(ElectionCharts::points).orElse(List.of())));
+            data.row(run.name(one.cell()), text,
+                    found.map(seen -> Tables.count(seen.injections().size())).orElse(Tables.NONE),
+                    found.map(seen -> Tables.count(seen.sizes(true).count())).orElse(Tables.NONE));
+        }
+        String id = "election-frequency";
+        String title = "Election frequency";
+        String description = "Each line shows how many of 100 silences of the leader cause an election. It is fitted "
+                + "to the injected silences. The legend gives the lengths between which it rises from 5 to 95.";
+        return new Picture(id, title, description, ElectionChart.draw(id, title, description, curves), false, data);
+    }
+
+    /** Without both outcomes there is no fit, and the line is flat over the lengths that were tested. */
+    private static List<ElectionChart.Point> points(Tolerance tolerance) {
+        LongSummaryStatistics tested = tolerance.injections().stream().mapToLong(one -> one.size())
+                .summaryStatistics();
+        List<ElectionChart.Point> points = new ArrayList<>();
+        boolean fitted = tolerance.size(0.5).isPresent();
+        points.add(point(fitted ? Math.min(tested.getMin(), tolerance.low()) : tested.getMin(),
+                tolerance.sizes(false).findAny().isPresent() ? 0 : 100));
+        if (fitted) {
+            points.add(point(tolerance.low(), 0));
+            for (int elections = STEP; elections < 100; elections += STEP) {
+                points.add(point(tolerance.size(elections / 100.0).orElseThrow(), elections));
+            }
+            points.add(point(tolerance.high(), 100));
+        }
+        points.add(point(fitted ? Math.max(tested.getMax(), tolerance.high()) : tested.getMax(),
+                tolerance.sizes(true).findAny().isPresent() ? 100 : 0));
+        return points;
+    }
+
+    private static ElectionChart.Point point(long nanos, int elections) {
+        return new ElectionChart.Point(nanos / Tables.SECOND, elections);
+    }
+
+    /** Returns "12 a day in steady state" for the elections that need no disturbance, or nothing. */
+    static String steadyState(FigureSet figures) {
+        return figures.spuriousElections().filter(found -> found.rate().events() > 0)
+                .map(found -> Numbers.rough(found.rate().perDay()) + " a day in "
+                        + (found.simulated() ? "simulated " : "") + "steady state")
+                .orElse("");
+    }
+
+    /** Returns why a configuration has no figure. */
+    static String whyMissing(Configurations run, CellResult one) {
+        return Stream.of(Criterion.KEEPS_LEADER, Criterion.ELECTS_LEADER)
+                .flatMap(criterion -> run.facts().evaluation(one).result(criterion).stream())
+                .anyMatch(CriterionResult::missed) ? "no stable leader" : "not measured";
+    }
+
+    private Picture inSteadyState(List<CellResult> all) {
+        List<RateChart.Row> rows = new ArrayList<>();
+        Table data = new Table("Configuration", "Trials, per day (95% CI)", "Simulated, per day (95% CI)");
+        Rate unobserved = Rate.of(0, 0);
+        for (CellResult one : all) {
+            Rate real = one.quiet().spurious();
+            Rate simulated = one.twin().map(Twin::spurious).orElse(unobserved);
+            rows.add(new RateChart.Row(run.name(one.cell()), run.color(one), line(real), line(simulated)));
+            data.row(run.name(one.cell()), real.events() == 0 ? Tables.NONE : Tables.perDay(real),
+                    Tables.perDay(simulated));
+        }
+        String id = run.facts().twins().isEmpty() ? "quiet-elections" : "simulated-rates";
+        String title = "Spurious elections per day in steady state";
+        String description = "Each dot is a rate of spurious elections, and the line through it is the exact 95% "
+                + "Poisson confidence interval. Gray lines come from the real trials and colored lines from the "
+                + "simulation.";
+        return new Picture(id, title, description,
+                RateChart.draw(id, title, description, "spurious elections per day", rows), true, data);
+    }
+
+    /** An upper bound from a few seconds without an election says nothing, so it is not drawn. */
+    private static RateChart.Line line(Rate rate) {
+        String observed = Numbers.duration(rate.nanos());
+        return rate.events() == 0
+                ? new RateChart.Line(Double.NaN, Double.NaN, Double.NaN, rate.nanos() == 0 ? "" : "0 in " + observed)
+                : new RateChart.Line(rate.perDay(), rate.dailyInterval().low(), rate.dailyInterval().high(),
+                        Numbers.count(rate.events()) + " in " + observed);
+    }
+}
