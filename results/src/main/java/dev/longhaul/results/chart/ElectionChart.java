@@ -7,8 +7,8 @@ import org.apiguardian.api.API;
 /** Plots the elections per 100 silences against the silence's length, with one line for each configuration. */
 @API(status = API.Status.INTERNAL)
 public final class ElectionChart {
-    private static final double PLOT = 130;
-    private static final double LINE = 15;
+    private static final double PLOT = 150;
+    private static final double LINE = 17;
     private static final double LEFT = 34;
     private static final double KEY = 26;
 
@@ -25,10 +25,11 @@ public final class ElectionChart {
     public static String draw(String id, String title, String description, List<Curve> curves) {
         DoubleSummaryStatistics lengths = curves.stream().flatMap(curve -> curve.points.stream())
                 .mapToDouble(Point::seconds).summaryStatistics();
-        double width = curves.stream().mapToDouble(curve -> KEY + ChartFrame.textWidth(curve.label))
-                .reduce(ChartFrame.NARROW, Math::max);
-        ChartFrame frame = new ChartFrame(width, 26 + PLOT + 44 + curves.size() * LINE, LEFT, 16, 26,
-                44 + curves.size() * LINE);
+        double legend = curves.stream().mapToDouble(curve -> 2 * KEY + ChartFrame.textWidth(curve.label)).max()
+                .orElseThrow();
+        ChartFrame frame = new ChartFrame(Math.max(ChartFrame.WIDE, ChartFrame.NARROW + legend),
+                26 + Math.max(PLOT, curves.size() * LINE) + 40, LEFT, legend, 26, 40);
+        double key = frame.right + KEY - 6;
         Axis x = Axis.logarithmic(lengths.getMin(), lengths.getMax(), "seconds of leader silence");
         Axis y = new Axis(0, 100, false, "elections per 100 silences", Numbers::significant);
         frame.axisX(x, 8);
@@ -36,14 +37,14 @@ public final class ElectionChart {
         frame.baseline();
         for (int index = 0; index < curves.size(); index++) {
             Curve curve = curves.get(index);
-            double row = frame.bottom + 48 + index * LINE;
-            frame.front.text(KEY + 6, row + 4, "start", curve.points.isEmpty() ? "s m" : "s", curve.label);
+            double row = frame.top + (index + 0.5) * LINE;
+            frame.front.text(key + KEY + 6, row + 4, "start", curve.points.isEmpty() ? "s m" : "s", curve.label);
             StringBuilder path = new StringBuilder();
             curve.points.forEach(point -> path.append(path.isEmpty() ? 'M' : 'L')
                     .append(Svg.number(frame.x(x.at(point.seconds)))).append(' ')
                     .append(Svg.number(frame.y(y.at(point.elections)))));
             if (!path.isEmpty()) {
-                frame.front.add("path", "d", path + "M0 " + Svg.number(row) + "h" + Svg.number(KEY),
+                frame.front.add("path", "d", path + "M" + Svg.number(key) + " " + Svg.number(row) + "h" + Svg.number(KEY),
                         "stroke-dasharray", Theme.dashes(curve.dash), "style",
                         "stroke:" + Theme.series(curve.color) + ";stroke-width:2;fill:none");
             }

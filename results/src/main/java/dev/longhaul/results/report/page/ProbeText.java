@@ -86,11 +86,6 @@ public final class ProbeText {
         LongSummaryStatistics intervals = all.stream().mapToLong(figures -> figures.disruptions().interval())
                 .filter(nanos -> nanos > 0).summaryStatistics();
         long interval = Math.max(0, intervals.getMax());
-        long unchecked = all.stream().mapToLong(figures -> figures.lossCoverage().unchecked()).sum();
-        long skipped = facts.analysis.run().probes().stream().filter(probe -> probe.result() == Probe.Result.SKIPPED)
-                .count();
-        long limited = facts.analysis.run().trials().stream().filter(one -> one.cause() == TrialCause.CLIENT_LIMITED)
-                .count();
         List<String> sentences = new ArrayList<>();
         if (interval > 0) {
             String finest = Numbers.duration(intervals.getMin());
@@ -106,6 +101,19 @@ public final class ProbeText {
                     + (watched.getCount() > 1 ? Numbers.duration(watched.getMin()) + " to " : "")
                     + Numbers.duration(watched.getMax()) + ". Use -Dwatch to watch for longer.");
         }
+        sentences.add(warnings(facts));
+        return String.join(" ", sentences).strip();
+    }
+
+    /** Returns the part of {@link #limits} that casts doubt on the run's figures, or nothing. */
+    public static String warnings(Facts facts) {
+        List<FigureSet> all = facts.analysis.cells().stream().map(one -> facts.figures(one.cell())).toList();
+        long unchecked = all.stream().mapToLong(figures -> figures.lossCoverage().unchecked()).sum();
+        long skipped = facts.analysis.run().probes().stream().filter(probe -> probe.result() == Probe.Result.SKIPPED)
+                .count();
+        long limited = facts.analysis.run().trials().stream().filter(one -> one.cause() == TrialCause.CLIENT_LIMITED)
+                .count();
+        List<String> sentences = new ArrayList<>();
         if (skipped > 0) {
             sentences.add("Longhaul could not keep up, and skipped " + Words.count(skipped, "probe", "probes")
                     + ". The same overload can lengthen the measured downtime.");

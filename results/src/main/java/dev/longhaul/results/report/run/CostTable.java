@@ -85,6 +85,9 @@ final class CostTable {
             return head.note(figure.scope().text() + (partial ? " measured" : ""))
                     .note(WorldWrites.leadersDiffer(rows) ? Words.LEADERS_DIFFER : "");
         }
+        if (figure == Figures.SPURIOUS_ELECTIONS) {
+            return head.note("in steady state");
+        }
         return RECOVERY.containsKey(figure)
                 ? head.note(RecoveryText.mark(facts.header())).note(sharedFault(figure))
                 : head.note(Figures.READ_DOWNTIME.contains(figure) ? "" : FigureText.scope(figure, facts.header()));

@@ -42,14 +42,12 @@ record ElectionCharts(Configurations run) {
         Table data = new Table("Configuration", "From 5 to 95 elections per 100", "Silences", "Elections");
         for (CellResult one : all) {
             Optional<Tolerance> found = silence(one);
-            // A control shows split-brain, and has no tolerance search.
-            if (found.isEmpty() && !run.facts().usual(one.cell().world()).contains(one)) {
-                continue;
-            }
-            String text = Stream.of(found.map(ToleranceText::interval).orElseGet(() -> whyMissing(run, one)),
+            String steady = steadyState(run.figures(one));
+            String text = Stream.of(
+                    found.map(ToleranceText::interval).orElseGet(() -> steady.isEmpty() ? whyMissing(run, one) : ""),
                     found.filter(Tolerance::simulated).isPresent() ? "simulated" : "",
                     found.filter(Tolerance::inferred).isPresent() ? "inferred from downtime" : "",
-                    steadyState(run.figures(one))).filter(part -> !part.isEmpty()).collect(Collectors.joining(", "));
+                    steady).filter(part -> !part.isEmpty()).collect(Collectors.joining(", "));
             curves.add(new ElectionChart.Curve((run.name(one.cell()) + ": " + text + " " + run.rejection(one)).strip(),
                     run.facts().marker(one.cell()), run.color(one),
                     found.map(ElectionCharts::points).orElse(List.of())));
@@ -61,7 +59,7 @@ record ElectionCharts(Configurations run) {
         String title = "Election frequency";
         String description = "Each line shows how many of 100 silences of the leader cause an election. It is fitted "
                 + "to the injected silences. The legend gives the lengths between which it rises from 5 to 95.";
-        return new Picture(id, title, description, ElectionChart.draw(id, title, description, curves), false, data);
+        return new Picture(id, title, description, ElectionChart.draw(id, title, description, curves), true, data);
     }
 
     /** Without both outcomes there is no fit, and the line is flat over the lengths that were tested. */

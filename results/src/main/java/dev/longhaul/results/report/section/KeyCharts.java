@@ -3,6 +3,7 @@ package dev.longhaul.results.report.section;
 import dev.longhaul.results.chart.BarChart;
 import dev.longhaul.results.chart.Picture;
 import dev.longhaul.results.chart.Table;
+import dev.longhaul.results.evaluation.Applicability;
 import dev.longhaul.results.figure.Figure;
 import dev.longhaul.results.figure.FigureSet;
 import dev.longhaul.results.figure.FigureValue;
@@ -12,6 +13,7 @@ import dev.longhaul.results.measure.summary.Estimate;
 import dev.longhaul.results.report.page.Document;
 import dev.longhaul.results.report.page.Facts;
 import dev.longhaul.results.report.page.FigureText;
+import dev.longhaul.results.report.page.Section;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -32,16 +34,23 @@ public final class KeyCharts {
     public void addTo(Document page) {
         List<CellResult> all = run.all().stream().filter(one -> !one.leaderless()
                 || Stream.of(Figures.TOLERANCE, Figures.TIME_TO_LEADER).anyMatch(figure -> has(one, figure))).toList();
-        List<CellResult> exposed = all.stream().filter(one -> all.stream().anyMatch(
+        // A control is there to show split-brain, and has few other trials.
+        List<CellResult> settings = all.stream()
+                .filter(one -> !isControl(one) || has(one, Figures.TOLERANCE) || has(one, Figures.SPURIOUS_ELECTIONS))
+                .toList();
+        List<CellResult> exposed = settings.stream().filter(one -> all.stream().anyMatch(
                 other -> other.cell().world().equals(one.cell().world()) && has(other, Figures.EXPECTED_ELECTIONS)))
                 .toList();
         // Every trial is watched for two leaders, but "none" says little unless a leader was replaced.
         boolean failovers = all.stream().map(run::figures).anyMatch(set -> !set.timeToLeader().isEmpty()
                 || !set.twoLeaders().stale().isEmpty() || set.twoLeaders().sameTerm() > 0);
-        page.section("charts", "Key charts").charts(Stream.of(
-                bars(Figures.EXPECTED_ELECTIONS, exposed, "Election frequency", "elections a month (whisker: range)",
-                        "Each bar is the number of spurious elections that the topology’s disturbances would cause."),
-                new ElectionCharts(run).of(all.stream().filter(one -> !exposed.contains(one)).toList()),
+        Section section = page.section("charts", "Key charts");
+        bars(Figures.EXPECTED_ELECTIONS, exposed, "Election frequency", "elections a month (whisker: range)",
+                "Each bar is the number of spurious elections that the topology’s disturbances would cause.")
+                .ifPresent(section::chart);
+        new ElectionCharts(run).of(settings.stream().filter(one -> !exposed.contains(one)).toList())
+                .ifPresent(section::chart);
+        section.charts(Stream.of(
                 bars(Figures.TIME_TO_LEADER, all, "Median time to leader", "seconds (whisker: 95% CI)",
                         "Each bar is the median time to leader of one configuration. A whisker shows the 95% "
                                 + "confidence interval (CI), which needs at least six trials."),
@@ -49,6 +58,17 @@ public final class KeyCharts {
                         "seconds with two leaders", "Each bar is the longest time for which an old leader kept its "
                                 + "role after a new leader was elected."))
                 .flatMap(Optional::stream).toList());
+        if (all.stream().anyMatch(one -> !gap(one, Figures.TIME_TO_LEADER).isEmpty())) {
+            section.note("† Not measured with the leader in every region. The chart’s data names the missing ones.");
+        }
+    }
+
+    private boolean isControl(CellResult one) {
+        return new Applicability(run.facts().header()).isAddedControl(one.cell());
+    }
+
+    private String gap(CellResult one, Figure figure) {
+        return isControl(one) ? "" : run.figures(one).coverage(figure).gap();
     }
 
     private boolean has(CellResult one, Figure figure) {
@@ -69,11 +89,11 @@ public final class KeyCharts {
                     ? Double.NaN
                     : figure.unit() == Figure.Unit.NANOSECONDS ? Tables.SECOND : 1;
             double whisker = estimate.beyond() || !(estimate.high() > 0) ? Double.NaN : unit;
-            String gap = figures.coverage(figure).gap();
+            String gap = gap(one, figure);
             String text = text(figure, figures);
             bars.add(new BarChart.Bar(run.name(one.cell()), run.color(one), estimate.value() / unit,
                     estimate.low() / whisker, estimate.high() / whisker, Double.NaN,
-                    (text + (gap.isEmpty() ? "" : ", some regions") + " " + run.rejection(one)).strip()));
+                    (text + (gap.isEmpty() ? "" : " †") + " " + run.rejection(one)).strip()));
             data.row(run.name(one.cell()), Table.Cell.of(text + (gap.isEmpty() ? "" : ", " + gap),
                     Double.isNaN(unit) ? -1 : estimate.value()), run.facts().status(one).text());
         }
