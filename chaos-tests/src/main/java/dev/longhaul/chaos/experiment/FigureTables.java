@@ -1,18 +1,20 @@
 package dev.longhaul.chaos.experiment;
 
+import dev.longhaul.results.evaluation.Criterion;
 import dev.longhaul.results.evaluation.Status;
 import dev.longhaul.results.figure.Figure;
 import dev.longhaul.results.figure.FigureSet;
-import dev.longhaul.results.figure.FigureValue;
 import dev.longhaul.results.figure.Figures;
 import dev.longhaul.results.measure.RecoveryTimes;
 import dev.longhaul.results.measure.RecoveryTimes.Stage;
 import dev.longhaul.results.measure.Sample;
 import dev.longhaul.results.record.Cell;
+import dev.longhaul.results.record.DisturbanceKind;
 import dev.longhaul.results.record.EarlierVariant;
 import dev.longhaul.results.record.TrialKind;
 import dev.longhaul.results.report.page.Facts;
 import dev.longhaul.results.report.page.FigureText;
+import dev.longhaul.results.report.page.ObjectiveText;
 import dev.longhaul.results.report.page.Prose;
 import dev.longhaul.results.report.page.TerminalText;
 import dev.longhaul.results.report.page.Words;
@@ -31,16 +33,26 @@ import java.util.stream.Stream;
 /** Formats the {@link FigureSet} of a run for the console, with one row per configuration. It computes no figure. */
 final class FigureTables {
     private static final String NONE = "-";
+    private static final String FROM = "from ";
+    private static final String FROM_LEGEND = "from T: no election in steady state, but a leader silence of over T can"
+            + " cause one.";
 
     private record Column(String head, Function<FigureSet, String> value) {}
 
     private final Facts facts;
+    private final boolean verbose;
     private final List<FigureSet> all;
 
-    FigureTables(Facts facts) {
+    FigureTables(Facts facts, boolean verbose) {
         this.facts = facts;
+        this.verbose = verbose;
         all = facts.analysis.cells().stream().filter(result -> !facts.byTarget().contains(result))
                 .map(result -> facts.figures(result.cell())).toList();
+    }
+
+    /** Returns whether one table must do: a comparison of timeouts has many rows. */
+    boolean brief() {
+        return !verbose && facts.comparesTimeouts();
     }
 
     /** The headline figures and the verdicts. */
@@ -51,22 +63,43 @@ final class FigureTables {
         // The names of systems leave no room for read downtime, which then has a table of its own.
         List<Figure> shown = Figures.columns(all, Figures.SERVICE_RECOVERY, Figures.REDUNDANCY_RECOVERY,
                 Figures.CATCH_UP, Figures.TOLERANCE, Figures.EXPECTED_ELECTIONS, Figures.EXPECTED_DOWNTIME).stream()
-                .filter(one -> !namesSystems() || !Figures.READ_DOWNTIME.contains(one))
+                .filter(one -> !namesSystems() && !brief() || !Figures.READ_DOWNTIME.contains(one))
                 .toList();
-        boolean simulated = all.stream().anyMatch(row -> shown.stream().map(row::get).anyMatch(FigureValue::simulated));
         boolean rates = shown.contains(Figures.SPURIOUS_ELECTIONS) && (facts.backend().simulated()
                 || all.stream().anyMatch(row -> row.get(Figures.SPURIOUS_ELECTIONS).simulated()));
         // Two-line headings keep the columns narrow.
         List<Column> columns = Stream.concat(
                 shown.stream().map(figure -> column(figure.label().replaceFirst("( |(?<=-))(?=\\w+$)", "\n"), figure)),
                 Stream.of(new Column("Verdict", row -> verdict(facts.status(row.result()))))).toList();
-        return table("Configuration\n(timeouts in ms)", columns)
-                + Stream.concat(shown.stream().map(figure -> FigureText.definition(figure, facts.header()))
-                        .map(TerminalText::paragraph),
-                        Stream.of(simulated ? "* Simulated." : "",
-                                rates ? TerminalText.paragraph(Words.SIMULATED_RATES) : ""))
-                        .filter(note -> !note.isEmpty()).map(note -> note + System.lineSeparator())
-                        .collect(Collectors.joining());
+        String table = table("Configuration\n(timeouts in ms)", columns);
+        String legend = (table.contains(FROM) ? FROM_LEGEND : "") + (table.contains("*") ? " * Simulated." : "");
+        return table + Stream.concat(
+                shown.stream().filter(any -> verbose).map(figure -> FigureText.definition(figure, facts.header())),
+                Stream.of(legend.strip(), rates && verbose ? Words.SIMULATED_RATES : ""))
+                .filter(note -> !note.isEmpty()).map(note -> TerminalText.paragraph(note) + System.lineSeparator())
+                .collect(Collectors.joining());
+    }
+
+    private String cell(Figure figure, FigureSet row) {
+        if (figure == Figures.WRITE_LATENCY && !row.get(figure).measured() && !plans(row, TrialKind.WRITES)
+                && facts.withLatency(row) != row) {
+            // The topology's write latency is in the row of the setting that measured it.
+            return "";
+        }
+        return tolerated(row).filter(any -> figure == Figures.SPURIOUS_ELECTIONS)
+                .map(nanos -> FROM + ObjectiveText.silence(nanos) + (row.get(Figures.TOLERANCE).simulated() ? "*" : ""))
+                .orElseGet(() -> FigureText.terminal(figure, row));
+    }
+
+    /** Returns the silence that a configuration tolerates, if that says more than its count of zero elections. */
+    private Optional<Long> tolerated(FigureSet row) {
+        return facts.evaluation(row.result()).result(Criterion.SPURIOUS_ELECTIONS)
+.filter(any -> brief() && row.get(Figures.SPURIOUS_ELECTIONS).measured()).stream()
+                .flatMapToLong(result -> result.tolerated().stream()).filter(nanos -> nanos > 0).boxed().findFirst();
+    }
+
+    private static boolean plans(FigureSet row, TrialKind kind) {
+        return Optional.ofNullable(row.result().trials().get(kind)).filter(count -> count.planned() > 0).isPresent();
     }
 
     /** One table for each Compose project. The other tables leave these out. */
@@ -98,7 +131,8 @@ final class FigureTables {
         for (FigureSet figures : all) {
             Cell cell = figures.result().cell();
             Optional<RecoveryTimes> headline = figures.recovery(Stage.SERVICE)
-                    .filter(any -> facts.products() || facts.isRecommended(cell));
+                    .filter(any -> facts.products() || facts.isRecommended(cell))
+                    .filter(any -> !brief() || !RecoveryTimes.optimistic(facts.header()));
             figures.recoveries().stream().filter(times -> times.fixedLength() || headline.equals(Optional.of(times)))
                     .forEach(times -> rows.add(List.of("  " + cell.world() + " " + name(cell),
                             RecoveryText.fault(times, figures.result().leaderless()), median(times.service()),
@@ -106,7 +140,7 @@ final class FigureTables {
         }
         Stream<String> notes = rows.isEmpty()
                 ? Stream.empty()
-                : Stream.of(RecoveryText.DEFINITION, RecoveryText.caveat(facts),
+                : Stream.of(verbose ? RecoveryText.DEFINITION : "", RecoveryText.caveat(facts),
                         rows.stream().anyMatch(row -> row.get(3).endsWith("*")) ? "* Catch-up not checked." : "");
         rows.add(0, List.of(RecoveryText.marked("Median recovery", facts.header()), "Fault", "Service", "Redundancy"));
         return (rows.size() == 1 ? "" : TerminalText.table(rows, TerminalText.WIDTH))
@@ -116,7 +150,11 @@ final class FigureTables {
 
     /** The tolerances, the forecasts, and what they mean for the recommendation. */
     String tolerance() {
-        List<List<String>> rows = new ToleranceSection(facts).rows();
+        boolean inMainTable = all.stream().anyMatch(row -> tolerated(row).isPresent()) && all.stream()
+                .flatMap(row -> row.tolerances().reported().stream())
+                .allMatch(one -> one.kind() == DisturbanceKind.SILENCE)
+                && all.stream().allMatch(row -> row.forecast().isEmpty());
+        List<List<String>> rows = inMainTable ? List.of() : new ToleranceSection(facts).rows();
         Stream<String> legend = rows.stream().flatMap(List::stream).filter(cell -> cell.endsWith("*")).limit(1)
                 .map(any -> "* Simulated.");
         return (rows.isEmpty() ? "" : TerminalText.table(rows, TerminalText.WIDTH))
@@ -186,8 +224,8 @@ final class FigureTables {
         return sample.isEmpty() ? NONE : Words.middle(sample).replace("over ", ">") + " n=" + sample.n();
     }
 
-    private static Column column(String head, Figure figure) {
-        return new Column(head, figures -> FigureText.terminal(figure, figures));
+    private Column column(String head, Figure figure) {
+        return new Column(head, figures -> cell(figure, figures));
     }
 
     /** An output that cannot encode the symbol would print "?", which is the symbol of another verdict. */

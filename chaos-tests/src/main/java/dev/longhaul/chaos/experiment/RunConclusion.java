@@ -79,7 +79,7 @@ record RunConclusion(RunConfig config, Console console, RunWriter writer, Header
             writer.fail(full);
             return cutShort(analysis);
         }
-        console.block(System.lineSeparator() + Summary.ending(analysis.with(ended), report));
+        console.block(System.lineSeparator() + Summary.ending(analysis.with(ended), report, console.verbose()));
         return new Finished(writer.directory(), report, analysis, exit);
     }
 

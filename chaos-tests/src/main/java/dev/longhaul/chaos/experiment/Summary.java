@@ -3,11 +3,14 @@ package dev.longhaul.chaos.experiment;
 import dev.longhaul.results.chart.Numbers;
 import dev.longhaul.results.evaluation.Evaluation;
 import dev.longhaul.results.figure.FailedWrites;
+import dev.longhaul.results.figure.Figure;
+import dev.longhaul.results.figure.FigureSet;
+import dev.longhaul.results.figure.Figures;
+import dev.longhaul.results.figure.LeaderCoverage;
 import dev.longhaul.results.measure.Analysis;
 import dev.longhaul.results.measure.CellResult;
 import dev.longhaul.results.measure.Proportion;
 import dev.longhaul.results.measure.Schedules;
-import dev.longhaul.results.measure.WorldWrites;
 import dev.longhaul.results.measure.summary.ScenarioFigures;
 import dev.longhaul.results.record.Cell;
 import dev.longhaul.results.record.HarnessFailure;
@@ -20,6 +23,7 @@ import dev.longhaul.results.report.Report;
 import dev.longhaul.results.report.application.ApplicationTables;
 import dev.longhaul.results.report.application.ApplicationText;
 import dev.longhaul.results.report.page.Facts;
+import dev.longhaul.results.report.page.FigureText;
 import dev.longhaul.results.report.page.ObjectiveText;
 import dev.longhaul.results.report.page.ProbeText;
 import dev.longhaul.results.report.page.SystemNotes;
@@ -33,7 +37,12 @@ import dev.longhaul.results.report.section.DiskSection;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.apiguardian.api.API;
@@ -47,25 +56,25 @@ public final class Summary {
 
     /** The tables of a run: key figures, and where they apply, write downtime by fault and fault schedules. */
     public static String of(Analysis analysis) {
-        return of(new Facts(analysis));
+        return of(new Facts(analysis), true);
     }
 
-    private static String of(Facts facts) {
+    private static String of(Facts facts, boolean verbose) {
         Analysis analysis = facts.analysis;
         ApplicationText application = new ApplicationText(facts);
         if (application.isWholeRun()) {
-            return (application(application) + NEWLINE + objectives(facts)).stripTrailing() + NEWLINE;
+            return (application(application) + NEWLINE + objectives(facts, false)).stripTrailing() + NEWLINE;
         }
         ProcedureText procedures = new ProcedureText(facts);
         if (procedures.isWholeRun()) {
             return Stream.of(procedures(procedures), disks(facts),
-                    application(application), limits(facts), objectives(facts))
+                    application(application), limits(facts, false), objectives(facts, false))
                     .filter(part -> !part.isEmpty()).collect(Collectors.joining(NEWLINE));
         }
-        FigureTables figures = new FigureTables(facts);
+        FigureTables figures = new FigureTables(facts, verbose);
         String main = ScenarioFigures.onlySchedules(analysis)
                 ? ""
-                : figures.main() + missingLeaders(analysis) + failedWrites(analysis);
+                : figures.main() + leaderRegions(facts) + failedWrites(analysis);
         List<ScenarioFigures> scenarios = ScenarioFigures.of(analysis);
         return Stream.of(main, figures.downtime(), figures.tolerance(), figures.recovery(), figures.dataSize(),
                 ScenarioFigures.onlySchedules(analysis) ? "" : figures.projects(),
@@ -74,9 +83,10 @@ public final class Summary {
                 table(ServedTable.of(analysis.run())),
                 table(ScenarioTables.clientRegions(analysis.run(), scenarios)), procedures(procedures),
                 disks(facts),
-                application(application), limits(facts), objectives(facts))
+                application(application), figures.brief() ? "" : limits(facts, false), figures.brief() ? "" : objectives(facts, false))
                 .filter(table -> !table.isEmpty())
-                .collect(Collectors.joining(NEWLINE));
+                .collect(Collectors.joining(NEWLINE))
+                + (figures.brief() ? limits(facts, true) + objectives(facts, true) : "");
     }
 
     /** The time to leader of these configurations, and their verdict by the tuning criteria alone. */
@@ -92,8 +102,13 @@ public final class Summary {
     /** The end of a command's output: tables, problems, the recommendation, and last the line that scripts read. */
     @API(status = API.Status.INTERNAL)
     public static String ending(Analysis analysis, Path report) {
+        return ending(analysis, report, false);
+    }
+
+    /** @param verbose whether to add the definitions and the secondary tables */
+    static String ending(Analysis analysis, Path report, boolean verbose) {
         Facts facts = new Facts(analysis);
-        List<String> lines = new ArrayList<>(List.of(of(facts)));
+        List<String> lines = new ArrayList<>(List.of(of(facts, verbose)));
         String headline = ascii(Headline.of(facts));
         HarnessFailure.summary(analysis.run().header()).or(() -> Unmeasured.told(analysis))
                 .filter(problem -> !headline.contains(problem)).map(TerminalText::paragraph).ifPresent(lines::add);
@@ -142,19 +157,26 @@ public final class Summary {
                 .collect(Collectors.joining());
     }
 
-    private static String limits(Facts facts) {
-        return Stream.concat(TimelineText.warnings(facts).stream(), Stream.of(ProbeText.limits(facts)))
+    private static String limits(Facts facts, boolean brief) {
+        return Stream.concat(TimelineText.warnings(facts).stream(),
+                Stream.of(brief ? ProbeText.warnings(facts) : ProbeText.limits(facts)))
                 .filter(text -> !text.isEmpty()).map(text -> TerminalText.paragraph(text) + NEWLINE)
                 .collect(Collectors.joining());
     }
 
-    private static String objectives(Facts facts) {
+    private static String objectives(Facts facts, boolean brief) {
         List<Cell> shown = facts.featured().stream().map(CellResult::cell).toList();
         List<String> lines = new ArrayList<>(ObjectiveText.lines(facts, shown));
         if (!lines.isEmpty()) {
             lines.add(0, "Objectives" + (facts.comparesTimeouts() && facts.settings().size() > 1
                     ? " with " + Words.list(shown.stream().map(facts::text).distinct().toList()) + " timeouts"
                     : ""));
+        }
+        if (brief && !lines.isEmpty()) {
+            List<String> results = lines.stream().filter(line -> line.startsWith(" ")).toList();
+            lines.removeAll(results);
+            lines.set(0, lines.get(0) + results.stream().map(line -> ". " + line.strip())
+                    .collect(Collectors.joining("", "", ".")).replaceFirst("^\\. ", ": "));
         }
         if (ScenarioFigures.onlySchedules(facts.analysis)) {
             facts.analysis.cells().forEach(one -> lines
@@ -168,15 +190,26 @@ public final class Summary {
         return text.replace("≤", "<=").replace("≥", ">=").replace('×', 'x');
     }
 
-    private static String missingLeaders(Analysis analysis) {
+    /** One line for each configuration whose figures lack a leader region, or hide that writes stop. */
+    private static String leaderRegions(Facts facts) {
         StringBuilder text = new StringBuilder();
-        for (RunHeader.WorldRecord world : analysis.run().header().worlds()) {
-            List<String> regions = WorldWrites.leadersMissing(world,
-                    analysis.cells().stream().filter(cell -> cell.cell().world().equals(world.name()))
-                            .flatMap(cell -> cell.writes().stream()).toList());
-            if (!regions.isEmpty()) {
-                text.append(TerminalText.paragraph("In " + world.name() + ", write latency was not measured with the"
-                        + " leader in " + String.join(" or ", regions) + ".")).append(NEWLINE);
+        for (CellResult one : facts.worlds().stream().flatMap(topology -> facts.usual(topology).stream()).toList()) {
+            FigureSet figures = facts.figures(one.cell());
+            Map<String, List<String>> gaps = new LinkedHashMap<>();
+            Set<String> notes = new LinkedHashSet<>();
+            Figures.all().forEach(figure -> FigureText.stall(figure, figures).ifPresent(notes::add));
+            for (Figure figure : Figures.columns(List.of(figures))) {
+                LeaderCoverage leaders = figures.coverage(figure);
+                if (!leaders.missing().isEmpty() && leaders.stalled().isEmpty()) {
+                    gaps.computeIfAbsent(leaders.gap(), any -> new ArrayList<>())
+                            .add(figure.label().toLowerCase(Locale.ROOT));
+                }
+            }
+            gaps.forEach((gap, names) -> notes
+                    .add(Words.list(names) + (names.size() == 1 ? " was " : " were ") + gap));
+            if (!notes.isEmpty()) {
+                text.append(TerminalText.paragraph("In " + facts.header().label(one.cell()) + ", "
+                        + String.join("; ", notes) + ".")).append(NEWLINE);
             }
         }
         return text.toString();
