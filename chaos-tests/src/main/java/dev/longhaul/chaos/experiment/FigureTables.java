@@ -94,7 +94,7 @@ final class FigureTables {
     /** Returns the silence that a configuration tolerates, if that says more than its count of zero elections. */
     private Optional<Long> tolerated(FigureSet row) {
         return facts.evaluation(row.result()).result(Criterion.SPURIOUS_ELECTIONS)
-.filter(any -> brief() && row.get(Figures.SPURIOUS_ELECTIONS).measured()).stream()
+                .filter(any -> brief() && row.get(Figures.SPURIOUS_ELECTIONS).measured()).stream()
                 .flatMapToLong(result -> result.tolerated().stream()).filter(nanos -> nanos > 0).boxed().findFirst();
     }
 

@@ -3,10 +3,8 @@ package dev.longhaul.chaos.experiment;
 import dev.longhaul.results.chart.Numbers;
 import dev.longhaul.results.evaluation.Evaluation;
 import dev.longhaul.results.figure.FailedWrites;
-import dev.longhaul.results.figure.Figure;
 import dev.longhaul.results.figure.FigureSet;
 import dev.longhaul.results.figure.Figures;
-import dev.longhaul.results.figure.LeaderCoverage;
 import dev.longhaul.results.measure.Analysis;
 import dev.longhaul.results.measure.CellResult;
 import dev.longhaul.results.measure.Proportion;
@@ -37,12 +35,7 @@ import dev.longhaul.results.report.section.DiskSection;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.LinkedHashMap;
-import java.util.LinkedHashSet;
 import java.util.List;
-import java.util.Locale;
-import java.util.Map;
-import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.apiguardian.api.API;
@@ -83,7 +76,8 @@ public final class Summary {
                 table(ServedTable.of(analysis.run())),
                 table(ScenarioTables.clientRegions(analysis.run(), scenarios)), procedures(procedures),
                 disks(facts),
-                application(application), figures.brief() ? "" : limits(facts, false), figures.brief() ? "" : objectives(facts, false))
+                application(application), figures.brief() ? "" : limits(facts, false),
+                figures.brief() ? "" : objectives(facts, false))
                 .filter(table -> !table.isEmpty())
                 .collect(Collectors.joining(NEWLINE))
                 + (figures.brief() ? limits(facts, true) + objectives(facts, true) : "");
@@ -190,29 +184,14 @@ public final class Summary {
         return text.replace("≤", "<=").replace("≥", ">=").replace('×', 'x');
     }
 
-    /** One line for each configuration whose figures lack a leader region, or hide that writes stop. */
     private static String leaderRegions(Facts facts) {
-        StringBuilder text = new StringBuilder();
-        for (CellResult one : facts.worlds().stream().flatMap(topology -> facts.usual(topology).stream()).toList()) {
-            FigureSet figures = facts.figures(one.cell());
-            Map<String, List<String>> gaps = new LinkedHashMap<>();
-            Set<String> notes = new LinkedHashSet<>();
-            Figures.all().forEach(figure -> FigureText.stall(figure, figures).ifPresent(notes::add));
-            for (Figure figure : Figures.columns(List.of(figures))) {
-                LeaderCoverage leaders = figures.coverage(figure);
-                if (!leaders.missing().isEmpty() && leaders.stalled().isEmpty()) {
-                    gaps.computeIfAbsent(leaders.gap(), any -> new ArrayList<>())
-                            .add(figure.label().toLowerCase(Locale.ROOT));
-                }
-            }
-            gaps.forEach((gap, names) -> notes
-                    .add(Words.list(names) + (names.size() == 1 ? " was " : " were ") + gap));
-            if (!notes.isEmpty()) {
-                text.append(TerminalText.paragraph("In " + facts.header().label(one.cell()) + ", "
-                        + String.join("; ", notes) + ".")).append(NEWLINE);
-            }
-        }
-        return text.toString();
+        List<FigureSet> rows = facts.worlds().stream().flatMap(topology -> facts.usual(topology).stream())
+                .map(one -> facts.figures(one.cell())).toList();
+        Stream<String> stalls = rows.stream().flatMap(row -> Figures.all().stream()
+                .flatMap(figure -> FigureText.stall(figure, row).stream()).distinct()
+                .map(stall -> "In " + facts.header().label(row.result().cell()) + ", " + stall + "."));
+        return Stream.concat(stalls, FigureText.gaps(facts.header(), rows).stream())
+                .map(line -> TerminalText.paragraph(line) + NEWLINE).collect(Collectors.joining());
     }
 
     private static String failedWrites(Analysis analysis) {

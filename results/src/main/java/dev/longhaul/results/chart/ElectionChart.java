@@ -44,7 +44,8 @@ public final class ElectionChart {
                     .append(Svg.number(frame.x(x.at(point.seconds)))).append(' ')
                     .append(Svg.number(frame.y(y.at(point.elections)))));
             if (!path.isEmpty()) {
-                frame.front.add("path", "d", path + "M" + Svg.number(key) + " " + Svg.number(row) + "h" + Svg.number(KEY),
+                frame.front.add("path", "d",
+                        path + "M" + Svg.number(key) + " " + Svg.number(row) + "h" + Svg.number(KEY),
                         "stroke-dasharray", Theme.dashes(curve.dash), "style",
                         "stroke:" + Theme.series(curve.color) + ";stroke-width:2;fill:none");
             }

@@ -56,11 +56,6 @@ final class Answer {
         return this;
     }
 
-    /** Adds a note to both the first screen and the details. */
-    Answer caveat(String note) {
-        return note.isEmpty() ? this : brief((brief.isEmpty() ? "" : brief + "; ") + note).detail(Words.sentence(note));
-    }
-
     Answer figure(String name) {
         figure = name;
         return this;

@@ -119,7 +119,7 @@ record Product(Facts facts, Assessment assessment, String name, boolean best) {
     Answer byLeaderRegion(Figure figure, Answer pooled) {
         LeaderCoverage leaders = figures().coverage(figure);
         return leaders.stall().map(when -> Answer.of(FigureText.WRITES_STOP).brief(when).detail(when)).orElse(pooled)
-                .caveat(leaders.gap());
+                .detail(Words.sentence(leaders.gap()));
     }
 
     Answer singlePoints() {

@@ -47,8 +47,8 @@ public final class JunitXml {
 
         Case with(Evaluation verdict) {
             return new Case(suite, name, seconds, tag, message, "Verdict: " + verdict.status().label()
- + VerdictWords.condition(verdict)
-.filter(any -> suite.equals(JunitXml.suite(Criterion.SPURIOUS_ELECTIONS)))
+                    + VerdictWords.condition(verdict)
+                            .filter(any -> suite.equals(JunitXml.suite(Criterion.SPURIOUS_ELECTIONS)))
                             .map(text -> ". " + Words.sentence(text) + ".").orElse(""));
         }
     }

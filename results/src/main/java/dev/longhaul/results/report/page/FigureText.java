@@ -6,12 +6,17 @@ import dev.longhaul.results.figure.Figure;
 import dev.longhaul.results.figure.FigureSet;
 import dev.longhaul.results.figure.FigureValue;
 import dev.longhaul.results.figure.Figures;
-import dev.longhaul.results.figure.LeaderCoverage;
 import dev.longhaul.results.measure.summary.Estimate;
 import dev.longhaul.results.record.RunHeader;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.DoubleFunction;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import org.apiguardian.api.API;
 
 /** Formats any registered figure for pages and the console. */
@@ -107,16 +112,16 @@ public final class FigureText {
         if (sameTerm(figure, figures)) {
             return Value.of("Two leaders in one term").status(Status.UNSAFE);
         }
-        LeaderCoverage leaders = figures.coverage(figure);
-        if (leaders.stall().isPresent()) {
-            return Value.of(Words.sentence(WRITES_STOP)).note(leaders.stall().get());
+        Optional<String> stall = figures.coverage(figure).stall();
+        if (stall.isPresent()) {
+            return Value.of(Words.sentence(WRITES_STOP)).note(stall.get());
         }
         boolean median = figure.statistic() == Figure.Statistic.MEDIAN;
         Value cell = median && detailed && figure != Figures.WRITE_LATENCY
                 ? Value.median(value.times())
                 : Value.of(value(figure, value).replace("none", "None")).note(basis(figure, value))
                         .bar(median ? figure.estimate(value).value() : Double.NaN);
-        return cell.note(value.note()).note(leaders.gap()).figure(figure.key(), figures.result().cell());
+        return cell.note(value.note()).figure(figure.key(), figures.result().cell());
     }
 
     /** Returns a cell of a console table. An asterisk marks a simulated value. */
@@ -141,6 +146,23 @@ public final class FigureText {
     /** Returns "writes stop while us-east-1 is down", if that replaces the figure. */
     public static Optional<String> stall(Figure figure, FigureSet figures) {
         return figures.coverage(figure).stall().map(when -> WRITES_STOP + " " + when);
+    }
+
+    /** Returns the sentences that name the leader regions which the rows of a summary table lack. */
+    public static List<String> gaps(RunHeader run, List<FigureSet> rows) {
+        Map<String, List<String>> affected = new LinkedHashMap<>();
+        for (FigureSet row : rows) {
+            Figures.columns(List.of(row)).stream().filter(figure -> row.coverage(figure).stalled().isEmpty())
+                    .collect(Collectors.groupingBy(figure -> row.coverage(figure).gap(), LinkedHashMap::new,
+                            Collectors.mapping(one -> one.label().toLowerCase(Locale.ROOT), Collectors.toList())))
+                    .forEach((gap, names) -> affected.computeIfAbsent(
+                            gap.isEmpty() ? "" : Words.list(names) + (names.size() == 1 ? " was " : " were ") + gap,
+                            any -> new ArrayList<>()).add(run.label(row.result().cell())));
+        }
+        affected.remove("");
+        return affected.entrySet().stream().map(one -> (one.getValue().size() == rows.size()
+                ? Words.sentence(one.getKey())
+                : "In " + Words.list(one.getValue()) + ", " + one.getKey()) + ".").toList();
     }
 
     /** Two leaders in one term are a safety violation, whose duration does not matter. */

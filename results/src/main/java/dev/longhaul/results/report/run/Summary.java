@@ -6,6 +6,7 @@ import dev.longhaul.results.measure.Twin;
 import dev.longhaul.results.report.Report;
 import dev.longhaul.results.report.page.ChoiceNames;
 import dev.longhaul.results.report.page.Facts;
+import dev.longhaul.results.report.page.FigureText;
 import dev.longhaul.results.report.page.Grid;
 import dev.longhaul.results.report.page.ObjectiveText;
 import dev.longhaul.results.report.page.Prose;
@@ -69,7 +70,7 @@ final class Summary {
             String roundTrips = roundTrips(only);
             top.heading((rows.size() == 1 || facts.severalFills() ? "Results" : "Systems compared")
                     + (roundTrips.isEmpty() ? "" : " in " + only + " (" + roundTrips + ")"));
-            top.grid(grid);
+            top.grid(grid).note(gaps(rows));
         }
         top.list(facts.byTarget().stream().map(result -> new Prose().figure(result.cell().world(), "faults")
                 .text(": " + ServiceText.headline(result.targets()) + ".")).toList());
@@ -87,8 +88,13 @@ final class Summary {
                         .note(settings.size() == 1 ? "" : "timeouts " + facts.text(result.cell())));
         if (!grid.isEmpty()) {
             top.heading("Cost of latency" + (settings.size() == 1 ? " with " + settings.get(0) + " timeouts" : ""))
-                    .grid(grid);
+                    .grid(grid).note(gaps(rows));
         }
+    }
+
+    private String gaps(List<CellResult> rows) {
+        return String.join(" ",
+                FigureText.gaps(facts.header(), rows.stream().map(row -> facts.figures(row.cell())).toList()));
     }
 
     private String roundTrips(String topology) {
