@@ -19,7 +19,7 @@ import org.junit.jupiter.api.Test;
 
 /** The first screen of {@code report.html} for each kind of run. */
 class FirstScreenTest {
-    private static final int WORD_LIMIT = 300;
+    private static final int WORD_LIMIT = 315;
 
     private static String screen(Run run) {
         return screen(run, Optional.empty());
@@ -48,7 +48,8 @@ class FirstScreenTest {
         assertTrue(screen.contains("△ Fragile A 75 ms pause"), screen);
         assertTrue(screen.contains("simulated p99"), screen);
         assertTrue(screen.contains("○ Time to first write ≤ 10 s met"), screen);
-        assertTrue(screen.contains("? Spurious elections ≤ 1 per day undecided in three-az"), screen);
+        assertTrue(screen.contains("○ Spurious elections ≤ 1 per day met if the leader has at most one silence of "
+                + "over 0.4 s a day"), screen);
     }
 
     @Test

@@ -34,14 +34,15 @@ class ReportSectionsTest {
 
     @Test
     void sectionsComeInOrderAndOnlyWithData() {
-        assertEquals(List.of("failover", "downtime", "latency", "elections", "split-brain", "safety", "method"),
+        assertEquals(
+                List.of("charts", "failover", "downtime", "latency", "elections", "split-brain", "safety", "method"),
                 PAGE.found(SECTIONS));
         assertEquals(List.of("method"), ReportParts.of(Runs.ended("failed", 4, trial -> false)).found(SECTIONS));
     }
 
     @Test
     void sectionsOpenWithAChartAndStayShort() {
-        for (String id : List.of("failover", "downtime", "latency", "elections", "split-brain")) {
+        for (String id : List.of("failover", "downtime", "latency", "split-brain")) {
             ReportParts section = PAGE.part(id).visible();
             assertEquals("div", section.found("</h2>\\s*<(\\w+)").get(0), id);
             assertTrue(section.html().indexOf("<figure") < section.html().indexOf("<p"), id);

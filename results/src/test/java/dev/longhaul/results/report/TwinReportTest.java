@@ -55,7 +55,8 @@ class TwinReportTest {
 
     @Test
     void verdictsNameWhatTheSimulationDecidedAndWhereItDisagrees() {
-        assertTrue(PARTS.part("verdicts").rows().stream().anyMatch(row -> row.contains("| ✓ Pass |")));
+        assertTrue(PARTS.part("verdicts").rows().stream().anyMatch(row -> row.contains("| ○ Provisional pass |")
+                && row.contains("simulated); spurious elections ≤ 1 per day: met if the leader has at most one")));
         String nervous = PARTS.part("verdicts").row(name(SyntheticTwins.NERVOUS));
         assertTrue(nervous.contains("7.5 per day (95% CI 5.06 to 10.7 per day, n = 30, simulated)"), nervous);
 

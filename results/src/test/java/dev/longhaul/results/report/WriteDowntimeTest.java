@@ -21,7 +21,7 @@ class WriteDowntimeTest {
     void writesThatTheClientHeldUntilALeaderAppearedCountAsDowntime() {
         Analysis analysis = Analysis.of(held(kill()));
         assertTrue(title(analysis).endsWith("was 1.16 s, in eu"), title(analysis));
-        assertEquals("1.02 s n = 1", downtime(analysis));
+        assertEquals("1.02 s n = 1 not measured with the leader in eu or ap", downtime(analysis));
         assertEquals(Sample.of(LongStream.of(1160 * MS)), analysis.cells().get(0).availability().get(0).outages());
     }
 
