@@ -39,7 +39,7 @@ final class EvidenceGaps {
                 : Check.of("untested", 0).found("Objectives not tested", "No trial tested: " + untested + ".",
                         scenario
                                 ? RUN_SUITES
-                                : "Run the missing trials with -Dadd and a larger -Dbudget. If Longhaul cannot run "
+                                : "Run the missing trials with -Dadd, and without -Dbudget. If Longhaul cannot run "
                                         + "them for this system, test the objective by other means."));
         all.add(uncertain.isEmpty()
                 ? Check.of("uncertain", untested.isEmpty() ? 1 : 0)
@@ -58,7 +58,7 @@ final class EvidenceGaps {
                         ? Check.of("untested-services", 1)
                         : Check.of("untested-services", 0).found("Faults not tested",
                                 faults + ", so a single point of failure may have been missed.",
-                                scenario ? RUN_SUITES : "Repeat the run with every fault and a larger -Dbudget.")));
+                                scenario ? RUN_SUITES : "Repeat the run with every fault, and without -Dbudget.")));
         return all;
     }
 

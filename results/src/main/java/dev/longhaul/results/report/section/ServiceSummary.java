@@ -66,7 +66,7 @@ public final class ServiceSummary {
         }
         return discarded
                 ? " Some trials were discarded (see Method). Repeat the run to test every target."
-                : " To test every target, run without -Dtrials and -Dfaults, and with enough -Dbudget.";
+                : " To test every target, run without -Dtrials, -Dfaults and -Dbudget.";
     }
 
     private Grid targets() {
