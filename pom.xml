@@ -19,6 +19,7 @@
     <module>node</module>
     <module>regions</module>
     <module>results</module>
+    <module>chaos-tests/modules</module>
     <module>chaos-tests</module>
     <module>chaos-tests/bom</module>
   </modules>
@@ -92,6 +93,82 @@
         <groupId>dev.longhaul</groupId>
         <artifactId>results</artifactId>
         <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>dev.longhaul</groupId>
+        <artifactId>chaos-load</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>dev.longhaul</groupId>
+        <artifactId>chaos-containers</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>dev.longhaul</groupId>
+        <artifactId>chaos-simulator</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>dev.longhaul</groupId>
+        <artifactId>chaos-clusters</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>dev.longhaul</groupId>
+        <artifactId>chaos-products</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>dev.longhaul</groupId>
+        <artifactId>chaos-trials</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>dev.longhaul</groupId>
+        <artifactId>chaos-studies</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>dev.longhaul</groupId>
+        <artifactId>chaos-runner</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>dev.longhaul</groupId>
+        <artifactId>chaos-containers</artifactId>
+        <version>${project.version}</version>
+        <type>test-jar</type>
+      </dependency>
+      <dependency>
+        <groupId>dev.longhaul</groupId>
+        <artifactId>chaos-clusters</artifactId>
+        <version>${project.version}</version>
+        <type>test-jar</type>
+      </dependency>
+      <dependency>
+        <groupId>dev.longhaul</groupId>
+        <artifactId>chaos-products</artifactId>
+        <version>${project.version}</version>
+        <type>test-jar</type>
+      </dependency>
+      <dependency>
+        <groupId>dev.longhaul</groupId>
+        <artifactId>chaos-trials</artifactId>
+        <version>${project.version}</version>
+        <type>test-jar</type>
+      </dependency>
+      <dependency>
+        <groupId>dev.longhaul</groupId>
+        <artifactId>chaos-studies</artifactId>
+        <version>${project.version}</version>
+        <type>test-jar</type>
+      </dependency>
+      <dependency>
+        <groupId>dev.longhaul</groupId>
+        <artifactId>chaos-runner</artifactId>
+        <version>${project.version}</version>
+        <type>test-jar</type>
       </dependency>
       <dependency>
         <groupId>io.netty</groupId>

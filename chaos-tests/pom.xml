@@ -9,65 +9,17 @@
   </parent>
   <artifactId>chaos-tests</artifactId>
   <name>Longhaul: chaos-tests</name>
-  <description>Clusters, faults, workloads, trials, suites and the command line</description>
+  <description>The command line and the JUnit extension, with all the modules that they need</description>
 
   <dependencies>
     <dependency>
-      <!-- the node module -->
       <groupId>dev.longhaul</groupId>
-      <artifactId>node</artifactId>
-    </dependency>
-    <dependency>
-      <!-- the regions module -->
-      <groupId>dev.longhaul</groupId>
-      <artifactId>regions</artifactId>
-    </dependency>
-    <dependency>
-      <!-- the results module -->
-      <groupId>dev.longhaul</groupId>
-      <artifactId>results</artifactId>
+      <artifactId>chaos-runner</artifactId>
     </dependency>
     <dependency>
       <!-- the command line -->
       <groupId>info.picocli</groupId>
       <artifactId>picocli</artifactId>
-    </dependency>
-    <dependency>
-      <!-- the event feed and REST answers of nodes -->
-      <groupId>com.fasterxml.jackson.core</groupId>
-      <artifactId>jackson-databind</artifactId>
-    </dependency>
-    <dependency>
-      <!-- the files of planted bugs; the node has it too, so a narrower scope would take it out of the whole jar -->
-      <groupId>com.fasterxml.jackson.dataformat</groupId>
-      <artifactId>jackson-dataformat-yaml</artifactId>
-    </dependency>
-    <dependency>
-      <!-- the clients of a workload -->
-      <groupId>io.netty</groupId>
-      <artifactId>netty-codec-http</artifactId>
-    </dependency>
-    <dependency>
-      <!-- latency percentiles in constant memory -->
-      <groupId>org.hdrhistogram</groupId>
-      <artifactId>HdrHistogram</artifactId>
-      <version>${hdrhistogram.version}</version>
-    </dependency>
-    <dependency>
-      <!-- the container engine: nodes in containers behind the real Toxiproxy -->
-      <groupId>org.testcontainers</groupId>
-      <artifactId>testcontainers</artifactId>
-    </dependency>
-    <dependency>
-      <!-- the JDBC driver by which clients ask systems on PostgreSQL; descriptors name it -->
-      <groupId>org.postgresql</groupId>
-      <artifactId>postgresql</artifactId>
-      <scope>runtime</scope>
-    </dependency>
-    <dependency>
-      <!-- until containers are ready; tests that wait for real processes and sockets -->
-      <groupId>org.awaitility</groupId>
-      <artifactId>awaitility</artifactId>
     </dependency>
     <dependency>
       <!-- Testcontainers logs what it also throws; it is told once, and with its cure, where it arrives; others' tests log as they like -->
@@ -93,33 +45,6 @@
       <artifactId>assertj-core</artifactId>
     </dependency>
     <dependency>
-      <!-- sweeps and the fuzzer on a Spark cluster, which has all of it; only to compile against -->
-      <groupId>org.apache.spark</groupId>
-      <artifactId>spark-core_${spark.scala}</artifactId>
-      <version>${spark.version}</version>
-      <scope>provided</scope>
-      <exclusions>
-        <exclusion><groupId>*</groupId><artifactId>*</artifactId></exclusion>
-      </exclusions>
-    </dependency>
-    <dependency>
-      <!-- types that Spark's own extend -->
-      <groupId>org.apache.spark</groupId>
-      <artifactId>spark-common-utils_${spark.scala}</artifactId>
-      <version>${spark.version}</version>
-      <scope>provided</scope>
-      <exclusions>
-        <exclusion><groupId>*</groupId><artifactId>*</artifactId></exclusion>
-      </exclusions>
-    </dependency>
-    <dependency>
-      <!-- functions that Spark takes -->
-      <groupId>org.scala-lang</groupId>
-      <artifactId>scala-library</artifactId>
-      <version>${scala.version}</version>
-      <scope>provided</scope>
-    </dependency>
-    <dependency>
       <!-- tests of the JUnit extension: tests that are to fail, run as tests -->
       <groupId>org.junit.platform</groupId>
       <artifactId>junit-platform-testkit</artifactId>
@@ -143,6 +68,42 @@
       <artifactId>jqwik</artifactId>
       <scope>test</scope>
     </dependency>
+    <dependency>
+      <groupId>dev.longhaul</groupId>
+      <artifactId>chaos-containers</artifactId>
+      <type>test-jar</type>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>dev.longhaul</groupId>
+      <artifactId>chaos-clusters</artifactId>
+      <type>test-jar</type>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>dev.longhaul</groupId>
+      <artifactId>chaos-products</artifactId>
+      <type>test-jar</type>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>dev.longhaul</groupId>
+      <artifactId>chaos-trials</artifactId>
+      <type>test-jar</type>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>dev.longhaul</groupId>
+      <artifactId>chaos-studies</artifactId>
+      <type>test-jar</type>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>dev.longhaul</groupId>
+      <artifactId>chaos-runner</artifactId>
+      <type>test-jar</type>
+      <scope>test</scope>
+    </dependency>
   </dependencies>
 
   <properties>
@@ -153,47 +114,6 @@
   </properties>
 
   <build>
-    <resources>
-      <resource>
-        <directory>src/main/resources</directory>
-      </resource>
-      <resource>
-        <!-- the descriptors of other systems, so that a runnable jar has them -->
-        <directory>systems</directory>
-        <targetPath>dev/longhaul/chaos/system/systems</targetPath>
-        <includes>
-          <include>*.yaml</include>
-          <include>*/*.yaml</include>
-        </includes>
-      </resource>
-      <resource>
-        <!-- the products that have a client program, with its source -->
-        <directory>clients</directory>
-        <targetPath>dev/longhaul/chaos/system/clients</targetPath>
-        <includes>
-          <include>*.yaml</include>
-          <include>*Client.java</include>
-        </includes>
-        <excludes>
-          <!-- examples to copy -->
-          <exclude>node-*</exclude>
-          <exclude>NodeClient.java</exclude>
-        </excludes>
-      </resource>
-      <resource>
-        <!-- the options, for the same reason -->
-        <directory>options</directory>
-        <targetPath>dev/longhaul/chaos/system/options</targetPath>
-        <includes>
-          <include>*.yaml</include>
-        </includes>
-      </resource>
-      <resource>
-        <!-- the scenarios that run by name -->
-        <directory>scenarios</directory>
-        <targetPath>dev/longhaul/chaos/system/scenarios</targetPath>
-      </resource>
-    </resources>
     <plugins>
       <plugin>
         <!-- The example in docs/guides/junit.md is run by tests that choose its backend. -->

@@ -47,4 +47,4 @@ jobs:
         uses: actions/upload-artifact@v4
         with:
           name: test-reports-${{ matrix.os }}-${{ matrix.java }}
-          path: "*/target/*-reports/"
+          path: "**/target/*-reports/"

@@ -36,6 +36,46 @@
         <artifactId>chaos-tests</artifactId>
         <version>${project.version}</version>
       </dependency>
+      <dependency>
+        <groupId>dev.longhaul</groupId>
+        <artifactId>chaos-load</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>dev.longhaul</groupId>
+        <artifactId>chaos-containers</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>dev.longhaul</groupId>
+        <artifactId>chaos-simulator</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>dev.longhaul</groupId>
+        <artifactId>chaos-clusters</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>dev.longhaul</groupId>
+        <artifactId>chaos-products</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>dev.longhaul</groupId>
+        <artifactId>chaos-trials</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>dev.longhaul</groupId>
+        <artifactId>chaos-studies</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>dev.longhaul</groupId>
+        <artifactId>chaos-runner</artifactId>
+        <version>${project.version}</version>
+      </dependency>
     </dependencies>
   </dependencyManagement>
   <build>

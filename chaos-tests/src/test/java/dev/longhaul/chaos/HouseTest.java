@@ -10,6 +10,7 @@ import static com.tngtech.archunit.core.domain.properties.HasName.Predicates.nam
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.classes;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
 import static com.tngtech.archunit.library.dependencies.SlicesRuleDefinition.slices;
+import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 
 import com.tngtech.archunit.core.domain.JavaClasses;
@@ -32,7 +33,7 @@ import java.util.List;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
-/** The directions in which the modules and packages may look. */
+/** The rules for dependencies that the Maven modules cannot enforce. */
 @AnalyzeClasses(packages = "dev.longhaul", importOptions = ImportOption.DoNotIncludeTests.class)
 class HouseTest {
     private static final String NODE = "dev.longhaul.node..";
@@ -49,23 +50,16 @@ class HouseTest {
     private static final String ADAPTER = "dev.longhaul.chaos.network.toxiproxy";
     private static final String PROTOCOLS = "dev.longhaul.chaos.system.*..";
 
+    /** The list may only shrink. */
     @ArchTest
-    static final ArchRule theNodeKnowsNobody = noClasses().that().resideInAnyPackage(NODE, RAFT, PAXOS).should()
-            .dependOnClassesThat()
-            .resideInAnyPackage(TEXT, REGIONS, LINKS, RESULTS, CHAOS);
+    static void noFurtherPackageJoinsACycle(JavaClasses classes) throws IOException {
+        assertEquals(Files.readAllLines(Path.of("src/test/resources/package-cycles.txt")), PackageCycles.of(classes),
+                "each line is one import cycle; remove the new dependency, or remove a freed package from the list");
+    }
 
     @ArchTest
     static final ArchRule whatReadsTextKnowsNobody = noClasses().that().resideInAPackage(TEXT).should()
             .dependOnClassesThat(resideInAPackage("dev.longhaul..").and(resideOutsideOfPackage(TEXT)));
-
-    @ArchTest
-    static final ArchRule theWorldKnowsNobody = noClasses().that().resideInAnyPackage(REGIONS, LINKS).should()
-            .dependOnClassesThat().resideInAnyPackage(NODE, RAFT, PAXOS, RESULTS, CHAOS);
-
-    @ArchTest
-    static final ArchRule resultsKnowNobody = noClasses().that().resideInAPackage(RESULTS).should()
-            .dependOnClassesThat()
-            .resideInAnyPackage(NODE, RAFT, PAXOS, TEXT, REGIONS, LINKS, CHAOS);
 
     /** The listed classes print the name, or pass it to the reader's description of older runs. */
     @ArchTest
@@ -80,8 +74,8 @@ class HouseTest {
         Pattern comparison = Pattern.compile("(equals\\(|contains\\(|case )" + name + "|" + name + "\\.equals");
         // The last two classes compare "processes" as the ordering of a history.
         List<String> allowed = List.of("OlderBackends.java", "history/Recording.java", "cli/Reading.java");
-        for (String module : List.of("../results", ".")) {
-            try (Stream<Path> files = Files.walk(Path.of(module, "src/main/java"))) {
+        for (Path module : Modules.in(Path.of(".."))) {
+            try (Stream<Path> files = Files.walk(module.resolve("src/main/java"))) {
                 for (Path file : files.filter(Files::isRegularFile).toList()) {
                     assertFalse(allowed.stream().noneMatch(file::endsWith)
                             && comparison.matcher(Files.readString(file)).find(),
@@ -218,11 +212,9 @@ class HouseTest {
             .resideInAPackage(PROTOCOLS);
 
     @ArchTest
-    static final ArchRule theSimulatorKnowsNoTrial = noClasses().that()
+    static final ArchRule theSimulatorKnowsNoRealLinks = noClasses().that()
             .resideInAPackage("dev.longhaul.chaos.simulation..")
-            .should().dependOnClassesThat()
-            .resideInAnyPackage("dev.longhaul.chaos.cluster..", "dev.longhaul.chaos.scenario..",
-                    "dev.longhaul.chaos.experiment..", ENGINE, LINKS);
+            .should().dependOnClassesThat().resideInAPackage(LINKS);
 
     @ArchTest
     static final ArchRule theSimulatorUsesOnlyTheStateMachineOfTheNode = noClasses().that()
@@ -245,12 +237,6 @@ class HouseTest {
                     ".*\\.workload\\.(Answer|Belief|Client|ClientGroup|ClientOperation|Locks|OperationPlan|Scouts|Sightings|Transport)(\\$.*)?")
             .should().dependOnClassesThat().resideInAnyPackage("io.netty..", "java.util.concurrent..", "java.net..")
             .orShould().callMethod(System.class, "nanoTime").orShould().callMethod(System.class, "currentTimeMillis");
-
-    @ArchTest
-    static final ArchRule onlyExperimentsAndCommandsRunTrials = classes().that()
-            .resideInAPackage("dev.longhaul.chaos.experiment..")
-            .should().onlyHaveDependentClassesThat()
-            .resideInAnyPackage("dev.longhaul.chaos.experiment..", "dev.longhaul.chaos.cli..", JUNIT);
 
     @ArchTest
     static final ArchRule nobodyKnowsTestsOfOnesOwn = noClasses().that().resideOutsideOfPackage(JUNIT).should()

@@ -2,12 +2,12 @@ package dev.longhaul.chaos;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.longhaul.chaos.cli.Main;
 import dev.longhaul.chaos.fault.Fault;
 import dev.longhaul.client.LonghaulClient;
 import dev.longhaul.regions.World;
 import dev.longhaul.results.record.RunReader;
 import java.io.IOException;
-import java.net.URISyntaxException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -22,8 +22,6 @@ import org.junit.jupiter.api.Test;
 
 /** A new public type outside the supported packages is marked internal, and a release promises nothing about it. */
 public class InternalApiTest {
-    private static final List<Class<?>> ONE_TYPE_PER_MODULE = List.of(LonghaulClient.class, World.class,
-            RunReader.class, Fault.class);
     private static final Pattern TABLE_ROW = Pattern.compile("(?m)^\\| `(dev\\.longhaul[\\w.]+)` \\|");
 
     /** An internal type. */
@@ -45,15 +43,16 @@ public class InternalApiTest {
 
     @Test
     void newPublicTypesOutsideTheSupportedPackagesAreMarkedInternal()
-            throws IOException, URISyntaxException, ClassNotFoundException {
+            throws IOException, ClassNotFoundException {
         List<String> supported = TABLE_ROW.matcher(Files.readString(Path.of("../docs/guides/junit.md"))).results()
                 .map(row -> row.group(1)).toList();
         assertThat(supported).contains(Fault.class.getPackageName());
         List<String> names = new ArrayList<>();
-        for (Class<?> type : ONE_TYPE_PER_MODULE) {
-            names.addAll(ApiList.classNames(Path.of(type.getProtectionDomain().getCodeSource().getLocation().toURI())));
+        for (Path module : Modules.in(Path.of(".."))) {
+            names.addAll(ApiList.classNames(module.resolve("target/classes")));
         }
-        assertThat(names).containsAll(ONE_TYPE_PER_MODULE.stream().map(Class::getName).toList());
+        assertThat(names).contains(LonghaulClient.class.getName(), World.class.getName(), RunReader.class.getName(),
+                Fault.class.getName(), Main.class.getName());
         names.removeAll(ApiList.read().keySet());
 
         List<String> unmarked = new ArrayList<>();

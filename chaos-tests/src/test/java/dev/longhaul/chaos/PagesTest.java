@@ -126,8 +126,8 @@ class PagesTest {
             String[] cells = row.replace("`", "").split(" *\\| *");
             String type = cells[1] + "." + cells[4];
             assertTrue(Modifier.isPublic(Class.forName(type).getModifiers()), row);
-            assertTrue(Files.exists(ROOT.resolve(cells[2] + "/src/main/java/" + type.replace('.', '/') + ".java")),
-                    row);
+            assertTrue(Modules.in(ROOT).stream().filter(module -> module.startsWith(ROOT.resolve(cells[2]))).anyMatch(
+                    module -> Files.exists(module.resolve("src/main/java/" + type.replace('.', '/') + ".java"))), row);
         }
     }
 
@@ -180,8 +180,7 @@ class PagesTest {
     }
 
     private static List<Path> sources() {
-        return Stream.of("node", "regions", "results", "chaos-tests")
-                .map(module -> ROOT.resolve(module + "/src/main/java/dev/longhaul")).toList();
+        return Modules.in(ROOT).stream().map(module -> module.resolve("src/main/java/dev/longhaul")).toList();
     }
 
     private static List<Path> pages() throws IOException {

@@ -20,7 +20,6 @@ import org.junit.jupiter.api.Test;
  * list, from checkouts in which {@code mvn package} has run.
  */
 class ReleasedApiTest {
-    private static final List<String> MODULES = List.of("node", "regions", "results", "chaos-tests");
     private static final String OTHER_TYPE = "d61066d1 gives a Workload by this name, and a class can have but one";
     /** What is not there again, and why. */
     private static final Map<String, String> GONE = Map.of(
@@ -73,8 +72,7 @@ class ReleasedApiTest {
     private static void write(String... releases) throws IOException, ReflectiveOperationException {
         Map<String, Set<String>> list = ApiList.read();
         for (String release : releases) {
-            List<Path> jars = MODULES.stream()
-                    .map(module -> Path.of(release, module, "target", module + "-0.1.0-SNAPSHOT.jar")).toList();
+            List<Path> jars = Modules.in(Path.of(release)).stream().map(Modules::jar).toList();
             try (URLClassLoader classes = withLibraries(jars)) {
                 List<Class<?>> types = new ArrayList<>();
                 for (Path jar : jars) {

@@ -10,7 +10,7 @@ import java.nio.file.Path;
  */
 record SourceTree(Path root) {
     private static final Path CORE = Path.of("node", "src", "main", "java");
-    private static final Path SIMULATOR = Path.of("chaos-tests", "src", "main", "java");
+    private static final Path SIMULATOR = Path.of("chaos-tests", "modules", "simulator", "src", "main", "java");
 
     /** @throws IllegalStateException if neither the working folder nor one above it holds the node module's sources */
     static SourceTree find() {

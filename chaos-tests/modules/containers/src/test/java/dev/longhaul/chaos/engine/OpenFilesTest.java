@@ -37,7 +37,7 @@ class OpenFilesTest {
 
     @Test
     void noClassCreatesContainersWithoutTheLimit() throws IOException {
-        assertThat(containing("src/main/java", "createContainerCmd\\(|new GenericContainer"))
+        assertThat(containing("modules/containers/src/main/java", "createContainerCmd\\(|new GenericContainer"))
                 .extracting(file -> file.getFileName().toString())
                 .containsExactlyInAnyOrder("Engine.java", "OpenFiles.java", "UnreapedContainer.java");
     }

@@ -1,0 +1,30 @@
+<?xml version="1.0" encoding="UTF-8"?>
+<project xmlns="http://maven.apache.org/POM/4.0.0" xmlns:xsi="http://www.w3.org/2001/XMLSchema-instance"
+         xsi:schemaLocation="http://maven.apache.org/POM/4.0.0 http://maven.apache.org/xsd/maven-4.0.0.xsd">
+  <modelVersion>4.0.0</modelVersion>
+  <parent>
+    <groupId>dev.longhaul</groupId>
+    <artifactId>chaos-modules</artifactId>
+    <version>0.1.0-SNAPSHOT</version>
+  </parent>
+  <artifactId>chaos-clusters</artifactId>
+  <name>Longhaul: clusters</name>
+  <description>Opens real, simulated and existing clusters behind one interface, and injects their faults.</description>
+
+  <dependencies>
+    <dependency>
+      <groupId>dev.longhaul</groupId>
+      <artifactId>chaos-containers</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>dev.longhaul</groupId>
+      <artifactId>chaos-simulator</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>dev.longhaul</groupId>
+      <artifactId>chaos-containers</artifactId>
+      <type>test-jar</type>
+      <scope>test</scope>
+    </dependency>
+  </dependencies>
+</project>

@@ -1,0 +1,37 @@
+package dev.longhaul.chaos;
+
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.stream.Stream;
+
+/** Finds the Maven modules that have main code. */
+final class Modules {
+    private Modules() {
+    }
+
+    /** Returns their folders in a checkout, which may be that of a release with fewer modules. */
+    static List<Path> in(Path root) {
+        return Stream.concat(Stream.of("node", "regions", "results", "chaos-tests").map(root::resolve),
+                list(root.resolve("chaos-tests/modules"), "[a-z]+"))
+                .filter(module -> Files.isDirectory(module.resolve("src/main/java"))).toList();
+    }
+
+    /** Returns the main jar of a packaged module. */
+    static Path jar(Path module) {
+        return list(module.resolve("target"), "(?!original-|longhaul-).*-SNAPSHOT\\.jar").findFirst().orElseThrow();
+    }
+
+    private static Stream<Path> list(Path folder, String names) {
+        if (!Files.isDirectory(folder)) {
+            return Stream.empty();
+        }
+        try (Stream<Path> files = Files.list(folder)) {
+            return files.filter(file -> file.getFileName().toString().matches(names)).sorted().toList().stream();
+        } catch (IOException unreadable) {
+            throw new UncheckedIOException(unreadable);
+        }
+    }
+}
