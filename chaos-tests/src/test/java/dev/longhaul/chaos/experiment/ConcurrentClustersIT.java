@@ -29,7 +29,7 @@ class ConcurrentClustersIT {
     @Test
     void twoRealClustersRunTheTrialsOfOneConfigurationAtOnce() throws IOException {
         RunConfig config = new RunProperties(Map.of("cluster", "processes", "regions", "three-az", "timeouts",
-                "800-1200", "suites", "TimeToLeader", "faults", "cut-off", "trials", "14", "twin", "off", "concurrency",
+                "800-1200", "suites", "TimeToLeader", "faults", "cut-off", "trials", "16", "twin", "off", "concurrency",
                 "2")).run(1);
 
         // This constructor ignores the load of the host, so other tests cannot lower the limit.

@@ -8,6 +8,8 @@ import dev.longhaul.chaos.cluster.Cluster;
 import dev.longhaul.chaos.scenario.RunConfig;
 import dev.longhaul.chaos.scenario.RunProperties;
 import dev.longhaul.results.measure.Analysis;
+import dev.longhaul.results.record.TrialKind;
+import dev.longhaul.results.record.TrialRecord;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStreamReader;
@@ -58,11 +60,18 @@ class LatencyBaselineAcceptance {
         }
     }
 
+    private static void assertLatencyWasMeasuredAlone(List<TrialRecord> trials) {
+        assertThat(trials).filteredOn(trial -> trial.kind() == TrialKind.WRITES).isNotEmpty()
+                .allSatisfy(own -> assertThat(trials).as("trials beside " + own.trial()).noneMatch(
+                        other -> other != own && other.t() < own.phases().to()
+                                && other.phases().end() > own.phases().from()));
+    }
+
     @Test
     void theMedianIsWithinOneMillisecondOrFivePercentOfAnIndependentClient() throws IOException {
         RunConfig config = new RunProperties(Map.of("cluster", System.getProperty("latency.cluster", "containers"),
                 "regions", "single-zone,us-eu-ap", "timeouts", "800-1200", "protection", "all", "suites",
-                "TimeToLeader,WriteLatency", "faults", "kill", "trials", "3", "budget", "2m",
+                "TimeToLeader,WriteLatency", "faults", "kill", "trials", "3",
                 "twin", "off", "concurrency", "2"))
                 .run(1);
         Analysis analysis = new Experiment(config, System.out,
@@ -70,7 +79,7 @@ class LatencyBaselineAcceptance {
 
         assertThat(analysis.run().header().harnessFailures()).isEmpty();
         assertThat(analysis.cells()).hasSize(2);
-        HostTurnsTest.assertLatencyWasMeasuredAlone(analysis.run());
+        assertLatencyWasMeasuredAlone(analysis.run().trials());
         SoftAssertions.assertSoftly(softly -> analysis.cells().forEach(cell -> {
             Subject subject = subjects.get(cell.cell().world());
             double reported = cell.writes().stream()

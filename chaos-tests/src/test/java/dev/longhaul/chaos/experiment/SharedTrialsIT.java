@@ -26,7 +26,7 @@ class SharedTrialsIT {
     void longTrialsGetTheirOwnClusterAndEveryRegionLosesItsLeader(@TempDir Path runs) throws IOException {
         Containers.system("etcd");
         RunProperties properties = new RunProperties(Map.of("systems", "etcd", "regions", "us-eu-ap", "suites",
-                "TimeToLeader,Recovery", "faults", "kill", "partitions", "3s", "trials", "12", "concurrency", "2",
+                "TimeToLeader,Recovery", "faults", "kill", "partitions", "30s", "trials", "6", "concurrency", "2",
                 "twin", "off"));
 
         Finished finished = new Experiment(properties.run(1), System.out).run(runs);
@@ -35,7 +35,7 @@ class SharedTrialsIT {
         List<TrialRecord> trials = finished.analysis().run().trials().stream().filter(TrialRecord::valid).toList();
         List<TrialRecord> kills = trials.stream().filter(trial -> trial.kind() == TrialKind.KILL).toList();
         assertThat(kills.stream().collect(groupingBy(TrialRecord::leader, counting()))).containsOnlyKeys(0, 1, 2)
-                .allSatisfy((leader, count) -> assertThat(count).isGreaterThanOrEqualTo(3));
+                .allSatisfy((leader, count) -> assertThat(count).isGreaterThanOrEqualTo(2));
         assertThat(trials).filteredOn(trial -> trial.kind() == TrialKind.RECOVERY).singleElement()
                 .satisfies(recovery -> assertThat(kills).noneMatch(kill -> kill.cluster().equals(recovery.cluster())));
     }

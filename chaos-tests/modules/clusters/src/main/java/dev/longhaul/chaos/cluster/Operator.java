@@ -1,5 +1,6 @@
 package dev.longhaul.chaos.cluster;
 
+import dev.longhaul.chaos.engine.HostCommand;
 import dev.longhaul.results.record.ManualStep;
 import java.io.BufferedReader;
 import java.io.File;
@@ -8,11 +9,16 @@ import java.io.PrintStream;
 import java.lang.ProcessBuilder.Redirect;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.CancellationException;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.TimeUnit;
+import java.util.concurrent.Future;
+import java.util.concurrent.TimeoutException;
 
 /** Does what runbooks say: command lines in a shell, and all else by asking whoever sits at the terminal. */
 public final class Operator implements AutoCloseable {
@@ -21,7 +27,7 @@ public final class Operator implements AutoCloseable {
 
     private final Optional<BufferedReader> answers;
     private final PrintStream told;
-    private final Set<Process> running = ConcurrentHashMap.newKeySet();
+    private final Set<Future<?>> running = ConcurrentHashMap.newKeySet();
 
     /** @param answers where somebody answers with lines; empty: nobody is there */
     public Operator(Optional<BufferedReader> answers, PrintStream told) {
@@ -98,35 +104,29 @@ public final class Operator implements AutoCloseable {
                 .directory(action.folder().toFile()).redirectErrorStream(true)
                 .redirectOutput(printed.toFile()).redirectInput(Redirect.from(new File("/dev/null")));
         shell.environment().putAll(environment);
-        Process process = shell.start();
-        running.add(process);
+        CompletableFuture<HostCommand.Result> command = HostCommand.start("", List.of(), shell);
+        running.add(command);
+        int status;
         try {
-            if (!process.waitFor(COMMAND_MINUTES, TimeUnit.MINUTES)) {
-                end(process);
-                return Optional.of("the command did not finish within " + COMMAND_MINUTES + " min");
-            }
-        } catch (InterruptedException stop) {
-            end(process);
-            throw stop;
+            status = HostCommand.await(command, Duration.ofMinutes(COMMAND_MINUTES), () -> true).status();
+        } catch (TimeoutException hung) {
+            return Optional.of("the command did not finish within " + COMMAND_MINUTES + " min");
+        } catch (CancellationException closed) {
+            return Optional.of("the command was stopped");
         } finally {
-            running.remove(process);
+            running.remove(command);
         }
-        if (process.exitValue() == 0) {
+        if (status == 0) {
             return Optional.empty();
         }
         // for the terminal alone: it may hold secrets
         told.println(OutputLimit.lastLines(printed, LINES_SHOWN));
-        return Optional.of("the command exited with status " + process.exitValue());
-    }
-
-    private static void end(Process process) {
-        process.descendants().forEach(ProcessHandle::destroyForcibly);
-        process.destroyForcibly();
+        return Optional.of("the command exited with status " + status);
     }
 
     /** Ends commands under way. Others can be run afterwards. */
     @Override
     public void close() {
-        running.forEach(Operator::end);
+        running.forEach(command -> command.cancel(true));
     }
 }

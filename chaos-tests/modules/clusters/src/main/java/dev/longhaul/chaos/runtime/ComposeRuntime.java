@@ -15,6 +15,7 @@ import dev.longhaul.chaos.compose.RunningProject;
 import dev.longhaul.chaos.compose.RunningProject.State;
 import dev.longhaul.chaos.engine.ClientLaunch;
 import dev.longhaul.chaos.engine.DiskInjector;
+import dev.longhaul.chaos.engine.HostCommand;
 import dev.longhaul.chaos.engine.Launch;
 import dev.longhaul.chaos.engine.LaunchChange;
 import dev.longhaul.chaos.engine.LinkServer;
@@ -74,7 +75,7 @@ final class ComposeRuntime implements NodeRuntime, RunningProject {
     private volatile List<String> wiring = List.of();
     private PacketNetwork network;
     private ObjectNode definition;
-    private CompletableFuture<ComposeCli.Result> up;
+    private CompletableFuture<HostCommand.Result> up;
 
     /** Waits until no other cluster of this process uses one of the project's static subnets. */
     ComposeRuntime(ContainerProvider provider, ClusterSpec cluster, ComposeStack stack) {
@@ -200,7 +201,7 @@ final class ComposeRuntime implements NodeRuntime, RunningProject {
         return start(node, launch);
     }
 
-    private synchronized CompletableFuture<ComposeCli.Result> up() {
+    private synchronized CompletableFuture<HostCommand.Result> up() {
         if (closed.get()) {
             throw new ClusterFailure("cluster " + cluster.name() + " is closed");
         }
@@ -210,11 +211,11 @@ final class ComposeRuntime implements NodeRuntime, RunningProject {
 
     /** Returns the service's container once Compose has started it. */
     private Optional<NodeContainer> started(ComposeService service) {
-        ComposeCli.Result ended = up().exceptionally(cancelled -> null).getNow(null);
+        HostCommand.Result ended = up().exceptionally(cancelled -> null).getNow(null);
         Optional<NodeContainer> container = status(service).map(ServiceContainers.Status::container);
         if (container.isEmpty() && ended != null) {
             throw new ClusterFailure("Docker Compose did not start " + service.name() + ": "
-                    + ended.reason().replace(pods.container(""), ""));
+                    + ComposeCli.reason(ended).replace(pods.container(""), ""));
         }
         return container;
     }

@@ -4,6 +4,7 @@ import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.longhaul.chaos.engine.EngineException;
+import dev.longhaul.chaos.engine.HostCommand;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -120,10 +121,10 @@ public final class ComposeProject {
         source.profiles().forEach(profile -> arguments.add("--profile=" + profile));
         arguments.add("config");
         arguments.addAll(List.of(options));
-        ComposeCli.Result result = ComposeCli.find().run(arguments, source.variables(), override);
+        HostCommand.Result result = ComposeCli.find().run(arguments, source.variables(), override);
         if (result.status() != 0) {
             // Compose quotes the text that it cannot parse, which in an env_file is a secret.
-            String reason = result.reason();
+            String reason = ComposeCli.reason(result);
             throw new EngineException("Docker Compose rejected "
                     + source.files().stream().findFirst().orElse(source.directory()) + ": "
                     + (reason.contains("failed to read") ? reason.replaceAll("(line \\d+): .*", "$1") : reason));

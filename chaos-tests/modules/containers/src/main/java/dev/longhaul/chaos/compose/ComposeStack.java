@@ -5,6 +5,7 @@ import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.longhaul.chaos.engine.Engine;
 import dev.longhaul.chaos.engine.EngineException;
+import dev.longhaul.chaos.engine.HostCommand;
 import dev.longhaul.chaos.engine.Images;
 import dev.longhaul.chaos.engine.LaunchChange;
 import java.nio.charset.StandardCharsets;
@@ -134,9 +135,10 @@ public record ComposeStack(ComposeProject project, List<Node> nodes, List<Compos
             return;
         }
         Optional.ofNullable(project.model().get("secrets")).ifPresent(secrets -> model.set("secrets", secrets));
-        ComposeCli.Result result = ComposeCli.await(compose("longhaul-build", model, Map.of(), "build"), BUILD_TIMEOUT);
+        HostCommand.Result result = ComposeCli.await(compose("longhaul-build", model, Map.of(), "build"),
+                BUILD_TIMEOUT);
         if (result.status() != 0) {
-            throw new EngineException("'docker compose build' failed: " + result.reason());
+            throw new EngineException("'docker compose build' failed: " + ComposeCli.reason(result));
         }
     }
 
@@ -184,7 +186,7 @@ public record ComposeStack(ComposeProject project, List<Node> nodes, List<Compos
     }
 
     /** Has Compose create and start the containers of a model, in the order of their dependencies. */
-    public CompletableFuture<ComposeCli.Result> up(String name, JsonNode model, String run) {
+    public CompletableFuture<HostCommand.Result> up(String name, JsonNode model, String run) {
         // The janitor kills every process that has the run's label in its environment.
         return compose(name, model, Map.of(Engine.RUN, run), "up", "--detach", "--no-build", "--pull=never");
     }
@@ -201,15 +203,15 @@ public record ComposeStack(ComposeProject project, List<Node> nodes, List<Compos
         change.arguments().forEach(word -> service.withArray("/command").add(word.replace("$", "$$")));
         change.environment()
                 .forEach((key, value) -> service.withObject("/environment").put(key, value.replace("$", "$$")));
-        ComposeCli.Result result = ComposeCli.await(compose(name, changed, Map.of(Engine.RUN, run), "up", "--detach",
+        HostCommand.Result result = ComposeCli.await(compose(name, changed, Map.of(Engine.RUN, run), "up", "--detach",
                 "--no-build", "--pull=never", "--no-deps", "--force-recreate", "--", names().get(node)), BUILD_TIMEOUT);
         if (result.status() != 0) {
-            throw new EngineException("'docker compose up' failed: " + result.reason());
+            throw new EngineException("'docker compose up' failed: " + ComposeCli.reason(result));
         }
     }
 
     /** The model goes through the standard input, so that its secrets reach no file. */
-    private CompletableFuture<ComposeCli.Result> compose(String name, JsonNode model, Map<String, String> more,
+    private CompletableFuture<HostCommand.Result> compose(String name, JsonNode model, Map<String, String> more,
             String... command) {
         Map<String, String> environment = new HashMap<>(project.source().variables());
         environment.putAll(more);

@@ -9,10 +9,8 @@ import dev.longhaul.chaos.engine.EngineException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import java.util.function.BooleanSupplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -77,17 +75,14 @@ record Helm(Release release) {
     }
 
     private String run(String verb, BooleanSupplier goesOn, ProcessBuilder helm) {
-        Set<String> secrets = release.secrets();
         try {
-            return Tool.run("", goesOn, helm);
+            return Tool.run("", release.secrets(), goesOn, helm);
         } catch (EngineException rejected) {
             if (rejected.isMissingProgram()) {
                 throw rejected;
             }
             throw new EngineException("Helm did not " + verb + " " + release.chart().orElseThrow() + ": "
-                    + secrets.stream().sorted(Comparator.comparingInt(String::length).reversed())
-                            .reduce(rejected.getMessage(), (text, secret) -> text.replace(secret, "***"))
-                            .replaceAll("\\s*(Use --debug.*|\\n)\\s*", " ").strip());
+                    + rejected.getMessage().replaceAll("\\s*(Use --debug.*|\\n)\\s*", " ").strip());
         }
     }
 

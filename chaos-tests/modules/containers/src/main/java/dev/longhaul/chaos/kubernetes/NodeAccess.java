@@ -129,7 +129,7 @@ final class NodeAccess {
         events.accept(list);
         Process watch = Tool.start(kubectlCommand("get", "--raw=" + path + "?watch=true&timeoutSeconds=2592000"
                 + "&resourceVersion=" + list.at("/metadata/resourceVersion").asText())
-                .redirectError(ProcessBuilder.Redirect.DISCARD)).get(0);
+                .redirectError(ProcessBuilder.Redirect.DISCARD));
         watches.add(watch);
         try (BufferedReader lines = watch.inputReader(StandardCharsets.UTF_8)) {
             for (String line = lines.readLine(); line != null && !closed; line = lines.readLine()) {

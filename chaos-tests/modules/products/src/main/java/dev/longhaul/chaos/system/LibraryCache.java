@@ -1,5 +1,6 @@
 package dev.longhaul.chaos.system;
 
+import dev.longhaul.chaos.engine.HostCommand;
 import java.io.File;
 import java.io.IOException;
 import java.nio.channels.FileChannel;
@@ -8,6 +9,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -15,7 +17,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -146,20 +148,16 @@ final class LibraryCache {
         ProcessBuilder builder = new ProcessBuilder(command).directory(draft.toFile()).redirectErrorStream(true)
                 .redirectOutput(log.toFile());
         builder.environment().putIfAbsent("JAVA_HOME", System.getProperty("java.home"));
-        Process process = builder.start();
+        int status;
         try {
-            process.getOutputStream().close();
-            if (!process.waitFor(WITHIN_MINUTES, TimeUnit.MINUTES)) {
-                return Optional.of("it did not finish within " + WITHIN_MINUTES + " minutes");
-            }
-        } finally {
-            process.descendants().forEach(ProcessHandle::destroyForcibly);
-            process.destroyForcibly();
+            status = HostCommand.run(builder, Duration.ofMinutes(WITHIN_MINUTES)).status();
+        } catch (TimeoutException hung) {
+            return Optional.of("it did not finish within " + WITHIN_MINUTES + " minutes");
         }
-        if (process.exitValue() == 0) {
+        if (status == 0) {
             return jars(draft).isEmpty() ? Optional.of("it found no jar") : Optional.empty();
         }
-        return Optional.of(firstError(log).orElse("it exited with status " + process.exitValue()));
+        return Optional.of(firstError(log).orElse("it exited with status " + status));
     }
 
     private static Optional<String> firstError(Path log) throws IOException {

@@ -1,20 +1,22 @@
 package dev.longhaul.chaos.system;
 
 import dev.longhaul.chaos.cluster.ClusterFailure;
+import dev.longhaul.chaos.engine.HostCommand;
 import java.io.IOException;
 import java.io.InputStream;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
 import java.security.KeyStore;
 import java.security.SecureRandom;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Base64;
 import java.util.List;
 import java.util.Map;
 import java.util.SortedSet;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.TimeoutException;
 import java.util.stream.Collectors;
 import javax.net.ssl.SSLContext;
 
@@ -28,6 +30,7 @@ import javax.net.ssl.SSLContext;
 record NodeCertificate(String certificate, String key, SSLContext trust) {
     private static final Map<SortedSet<String>, NodeCertificate> MADE = new ConcurrentHashMap<>();
     private static final String ALIAS = "node";
+    private static final Duration TIMEOUT = Duration.ofMinutes(2);
     private static final int LINE = 64;
     private static final int PASSWORD_BYTES = 18;
 
@@ -81,10 +84,14 @@ record NodeCertificate(String certificate, String key, SSLContext trust) {
                 "san=" + hosts.stream().map(NodeCertificate::named).collect(Collectors.joining(","))));
         ProcessBuilder builder = new ProcessBuilder(command).redirectErrorStream(true);
         builder.environment().put("LONGHAUL_PASSWORD", password);
-        Process keytool = builder.start();
-        String said = new String(keytool.getInputStream().readAllBytes(), StandardCharsets.UTF_8).strip();
-        if (keytool.waitFor() != 0) {
-            throw new IOException("keytool exited with status " + keytool.exitValue() + ": " + said);
+        try {
+            HostCommand.Result keytool = HostCommand.run(builder, TIMEOUT);
+            if (keytool.status() != 0) {
+                throw new IOException(
+                        "keytool exited with status " + keytool.status() + ": " + keytool.output().strip());
+            }
+        } catch (TimeoutException hung) {
+            throw new IOException("keytool did not finish within " + TIMEOUT.toMinutes() + " min", hung);
         }
     }
 

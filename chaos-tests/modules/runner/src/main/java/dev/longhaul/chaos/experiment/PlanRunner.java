@@ -162,6 +162,7 @@ final class PlanRunner {
         }
         double left = Math.min(1, (double) work() / Math.max(1, current.work()));
         double pace = (now - current.begun() + PRIOR * current.duration()) / (1 - left + PRIOR);
-        return new Progress("trials", finished, total, now - begun, left == 0 ? Progress.UNKNOWN : (long) (left * pace));
+        return new Progress("trials", finished, total, now - begun,
+                left == 0 ? Progress.UNKNOWN : (long) (left * pace));
     }
 }

@@ -310,7 +310,8 @@ final class TrialRunner {
             log.skip(backlog, other -> !other.is(Stage.STEADY_STATE), Skip.because(NO_LEADER));
         } else if (streak.alike() >= MAX_STREAK && !step.is(Stage.STEADY_STATE)) {
             // Losing the region of the only database leaves no leader, but other failovers may still succeed.
-            log.skip(backlog, other -> other.type() == step.type() && (region.isEmpty() || other.region().equals(region)),
+            log.skip(backlog,
+                    other -> other.type() == step.type() && (region.isEmpty() || other.region().equals(region)),
                     Skip.because(NO_LEADER));
         }
     }

@@ -113,7 +113,8 @@ final class UntilConfident {
 
     /** Some trials give no evidence, for example if the clients rest. More of those would not help. */
     private boolean gainsFromTrials(Backlog backlog, Claim claim) {
-        Integer before = asked.put(new Question(backlog.plan().cell(), claim.objective(), claim.kinds()), claim.trials());
+        Integer before = asked.put(new Question(backlog.plan().cell(), claim.objective(), claim.kinds()),
+                claim.trials());
         return claim.trials() < MAX_TRIALS * claim.kinds().size()
                 && claim.trials() > (before != null ? before : backlog.finished() > 0 ? 0 : -1);
     }
