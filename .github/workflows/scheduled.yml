@@ -23,18 +23,16 @@ jobs:
         # Not run here:
         #   need root on Debian: user, workflow, mongodb, spark, vm, podman4, podman5
         #   need dedicated cores: processes, router, routing, macos
-        #   measurements: decision, costs, headline, lease, recording, tolerance, advice, sysctls, latency, application, remedies, client
+        #   measurements: decision, headline, lease, recording, tolerance, advice, sysctls, latency, application, remedies, client
         #   covered by verify.yml: jdk
         part:
           - long
-          - toxiproxy
           - data
           - products
           - consul
           - valkey
           - calibration
           - compose
-          - up
           - kubernetes
           - roles
           - proxy
@@ -42,7 +40,7 @@ jobs:
           - refresh
           - disks
           - incidents
-          - mutants
+          - node
           - systems
           - variants
     steps:

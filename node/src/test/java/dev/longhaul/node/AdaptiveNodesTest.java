@@ -13,7 +13,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Nodes whose election timeouts follow their links, and one of the released program, which knows nothing of that. */
-@Tag("long")
+@Tag("extended")
 class AdaptiveNodesTest {
     private static final int RELEASED = 2;
 

@@ -69,7 +69,7 @@ class BackupTest {
         return out.toString(StandardCharsets.UTF_8);
     }
 
-    @Tag("long")
+    @Tag("extended")
     @Test
     void aFollowersBackupBecomesANewClusterThatOverridesASurvivingOldNode() throws IOException {
         Path old = temporary.resolve("old");
@@ -123,7 +123,7 @@ class BackupTest {
         }
     }
 
-    @Tag("long")
+    @Tag("extended")
     @Test
     void aNodeSendsOneBackupAtATimeAndRecoversFromAnAbandonedOne() throws IOException {
         try (LocalNodes nodes = new LocalNodes(temporary.resolve("old"), 1, FLAGS)) {
@@ -144,7 +144,7 @@ class BackupTest {
         }
     }
 
-    @Tag("long")
+    @Tag("extended")
     @Test
     void aFollowerInstallsASnapshotAfterCompactionAndServesAStaleBackupAlone() throws IOException {
         try (LocalNodes nodes = new LocalNodes(temporary.resolve("old"), 3, FLAGS)) {

@@ -63,7 +63,7 @@ class ClusterTest {
     }
 
     /** Each node answers each kind of read, and says which it was; a leader that is lost just then is no fault of the read. */
-    @Tag("long")
+    @Tag("extended")
     @Test
     void aReadIsMadeSureOfAsTheClientWants() throws IOException {
         try (LocalNodes nodes = open("--reads", "lease")) {
@@ -83,7 +83,7 @@ class ClusterTest {
         }
     }
 
-    @Tag("long")
+    @Tag("extended")
     @Test
     void aNodeWhoseDataAreGoneSaysSoWhenItRejoins() throws IOException {
         try (LocalNodes nodes = open()) {
@@ -157,7 +157,7 @@ class ClusterTest {
         }
     }
 
-    @Tag("long")
+    @Tag("extended")
     @Test
     void aDirectionThatStopsLeavesTheOthersUntouched() throws IOException {
         try (LocalNodes nodes = open(STABLE)) {
@@ -228,7 +228,7 @@ class ClusterTest {
         }
     }
 
-    @Tag("long")
+    @Tag("extended")
     @Test
     void concurrentIncrementsAllCount() throws IOException {
         try (LocalNodes nodes = open()) {
@@ -287,7 +287,7 @@ class ClusterTest {
     }
 
     /** The election timeout is so long that without a transfer nobody could lead when the old leader has just stopped. */
-    @Tag("long")
+    @Tag("extended")
     @Test
     void aLeaderThatIsToldToStopHandsItsLeadershipOnFirst() throws IOException {
         try (LocalNodes nodes = new LocalNodes(temporary, 3, "--election-timeout", "3000-4000")) {
@@ -313,7 +313,7 @@ class ClusterTest {
         }
     }
 
-    @Tag("long")
+    @Tag("extended")
     @Test
     void trafficIsCountedPerPeer() throws IOException {
         try (LocalNodes nodes = open()) {
@@ -342,7 +342,7 @@ class ClusterTest {
     }
 
     /** Small segments, so that the log is compacted soon: a node that was away gets the snapshot, and all go on over restarts. */
-    @Tag("long")
+    @Tag("extended")
     @Test
     void aNodeThatNeedsEntriesThatAreGoneGetsTheSnapshot() throws IOException {
         try (LocalNodes nodes = open("--segment-bytes", "65536")) {

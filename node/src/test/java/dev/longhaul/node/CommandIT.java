@@ -62,7 +62,7 @@ class CommandIT {
                 "--heartbeat 800: the heartbeat interval must be shorter than the minimum election timeout");
     }
 
-    @Tag("long")
+    @Tag("extended")
     @Test
     void anAddressInUseEndsItWithThree() throws IOException {
         NodeProcess node = start();
@@ -103,7 +103,7 @@ class CommandIT {
                 HttpResponse.BodyHandlers.ofString());
     }
 
-    @Tag("long")
+    @Tag("extended")
     @Test
     void aNodeWhoseMemoryIsFullSaysSoAndTakesWritesAgainWhenThereIsRoom() throws Exception {
         NodeProcess node = new NodeProcess(List.of("-Xmx64m"), "0", "--peers", "0=127.0.0.1:1", "--listen",

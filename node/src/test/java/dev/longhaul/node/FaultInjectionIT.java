@@ -18,7 +18,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The faults that end a node, on a process: how it ends, and that its data directory serves the next start. */
-@Tag("long")
+@Tag("extended")
 class FaultInjectionIT {
     @TempDir
     private Path temporary;
@@ -77,7 +77,7 @@ class FaultInjectionIT {
         assertEquals(404, send("GET", "/kv/after").statusCode());
     }
 
-    @Tag("long")
+    @Tag("extended")
     @Test
     void aPowerCutEndsItAtOnceAndItComesBackWithItsTermAndWhatWasSynced() throws IOException {
         start();

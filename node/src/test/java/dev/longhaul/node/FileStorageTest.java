@@ -199,7 +199,7 @@ class FileStorageTest {
         assertEquals(expected, recover().log());
     }
 
-    @Tag("long")
+    @Tag("extended")
     @Test
     void everyFlippedBitOfTheLogIsRefusedByFileAndOffset() throws IOException {
         store(ONE_SEGMENT, append(entries(1, 4, 1)));

@@ -16,7 +16,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** A node that runs out of memory exits with code 4, even if the heap has no room left for the message. */
-@Tag("long")
+@Tag("extended")
 class FullHeapIT {
     @TempDir
     private Path directory;

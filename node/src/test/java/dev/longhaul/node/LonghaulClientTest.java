@@ -78,7 +78,7 @@ class LonghaulClientTest {
         }
     }
 
-    @Tag("long")
+    @Tag("extended")
     @Test
     void aLeaderThatGoesAwayCostsNoWriteAndDoublesNone() throws IOException {
         try (LocalNodes nodes = open();
@@ -91,7 +91,7 @@ class LonghaulClientTest {
         }
     }
 
-    @Tag("long")
+    @Tag("extended")
     @Test
     void whatIsNotDoneAndWhatIsUnknownAreTwoThings() throws IOException {
         URI nobody;
@@ -109,7 +109,7 @@ class LonghaulClientTest {
         }
     }
 
-    @Tag("long")
+    @Tag("extended")
     @Test
     void aSessionThatNobodyUsesIsClosedAndTheClientOpensAnother() throws IOException {
         try (LocalNodes nodes = open("--session-timeout", "1000");

@@ -62,7 +62,7 @@ class MembersTest {
         }
     }
 
-    @Tag("long")
+    @Tag("extended")
     @Test
     void aNodeJoinsByOneCommandAndStaysAMemberOverRestarts() throws IOException {
         try (LocalNodes nodes = new LocalNodes(temporary, 3, FLAGS)) {
@@ -127,7 +127,7 @@ class MembersTest {
         }
     }
 
-    @Tag("long")
+    @Tag("extended")
     @Test
     void aLeaderIsRemovedAndTheOthersGoOn() throws IOException {
         try (LocalNodes nodes = new LocalNodes(temporary, 3, FLAGS)) {
@@ -186,7 +186,7 @@ class MembersTest {
     }
 
     /** Its votes are gone with its data: a majority without data can lose acknowledged writes. */
-    @Tag("long")
+    @Tag("extended")
     @Test
     void aMemberWhoseDataAreGoneIsNotTakenForANewOne() throws IOException {
         try (LocalNodes nodes = new LocalNodes(temporary, 1, FLAGS)) {

@@ -82,7 +82,7 @@ class PaxosClusterTest {
         }
     }
 
-    @Tag("long")
+    @Tag("extended")
     @Test
     void twoOfThreeGoOnAndAllIsThereAfterRestarts() throws IOException {
         try (LocalNodes nodes = new LocalNodes(directory, 3, "--protocol", "paxos", "--segment-bytes", "65536")) {
@@ -106,7 +106,7 @@ class PaxosClusterTest {
         }
     }
 
-    @Tag("long")
+    @Tag("extended")
     @Test
     void theClientWorksWithoutSessions() throws IOException {
         try (LocalNodes nodes = new LocalNodes(directory, 3, PAXOS)) {

@@ -30,7 +30,7 @@ class RehearsalTest {
         }
     }
 
-    @Tag("long")
+    @Tag("extended")
     @ParameterizedTest
     @ValueSource(strings = {"all", "none", "stickiness", "prevote"})
     void everyRoundElectsWhateverTheProtectionAndNothingIsLeft(String protection) throws Exception {

@@ -140,7 +140,7 @@ class SnapshotStorageTest {
         }
     }
 
-    @Tag("long")
+    @Tag("extended")
     @Test
     void everyFlippedBitAndEveryShorterSnapshotIsRefusedByFileAndOffset() throws IOException {
         try (FileStorage storage = open(Disk.REAL)) {

@@ -18,7 +18,7 @@ class MutantsTest {
         return Mutant.all();
     }
 
-    @Tag("long")
+    @Tag("extended")
     @ParameterizedTest
     @MethodSource("mutants")
     void aMutantIsCaughtWhereItWasCaughtBefore(Mutant mutant) throws Exception {

@@ -52,7 +52,7 @@ class LeaseTest {
                 && read.kind() == ReadKind.LEASE;
     }
 
-    @Tag("long")
+    @Tag("extended")
     @ParameterizedTest
     @CsvSource({"1000,1000", "950,1050", "1050,950", "1000,1100"})
     void noReadIsTooOldWhileClocksDifferByATenth(long slowest, long quickest) {

@@ -10,7 +10,7 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** One small chart from {@code init} to the report. {@link KubernetesAcceptance} has the slow checks. */
-@Tag("long")
+@Tag("extended")
 @Timeout(value = 900, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
 class KubernetesIT {
     @Test

@@ -39,7 +39,7 @@ final class MutantTable {
             runs in the `single-zone` topology. The bugs are defined in
             `chaos-tests/src/test/resources/broken-nodes`.
 
-            `BrokenNodesIT` and `ForgottenVoteIT` run every trial in the table. `.ci/full mutants` runs both tests.
+            `BrokenNodesIT` and `ForgottenVoteIT` run every trial in the table. `.ci/full node` runs both tests.
             Some bugs appear only with the right timing, so the tests repeat a trial that misses the planted bug.
             Every trial must also pass on nodes without the bug.
 
