@@ -107,7 +107,7 @@ public final class FigureSet {
                 .orElse(ApplicationFigures.NONE);
     }
 
-    private boolean hidesElections() {
+    boolean hidesElections() {
         return analysis.filter(run -> run.run().header().has(result.cell(), SystemTrait.HIDDEN_ELECTIONS)).isPresent();
     }
 

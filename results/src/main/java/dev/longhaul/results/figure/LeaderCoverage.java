@@ -7,7 +7,6 @@ import dev.longhaul.results.measure.TrialResult;
 import dev.longhaul.results.measure.WorldWrites;
 import dev.longhaul.results.record.LostRegion;
 import dev.longhaul.results.record.RunHeader.WorldRecord;
-import dev.longhaul.results.record.SystemTrait;
 import dev.longhaul.results.record.TrialKind;
 import java.util.List;
 import java.util.Optional;
@@ -27,8 +26,7 @@ public record LeaderCoverage(List<String> missing, List<String> stalled) {
     /** Only time to leader, write downtime and write latency can be incomplete. */
     static LeaderCoverage of(Figure figure, FigureSet set) {
         Optional<WorldRecord> found = set.topology();
-        if (found.isEmpty() || set.result().leaderless() || !set.get(figure).measured()
-                || set.analysis().orElseThrow().run().header().has(set.result().cell(), SystemTrait.SERVICE_FAULTS)) {
+        if (found.isEmpty() || set.result().leaderless() || set.hidesElections() || !set.get(figure).measured()) {
             return COMPLETE;
         }
         WorldRecord topology = found.get();
@@ -49,9 +47,11 @@ public record LeaderCoverage(List<String> missing, List<String> stalled) {
 
     private static LeaderCoverage of(WorldRecord topology, FigureSet set, List<TrialKind> faults,
             Stream<String> tested) {
-        List<String> stalled = faults.stream().map(fault -> LostRegions.of(topology, trials(set, fault), false))
-                .filter(regions -> !regions.stream().allMatch(LeaderCoverage::stalls)).flatMap(List::stream)
-                .filter(LeaderCoverage::stalls).map(LostRegion::region).distinct().toList();
+        List<LostRegion> lost = faults.stream()
+                .flatMap(fault -> LostRegions.of(topology, trials(set, fault), false).stream()).toList();
+        List<String> stalled = lost.stream().allMatch(LeaderCoverage::stalls)
+                ? List.of()
+                : lost.stream().filter(LeaderCoverage::stalls).map(LostRegion::region).distinct().toList();
         return new LeaderCoverage(WorldWrites.otherLeaders(topology, Stream.concat(tested, stalled.stream()).toList()),
                 stalled);
     }

@@ -137,10 +137,10 @@ class KeyResultsTest {
     @Test
     void writesThatStopForOneRegionReplaceTheMedian() throws IOException {
         report(any -> true, 0);
-        assertThat(console).containsPattern("150-300 +writes stop +writes stop ")
+        assertThat(console).containsPattern("150-300 +writes stop ")
                 .containsOnlyOnce("writes stop while us-east-1 is down");
         assertThat(chart("time-to-leader")).containsOnlyOnce("writes stop while us-east-1 is down");
-        assertThat(metrics("us-eu-ap", 150_000_000).at("/figures/write-downtime-kill/stalledLeaderRegions"))
+        assertThat(metrics("us-eu-ap", 150_000_000).at("/figures/time-to-leader/stalledLeaderRegions"))
                 .hasToString("[\"us-east-1\"]");
         assertThat(metrics("us-eu-ap", LONGEST).findValues("stalledLeaderRegions")).isEmpty();
     }
@@ -162,7 +162,7 @@ class KeyResultsTest {
     void theEndingFitsOneScreenUnlessItIsVerbose() throws IOException {
         Analysis analysis = report(any -> true, 0);
         // Unlike real trials, simulated ones do not rotate the leader. A default run also has no test record.
-        assertThat(console.lines().filter(line -> !line.matches("test record: .*|In us-eu-ap 800-1200, .*")))
+        assertThat(console.lines().filter(line -> !line.matches("test record: .*|In .* not measured with .*")))
                 .hasSizeLessThanOrEqualTo(23).last().asString().startsWith("report: ");
         assertThat(console).doesNotContain("Time to leader:", "write latency was not measured")
                 .containsPattern("800-1200 .* from 0.[678]\\d? s .*Provisional pass");
