@@ -168,8 +168,7 @@ public final class FigureSet {
     /** Returns what the configuration can expect from its topology's exposure. */
     public Optional<Forecast> forecast() {
         if (forecast == null) {
-            forecast = topology()
-                    .flatMap(topology -> Forecast.of(topology, tolerances().reported(), this::writeDowntime));
+            forecast = topology().flatMap(found -> Forecast.of(found, tolerances().reported(), this::writeDowntime));
         }
         return forecast;
     }
@@ -179,7 +178,6 @@ public final class FigureSet {
                 .filter(topology -> topology.name().equals(result.cell().world())).findFirst();
     }
 
-    /** Returns the leader regions that a figure lacks, or for which writes never resume. */
     public LeaderCoverage coverage(Figure figure) {
         return LeaderCoverage.of(figure, this);
     }

@@ -7,7 +7,6 @@ import dev.longhaul.results.check.Violation;
 import dev.longhaul.results.evaluation.Criterion;
 import dev.longhaul.results.evaluation.CriterionResult;
 import dev.longhaul.results.evaluation.Evaluation;
-import dev.longhaul.results.evaluation.Status;
 import dev.longhaul.results.evaluation.UnmeasuredTopologies;
 import dev.longhaul.results.measure.CellResult;
 import dev.longhaul.results.measure.TrialResult;
