@@ -15,6 +15,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 
 import com.tngtech.archunit.core.domain.JavaClasses;
 import com.tngtech.archunit.core.importer.ImportOption;
+import com.tngtech.archunit.core.importer.Location;
 import com.tngtech.archunit.junit.AnalyzeClasses;
 import com.tngtech.archunit.junit.ArchTest;
 import com.tngtech.archunit.lang.ArchRule;
@@ -34,7 +35,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /** The rules for dependencies that the Maven modules cannot enforce. */
-@AnalyzeClasses(packages = "dev.longhaul", importOptions = ImportOption.DoNotIncludeTests.class)
+@AnalyzeClasses(packages = "dev.longhaul", importOptions = HouseTest.MainCode.class)
 class HouseTest {
     private static final String NODE = "dev.longhaul.node..";
     private static final String RAFT = "dev.longhaul.raft..";
@@ -49,6 +50,14 @@ class HouseTest {
     private static final String RUNTIME = "dev.longhaul.chaos.runtime..";
     private static final String ADAPTER = "dev.longhaul.chaos.network.toxiproxy";
     private static final String PROTOCOLS = "dev.longhaul.chaos.system.*..";
+
+    /** Leaves out the tests, also those in the other modules' jars of fixtures. */
+    static final class MainCode implements ImportOption {
+        @Override
+        public boolean includes(Location location) {
+            return Predefined.DO_NOT_INCLUDE_TESTS.includes(location) && !location.contains("-tests.jar");
+        }
+    }
 
     /** The list may only shrink. */
     @ArchTest

@@ -30,15 +30,7 @@ record SplitBrainSection(Configurations run) {
         RolesChart.worst(run).ifPresent(section::chart);
         if (!grid.isEmpty()) {
             section.text("Two leaders in the same term are a safety violation. A stale leader belongs to an older "
-                    + "term: it cannot commit writes, but it may still answer reads."
-                    + (run.facts().protections().contains("none")
-                            ? " Configurations labeled “protection none” ran without PreVote, CheckQuorum and leader "
-                                    + "stickiness."
-                            : "")
-                    + (run.all().stream().anyMatch(this::staleDespiteProtection)
-                            ? " CheckQuorum does not rule out a stale leader: a leader steps down late if its process "
-                                    + "stalls, or if its last acknowledgment was delayed."
-                            : ""))
+                    + "term: it cannot commit writes, but it may still answer reads." + protections())
                     .grid(grid);
         } else if (partitions > 0) {
             section.text("No two nodes were leader at the same time in "
@@ -58,6 +50,18 @@ record SplitBrainSection(Configurations run) {
                                         + ". Two leaders can therefore appear to overlap by up to twice this error, "
                                         + "even if they never did."),
                 periods());
+    }
+
+    private String protections() {
+        boolean control = run.facts().protections().contains("none");
+        String late = " a leader still steps down late if its process stalls, or if its last acknowledgment was"
+                + " delayed";
+        boolean stale = run.all().stream().anyMatch(this::staleDespiteProtection);
+        if (!control) {
+            return stale ? " With CheckQuorum," + late + "." : "";
+        }
+        return " Configurations labeled “protection none” ran without PreVote, CheckQuorum and leader stickiness"
+                + (stale ? "; with them," + late + "." : ".");
     }
 
     private boolean staleDespiteProtection(CellResult one) {

@@ -134,6 +134,13 @@ public interface Cluster extends AutoCloseable {
     default void suspendSpares(long nanos) {
     }
 
+    /** @deprecated always false, because the order of trials no longer depends on pre-started processes */
+    @Deprecated
+    @API(status = API.Status.INTERNAL)
+    default boolean lacksSpare(int node) {
+        return false;
+    }
+
     /** Asks whoever leads to hand its leadership to a node; whether anybody was asked. Await what comes of it. */
     default boolean handOver(int node) {
         return false;

@@ -11,13 +11,12 @@ import dev.longhaul.results.record.Cell;
 import dev.longhaul.results.record.TrialKind;
 import java.util.Collection;
 import java.util.Collections;
-import java.util.Deque;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.Callable;
-import java.util.concurrent.ConcurrentLinkedDeque;
 import java.util.concurrent.Semaphore;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 import java.util.function.ToIntFunction;
@@ -37,9 +36,6 @@ final class PlanRunner {
 
     /** The plan that is running: the whole plan, or a batch that {@link UntilConfident} has added. */
     private record Pass(Plan plan, long begun, long duration, long work) {}
-
-    /** @param position the block's place in its phase */
-    private record Task(Block block, int position) {}
 
     /**
      * Creates a runner.
@@ -90,15 +86,11 @@ final class PlanRunner {
         for (Phase phase : phases) {
             int count = simulated ? 1 : workers.applyAsInt(phase);
             Semaphore host = new Semaphore(count, true);
-            Deque<Task> queue = new ConcurrentLinkedDeque<>();
-            phase.blocks().forEach(block -> queue.add(new Task(block, queue.size())));
-            int waves = (phase.blocks().size() + count - 1) / count;
+            AtomicInteger taken = new AtomicInteger();
+            int size = phase.blocks().size();
             Callable<Boolean> loop = () -> {
-                for (Task task = queue.poll(); task != null && log.isWritable()
-                        && !Thread.currentThread().isInterrupted(); task = queue.poll()) {
-                    if (!run(task.block(), waves - task.position() / count, host, count, log, worker)) {
-                        queue.addLast(task);
-                    }
+                for (int next = taken.getAndIncrement(); next < size && goesOn(log); next = taken.getAndIncrement()) {
+                    run(phase.blocks().get(next), (size + count - 1) / count - next / count, host, count, log, worker);
                 }
                 return true;
             };
@@ -108,12 +100,11 @@ final class PlanRunner {
     }
 
     /**
-     * Runs a block, on further clusters if one becomes unfit. Returns whether the block is done: a simulation postpones
-     * the rest, as its releases did.
+     * Runs a block, on further clusters if one becomes unfit.
      *
      * @param waves how many blocks this worker has left, which share the rest of a chaos run equally
      */
-    private boolean run(Block block, int waves, Semaphore host, int count, TrialLog log, Consumer<Slot> worker) {
+    private void run(Block block, int waves, Semaphore host, int count, TrialLog log, Consumer<Slot> worker) {
         Backlog backlog = backlog(block.plan());
         long until = Long.MAX_VALUE;
         if (block.plan().rounds().endless()) {
@@ -123,18 +114,18 @@ final class PlanRunner {
                 backlog.addFirst(block, new Step(TrialTypes.of(TrialKind.SCHEDULE), 0, "", 0, false));
             }
         }
-        while (backlog.peek(block).isPresent() && log.isWritable() && !Thread.currentThread().isInterrupted()) {
+        while (backlog.peek(block).isPresent() && goesOn(log)) {
             try (Slot slot = new Slot(block, backlog, clock, until, host, count)) {
                 worker.accept(slot);
             } catch (RuntimeException | Error crash) {
                 log.crashed(backlog, crash);
             }
-            if (simulated && until == Long.MAX_VALUE && backlog.peek(block).isPresent()) {
-                return false;
-            }
         }
         log.blockEnded(block);
-        return true;
+    }
+
+    private static boolean goesOn(TrialLog log) {
+        return log.isWritable() && !Thread.currentThread().isInterrupted();
     }
 
     Backlog backlog(CellPlan cell) {

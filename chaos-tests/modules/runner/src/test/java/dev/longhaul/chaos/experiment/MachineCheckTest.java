@@ -42,7 +42,7 @@ class MachineCheckTest {
         assertEquals(
                 "The host is busy: other programs use 1.0 of 2 cores, and link"
                         + " latency is up to 4.0 ms above target. Testing 1 cluster at"
-                        + " a time instead of 3, so fewer trials will run.",
+                        + " a time instead of 3, so the run takes longer.",
                 told.get(1));
     }
 

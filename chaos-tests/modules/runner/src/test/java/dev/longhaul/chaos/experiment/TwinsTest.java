@@ -70,8 +70,8 @@ class TwinsTest {
         }
         Run run = RunReader.read(directory);
         assertEquals(List.of("twin1", "twin2"), run.twins().stream().map(TwinRecord::cluster).toList());
-        assertEquals(List.of(new DelayChange(8, "twin1", "", 0, 1, 3 * MILLI / 2, DelayChange.MEASURED),
-                new DelayChange(8, "twin1", "", 1, 0, 3 * MILLI / 2, DelayChange.MEASURED)), run.links());
+        assertEquals(List.of(new DelayChange(8, "twin2", "", 0, 1, 3 * MILLI / 2, DelayChange.MEASURED),
+                new DelayChange(8, "twin2", "", 1, 0, 3 * MILLI / 2, DelayChange.MEASURED)), run.links());
     }
 
     @Test

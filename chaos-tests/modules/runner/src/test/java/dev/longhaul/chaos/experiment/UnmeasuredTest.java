@@ -54,15 +54,16 @@ class UnmeasuredTest {
         }
     }
 
-    /** Cells are: single-zone, the same without protection, us-eu-ap, the same without protection. */
+    /** Cells are: single-zone, us-eu-ap, the same without protection. */
     @Test
     void aWorldIsMeasuredWhenItsLeaderWasLostInEachWayOfOneCell() {
         trial(0, TrialKind.COLD_START, COUNTS, Outcome.OK);
         trial(0, TrialKind.KILL, COUNTS, Outcome.OK);
         trial(0, TrialKind.CUT_OFF, DOES_NOT, Outcome.OK);
-        trial(1, TrialKind.CUT_OFF, COUNTS, Outcome.OK);
-        trial(2, TrialKind.KILL, COUNTS, Outcome.OK);
+        trial(1, TrialKind.KILL, COUNTS, Outcome.OK);
         trial(2, TrialKind.CUT_OFF, COUNTS, Outcome.OK);
+        assertEquals(List.of("single-zone", "us-eu-ap"), Unmeasured.worlds(analysis()));
+        trial(1, TrialKind.CUT_OFF, COUNTS, Outcome.OK);
         assertEquals(List.of("single-zone"), Unmeasured.worlds(analysis()));
     }
 

@@ -302,7 +302,7 @@ public final class Settings {
                     + "which `-Dlinks=packets` selects."));
 
     public static final Setting<Boolean> VERBOSE = add(POOLED, Setting.flag(OUTPUT, "verbose")
-            .help("Prints one line per trial."));
+            .help("Prints one line per trial, and all figures with their definitions at the end."));
     public static final Setting<Path> ADD = add(POOLED, Setting.of(OUTPUT, "add", "DIR", Parsers::path)
             .refusedIn(CHAOS, "chaos mode" + NO_EARLIER_RUN).refusedIn(SCENARIO, "a scenario" + NO_EARLIER_RUN)
             .help("[Merges the results](../guides/compare-systems.md#add-more-trials) of an earlier run into this "

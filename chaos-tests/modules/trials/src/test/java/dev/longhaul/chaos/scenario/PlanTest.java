@@ -78,7 +78,7 @@ class PlanTest {
                 source: assumed
                 roundTrips: {a: {b: 10, c: 10}, b: {c: 10}}
                 """);
-        CellPlan cell = cells(Map.of("regions", world.toString())).get(0);
+        CellPlan cell = cells(Map.of("regions", world.toString(), "timeouts", "150-300")).get(0);
         assertEquals(0, cell.count(TrialKind.WRITES));
         assertEquals(List.of(new LeftOut(TrialKind.WRITES, 3, "the topology has no clients")), cell.never());
     }

@@ -31,7 +31,7 @@ class PropertiesTest {
         assertEquals("all", selection.protection());
         assertEquals(EnumSet.range(Suite.ELECTION_FREQUENCY, Suite.SAFETY), selection.suites());
         assertEquals(OptionalInt.empty(), selection.trials());
-        assertEquals(290_000 * MS, selection.budget());
+        assertEquals(RunConfig.NO_BUDGET, selection.budget());
         assertEquals(7, selection.seed());
     }
 

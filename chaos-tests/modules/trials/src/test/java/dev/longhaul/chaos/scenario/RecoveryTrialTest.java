@@ -162,12 +162,6 @@ class RecoveryTrialTest {
         assertThat(planned(new RunProperties(Map.of()).decision(1))).containsExactly(1, 1, 1);
     }
 
-    @Test
-    void theSuiteAloneHasNoDefaultTimeBudget() {
-        assertThat(new RunProperties(Map.of("suites", "Recovery")).run(1).values().find(Settings.BUDGET)).isEmpty();
-        assertThat(new RunProperties(Map.of("partitions", "5s")).run(1).values().find(Settings.BUDGET)).isPresent();
-    }
-
     @ParameterizedTest
     @ValueSource(strings = {"", "0s", "10ms", "2h", "30", "10s,,30s"})
     void invalidLengthsAreRefused(String lengths) {

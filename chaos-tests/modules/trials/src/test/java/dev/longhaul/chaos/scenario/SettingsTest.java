@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.longhaul.results.record.TrialKind;
-import java.time.Duration;
+import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 
@@ -32,10 +32,13 @@ class SettingsTest {
 
     @Test
     void theDefaultOfTheCommandBeatsThatOfALaterMode() {
-        RunProperties product = new RunProperties(Map.of("systems", "etcd"));
+        for (Mode command : List.of(Mode.RUN, Mode.DECISION)) {
+            SettingValues values = new SettingValues(Map.of());
+            values.enter(command);
+            values.enter(Mode.NO_PROXY);
 
-        assertThat(product.run(1).get(Settings.BUDGET)).isEqualTo(Duration.ofMinutes(10).toNanos());
-        assertThat(product.decision(1).get(Settings.BUDGET)).isEqualTo(Duration.ofMinutes(18).toNanos());
+            assertThat(values.text(Settings.REGIONS)).isEqualTo(command == Mode.RUN ? "single-zone" : "us-eu-ap");
+        }
     }
 
     @Test
@@ -69,6 +72,6 @@ class SettingsTest {
         assertThat(selection.config().get(Settings.CLIENT_RATE)).isEqualTo(5);
         assertThat(selection.wants(TrialKind.KILL)).isTrue();
         assertThat(selection.wants(TrialKind.CUT_OFF)).isFalse();
-        assertThat(Properties.all()).containsEntry("budget", "290s").containsEntry("seed", "random");
+        assertThat(Properties.all()).containsEntry("budget", "none").containsEntry("seed", "random");
     }
 }

@@ -177,8 +177,8 @@ class SystemsPlanTest {
     }
 
     @Test
-    void othersHaveMoreTimeUnlessABudgetIsGiven() {
-        assertEquals(600 * SECOND, selection("systems", "etcd").budget());
+    void aRunHasNoBudgetUnlessOneIsGiven() {
+        assertEquals(RunConfig.NO_BUDGET, selection("systems", "etcd").budget());
         assertEquals(60 * SECOND, selection("systems", "etcd", "budget", "1m").budget());
     }
 
