@@ -54,8 +54,7 @@ final class TrialChooser {
         } else if (first.is(Stage.FAILOVER) && trials.traits().faultsServices() && aimed.add(first.type().kind())) {
             next = onLeader(first, trials);
         } else {
-            next = earlyLatency(first).or(() -> backlog.take(block, first::equals))
-                    .flatMap(step -> withLeader(step, trials));
+            next = earlyLatency(first).or(() -> backlog.take(block, first::equals));
         }
         next.ifPresent(step -> afterElection = step.isFault() || step.is(Stage.START));
         return next;
@@ -77,16 +76,6 @@ final class TrialChooser {
                 ? Optional.empty()
                 : backlog.take(block, step -> step.is(Stage.WRITE_LATENCY)
                         && (step.index() == leader.getAsInt() || step.index() == TrialType.ON_LEADER));
-    }
-
-    /** Gives a write latency trial the current leader, if any leader will do. */
-    private Optional<Step> withLeader(Step step, Trials trials) {
-        if (!step.is(Stage.WRITE_LATENCY) || step.index() != TrialType.ON_LEADER) {
-            return Optional.of(step);
-        }
-        OptionalInt leader = awaitLeader(trials);
-        // Without a leader, the trial itself records that the cluster does not serve.
-        return Optional.of(step.withIndex(leader.orElse(cluster.view().leader())));
     }
 
     /** A short run of a Compose project would otherwise fail only its first services, which may never lead. */

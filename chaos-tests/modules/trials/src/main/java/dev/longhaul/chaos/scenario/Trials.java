@@ -272,10 +272,16 @@ public record Trials(Timeouts timeouts, World world, Clients clients, Workload w
         return RecoveryTrial.estimate(this, index);
     }
 
+    /** Whether the run has a time budget. */
+    @API(status = API.Status.INTERNAL)
+    public boolean hasBudget() {
+        return settings.find(Settings.BUDGET).isPresent();
+    }
+
     /** Whether each write latency trial takes a full sample, which can last minutes. */
     @API(status = API.Status.INTERNAL)
     public boolean hasLongLatencyWindows() {
-        return settings.isIn(Mode.DEPLOYMENTS) && settings.find(Settings.BUDGET).isEmpty() && !isBuiltIn();
+        return settings.isIn(Mode.DEPLOYMENTS) && !hasBudget() && !isBuiltIn();
     }
 
     /** Whether the run is a decision run, in which the built-in node is only a reference. */

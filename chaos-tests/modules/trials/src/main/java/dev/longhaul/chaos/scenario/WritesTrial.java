@@ -8,7 +8,6 @@ import dev.longhaul.chaos.scenario.TrialType.Stage;
 import dev.longhaul.chaos.workload.Load;
 import dev.longhaul.chaos.workload.Workload;
 import dev.longhaul.regions.NodeRole;
-import dev.longhaul.results.record.RunEvent;
 import dev.longhaul.results.record.TrialCause;
 import dev.longhaul.results.record.TrialKind;
 import java.util.List;
@@ -18,7 +17,7 @@ import java.util.Set;
 /**
  * Makes one node the leader, and then measures open-loop writes from a client in each region.
  *
- * @param leader the node that should lead; where it cannot be placed nothing is measured. {@link RunEvent#NO_LEADER} where nobody ever leads
+ * @param leader the node that should lead; where it cannot be placed nothing is measured. {@link TrialType#ON_LEADER} takes the current leader, if any, and never moves it
  * @param until when attempts to place it end, ns since the run's origin
  */
 record WritesTrial(Trials trials, String name, int leader, long until) implements Trial {
@@ -97,10 +96,12 @@ record WritesTrial(Trials trials, String name, int leader, long until) implement
         if (!course.stillServes()) {
             return course.result();
         }
-        if (new LeaderPlacement(cluster, trials, course, List.of(leader), until).place()) {
+        int node = leader == TrialType.ON_LEADER ? cluster.view().leader() : leader;
+        if (leader == TrialType.ON_LEADER
+                || new LeaderPlacement(cluster, trials, course, List.of(node), until).place()) {
             cluster.suspendSpares(estimate(trials));
             warmUp(cluster);
-            write(cluster, course);
+            write(cluster, course, node);
         }
         return course.finish();
     }
@@ -116,7 +117,7 @@ record WritesTrial(Trials trials, String name, int leader, long until) implement
         warming.stop();
     }
 
-    private void write(Cluster cluster, TrialSteps course) {
+    private void write(Cluster cluster, TrialSteps course, int node) {
         Workload chosen = trials.workload();
         // The fault trials of a Compose project have no calm period in which to measure reads.
         Workload measured = trials.traits().faultsServices()
@@ -128,9 +129,9 @@ record WritesTrial(Trials trials, String name, int leader, long until) implement
                 course.begin();
                 cluster.advanceTo(cluster.now() + window(trials));
                 course.end();
-                if (!leads(cluster)) {
+                if (cluster.view().leader() != node) {
                     course.outcome().invalid(TrialCause.LEADER_CHANGED,
-                            "node " + leader + " lost leadership during the measurement");
+                            "node " + node + " lost leadership during the measurement");
                 }
             }
         } finally {
@@ -144,9 +145,5 @@ record WritesTrial(Trials trials, String name, int leader, long until) implement
         return trials.workload().distribution().isOwn()
                 ? writes.onKeys(KEYS_OF_A_REGION).spread(trials.workload().distribution())
                 : writes;
-    }
-
-    private boolean leads(Cluster cluster) {
-        return cluster.view().leader() == leader;
     }
 }
