@@ -21,12 +21,11 @@ public final class FaultText {
     private FaultText() {
     }
 
-    /** Returns a line such as "Network partition: all links between dc1 (node 0, clients) and dc2 (node 1)". */
-    public static String of(FaultRecord fault, WorldRecord topology) {
-        return of(fault, topology, List.of());
-    }
-
-    /** The same, with the names of a Compose project's services, if there are any. */
+    /**
+     * Returns a line such as "Network partition: all links between dc1 (node 0, clients) and dc2 (node 1)".
+     *
+     * @param services the names of a Compose project's services, if there are any
+     */
     public static String of(FaultRecord fault, WorldRecord topology, List<String> services) {
         return Words.sentence(name(fault)) + ": "
                 + (fault.between().isEmpty() ? target(fault, topology, services) : sites(fault, topology));

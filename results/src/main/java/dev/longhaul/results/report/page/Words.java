@@ -1,7 +1,6 @@
 package dev.longhaul.results.report.page;
 
 import dev.longhaul.results.chart.Numbers;
-import dev.longhaul.results.chart.Table;
 import dev.longhaul.results.measure.CellResult;
 import dev.longhaul.results.measure.Quantile;
 import dev.longhaul.results.measure.Rate;
@@ -123,52 +122,6 @@ public final class Words {
                 .map(q -> " ± " + Numbers.duration(q.error())).orElse("");
     }
 
-    public static String range(Sample sample) {
-        return sample.min().isEmpty()
-                ? "–"
-                : Numbers.duration(sample.min().get()) + " – " + Numbers.duration(sample.max().orElseThrow());
-    }
-
-    /** Returns the median as a table cell, in milliseconds. */
-    public static Table.Cell milliseconds(Sample sample) {
-        return sample.median().map(
-                q -> Table.Cell.of((q.beyond() ? "over " : "") + Numbers.milliseconds(q.value()), (double) q.value()))
-                .orElse(Table.Cell.of("–", -1));
-    }
-
-    /** Returns the median in milliseconds, or {@code none} for a cold start that took no time. */
-    public static Table.Cell milliseconds(TrialKind kind, Sample sample, String none) {
-        return kind == TrialKind.COLD_START && sample.median().filter(q -> q.value() == 0).isPresent()
-                ? Table.Cell.of(none, 0)
-                : milliseconds(sample);
-    }
-
-    /** Returns the median in milliseconds with its 95% CI, if n allows one: "183 (150–218)". */
-    public static Table.Cell timeToLeader(TrialKind kind, Sample sample) {
-        Table.Cell cell = milliseconds(kind, sample, BEFORE_LAST_UP);
-        return sample.median().map(Quantile::interval).filter(i -> i.bounded() && i.low() > 0)
-                .map(i -> Table.Cell.of(cell.text() + " (" + Numbers.milliseconds(i.low()) + "–"
-                        + Numbers.milliseconds(i.high()) + ")", cell.key()))
-                .orElse(cell);
-    }
-
-    /** Returns the range in milliseconds; a cold start that took no time has only an upper end. */
-    public static Table.Cell rangeMilliseconds(TrialKind kind, Sample sample) {
-        if (kind != TrialKind.COLD_START || sample.min().filter(least -> least == 0).isEmpty()) {
-            return rangeMilliseconds(sample);
-        }
-        long most = sample.max().orElse(0L);
-        return Table.Cell.of(most == 0 ? "–" : "up to " + Numbers.milliseconds(most), most);
-    }
-
-    /** Returns the range of the observed values in milliseconds; a single value has none. */
-    public static Table.Cell rangeMilliseconds(Sample sample) {
-        return sample.min().isEmpty() || sample.n() == 1
-                ? Table.Cell.of("–", -1)
-                : Table.Cell.of(Numbers.milliseconds(sample.min().get()) + "–"
-                        + Numbers.milliseconds(sample.max().orElseThrow()), sample.max().get());
-    }
-
     /** Returns the name of a configuration: "us-eu-ap 150-300 ms, protection none". */
     public static String cell(Cell cell) {
         return cell.world() + " " + Setting.of(cell).text()
@@ -179,12 +132,6 @@ public final class Words {
     public static String n(Sample sample) {
         return Numbers.count(sample.n())
                 + (sample.censoredCount() == 0 ? "" : ", " + Numbers.count(sample.censoredCount()) + " timed out");
-    }
-
-    /** Returns the median for a sentence: "about 2 s", "over 10 s". */
-    public static String about(Sample sample) {
-        return sample.median().map(q -> (q.beyond() ? "over " : "about ") + Numbers.about(q.value()))
-                .orElse("not measured");
     }
 
     /** Returns a rate: "412 per hour (380–446)", or "none in 12 s". */
