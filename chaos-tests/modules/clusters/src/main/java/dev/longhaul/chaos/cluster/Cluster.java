@@ -134,8 +134,7 @@ public interface Cluster extends AutoCloseable {
     default void suspendSpares(long nanos) {
     }
 
-    /** @deprecated always false, because the order of trials no longer depends on pre-started processes */
-    @Deprecated
+    /** Returns whether a restart of this node would now wait for a pre-started process to warm up. */
     @API(status = API.Status.INTERNAL)
     default boolean lacksSpare(int node) {
         return false;

@@ -98,6 +98,11 @@ final class SpareProcesses implements AutoCloseable {
             }
 
             @Override
+            public boolean isReady(int node) {
+                return !unclaimed.isEmpty();
+            }
+
+            @Override
             public Optional<Spare> claim(int node) {
                 return take().map(spare -> launch -> become(spare, launch, logs.apply(node), adopt));
             }

@@ -21,6 +21,11 @@ public interface SpareSource {
     /** Starts a spare process and waits for its warm-up. Returns false if enough spares exist, or none can start. */
     boolean prepare(int node, SpareStart watcher) throws InterruptedException;
 
+    /** Whether {@link #claim} would find a process. Override this method if a claim removes that process. */
+    default boolean isReady(int node) {
+        return claim(node).isPresent();
+    }
+
     /** Reserves a warm process for a node; empty if none is ready. */
     Optional<Spare> claim(int node);
 

@@ -64,9 +64,13 @@ final class Backlog {
         return Optional.ofNullable(pending.get(block).peekFirst());
     }
 
+    synchronized Optional<Step> find(Block block, Predicate<Step> wanted) {
+        return pending.get(block).stream().filter(wanted).findFirst();
+    }
+
     /** Removes and returns the first of a block's trials that matches. */
     synchronized Optional<Step> take(Block block, Predicate<Step> wanted) {
-        Optional<Step> found = pending.get(block).stream().filter(wanted).findFirst();
+        Optional<Step> found = find(block, wanted);
         found.ifPresent(pending.get(block)::removeFirstOccurrence);
         return found;
     }

@@ -111,7 +111,7 @@ final class PlanRunner {
             long now = clock.getAsLong();
             until = now + (deadline - now - block.opening() * (waves - 1)) / waves;
             if (simulated || now < deadline) {
-                backlog.addFirst(block, new Step(TrialTypes.of(TrialKind.SCHEDULE), 0, "", 0, false));
+                backlog.addFirst(block, new Step(TrialTypes.of(TrialKind.SCHEDULE), 0, "", 0));
             }
         }
         while (backlog.peek(block).isPresent() && goesOn(log)) {

@@ -16,9 +16,10 @@ import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.Set;
+import java.util.function.Predicate;
 
 /**
- * Takes a block's next trial, and puts the leader where that trial needs it. The position of the leader may change the
+ * Takes a block's next trial, and puts the leader where that trial needs it. The state of the cluster may change the
  * order of the trials, but never which ones run.
  */
 final class TrialChooser {
@@ -47,10 +48,12 @@ final class TrialChooser {
     }
 
     /** Returns a trial that can start now, or nothing if it had to be postponed or skipped. */
-    Optional<Step> next(Step first, Trials trials) {
+    Optional<Step> next(Step head, Trials trials) {
+        Predicate<Step> ready = ready(head);
+        Step first = backlog.find(block, ready).orElse(head);
         Optional<Step> next;
         if (!region(first).isEmpty()) {
-            next = inRegion(first, trials);
+            next = inRegion(first, ready, trials);
         } else if (first.is(Stage.FAILOVER) && trials.traits().faultsServices() && aimed.add(first.type().kind())) {
             next = onLeader(first, trials);
         } else {
@@ -58,6 +61,20 @@ final class TrialChooser {
         }
         next.ifPresent(step -> afterElection = step.isFault() || step.is(Stage.START));
         return next;
+    }
+
+    /**
+     * Returns which trials may run in place of the next one. The JVMs for restarts warm up one at a time, so a kill
+     * that would wait for one yields to the trials that need none.
+     */
+    private Predicate<Step> ready(Step head) {
+        Predicate<Step> alike = step -> step.runsAlone() == head.runsAlone();
+        if (!head.is(Stage.FAILOVER) || servingLeader().stream().noneMatch(cluster::lacksSpare)) {
+            return alike;
+        }
+        Predicate<Step> meanwhile = alike
+                .and(step -> step.isFault() && !step.restartsNode() || step.is(Stage.TOLERANCE));
+        return backlog.find(block, meanwhile).isPresent() ? meanwhile : alike;
     }
 
     /** Returns where a trial needs the leader. A system that places its supporting processes also places its leader. */
@@ -91,13 +108,13 @@ final class TrialChooser {
     }
 
     /** Prefers a failover in the leader's current region, which saves a move. */
-    private Optional<Step> inRegion(Step first, Trials trials) {
+    private Optional<Step> inRegion(Step first, Predicate<Step> ready, Trials trials) {
         OptionalInt leader = awaitLeader(trials);
         if (leader.isEmpty()) {
             return backlog.take(block, first::equals);
         }
         String current = cluster.world().nodes().get(leader.getAsInt());
-        return backlog.take(block, step -> step.region().equals(current) && step.repeat() == first.repeat())
+        return backlog.take(block, step -> step.region().equals(current) && ready.test(step))
                 .or(() -> move(first, trials) ? backlog.take(block, first::equals) : Optional.empty());
     }
 

@@ -290,11 +290,11 @@ final class TrialRunner {
 
     /** A fault waits for the others, so that a brief overload has passed. */
     private void repeat(Step step, TrialResult result) {
-        backlog.addAfter(slot.block, other -> step.isFault() && other.isFault(), step.repeated());
+        backlog.addAfter(slot.block, other -> step.isFault() && other.isFault(), step.repeated(!result.valid()));
         // The service that led has lost that role, so its repeat would not fail a leader.
         if (!result.valid() && trials.traits().faultsServices() && step.is(Stage.FAILOVER) && result.effects().stream()
                 .anyMatch(effect -> !Collections.disjoint(effect.nodes(), cluster.aimedAt().leaders()))) {
-            backlog.addFirst(slot.block, step.withIndex(TrialType.ON_LEADER).repeated());
+            backlog.addFirst(slot.block, step.withIndex(TrialType.ON_LEADER).repeated(true));
         }
     }
 

@@ -7,7 +7,7 @@
  * {@code TrialRunner} runs the trials that the {@code TrialChooser} takes from the configuration's {@code Backlog}. The
  * trials themselves are in {@code dev.longhaul.chaos.scenario}.
  *
- * <p>Write latency, the load search and repeated trials need an idle host. Their cluster's {@code Slot} makes the other
- * clusters wait between two trials.
+ * <p>Write latency, the load search and the repeats of discarded trials need an idle host. Their cluster's
+ * {@code Slot} makes the other clusters wait between two trials.
  */
 package dev.longhaul.chaos.experiment;

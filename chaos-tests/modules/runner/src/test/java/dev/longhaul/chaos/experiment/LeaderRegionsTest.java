@@ -52,6 +52,20 @@ class LeaderRegionsTest {
     }
 
     @Test
+    void killsWaitForASpareProcessAndTheSharesStayEqual() throws Exception {
+        Run run = failovers("processes", 6).withFaults(new Altered() {
+            @Override
+            public boolean lacksSpare(Cluster cluster) {
+                return true;
+            }
+        }).run(runs);
+
+        assertThat(run.trials().subList(1, 5)).extracting(TrialRecord::kind).containsOnly(TrialKind.CUT_OFF);
+        assertThat(byLeader(run, TrialKind.KILL)).containsExactly(2L, 2L, 2L);
+        assertThat(byLeader(run, TrialKind.CUT_OFF)).containsExactly(2L, 2L, 2L);
+    }
+
+    @Test
     void aSimulatedRunKeepsTheUnevenTrialsOfItsSeed() throws Exception {
         Run run = failovers("simulated", 20).run(runs);
 

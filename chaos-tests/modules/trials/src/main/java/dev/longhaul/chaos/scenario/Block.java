@@ -3,6 +3,7 @@ package dev.longhaul.chaos.scenario;
 import dev.longhaul.chaos.scenario.Plan.CellPlan;
 import dev.longhaul.chaos.scenario.TrialType.Stage;
 import dev.longhaul.regions.World;
+import dev.longhaul.results.record.FaultNature;
 import java.util.List;
 import org.apiguardian.api.API;
 
@@ -16,8 +17,15 @@ public final class Block {
      * @param region where the leader must be; empty if it may be anywhere
      * @param estimate the expected nanoseconds
      * @param repeat whether it replaces a discarded or imprecise trial
+     * @param runsAlone whether the other clusters must be idle
      */
-    public record Step(TrialType type, int index, String region, long estimate, boolean repeat) {
+    public record Step(TrialType type, int index, String region, long estimate, boolean repeat, boolean runsAlone) {
+        /** A trial of the plan. Measurements of latency and throughput run alone. */
+        public Step(TrialType type, int index, String region, long estimate) {
+            this(type, index, region, estimate, false,
+                    type.stage() == Stage.WRITE_LATENCY || type.kind().measuresApplication());
+        }
+
         public boolean is(Stage stage) {
             return type.stage() == stage;
         }
@@ -26,17 +34,17 @@ public final class Block {
             return is(Stage.FAILOVER) || is(Stage.ASYMMETRIC);
         }
 
-        /** Whether the other clusters must be idle. They are the most likely reason for a repeat. */
-        public boolean runsAlone() {
-            return repeat || is(Stage.WRITE_LATENCY) || type.kind().measuresApplication();
+        public boolean restartsNode() {
+            return type.kind().nature().leader() == FaultNature.Leader.ENDS;
         }
 
         public Step withIndex(int other) {
-            return new Step(type, other, region, estimate, repeat);
+            return new Step(type, other, region, estimate, repeat, runsAlone);
         }
 
-        public Step repeated() {
-            return new Step(type, index, region, estimate, true);
+        /** The repeat of a discarded trial runs alone, because other clusters are the most likely cause. */
+        public Step repeated(boolean discarded) {
+            return new Step(type, index, region, estimate, true, runsAlone || discarded);
         }
     }
 

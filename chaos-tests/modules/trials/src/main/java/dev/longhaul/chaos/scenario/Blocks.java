@@ -126,7 +126,7 @@ final class Blocks {
             int leader = plan.share().whole().get(type.kind()) == 1
                     ? TrialType.ON_LEADER
                     : topology.nodesWith(NodeRole.VOTER).get(ordinal);
-            return new Step(type, leader, "", type.estimate(trials) + trials.move(), false);
+            return new Step(type, leader, "", type.estimate(trials) + trials.move());
         }
         // The seed decides which regions get the remainder, so that pooled runs are balanced too.
         String region = type.stage() == Stage.FAILOVER && !regions.isEmpty()
@@ -139,6 +139,6 @@ final class Blocks {
             default -> type.estimate(trials) + (region.isEmpty() ? 0 : trials.move());
         };
         boolean likely = trials.likely(type.kind(), ordinal + 1) > ordinal;
-        return new Step(type, ordinal, region, likely ? estimate + trials.watch(type.kind(), ordinal) : 0, false);
+        return new Step(type, ordinal, region, likely ? estimate + trials.watch(type.kind(), ordinal) : 0);
     }
 }

@@ -3,7 +3,6 @@ package dev.longhaul.chaos.scenario;
 import dev.longhaul.chaos.scenario.Plan.CellPlan;
 import dev.longhaul.chaos.scenario.Plan.WorldPlan;
 import dev.longhaul.regions.World;
-import dev.longhaul.results.record.FaultNature;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
@@ -103,7 +102,7 @@ public record Phase(List<Block> blocks) {
                 .mapToLong(block -> LoadSearch.estimate(block.plan().in(block.topology()))).sum();
         long restarts = blocks.stream().filter(block -> block.plan().cell().yardstick())
                 .flatMap(block -> block.steps().stream())
-                .filter(step -> step.estimate() > 0 && step.type().kind().nature().leader() == FaultNature.Leader.ENDS)
+                .filter(step -> step.estimate() > 0 && step.restartsNode())
                 .count();
         return Collections.max(ends) + searches + restarts * WARM_UP * (workers - 1) / workers
                 + blocks.stream().mapToLong(block -> block.estimate(true)).sum();

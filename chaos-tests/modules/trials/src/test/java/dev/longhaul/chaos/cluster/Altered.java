@@ -49,6 +49,10 @@ public interface Altered {
         return cluster.awaitSteady();
     }
 
+    default boolean lacksSpare(Cluster cluster) {
+        return false;
+    }
+
     /** In effect at a moment that is known to within {@code smear} ns only. */
     static Effect late(Cluster cluster, Fault fault, long smear) {
         Effect effect = cluster.apply(fault);
@@ -69,6 +73,7 @@ public interface Altered {
                             case "notVotingYet" -> notVotingYet(cluster);
                             case "lastWords" -> lastWords((int) arguments[0]);
                             case "awaitHealthy" -> awaitHealthy(cluster, (long) arguments[0]);
+                            case "lacksSpare" -> lacksSpare(cluster);
                             case "placement" -> placement(cluster);
                             case "awaitSteady" -> awaitSteady(cluster);
                             default -> method.invoke(cluster, arguments);

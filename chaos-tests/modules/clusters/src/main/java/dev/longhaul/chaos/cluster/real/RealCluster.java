@@ -305,6 +305,11 @@ public final class RealCluster extends RealTimeCluster {
     }
 
     @Override
+    public boolean lacksSpare(int node) {
+        return pool.lacksSpare(node);
+    }
+
+    @Override
     public void deferSteady() {
         healer.deferSteady();
     }

@@ -61,6 +61,12 @@ final class WarmPool implements NodeRuntime {
         return reserved.containsKey(node);
     }
 
+    /** Returns whether {@link #awaitSpare} would have to wait. */
+    boolean lacksSpare(int node) {
+        return !reserved.containsKey(node)
+                && source().filter(from -> from.canPrepare(node) && !from.isReady(node)).isPresent();
+    }
+
     /** Starts the node in a spare process if one is reserved or ready, and cold otherwise. */
     @Override
     public NodeProcess start(int node, Launch launch) {
