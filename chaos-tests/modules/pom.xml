@@ -54,32 +54,34 @@
   </dependencies>
 
   <build>
-    <plugins>
-      <plugin>
-        <!-- All modules' tests share the data folders and the test resources of chaos-tests. -->
-        <groupId>org.apache.maven.plugins</groupId>
-        <artifactId>maven-surefire-plugin</artifactId>
-        <configuration>
-          <workingDirectory>${chaosTests}</workingDirectory>
-          <additionalClasspathElements>
-            <additionalClasspathElement>${chaosTests}/src/test/resources</additionalClasspathElement>
-          </additionalClasspathElements>
-        </configuration>
-      </plugin>
-      <plugin>
-        <!-- The tests of later modules use this module's fixtures. They need the jar even with -Dmaven.test.skip. -->
-        <groupId>org.apache.maven.plugins</groupId>
-        <artifactId>maven-jar-plugin</artifactId>
-        <executions>
-          <execution>
-            <id>fixtures</id>
-            <goals><goal>test-jar</goal></goals>
-            <configuration>
-              <skip>false</skip>
-            </configuration>
-          </execution>
-        </executions>
-      </plugin>
-    </plugins>
+    <pluginManagement>
+      <plugins>
+        <plugin>
+          <!-- All modules' tests share the data folders and the test resources of chaos-tests. -->
+          <groupId>org.apache.maven.plugins</groupId>
+          <artifactId>maven-surefire-plugin</artifactId>
+          <configuration>
+            <workingDirectory>${chaosTests}</workingDirectory>
+            <additionalClasspathElements>
+              <additionalClasspathElement>${chaosTests}/src/test/resources</additionalClasspathElement>
+            </additionalClasspathElements>
+          </configuration>
+        </plugin>
+        <plugin>
+          <!-- The tests of later modules use this module's fixtures. They need the jar even with -Dmaven.test.skip. -->
+          <groupId>org.apache.maven.plugins</groupId>
+          <artifactId>maven-jar-plugin</artifactId>
+          <executions>
+            <execution>
+              <id>fixtures</id>
+              <goals><goal>test-jar</goal></goals>
+              <configuration>
+                <skip>false</skip>
+              </configuration>
+            </execution>
+          </executions>
+        </plugin>
+      </plugins>
+    </pluginManagement>
   </build>
 </project>

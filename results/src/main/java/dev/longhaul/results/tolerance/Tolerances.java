@@ -1,6 +1,7 @@
 package dev.longhaul.results.tolerance;
 
 import dev.longhaul.results.measure.Span;
+import dev.longhaul.results.record.BackendDescription;
 import dev.longhaul.results.record.Cell;
 import dev.longhaul.results.record.DisturbanceKind;
 import dev.longhaul.results.record.FaultRecord;
@@ -30,6 +31,8 @@ public record Tolerances(List<Tolerance> real, List<Tolerance> simulated) {
     public static final Tolerances NONE = new Tolerances(List.of(), List.of());
     /** A stall distorts an injection if it lasts for more than this share of the disturbance. */
     private static final double MAX_STALL = 0.25;
+    /** The nanoseconds of a heal beyond these are taken to be its verification, which needs round trips. */
+    private static final long LONGEST_HEAL = 50_000_000;
 
     public static Tolerances of(Run run, Cell cell) {
         Predicate<Cell> related = other -> other.world().equals(cell.world()) && other.system().equals(cell.system());
@@ -38,11 +41,13 @@ public record Tolerances(List<Tolerance> real, List<Tolerance> simulated) {
         List<Stall> stalls = all.isEmpty()
                 ? List.of()
                 : run.events().stream().filter(Stall.class::isInstance).map(Stall.class::cast).toList();
+        BackendDescription backend = run.header().backendDescription();
+        boolean proxy = !backend.simulated() && !backend.packets();
         List<Injection> undistorted = all.stream()
-                .filter(one -> !isDistorted(one, stalls) && !isImprecise(one, run.faults())).toList();
+                .filter(one -> !isDistorted(one, stalls) && !isImprecise(one, run.faults(), proxy)).toList();
         return new Tolerances(
                 byKind(ofTrials(run, undistorted, cell::equals), ofTrials(run, undistorted, related),
-                        run.header().backendDescription().simulated()),
+                        backend.simulated()),
                 byKind(ofSimulations(run, all, cell::equals), ofSimulations(run, all, related), true));
     }
 
@@ -80,10 +85,11 @@ public record Tolerances(List<Tolerance> real, List<Tolerance> simulated) {
     }
 
     /** A proxy cuts and heals one link at a time, so a silence is longer than its size if the proxy is slow. */
-    private static boolean isImprecise(Injection injection, List<FaultRecord> faults) {
+    static boolean isImprecise(Injection injection, List<FaultRecord> faults, boolean proxy) {
         return injection.disturbance() == DisturbanceKind.SILENCE && faults.stream()
                 .anyMatch(fault -> fault.inEffect() == injection.t() && fault.cluster().equals(injection.cluster())
-                        && fault.inEffect() - fault.t() > MAX_STALL * injection.size());
+                        && (fault.inEffect() - fault.t() > MAX_STALL * injection.size() || proxy
+                                && Math.min(LONGEST_HEAL, fault.healed() - fault.healBegun()) > injection.size() / 2));
     }
 
     /** Returns the tolerance to report. The simulation has more injections, but real ones must not contradict it. */

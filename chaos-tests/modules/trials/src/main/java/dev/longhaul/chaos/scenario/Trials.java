@@ -307,7 +307,7 @@ public record Trials(Timeouts timeouts, World world, Clients clients, Workload w
 
     /** Returns the mean nanoseconds to move the leader before a trial. Most trials find it in place. */
     long move() {
-        return !rotatesLeader() ? 0 : isBuiltIn() ? longestRtt() : election();
+        return !rotatesLeader() ? 0 : isBuiltIn() ? longestRtt() : 2 * election();
     }
 
     /** Returns how many services and regions of a Compose project the trials of a kind fail in turn. */
