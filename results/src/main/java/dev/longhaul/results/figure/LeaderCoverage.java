@@ -17,7 +17,7 @@ import org.apiguardian.api.API;
  * What a figure that pools the leader's regions would hide.
  *
  * @param missing the regions that can lead, but did not in any trial behind the figure
- * @param stalled the regions whose failure usually stopped writes until the heal, while that of another did not
+ * @param stalled the regions whose failure usually stopped writes until the heal, unless the region makes no difference
  */
 @API(status = API.Status.INTERNAL)
 public record LeaderCoverage(List<String> missing, List<String> stalled) {
@@ -49,11 +49,11 @@ public record LeaderCoverage(List<String> missing, List<String> stalled) {
             Stream<String> tested) {
         List<LostRegion> lost = faults.stream()
                 .flatMap(fault -> LostRegions.of(topology, trials(set, fault), false).stream()).toList();
-        List<String> stalled = lost.stream().allMatch(LeaderCoverage::stalls)
-                ? List.of()
-                : lost.stream().filter(LeaderCoverage::stalls).map(LostRegion::region).distinct().toList();
-        return new LeaderCoverage(WorldWrites.otherLeaders(topology, Stream.concat(tested, stalled.stream()).toList()),
-                stalled);
+        List<String> stalled = lost.stream().filter(LeaderCoverage::stalls).map(LostRegion::region).distinct().toList();
+        List<String> missing = WorldWrites.otherLeaders(topology, Stream.concat(tested, stalled.stream()).toList());
+        // If the region makes no known difference, the figure's lower bound says more.
+        boolean uniform = lost.stream().allMatch(LeaderCoverage::stalls) && (missing.isEmpty() || stalled.size() == 1);
+        return new LeaderCoverage(missing, uniform ? List.of() : stalled);
     }
 
     private static boolean stalls(LostRegion region) {

@@ -152,7 +152,7 @@ public final class FigureText {
     public static List<String> gaps(RunHeader run, List<FigureSet> rows) {
         Map<String, List<String>> affected = new LinkedHashMap<>();
         for (FigureSet row : rows) {
-            Figures.columns(List.of(row)).stream().filter(figure -> row.coverage(figure).stalled().isEmpty())
+            Figures.columns(List.of(row)).stream()
                     .collect(Collectors.groupingBy(figure -> row.coverage(figure).gap(), LinkedHashMap::new,
                             Collectors.mapping(one -> one.label().toLowerCase(Locale.ROOT), Collectors.toList())))
                     .forEach((gap, names) -> affected.computeIfAbsent(

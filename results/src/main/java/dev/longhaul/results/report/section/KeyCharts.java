@@ -91,9 +91,11 @@ public final class KeyCharts {
             double whisker = estimate.beyond() || !(estimate.high() > 0) ? Double.NaN : unit;
             String gap = gap(one, figure);
             String text = text(figure, figures);
+            // Several regions' names would not fit beside the bar.
+            String label = figures.coverage(figure).stalled().size() > 1 ? FigureText.WRITES_STOP : text;
             bars.add(new BarChart.Bar(run.name(one.cell()), run.color(one), estimate.value() / unit,
                     estimate.low() / whisker, estimate.high() / whisker, Double.NaN,
-                    (text + (gap.isEmpty() ? "" : " †") + " " + run.rejection(one)).strip()));
+                    (label + (gap.isEmpty() ? "" : " †") + " " + run.rejection(one)).strip()));
             data.row(run.name(one.cell()), Table.Cell.of(text + (gap.isEmpty() ? "" : ", " + gap),
                     Double.isNaN(unit) ? -1 : estimate.value()), run.facts().status(one).text());
         }

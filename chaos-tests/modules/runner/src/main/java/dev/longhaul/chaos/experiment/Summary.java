@@ -35,6 +35,7 @@ import dev.longhaul.results.report.section.DiskSection;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -188,7 +189,8 @@ public final class Summary {
         List<FigureSet> rows = facts.worlds().stream().flatMap(topology -> facts.usual(topology).stream())
                 .map(one -> facts.figures(one.cell())).toList();
         Stream<String> stalls = rows.stream().flatMap(row -> Figures.all().stream()
-                .flatMap(figure -> FigureText.stall(figure, row).stream()).distinct()
+                .flatMap(figure -> FigureText.stall(figure, row).stream())
+                .max(Comparator.comparingInt(String::length)).stream()
                 .map(stall -> "In " + facts.header().label(row.result().cell()) + ", " + stall + "."));
         return Stream.concat(stalls, FigureText.gaps(facts.header(), rows).stream())
                 .map(line -> TerminalText.paragraph(line) + NEWLINE).collect(Collectors.joining());
