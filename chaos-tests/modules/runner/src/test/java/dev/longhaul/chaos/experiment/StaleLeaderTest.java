@@ -19,7 +19,7 @@ import org.junit.jupiter.api.io.TempDir;
 class StaleLeaderTest {
     private static final int PARTITIONS = 20;
     private static final long MS = 1_000_000;
-    private static final String EXPLANATION = "CheckQuorum does not rule out";
+    private static final String EXPLANATION = "a leader still steps down late";
 
     @TempDir
     private Path folder;
