@@ -120,7 +120,10 @@ final class Causes {
         Cause cause = trial.flatMap(one -> step(one, outage, onset)).or(() -> faultOrHeal(from, onset, interval))
                 .orElseGet(() -> new Cause(Type.UNKNOWN, name, from));
         long tolerated = trial.map(one -> one.cell().timeouts().toleratedPause()).orElse(Long.MAX_VALUE);
-        boolean byHost = disturbed.at(onset).isEmpty()
+        // The first probe of a short failover can hang until after the heal.
+        boolean failover = cause.type() == Type.FAULT && disturbed.touches(from, onset)
+                && trial.filter(one -> one.kind().takesTheLeader()).isPresent();
+        boolean byHost = !failover && disturbed.at(onset).isEmpty()
                 && host.explains(outage, onset, cause.type(), starting, tolerated);
         return byHost ? new Cause(Type.HOST, name, from) : cause;
     }

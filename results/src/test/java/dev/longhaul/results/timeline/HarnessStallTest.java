@@ -2,8 +2,11 @@ package dev.longhaul.results.timeline;
 
 import static dev.longhaul.results.decision.Drill.MS;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.longhaul.results.decision.Drill;
+import dev.longhaul.results.measure.Analysis;
 import dev.longhaul.results.measure.Span;
 import dev.longhaul.results.record.Probe;
 import dev.longhaul.results.record.Run;
@@ -11,8 +14,11 @@ import dev.longhaul.results.record.RunEvent;
 import dev.longhaul.results.record.Timeouts;
 import dev.longhaul.results.record.TrialKind;
 import dev.longhaul.results.record.TrialRecord;
+import dev.longhaul.results.report.page.Facts;
+import dev.longhaul.results.report.run.RunReport;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -24,9 +30,9 @@ class HarnessStallTest {
     private static final long INTERVAL = 100;
     private static final long LATENCY = 50;
 
-    private final Run run = new Drill().system("longhaul", "Longhaul", new Timeouts(800 * MS, 1200 * MS, 400 * MS))
-            .trial(TrialKind.KILL).run();
-    private final TrialRecord trial = run.trials().get(0);
+    private final Drill drill = new Drill().system("longhaul", "Longhaul", new Timeouts(800 * MS, 1200 * MS, 400 * MS))
+            .trial(TrialKind.KILL);
+    private final TrialRecord trial = drill.run().trials().get(0);
     private final List<RunEvent> stalls = new ArrayList<>();
     private final List<Span> late = new ArrayList<>();
 
@@ -42,14 +48,19 @@ class HarnessStallTest {
         }
     }
 
-    /** Returns the cause and the bounds of each outage, if no probe is answered between two instants. */
-    private List<String> outages(long from, long to) {
+    /** Returns the run in which no probe is answered between two instants. */
+    private Run run(long from, long to) {
         List<Probe> probes = LongStream.iterate(-HEAL, due -> due < 50_000, due -> due + INTERVAL)
                 .mapToObj(due -> late.stream().filter(one -> one.from() < due && due < one.to() - INTERVAL).findFirst()
                         .map(one -> probe(due, Probe.Result.SKIPPED, one.to()))
                         .orElse(probe(due, Probe.Result.OK, due >= from && due < to ? to : due + LATENCY)))
                 .toList();
-        return Timelines.of(run.withEvents(stalls).withProbes(probes)).of(trial.cell()).get(0).outages().stream()
+        return drill.run().withEvents(stalls).withProbes(probes);
+    }
+
+    /** Returns the cause and the bounds of each outage of that run. */
+    private List<String> outages(long from, long to) {
+        return Timelines.of(run(from, to)).of(trial.cell()).get(0).outages().stream()
                 .map(one -> one.cause().type() + " " + one.length().least() / MS + "-" + one.length().most() / MS)
                 .toList();
     }
@@ -114,5 +125,21 @@ class HarnessStallTest {
     void frequentStallsDoNotHideALongOutage() {
         LongStream.range(0, 13).forEach(second -> stall("harness", 1000 * second + 500, 1000 * second + 700));
         assertEquals(List.of("HEAL 12500-13000"), outages(0, 13_000));
+    }
+
+    @Test
+    void aFailoverOnABusyHostCountsEvenIfItsFirstProbeOutlastsTheFault() {
+        drill.fault("kill", 1, HEAL + 1000, HEAL + 1900);
+        stall("crowding", 0, 3000);
+        assertEquals(List.of("FAULT 1000-1000"), outages(1000, 2000));
+    }
+
+    @Test
+    void aDowntimeThatAStallHidesIsChartedAsUnknown() {
+        drill.leaderless();
+        stall("harness", -8500, -7000);
+        String page = new RunReport(new Facts(Analysis.of(run(-9000, -7000))), Optional.empty()).page().html();
+        assertTrue(page.contains("write downtime is unknown"));
+        assertFalse(page.contains("): no write downtime"));
     }
 }

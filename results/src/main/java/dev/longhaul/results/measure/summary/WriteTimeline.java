@@ -13,6 +13,7 @@ import dev.longhaul.results.timeline.Cause;
 import dev.longhaul.results.timeline.Downtime;
 import dev.longhaul.results.timeline.Requests;
 import dev.longhaul.results.timeline.Timelines;
+import dev.longhaul.results.timeline.Wait;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Comparator;
@@ -40,9 +41,10 @@ public record WriteTimeline(long from, long to, List<Client> clients, boolean pr
      * @param isolated whether the fault partitioned the region together with the leader
      * @param available for each window, whether writes succeeded in it
      * @param gap the longest write gap that the fault caused
+     * @param hidden whether Longhaul's own delays make up most of the gap, which is then left out
      */
     public record Client(String region, boolean isolated, List<Operation> writes, boolean[] available,
-            Optional<WriteOutage> gap) {
+            Optional<WriteOutage> gap, boolean hidden) {
         public long acknowledged() {
             return writes.stream().filter(write -> write.outcome() == Operation.Outcome.OK).count();
         }
@@ -80,7 +82,7 @@ public record WriteTimeline(long from, long to, List<Client> clients, boolean pr
                     long usual = ServedWindows.usual(all);
                     clients.add(new Client(region, trial.cutOffClients().contains(region), shown,
                             ServedWindows.of(begun, span(from, to), usual, lateness).served(),
-                            ServedWindows.of(begun, span(fault, to), usual, lateness).longest()));
+                            ServedWindows.of(begun, span(fault, to), usual, lateness).longest(), false));
                 });
         return clients.isEmpty() ? Optional.empty() : Optional.of(new WriteTimeline(from, to, clients, log.probed()));
     }
@@ -95,10 +97,12 @@ public record WriteTimeline(long from, long to, List<Client> clients, boolean pr
         downtime.outages().stream().filter(outage -> outage.writes() && outage.client().equals(region))
                 .forEach(outage -> Arrays.fill(available, window.applyAsInt(outage.span().from()),
                         window.applyAsInt(outage.span().to()), false));
-        return new Client(region, isolated, shown, available, downtime.region(region, true)
-                .flatMap(one -> isolated ? one.isolated() : one.connected())
-                .filter(wait -> wait.least() > 0 && !wait.untold())
-                .map(wait -> new WriteOutage(0, wait.most(), wait.late(), wait.over())));
+        Optional<Wait> longest = downtime.region(region, true)
+                .flatMap(one -> isolated ? one.isolated() : one.connected());
+        return new Client(region, isolated, shown, available,
+                longest.filter(wait -> wait.least() > 0 && !wait.untold())
+                        .map(wait -> new WriteOutage(0, wait.most(), wait.late(), wait.over())),
+                longest.filter(Wait::untold).isPresent());
     }
 
     private static Span span(long from, long to) {

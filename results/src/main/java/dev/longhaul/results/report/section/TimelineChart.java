@@ -99,6 +99,8 @@ final class TimelineChart {
                         ? "write downtime was "
                         : "the longest gap between acknowledged writes was ")
                         + length(client.gap().orElseThrow()) + ", in " + client.region())
+                .or(() -> timeline.clients().stream().filter(client -> client.hidden() && !client.isolated()).findAny()
+                        .map(any -> "write downtime is unknown, because the test host stalled"))
                 .orElse((timeline.probed() ? "no write downtime" : "no write gap filled a 100 ms window")
                         + (trial.cutOffClients().isEmpty() ? "" : " outside the isolated region"));
         String description = legend(trial.trial().trial(), timeline) + (timeline.probed()
@@ -130,7 +132,8 @@ final class TimelineChart {
                 timeline.probed() ? "Write downtime" : "Longest write gap");
         for (WriteTimeline.Client client : timeline.clients()) {
             data.row(name(client), Tables.count(client.writes().size()), Tables.count(client.acknowledged()),
-                    client.gap().map(gap -> Table.Cell.of(length(gap), gap.length())).orElse(Tables.NONE));
+                    client.gap().map(gap -> Table.Cell.of(length(gap), gap.length()))
+                            .orElse(client.hidden() ? Table.Cell.of("unknown") : Tables.NONE));
         }
         return data;
     }
