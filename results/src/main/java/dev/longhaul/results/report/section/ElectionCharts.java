@@ -86,11 +86,11 @@ record ElectionCharts(Configurations run) {
         return new ElectionChart.Point(nanos / Tables.SECOND, elections);
     }
 
-    /** Returns "12 a day in steady state" for the elections that need no disturbance, or nothing. */
+    /** Returns "2 in 9 s of steady state", or nothing. A daily rate would hide how few elections were observed. */
     static String steadyState(FigureSet figures) {
         return figures.spuriousElections().filter(found -> found.rate().events() > 0)
-                .map(found -> Numbers.rough(found.rate().perDay()) + " a day in "
-                        + (found.simulated() ? "simulated " : "") + "steady state")
+                .map(found -> Numbers.count(found.rate().events()) + " in " + Numbers.duration(found.rate().nanos())
+                        + " of " + (found.simulated() ? "simulated " : "") + "steady state")
                 .orElse("");
     }
 

@@ -108,7 +108,7 @@ final class Backlog {
 
     /** Returns the number of trials that are pending or running. */
     synchronized int unfinished() {
-        return running + pending.values().stream().mapToInt(List::size).sum();
+        return running + pending().size();
     }
 
     /** Counts a trial as running, or with -1 no longer. */

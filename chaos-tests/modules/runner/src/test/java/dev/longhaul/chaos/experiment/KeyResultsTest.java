@@ -103,7 +103,7 @@ class KeyResultsTest {
         }
         assertThat(chart("election-frequency")).contains("elections per 100 silences")
                 .containsPattern("three-az, 800-1200 ms: 7\\d\\d–8\\d\\d ms, simulated")
-                .containsPattern("us-eu-ap, 50-100 ms: [\\d,]+ a day in steady state");
+                .containsPattern("us-eu-ap, 50-100 ms: [\\d,]+ in [\\d.]+ \\w+ of steady state");
         assertThat(chart("longest-split-brain")).containsPattern(">[\\d.]+ m?s, n = 2<").contains(">none, n = ");
     }
 

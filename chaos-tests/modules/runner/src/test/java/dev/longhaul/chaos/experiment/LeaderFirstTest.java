@@ -18,7 +18,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Which services of a chart fail. Simulated built-in nodes stand in for them. */
+/** The order in which faults hit the services of a Helm chart, tested on simulated built-in nodes. */
 class LeaderFirstTest implements Altered {
     private static final String MANIFESTS = """
             apiVersion: v1
