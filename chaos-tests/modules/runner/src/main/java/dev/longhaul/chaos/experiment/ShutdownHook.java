@@ -27,8 +27,7 @@ final class ShutdownHook implements AutoCloseable {
      */
     void trialsBegin(Runnable told, Runnable close) {
         Thread thread = new Thread(() -> stop(told, close), "longhaul-interrupted");
-        Runtime.getRuntime().addShutdownHook(thread);
-        StopSignal.RUNS.incrementAndGet();
+        StopSignal.addRun(thread);
         hook = Optional.of(thread);
     }
 
@@ -57,10 +56,7 @@ final class ShutdownHook implements AutoCloseable {
     /** Does not return where the process is being stopped: what fails then fails because of that. */
     @Override
     public void close() {
-        hook.ifPresent(thread -> {
-            remove(thread);
-            StopSignal.RUNS.decrementAndGet();
-        });
+        hook.ifPresent(StopSignal::removeRun);
     }
 
     /** Removes a hook; does not return if the hooks are already running. */
@@ -72,7 +68,7 @@ final class ShutdownHook implements AutoCloseable {
         }
     }
 
-    private static void awaitEnd() {
+    static void awaitEnd() {
         while (true) {
             try {
                 Thread.currentThread().join();

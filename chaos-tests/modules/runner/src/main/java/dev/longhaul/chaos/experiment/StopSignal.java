@@ -12,7 +12,7 @@ import org.apiguardian.api.API;
 @API(status = API.Status.INTERNAL)
 public final class StopSignal {
     /** Runs in progress. Each prints its own line, which names its directory. */
-    static final AtomicInteger RUNS = new AtomicInteger();
+    private static final AtomicInteger RUNS = new AtomicInteger();
     private static final int GRACE_SECONDS = 10;
 
     private StopSignal() {
@@ -25,11 +25,11 @@ public final class StopSignal {
      */
     public static int during(IntSupplier command, Runnable lastLine) {
         Thread hook = new Thread(() -> {
-            if (RUNS.get() == 0) {
+            if (!hasRuns()) {
                 lastLine.run();
             }
         }, "longhaul-stopped");
-        Runtime.getRuntime().addShutdownHook(hook);
+        add(hook);
         try {
             return command.getAsInt();
         } finally {
@@ -45,7 +45,7 @@ public final class StopSignal {
     /** Runs work, and calls {@code undo} if a signal arrives meanwhile. */
     static <T> T undoing(Runnable undo, FileWork<T> work) throws IOException {
         Thread hook = new Thread(undo, "longhaul-undo");
-        Runtime.getRuntime().addShutdownHook(hook);
+        add(hook);
         try {
             return work.run();
         } finally {
@@ -60,14 +60,50 @@ public final class StopSignal {
             stop.run();
             done.completeOnTimeout(null, GRACE_SECONDS, TimeUnit.SECONDS).join();
         }, "longhaul-interrupted");
-        RUNS.incrementAndGet();
-        Runtime.getRuntime().addShutdownHook(hook);
+        addRun(hook);
         try {
             return work.call();
         } finally {
             done.complete(null);
-            ShutdownHook.remove(hook);
-            RUNS.decrementAndGet();
+            removeRun(hook);
+        }
+    }
+
+    /** Adds a shutdown hook. Does not return if the process is already stopping, so that no new work begins. */
+    public static void add(Thread hook) {
+        if (!tryToAdd(hook)) {
+            ShutdownHook.awaitEnd();
+        }
+    }
+
+    /** Adds the hook of a run, which prints its own last line. The lock ensures that exactly one hook prints. */
+    static void addRun(Thread hook) {
+        synchronized (RUNS) {
+            if (tryToAdd(hook)) {
+                RUNS.incrementAndGet();
+                return;
+            }
+        }
+        ShutdownHook.awaitEnd();
+    }
+
+    static void removeRun(Thread hook) {
+        ShutdownHook.remove(hook);
+        RUNS.decrementAndGet();
+    }
+
+    private static boolean hasRuns() {
+        synchronized (RUNS) {
+            return RUNS.get() > 0;
+        }
+    }
+
+    private static boolean tryToAdd(Thread hook) {
+        try {
+            Runtime.getRuntime().addShutdownHook(hook);
+            return true;
+        } catch (IllegalStateException stopping) {
+            return false;
         }
     }
 }

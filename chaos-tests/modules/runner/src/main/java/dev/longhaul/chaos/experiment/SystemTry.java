@@ -65,7 +65,7 @@ public final class SystemTry {
         try (Backend backend = Backend.open(config.backend(), config.images())) {
             // after a signal, the containers are gone before the process is
             Thread hook = new Thread(backend::abort, "longhaul-interrupted");
-            Runtime.getRuntime().addShutdownHook(hook);
+            StopSignal.add(hook);
             try {
                 return run(backend);
             } finally {

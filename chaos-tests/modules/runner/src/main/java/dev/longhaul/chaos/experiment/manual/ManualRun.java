@@ -7,6 +7,7 @@ import dev.longhaul.chaos.engine.ClientPod;
 import dev.longhaul.chaos.engine.Engine;
 import dev.longhaul.chaos.engine.ImageNames;
 import dev.longhaul.chaos.experiment.RunSystems;
+import dev.longhaul.chaos.experiment.StopSignal;
 import dev.longhaul.chaos.random.Streams;
 import dev.longhaul.chaos.scenario.RunConfig;
 import dev.longhaul.chaos.scenario.SystemChoice;
@@ -68,7 +69,7 @@ public final class ManualRun {
         String label = name.orElse(system.name().replaceAll("[^\\w.-]", "-"));
         try (ControlSocket socket = new ControlSocket(ControlDirectory.ofUser(), label);
                 Backend backend = Backend.open(config.backend(), config.images())) {
-            Runtime.getRuntime().addShutdownHook(new Thread(backend::abort, "longhaul-interrupted"));
+            StopSignal.add(new Thread(backend::abort, "longhaul-interrupted"));
             socket.serve(request -> request.get(0).equals(LiveTry.COMMAND)
                     ? tries.handle(request, label)
                     : ControlSocket.starting(label));

@@ -1,5 +1,6 @@
 package dev.longhaul.chaos.experiment.manual;
 
+import dev.longhaul.chaos.experiment.StopSignal;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
@@ -45,7 +46,7 @@ public final class RegionCommand {
         } catch (IOException absent) {
             throw new IOException("'longhaul exec' needs the program 'docker'. Install it, or add it to PATH.", absent);
         }
-        Runtime.getRuntime().addShutdownHook(new Thread(() -> stop(process), "longhaul-interrupted"));
+        StopSignal.add(new Thread(() -> stop(process), "longhaul-interrupted"));
         return process.waitFor();
     }
 
