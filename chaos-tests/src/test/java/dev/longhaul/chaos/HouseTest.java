@@ -73,7 +73,8 @@ class HouseTest {
     /** The listed classes print the name, or pass it to the reader's description of older runs. */
     @ArchTest
     static final ArchRule resultsAskTheBackendDescriptionAndNotTheName = noClasses().that().resideInAPackage(RESULTS)
-            .and().haveNameNotMatching(".*\\.(ComparisonPage|MeasuredLinks|MetricsJson|SummaryCsv|TestSetup)")
+            .and()
+            .haveNameNotMatching(".*\\.(ComparisonPage|MeasuredLinks|MetricsJson|SummaryCsv|TestSetup|WholeRecord)")
             .should().callMethod(RunHeader.class, "backend").orShould().callMethod(TrialRecord.class, "backend");
 
     /** Class files do not show string literals, so this rule reads the sources. */

@@ -11,6 +11,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import org.apiguardian.api.API;
 
 /**
@@ -20,6 +21,7 @@ import org.apiguardian.api.API;
 @API(status = API.Status.INTERNAL)
 public final class ProbeWrites {
     private static final long LONGEST_INTERVAL = 2_000_000_000;
+    private static final Set<Result> DAMAGED = Set.of(Result.MISSING, Result.CORRUPTED, Result.RETURNED);
 
     private final Map<List<String>, Tally> trials = new HashMap<>();
     private final List<Write> writes;
@@ -85,6 +87,9 @@ public final class ProbeWrites {
                 .forEach(probe -> accept(probe, byKey));
         writes = List.copyOf(byKey.values());
         for (Write write : writes) {
+            if (write.probe.kind() == Probe.Kind.DELETE) {
+                continue;
+            }
             Tally own = tally(write.probe.cluster(), write.probe.trial());
             if (write.missed != null) {
                 Tally loser = tally(write.probe.cluster(), losingTrial(write));
@@ -103,9 +108,10 @@ public final class ProbeWrites {
         Write write = byKey.get(key);
         if (probe.kind() == Probe.Kind.OVERWRITE) {
             tally(probe.cluster(), probe.trial()).capped = true;
-        } else if (probe.kind() == Probe.Kind.WRITE && probe.result() == Result.OK) {
+        } else if ((probe.kind() == Probe.Kind.WRITE || probe.kind() == Probe.Kind.DELETE)
+                && probe.result() == Result.OK) {
             byKey.put(key, new Write(probe));
-        } else if (write != null && (probe.result() == Result.MISSING || probe.result() == Result.CORRUPTED)) {
+        } else if (write != null && DAMAGED.contains(probe.result())) {
             write.missed = write.missed == null ? probe : write.missed;
         } else if (write != null && probe.result() == Result.FAILED) {
             write.failed = probe;
@@ -167,6 +173,11 @@ public final class ProbeWrites {
             if (write.missed == null) {
                 Optional<RunLine> unchecked = uncheckedIn(write);
                 check.examined(unchecked.orElse(probe), 1, unchecked.isPresent() ? 1 : 0);
+            } else if (probe.kind() == Probe.Kind.DELETE) {
+                check.examinedViolation(new Violation(probe.t(), probe.end(), probe.cluster(), losingTrial(write),
+                        Violation.Kind.DELETE_UNDONE, "the delete of key " + probe.key()
+                                + " was acknowledged, but later reads found the key again",
+                        List.of(probe.request(), write.missed.request())));
             } else {
                 boolean corrupted = write.missed.result() == Result.CORRUPTED;
                 check.examinedViolation(new Violation(probe.t(), probe.end(), probe.cluster(), losingTrial(write),

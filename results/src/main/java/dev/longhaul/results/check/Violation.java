@@ -41,7 +41,9 @@ public record Violation(long t, long end, String cluster, String trial, Kind kin
         /** Two held one lock. */
         TWO_HOLDERS,
         /** Reads kept returning a value that nobody had written, in place of an acknowledged one. */
-        CORRUPTED_VALUE
+        CORRUPTED_VALUE,
+        /** Reads kept finding a key whose delete had been acknowledged. */
+        DELETE_UNDONE
     }
 
     public Violation {
@@ -59,10 +61,10 @@ public record Violation(long t, long end, String cluster, String trial, Kind kin
         return new Violation(last.invoked(), last.end(), last.cluster(), last.trial(), kind, detail, List.of(evidence));
     }
 
-    /** Returns whether an acknowledged write was lost or corrupted. */
+    /** Returns whether an acknowledged write was lost or corrupted, or a delete undone. */
     @API(status = API.Status.INTERNAL)
     public boolean losesWrite() {
-        return kind == Kind.LOST_WRITE || kind == Kind.CORRUPTED_VALUE;
+        return kind == Kind.LOST_WRITE || kind == Kind.CORRUPTED_VALUE || kind == Kind.DELETE_UNDONE;
     }
 
     /** Of a stale read how long before it the write that it does not know was acknowledged, ns; 0 for others. */

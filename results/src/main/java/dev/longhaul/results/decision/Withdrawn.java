@@ -53,19 +53,28 @@ public record Withdrawn(String thing, String client, Meanwhile meanwhile, Sample
      * @param trials of that cell, by name
      */
     public static List<Withdrawn> of(WorldRecord world, List<Access> accesses, Map<String, TrialResult> trials) {
+        return of(world, accesses, trials, Long.MAX_VALUE);
+    }
+
+    /** @param limit an unfinished trial counts only where it has already missed this objective */
+    static List<Withdrawn> of(WorldRecord world, List<Access> accesses, Map<String, TrialResult> trials, long limit) {
         Map<List<String>, List<Access>> things = new LinkedHashMap<>();
         accesses.forEach(a -> things.computeIfAbsent(List.of(a.cluster(), a.thing()), t -> new ArrayList<>()).add(a));
         Map<Place, Sample> samples = new HashMap<>();
         things.forEach((thing, all) -> all.stream().filter(a -> a.answer() == Answer.WITHDRAWN).findFirst()
                 .ifPresent(withdrawal -> of(world, withdrawal, all, trials.get(withdrawal.trial()))
-                        .forEach((place, one) -> samples.merge(place, one, Sample::plus))));
+                        .forEach((place, one) -> {
+                            if (trials.get(withdrawal.trial()).trial().valid() || one.longest() > limit) {
+                                samples.merge(place, one, Sample::plus);
+                            }
+                        })));
         return samples.entrySet().stream()
                 .map(e -> new Withdrawn(e.getKey().thing, e.getKey().client, e.getKey().meanwhile, e.getValue()))
                 .sorted(ORDER).toList();
     }
 
     private static Map<Place, Sample> of(WorldRecord world, Access withdrawal, List<Access> all, TrialResult trial) {
-        if (trial == null || !trial.trial().valid()) {
+        if (trial == null || !trial.trial().cause().leavesOutages()) {
             return Map.of();
         }
         Map<String, List<Access>> clients = new HashMap<>();

@@ -14,15 +14,17 @@ import dev.longhaul.results.record.RunHeader;
 import dev.longhaul.results.record.TrialKind;
 import dev.longhaul.results.timeline.Cause;
 import dev.longhaul.results.timeline.Downtime;
-import dev.longhaul.results.timeline.Outage;
+import dev.longhaul.results.timeline.SearchOutage;
 import dev.longhaul.results.timeline.Wait;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.BiConsumer;
 import java.util.stream.Collectors;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
@@ -116,13 +118,23 @@ public record Confidence(List<Claim> claims) {
                 .filter(fault -> fault != TrialKind.REGION_LOSS || Set.copyOf(topology.nodes()).size() > 1).toList();
         long rto = goals.service();
         Map<TrialKind, List<Evidence>> trials = new TreeMap<>();
-        seen.trials().stream().filter(one -> Downtime.measures(one.trial().kind()))
-                .forEach(one -> Evidence.of(one, rto).ifPresent(
-                        found -> trials.computeIfAbsent(one.trial().kind(), kind -> new ArrayList<>()).add(found)));
-        // An outage that no fault caused can miss the RTO too, but says nothing about meeting it.
-        seen.outages(Cause.Type.UNKNOWN, Cause.Type.HOST).stream().map(Outage::length).reduce(Wait::orLonger)
+        BiConsumer<TrialKind, Evidence> add = (kind, found) -> trials.computeIfAbsent(kind, any -> new ArrayList<>())
+                .add(found);
+        Stream.concat(seen.trials().stream(), seen.steady().stream())
+                .forEach(one -> Evidence.of(one, rto, seen).ifPresent(found -> add.accept(one.trial().kind(), found)));
+        // Any other outage can miss the RTO too, but says nothing about meeting it.
+        seen.searches().stream().filter(one -> one.excess().most() > rto)
+                .collect(
+                        Collectors.toMap(SearchOutage::trial, SearchOutage::excess, Wait::orLonger, LinkedHashMap::new))
+                .forEach((trial, wait) -> add.accept(TrialKind.TOLERANCE, new Evidence(wait, !trial.valid())));
+        // Longhaul may have caused one that was under way when the probes started, by moving the leader.
+        seen.outages(Cause.Type.UNKNOWN, Cause.Type.HOST, Cause.Type.START).stream()
+                .map(one -> one.is(Cause.Type.START)
+                        ? one.length().doubtful()
+                        : one.length())
+                .reduce(Wait::orLonger)
                 .filter(wait -> wait.most() > rto)
-                .ifPresent(wait -> trials.put(TrialKind.QUIET, List.of(new Evidence(wait, false))));
+                .ifPresent(wait -> add.accept(TrialKind.QUIET, new Evidence(wait, false)));
         List<Claim> claims = new ArrayList<>();
         Stream.concat(faults.stream(), trials.keySet().stream()).distinct()
                 .forEach(fault -> claims.add(rto(fault, trials.getOrDefault(fault, List.of()), rto)));
@@ -138,13 +150,23 @@ public record Confidence(List<Claim> claims) {
 
     /** The longest wait of one trial. */
     private record Evidence(Wait longest, boolean discarded) {
-        /** A discarded trial, or one with late clients, counts only if it may have missed the RTO. */
-        static Optional<Evidence> of(Downtime trial, long rto) {
-            boolean exact = trial.trial().valid() && trial.worst(true).or(() -> trial.worst(false)).isPresent();
+        /** Only a valid failure with punctual clients can meet the RTO. Any trial counts if it may have missed it. */
+        static Optional<Evidence> of(Downtime trial, long rto, Disruptions all) {
+            boolean failure = Downtime.measures(trial.trial().kind());
+            boolean exact = failure && trial.trial().valid()
+                    && trial.worst(true).or(() -> trial.worst(false)).isPresent();
             return trial.longest(any -> true)
                     .map(wait -> wait.censoredIf(exact && trial.blind()))
-                    .filter(wait -> exact || wait.most() > rto || !wait.over() && !trial.trial().valid())
+                    .filter(wait -> exact || wait.most() > rto || failure && !wait.over() && !trial.trial().valid()
+                            && (trial.trial().cause().finished() || wait.most() > usual(trial, all)))
                     .map(wait -> new Evidence(wait, !trial.trial().valid()));
+        }
+
+        /** A run can stop in the middle of an ordinary failover, which says nothing against the RTO. */
+        private static long usual(Downtime unfinished, Disruptions all) {
+            return Wait.IN_FLIGHT + all.trials().stream()
+                    .filter(one -> one.trial().valid() && one.trial().kind() == unfinished.trial().kind())
+                    .flatMap(one -> one.longest(any -> true).stream()).mapToLong(Wait::most).max().orElse(0);
         }
     }
 

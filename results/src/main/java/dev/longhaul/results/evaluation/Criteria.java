@@ -59,6 +59,8 @@ final class Criteria {
         Cell cell = measured.cell();
         List<CriterionResult> results = new ArrayList<>(List.of(safety(measured)));
         schedules(cell).ifPresent(results::add);
+        figures.disruptions().unrecovered().stream().limit(1).forEach(trial -> results
+                .add(CriterionResult.of(Criterion.RECOVERS, Outcome.MISSED).with(Outcome.MISSED, trial.problem())));
         measured.results().stream().filter(one -> one.criterion().role() == Role.REQUIREMENT)
                 .filter(one -> tuning || !scenario && countsForProduct(one, choice, confidence)).forEach(results::add);
         if (!tuning) {
@@ -84,11 +86,21 @@ final class Criteria {
             }
         }
         results.replaceAll(one -> one.criterion() == Criterion.SPURIOUS_ELECTIONS ? withExposure(one, figures) : one);
+        results.replaceAll(one -> withEvidence(one, figures, cell));
         Proportion tested = choice.cell().targets().coverage();
         results.replaceAll(result -> scenario ? result : covered(result, tested));
-        // An outage without a known cause keeps a pass provisional.
+        // An outage or an exit without a known cause keeps a pass provisional.
         return new Evaluation(choice.cell(), results,
-                (!tuning || measured.thorough()) && figures.disruptions().outages(Cause.Type.UNKNOWN).isEmpty());
+                (!tuning || measured.thorough()) && figures.disruptions().outages(Cause.Type.UNKNOWN).isEmpty()
+                        && figures.disruptions().exits().isEmpty());
+    }
+
+    private CriterionResult withEvidence(CriterionResult result, FigureSet figures, Cell cell) {
+        boolean judged = result.criterion().isObjective() && result.outcome() != Outcome.NOT_APPLICABLE
+                && !result.open() && !result.simulated();
+        return !judged || figures.has(result.criterion().sensor())
+                ? result
+                : applied(CriterionResult.of(result.criterion(), Outcome.NOT_MEASURED).with(result.limit()), cell);
     }
 
     /** Without a forecast, zero elections show only that nothing in the steady state could cause one. */

@@ -2,6 +2,7 @@ package dev.longhaul.results.evaluation;
 
 import dev.longhaul.results.figure.Figure;
 import dev.longhaul.results.figure.Figures;
+import dev.longhaul.results.figure.Sensor;
 import dev.longhaul.results.measure.Verdict.Metric;
 import dev.longhaul.results.record.RunHeader;
 import dev.longhaul.results.record.TrialKind;
@@ -27,6 +28,8 @@ public enum Criterion {
     SINGLE_POINTS("singlePoints", Role.REQUIREMENT, Metric.SINGLE_POINTS),
     /** The schedules ran as planned, and the cluster recovered from each. */
     SCHEDULES("schedules", Role.REQUIREMENT, null),
+    /** The cluster served again after each heal, and its nodes rejoined. Only a miss is listed. */
+    RECOVERS("recovers", Role.REQUIREMENT, null),
     /** A kill, or the schedule of a scenario, was observed for long enough to judge it by the RTO. */
     DOWNTIME_OBSERVED("downtimeObserved", Role.REQUIREMENT, null),
     RTO("rto", Role.SERVICE_OBJECTIVE, null, Needs.FAULTS),
@@ -95,6 +98,17 @@ public enum Criterion {
     /** Returns the figure that this objective limits, unless a finding or a claim decides it. */
     public Optional<Figure> figure() {
         return Optional.ofNullable(figure);
+    }
+
+    /** Returns the evidence without which an objective is not measured. */
+    Sensor sensor() {
+        return switch (this) {
+            case SPURIOUS_ELECTIONS, TIME_TO_LEADER -> Sensor.LEADER;
+            case RPO -> Sensor.READ_BACK;
+            case REVOCATION -> Sensor.ACCESSES;
+            case THROUGHPUT, LATENCY -> Sensor.APPLICATION;
+            default -> figure().map(Figure::sensor).orElse(Sensor.REQUESTS);
+        };
     }
 
     static Criterion of(Metric metric) {

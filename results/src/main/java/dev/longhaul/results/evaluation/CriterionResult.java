@@ -14,7 +14,7 @@ import org.apiguardian.api.API;
  * @param finding the evidence, if the criterion has a {@link Criterion#metric() metric}
  * @param claims the evidence for a service objective
  * @param figure the evidence, if the criterion has a {@link Criterion#figure() figure}
- * @param obstacle why the run could not measure or decide an objective; otherwise empty
+ * @param obstacle why the run could not measure or decide an objective, or what did not recover; otherwise empty
  * @param tolerated if the limit on spurious elections depends on the sites: the longest silence that causes no
  *            election in nanoseconds, or 0 if that is unknown
  */
@@ -105,12 +105,12 @@ public record CriterionResult(Criterion criterion, Outcome outcome, Limit limit,
 
     /** Returns whether this result gives the run exit code 3. */
     public boolean failsRun() {
-        return limit.enforced && missed() && !simulated();
+        return limit.enforced && missed();
     }
 
-    /** Returns whether this result gives the run exit code 2. A simulated miss rests on an assumed network. */
+    /** Returns whether this result gives the run exit code 2. */
     public boolean leavesRunOpen() {
-        return limit.enforced && limit.chosen && (open() || missed() && simulated());
+        return limit.enforced && limit.chosen && open();
     }
 
     /** Returns the value that was held against the limit, or NaN. For a service objective, it is the worst trial's. */

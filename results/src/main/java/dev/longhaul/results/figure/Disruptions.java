@@ -4,11 +4,14 @@ import dev.longhaul.results.measure.Proportion;
 import dev.longhaul.results.measure.Sample;
 import dev.longhaul.results.record.Cell;
 import dev.longhaul.results.record.Run;
+import dev.longhaul.results.record.RunEvent;
+import dev.longhaul.results.record.TrialCause;
 import dev.longhaul.results.record.TrialKind;
 import dev.longhaul.results.record.TrialRecord;
 import dev.longhaul.results.timeline.Cause;
 import dev.longhaul.results.timeline.Downtime;
 import dev.longhaul.results.timeline.Outage;
+import dev.longhaul.results.timeline.SearchOutage;
 import dev.longhaul.results.timeline.SlowPeriod;
 import dev.longhaul.results.timeline.Timeline;
 import dev.longhaul.results.timeline.Timelines;
@@ -23,16 +26,49 @@ import org.apiguardian.api.API;
  * What the timelines of one configuration show beside its downtime figures.
  *
  * @param trials those with a fault or an operator step, including the discarded ones
+ * @param searches the outages of tolerance searches, the longest excess first
+ * @param steady the trials whose clients ran without a fault
+ * @param exits of nodes, while no fault or operator step could explain them
+ * @param unrecovered the valid trials of a product that had still not recovered when the observation ended
  */
 @API(status = API.Status.INTERNAL)
-public record Disruptions(List<Downtime> trials, List<Timeline> timelines) {
-    static final Disruptions NONE = new Disruptions(List.of(), List.of());
+public record Disruptions(List<Downtime> trials, List<Timeline> timelines, List<SearchOutage> searches,
+        List<Downtime> steady, List<RunEvent.Exited> exits, List<TrialRecord> unrecovered) {
+    static final Disruptions NONE = new Disruptions(List.of(), List.of(), List.of(), List.of(), List.of(), List.of());
 
     public static Disruptions of(Run run, Cell cell) {
         Timelines all = Timelines.of(run);
-        return new Disruptions(run.trials().stream().filter(trial -> trial.cell().equals(cell)
+        List<TrialRecord> own = run.trials().stream().filter(trial -> trial.cell().equals(cell)).toList();
+        return new Disruptions(own.stream().filter(trial -> trial.cause() != TrialCause.NODE_DOWN
                 && (Downtime.measures(trial.kind()) || trial.kind() == TrialKind.RECOVERY)).map(all::of).toList(),
-                all.of(cell));
+                all.of(cell),
+                own.stream().filter(trial -> trial.kind() == TrialKind.TOLERANCE)
+                        .flatMap(trial -> all.search(trial).stream())
+                        .sorted(Comparator.comparingLong(one -> -one.excess().most())).toList(),
+                own.stream().filter(trial -> trial.kind().isUndisturbed()).map(all::of).toList(), exits(run, own),
+                own.stream().filter(trial -> isUnrecovered(trial, all)).toList());
+    }
+
+    private static List<RunEvent.Exited> exits(Run run, List<TrialRecord> trials) {
+        return run.events().stream().filter(RunEvent.Exited.class::isInstance).map(RunEvent.Exited.class::cast)
+                .filter(exit -> trials.stream()
+                        .filter(one -> one.cluster().equals(exit.cluster()) && one.t() <= exit.t())
+                        .max(Comparator.comparingLong(TrialRecord::t))
+                        .filter(one -> !one.ranProcedure() && !one.kind().movesData()).isPresent())
+                .filter(exit -> run.faults().stream().noneMatch(fault -> fault.cluster().equals(exit.cluster())
+                        && fault.t() <= exit.t() && (fault.healed() == 0 || exit.t() <= fault.healed())))
+                .toList();
+    }
+
+    /** A cluster that did not serve in time may have resumed while the probes went on. It then only misses the RTO. */
+    private static boolean isUnrecovered(TrialRecord trial, Timelines all) {
+        if (!trial.valid() || trial.outcome() != TrialRecord.Outcome.NOT_RECOVERED || trial.cell().own()
+                || trial.ranProcedure()) {
+            return false;
+        }
+        return trial.kind() == TrialKind.TOLERANCE
+                || (Downtime.measures(trial.kind()) || trial.kind() == TrialKind.RECOVERY) && (trial.phases().live() > 0
+                        || all.of(trial).outages().stream().anyMatch(outage -> !outage.length().over()));
     }
 
     /** Returns the valid trials that had probes. */

@@ -12,9 +12,10 @@ import org.apiguardian.api.API;
  * @param key the name in exports, which never changes
  * @param label figures that differ only in their fault share it
  * @param definition what the figure measures, as a phrase that names its statistic
+ * @param sensor the evidence without which the figure is not measured
  */
 @API(status = API.Status.INTERNAL)
-public record Figure(String key, String label, String definition, Statistic statistic, Scope scope,
+public record Figure(String key, String label, String definition, Statistic statistic, Sensor sensor, Scope scope,
         Function<FigureSet, FigureValue> measure) {
     /** The unit of a figure. */
     public enum Unit {

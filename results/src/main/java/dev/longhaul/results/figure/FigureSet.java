@@ -1,8 +1,5 @@
 package dev.longhaul.results.figure;
 
-import dev.longhaul.results.check.CheckResult;
-import dev.longhaul.results.check.Safety;
-import dev.longhaul.results.check.TrialCheck;
 import dev.longhaul.results.decision.Choice;
 import dev.longhaul.results.decision.Decision;
 import dev.longhaul.results.decision.Interruptions;
@@ -18,7 +15,6 @@ import dev.longhaul.results.measure.Recovery;
 import dev.longhaul.results.measure.RecoveryTimes;
 import dev.longhaul.results.measure.Sample;
 import dev.longhaul.results.measure.SplitBrain;
-import dev.longhaul.results.measure.StaleReads;
 import dev.longhaul.results.measure.TargetTrial;
 import dev.longhaul.results.measure.Targets;
 import dev.longhaul.results.measure.TransferTimes;
@@ -26,7 +22,6 @@ import dev.longhaul.results.measure.TrialResult;
 import dev.longhaul.results.measure.Twin;
 import dev.longhaul.results.measure.WorldWrites;
 import dev.longhaul.results.measure.WriteLatency;
-import dev.longhaul.results.measure.summary.RunTotals;
 import dev.longhaul.results.measure.summary.ScenarioFigures;
 import dev.longhaul.results.record.Cell;
 import dev.longhaul.results.record.DisturbanceKind;
@@ -37,13 +32,13 @@ import dev.longhaul.results.record.TrialRecord;
 import dev.longhaul.results.tolerance.Forecast;
 import dev.longhaul.results.tolerance.Tolerances;
 import java.util.Comparator;
+import java.util.EnumMap;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.LongStream;
@@ -67,6 +62,7 @@ public final class FigureSet {
     private final Optional<Choice> choice;
     private final CellResult result;
     private final Map<String, FigureValue> values = new HashMap<>();
+    private final Map<Sensor, Boolean> sensors = new EnumMap<>(Sensor.class);
     private final List<RecoveryTimes> recoveries;
     private final List<TransferTimes> transfers;
     private final ApplicationFigures application;
@@ -129,9 +125,16 @@ public final class FigureSet {
 
     public FigureValue get(Figure figure) {
         if (!values.containsKey(figure.key())) {
-            values.put(figure.key(), figure.measure().apply(this));
+            FigureValue value = figure.measure().apply(this);
+            values.put(figure.key(), !value.measured() || has(figure.sensor()) ? value : FigureValue.NONE);
         }
         return values.get(figure.key());
+    }
+
+    /** Returns whether the run has this evidence. A sweep keeps only totals, of simulations that see everything. */
+    public boolean has(Sensor sensor) {
+        return sensors.computeIfAbsent(sensor,
+                any -> analysis.isEmpty() || sensor.isIn(analysis.get().run(), choice.orElseThrow()));
     }
 
     /** Returns the whole run, for figures that need its requests or events. */
@@ -349,7 +352,7 @@ public final class FigureSet {
                 .filter(rate -> rate.nanos() > 0 && (rate.events() > 0 || real.events() == 0))
                 .map(rate -> new SpuriousElections(rate, true))
                 .or(() -> Optional.of(new SpuriousElections(real, false)).filter(any -> !result.quiet().tooShort()))
-                .filter(any -> !result.leaderless())
+                .filter(any -> !result.leaderless() && has(Sensor.LEADER))
                 .filter(any -> analysis.isPresent() || result.trials().containsKey(TrialKind.QUIET));
     }
 
@@ -369,32 +372,18 @@ public final class FigureSet {
 
     /** Returns the lost writes of all trials. */
     public LostWrites lostWrites() {
-        return clients().stream().flatMap(clients -> clients.safety().checks().stream())
-                .filter(check -> check.name().equals(Safety.NOTHING_LOST)).findFirst().map(FigureSet::lost)
-                .orElse(new LostWrites(0, 0));
+        return new SafetyCounts(clients()).lostWrites();
     }
 
     /** Returns the lost writes of the trials that match. */
     public LostWrites lostWrites(Predicate<TrialRecord> chosen) {
-        Set<String> names = trials().map(TrialResult::trial).filter(chosen).map(TrialRecord::trial)
-                .collect(Collectors.toSet());
-        List<TrialCheck> checks = clients().stream().flatMap(clients -> clients.safety().checks().stream())
-                .filter(check -> check.name().equals(Safety.NOTHING_LOST)).flatMap(check -> check.trials().stream())
-                .filter(check -> names.contains(check.trial())).toList();
-        return new LostWrites(checks.stream().mapToLong(TrialCheck::violations).sum(),
-                checks.stream().mapToLong(check -> check.examined() - check.undecided()).sum());
+        return new SafetyCounts(clients())
+                .lostWrites(trials().map(TrialResult::trial).filter(chosen).map(TrialRecord::trial)
+                        .collect(Collectors.toSet()));
     }
 
     /** Returns how many reads were stale, of all local reads and the linearizable reads that could be checked. */
     public Proportion staleReads() {
-        List<StaleReads> all = clients().map(CellClients::staleReads).orElse(List.of());
-        long checked = clients().stream().flatMap(clients -> clients.safety().checks().stream())
-                .filter(check -> check.name().equals(Safety.NOTHING_STALE)).mapToLong(RunTotals::decided).sum();
-        return Proportion.of(all.stream().mapToLong(reads -> reads.ages().n()).sum(),
-                checked + all.stream().filter(StaleReads::local).mapToLong(StaleReads::reads).sum());
-    }
-
-    private static LostWrites lost(CheckResult check) {
-        return new LostWrites(check.violations().size(), check.examined() - check.undecided());
+        return new SafetyCounts(clients()).staleReads();
     }
 }

@@ -7,6 +7,7 @@ import dev.longhaul.results.record.Cell;
 import dev.longhaul.results.record.Run;
 import dev.longhaul.results.record.RunHeader;
 import dev.longhaul.results.record.TrialRecord;
+import dev.longhaul.results.record.WholeRecord;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -53,7 +54,8 @@ public record Analysis(Run run, List<Objective> objectives, List<CellResult> cel
     }
 
     /** Measures a run whose invariants were checked before. */
-    public static Analysis of(Run run, Safety safety) {
+    public static Analysis of(Run recorded, Safety safety) {
+        Run run = WholeRecord.of(recorded);
         List<Objective> objectives = Objectives.of(run.header().objectives());
         List<Violation> violations = safety.violations();
         List<Violation> seen = new ArrayList<>(violations);
@@ -143,7 +145,7 @@ public record Analysis(Run run, List<Objective> objectives, List<CellResult> cel
         return cells.stream().filter(c -> c.cell().equals(cell)).findFirst();
     }
 
-    /** Objectives that the user chose and the real trials of a cell miss, without the RTO, RPO and revocation. */
+    /** Objectives that the user chose and a cell misses, without the RTO, RPO and revocation. */
     public List<Missed> missed() {
         return new RunEvaluation(this).unmet().stream().filter(one -> one.result().failsRun())
                 .flatMap(one -> one.result().finding().map(finding -> new Missed(one.cell(), finding)).stream())

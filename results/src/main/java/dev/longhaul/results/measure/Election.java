@@ -1,7 +1,8 @@
 package dev.longhaul.results.measure;
 
 /**
- * From the first Candidate after a leadership until the next recognised leader.
+ * From the first Candidate after a leadership until the next recognised leader. Without a Candidate, from the end of
+ * that leadership.
  *
  * @param from the first candidacy, ns since the run's origin; the election counts where it started
  * @param to a leader was recognised; 0 while open

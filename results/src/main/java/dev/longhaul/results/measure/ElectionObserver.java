@@ -39,6 +39,8 @@ public final class ElectionObserver {
     private long lastTerm;
     private boolean lastLost;
     private Election open;
+    /** The election that ended the latest leadership, if no node turns out to announce a candidacy. */
+    private Election unannounced;
 
     /**
      * @param members number of configured members, their ids 0 to members - 1
@@ -255,6 +257,10 @@ public final class ElectionObserver {
         if (leader < 0 && t > leaderlessSince) {
             sink.accept(new Observation.Leaderless(new Span(leaderlessSince, t)));
         }
+        if (leader >= 0 && leaderTerm == lastTerm) {
+            unannounced = new Election(cluster, t, 0, newLeader, lastLeader, lastTerm + 1, 0,
+                    classify(t, newLeader < 0 ? leader : newLeader));
+        }
         leader = newLeader;
         leaderTerm = newTerm;
         leaderlessSince = t;
@@ -278,11 +284,14 @@ public final class ElectionObserver {
             return;
         }
         rounds.recognised(leaderTerm);
-        if (open != null) {
-            sink.accept(new Observation.Elected(new Election(cluster, open.from(), t, open.campaigner(),
-                    open.previousLeader(), open.firstTerm(), leaderTerm, open.kind())));
-            open = null;
+        Election won = open == null ? unannounced : open;
+        if (won != null) {
+            sink.accept(new Observation.Elected(new Election(cluster, won.from(), t,
+                    open == null ? leader : open.campaigner(), won.previousLeader(), won.firstTerm(), leaderTerm,
+                    won.kind())));
         }
+        open = null;
+        unannounced = null;
         lastLeader = leader;
         lastTerm = leaderTerm;
         lastLost = false;

@@ -1,10 +1,10 @@
 package dev.longhaul.results.record;
 
-import java.util.Map;
-import java.util.List;
-import java.util.Optional;
 import com.fasterxml.jackson.annotation.JsonSubTypes;
 import com.fasterxml.jackson.annotation.JsonTypeInfo;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
 import org.apiguardian.api.API;
 
 /**
@@ -18,7 +18,8 @@ import org.apiguardian.api.API;
         @JsonSubTypes.Type(value = Measurement.Expiry.class, name = "expiry"),
         @JsonSubTypes.Type(value = Measurement.Impact.class, name = "impact"),
         @JsonSubTypes.Type(value = Measurement.Injection.class, name = "injection"),
-        @JsonSubTypes.Type(value = Measurement.SustainedLoad.class, name = "sustained_load")})
+        @JsonSubTypes.Type(value = Measurement.SustainedLoad.class, name = "sustained_load"),
+        @JsonSubTypes.Type(value = Measurement.TrialStart.class, name = "trial_start")})
 public sealed interface Measurement extends RunLine {
 
     /** The name of the load that has all operations of the mix. */
@@ -27,6 +28,10 @@ public sealed interface Measurement extends RunLine {
     String REFUSED = "refused";
     /** In place of an HTTP status: a timeout, a broken connection or another protocol's error. */
     String NO_STATUS = "none";
+
+    /** Says what a trial was, in case it never ends. A simulation writes no such line. */
+    record TrialStart(long t, String cluster, String trial, Cell cell, TrialKind kind,
+            List<String> suites) implements Measurement {}
 
     /** The percentiles are those of the successful requests, from their intended send time. */
     record Requests(long succeeded, long failed, long p50, long p99) {

@@ -26,8 +26,10 @@ public record Probe(long t, String cluster, String trial, String client, Kind ki
         OVERWRITE,
         /** Succeeds whether or not the key exists. */
         READ,
-        /** Verifies an acknowledged {@link #WRITE}. Only the conclusion is recorded, not each attempt. */
-        READ_BACK
+        /** Verifies an acknowledged write or delete. Only the conclusion is recorded, not each attempt. */
+        READ_BACK,
+        /** Removes a key that was written only for this purpose. Its read-back must not find the key. */
+        DELETE
     }
 
     /** How it ended. */
@@ -43,7 +45,9 @@ public record Probe(long t, String cluster, String trial, String client, Kind ki
         /** A read-back did not find the value, although reads had converged. */
         MISSING,
         /** A read-back kept returning a value that nobody had written, although other keys were readable. */
-        CORRUPTED
+        CORRUPTED,
+        /** A read-back kept finding a deleted key, although reads had converged. */
+        RETURNED
     }
 
     public Probe(long t, String cluster, String trial, String client, Kind kind, String key, boolean newConnection,
@@ -57,12 +61,19 @@ public record Probe(long t, String cluster, String trial, String client, Kind ki
 
     /** Returns whether this probe shows if the service was available. */
     public boolean measuresService() {
-        return kind != Kind.READ_BACK && result != Result.SKIPPED;
+        return periodic() && result != Result.SKIPPED;
+    }
+
+    /** Returns whether this is one of the writes and reads that each region sends in every interval. */
+    public boolean periodic() {
+        return kind != Kind.READ_BACK && kind != Kind.DELETE;
     }
 
     /** Returns this probe in the form that measurements and violations share with the workload's requests. */
     public Operation request() {
-        return new Operation(t, cluster, trial, client, PROCESS, writes() ? "put" : "get", key, writes() ? key : value,
+        String op = writes() ? "put" : kind == Kind.DELETE ? "delete" : "get";
+        return new Operation(t, cluster, trial, client, PROCESS, op, key,
+                writes() || result == Result.RETURNED ? key : value,
                 result == Result.FAILED ? Operation.Outcome.UNKNOWN : Operation.Outcome.OK, t, end, node, 0, 0,
                 RunEvent.NO_LEADER);
     }

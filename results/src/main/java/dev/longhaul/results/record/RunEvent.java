@@ -99,7 +99,7 @@ public sealed interface RunEvent extends RunLine {
             WARNING,
             /** In no report, because it applies only while the cluster runs. */
             ACCESS,
-            /** The cluster failed before its descriptor was confirmed. {@link RunReader#read} skips its lines. */
+            /** The cluster failed before its descriptor was confirmed. {@link RunReader#read} skips its events. */
             UNCONFIRMED,
             /** At the top of each page. It concerns the run's inputs, and belongs to no cluster. */
             INPUT

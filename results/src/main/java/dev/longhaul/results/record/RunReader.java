@@ -13,6 +13,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.ObjIntConsumer;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
 /** Reads a run directory back, also one that a crash left behind or that is still being written. */
@@ -30,7 +31,7 @@ public final class RunReader {
     public static Run read(Path directory) throws IOException {
         Head head = head(directory);
         FileEnds ends = new FileEnds(directory, head.header(), head.counts());
-        Run run = read(head.header(), ends, true);
+        Run run = read(head.header(), ends);
         ends.refuseInPart(run);
         ends.refuseRepeatedTrials(run.trials());
         return run;
@@ -39,10 +40,10 @@ public final class RunReader {
     /** The same of a run that this process itself wrote: nothing of it was lost on the way. */
     public static Run readOwn(Path directory) throws IOException {
         RunHeader header = header(directory);
-        return read(header, new FileEnds(directory, header, LineCounts.NONE), false);
+        return read(header, new FileEnds(directory, header, LineCounts.NONE));
     }
 
-    private static Run read(RunHeader header, FileEnds ends, boolean withOpenTrials) throws IOException {
+    private static Run read(RunHeader header, FileEnds ends) throws IOException {
         // first, so that nothing of them is missing below where the run still goes on
         List<TrialRecord> trials = ends.read(Lines.TRIALS, TrialRecord.class);
         Set<String> finished = trials.stream().map(TrialRecord::trial).collect(Collectors.toSet());
@@ -50,10 +51,17 @@ public final class RunReader {
         Set<String> unconfirmed = events.stream()
                 .filter(event -> event instanceof RunEvent.Note note && note.kind() == RunEvent.Note.Kind.UNCONFIRMED)
                 .map(RunEvent::cluster).collect(Collectors.toSet());
+        List<Probe> probes = ends.readNewer(Lines.PROBES, Probe.class);
+        // A key that was read back confirms the clients' requests, even if the detection of the leader is in doubt.
+        Set<String> readBack = probes.stream()
+                .filter(probe -> probe.kind() == Probe.Kind.READ_BACK && probe.result() == Probe.Result.OK)
+                .map(Probe::cluster).collect(Collectors.toSet());
+        Predicate<RunLine> counts = line -> !unconfirmed.contains(line.cluster())
+                || readBack.contains(line.cluster()) && !finished.contains(line.trial());
         List<Operation> operations = new ArrayList<>();
         List<Integer> operationLines = new ArrayList<>();
         HistoryJoin join = new HistoryJoin((operation, line) -> {
-            if (!unconfirmed.contains(operation.cluster())) {
+            if (counts.test(operation)) {
                 operations.add(operation);
                 operationLines.add(line);
             }
@@ -65,21 +73,23 @@ public final class RunReader {
         });
         join.end();
         List<FaultRecord> faults = ends.read(Lines.FAULTS, FaultRecord.class).stream()
-                .filter(fault -> finished.contains(fault.trial())
-                        || !unconfirmed.contains(fault.cluster()) && (withOpenTrials || !fault.provisional()))
+                .filter(fault -> finished.contains(fault.trial()) || counts.test(fault))
                 .toList();
         return Run.of(ends.directory(), header)
                 .withTrials(trials)
                 .withOperations(operations, operationLines)
                 .withLate(clients.found())
-                .withEvents(without(unconfirmed, events))
+                .withEvents(events.stream().filter(event -> !unconfirmed.contains(event.cluster())
+                        || event instanceof RunEvent.Note && counts.test(event)).toList())
                 .withFaults(FaultLines.settled(faults, finished))
                 .withLinks(without(unconfirmed, ends.read(Lines.LINKS, DelayChange.class)))
                 .withTwins(twins(ends))
                 .withAccesses(without(unconfirmed, ends.readNewer(Lines.ACCESSES, Access.class)))
                 .withSteps(without(unconfirmed, ends.readNewer(Lines.STEPS, ManualStep.class)))
-                .withProbes(without(unconfirmed, ends.readNewer(Lines.PROBES, Probe.class)))
-                .withMeasurements(without(unconfirmed, ends.readNewer(Lines.MEASUREMENTS, Measurement.class)))
+                .withProbes(probes.stream().filter(counts).toList())
+                .withMeasurements(ends.readNewer(Lines.MEASUREMENTS, Measurement.class).stream()
+                        .filter(line -> !unconfirmed.contains(line.cluster()) || line instanceof Measurement.TrialStart)
+                        .toList())
                 .withRemarks(ends.remarks());
     }
 

@@ -29,7 +29,23 @@ public enum TrialCause {
     /** The revocation or data transfer to be measured did not take place. */
     OPERATION_FAILED,
     /** The trial was discarded, and only its text says why. */
-    OTHER;
+    OTHER,
+    /** A node had stopped by itself before the fault, so the trial would not test a single failure. */
+    NODE_DOWN,
+    /** The run or the cluster ended during the trial. Only {@link WholeRecord} has such trials. */
+    UNFINISHED,
+    /** The same, after a failure of the harness or the descriptor, which may have caused the trial's outages. */
+    ABORTED;
+
+    /** Returns whether the trial reached its end, and has a line in {@code trials.ndjson}. */
+    public boolean finished() {
+        return this != UNFINISHED && this != ABORTED;
+    }
+
+    /** Returns whether the cause casts no doubt on the outages that the trial's clients saw. */
+    public boolean leavesOutages() {
+        return valid() || this == UNFINISHED || this == NODE_DOWN || this == LEADER_CHANGED;
+    }
 
     /** Returns whether the trial was discarded because its nodes lacked CPU time. */
     public boolean starved() {

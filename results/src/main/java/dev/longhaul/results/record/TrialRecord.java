@@ -73,6 +73,19 @@ public record TrialRecord(long t, String cluster, String trial, Cell cell, Strin
                 reason, leader, before, after, traffic, recovery, Optional.of(measured), cause);
     }
 
+    /** Returns the reasons, without what Longhaul did about them. */
+    @API(status = API.Status.INTERNAL)
+    public String problem() {
+        return reason.replaceAll(", so (no )?further trial[^;]*", "");
+    }
+
+    /** Returns this trial as a discarded one. */
+    @API(status = API.Status.INTERNAL)
+    public TrialRecord discarded(TrialCause type, String why) {
+        return new TrialRecord(t, cluster, trial, cell, backend, kind, suites, seed, cap, phases, outcome, false, why,
+                leader, before, after, traffic, recovery, transfer, type);
+    }
+
     /** Returns this trial as one of another configuration. */
     public TrialRecord withCell(Cell other) {
         return new TrialRecord(t, cluster, trial, other, backend, kind, suites, seed, cap, phases, outcome, valid,

@@ -6,6 +6,7 @@ import dev.longhaul.results.record.FaultRecord;
 import dev.longhaul.results.record.ManualStep;
 import dev.longhaul.results.record.Probe;
 import dev.longhaul.results.record.RunEvent;
+import dev.longhaul.results.record.TrialKind;
 import dev.longhaul.results.record.TrialRecord;
 import dev.longhaul.results.timeline.Cause.Type;
 import java.util.Comparator;
@@ -90,13 +91,16 @@ final class Causes {
     /** Returns how much of a wait the host's overload may explain. */
     long overload(Cause cause, long from, long to) {
         Optional<TrialRecord> trial = trialAt(cause.t()).filter(one -> one.trial().equals(cause.trial()));
-        if (trial.filter(TrialRecord::valid).isPresent() && cause.type() == Type.FAULT) {
+        if (trial.filter(one -> one.valid() && one.kind() != TrialKind.TOLERANCE).isPresent()
+                && cause.type() == Type.FAULT) {
             // The run has found the overload too small to matter.
             return 0;
         }
         // Without a record of when the trial went wrong, all of it is in doubt.
-        boolean doubtful = trial.filter(one -> !one.valid()
-                && (!one.cause().starved() || host.overload.overlap(one.t(), one.phases().end()) == 0)).isPresent();
+        boolean doubtful = trial
+                .filter(one -> !one.cause().leavesOutages()
+                        && (!one.cause().starved() || host.overload.overlap(one.t(), one.phases().end()) == 0))
+                .isPresent();
         return doubtful
                 ? to - from
                 : (cause.type() == Type.HOST ? host.stallsAndBacklogs : host.overload).overlap(from, to);

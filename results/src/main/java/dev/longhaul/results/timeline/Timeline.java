@@ -53,7 +53,7 @@ public final class Timeline {
     Timeline(List<Probe> probes, Causes causes, Lateness lateness, long longestRtt) {
         this.causes = causes;
         this.lateness = lateness;
-        List<Probe> due = probes.stream().filter(probe -> probe.kind() != Probe.Kind.READ_BACK)
+        List<Probe> due = probes.stream().filter(Probe::periodic)
                 .sorted(Comparator.comparingLong(Probe::t)).toList();
         interval = interval(due);
         List<Series> all = due.stream().filter(any -> interval > 0)

@@ -14,13 +14,14 @@ import dev.longhaul.results.record.TrialKind;
 import dev.longhaul.results.record.TrialRecord;
 import java.lang.ref.SoftReference;
 import java.util.AbstractList;
+import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.RandomAccess;
-import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
 import java.util.stream.Collectors;
@@ -44,6 +45,7 @@ public final class Timelines {
     private final Lateness ofProbes;
     private final Lateness ofWorkload;
     private final Map<String, Timeline> timelines = new ConcurrentHashMap<>();
+    private final Map<String, List<SearchOutage>> searches = new ConcurrentHashMap<>();
 
     private Timelines(Run run) {
         this.run = run;
@@ -95,30 +97,56 @@ public final class Timelines {
         return workloadOfTrial.getOrDefault(trial.trial(), List.of());
     }
 
-    private Timeline timeline(TrialRecord trial) {
-        return timelines.computeIfAbsent(trial.cluster(), cluster -> {
-            RunHeader.WorldRecord topology = run.header().worlds().stream()
-                    .filter(world -> world.name().equals(trial.cell().world())).findFirst().orElseThrow();
-            List<TrialRecord> ran = trials.getOrDefault(cluster, List.of(trial));
-            List<Probe> own = recorded(probes.getOrDefault(cluster, List.of()), ran);
-            return new Timeline(own,
-                    new Causes(topology.nodes(), ran, faults.getOrDefault(cluster, List.of()),
-                            steps.getOrDefault(cluster, List.of()), stalls.getOrDefault(cluster, List.of()), own),
-                    ofProbes, 2 * topology.links().stream().mapToLong(RunHeader.LinkRecord::delay).max().orElse(0));
+    /**
+     * Returns the outages of a tolerance search. Each disturbance gets a timeline of its own, because their brief
+     * outages would merge into one partial outage.
+     */
+    public List<SearchOutage> search(TrialRecord trial) {
+        return searches.computeIfAbsent(trial.trial(), name -> {
+            List<FaultRecord> injected = faults(trial);
+            List<Probe> all = probes.getOrDefault(trial.cluster(), List.of()).stream()
+                    .filter(probe -> probe.trial().equals(name)).toList();
+            List<SearchOutage> found = new ArrayList<>();
+            for (int at = 0; at < injected.size(); at++) {
+                FaultRecord fault = injected.get(at);
+                long next = at + 1 < injected.size() ? injected.get(at + 1).t() : Long.MAX_VALUE;
+                timeline(trial, List.of(fault), all.stream().filter(probe -> probe.end() < injected.get(0).t()
+                        || probe.end() >= fault.t() && probe.end() < next).toList()).outages().stream()
+                        .filter(outage -> !outage.is(Cause.Type.ISOLATION) && outage.span().to() > fault.t())
+                        .map(outage -> new SearchOutage(trial, fault, outage))
+                        .max(Comparator.comparingLong(one -> one.excess().most())).ifPresent(found::add);
+            }
+            return found;
         });
     }
 
-    /** An aborted trial has no record of its faults, so its outages would seem to have no cause. */
-    private static List<Probe> recorded(List<Probe> probes, List<TrialRecord> trials) {
-        Set<String> names = trials.stream().map(TrialRecord::trial).collect(Collectors.toSet());
-        // The brief outages of a tolerance search are its own result, and would merge into one partial outage here.
-        Set<String> searches = trials.stream().filter(trial -> trial.kind() == TrialKind.TOLERANCE)
-                .map(TrialRecord::trial).collect(Collectors.toSet());
-        long end = trials.stream().mapToLong(trial -> trial.phases().end()).max().orElseThrow();
-        long aborted = probes.stream().filter(probe -> !probe.trial().isEmpty() && !names.contains(probe.trial())
-                && probe.t() >= end).mapToLong(Probe::t).min().orElse(Long.MAX_VALUE);
-        return probes.stream().filter(probe -> probe.t() < aborted && !searches.contains(probe.trial())
-                && (probe.trial().isEmpty() || names.contains(probe.trial()))).toList();
+    private List<FaultRecord> faults(TrialRecord trial) {
+        return faults.getOrDefault(trial.cluster(), List.of()).stream()
+                .filter(fault -> fault.trial().equals(trial.trial())).sorted(Comparator.comparingLong(FaultRecord::t))
+                .toList();
+    }
+
+    /** Has all probes of the cluster, except those that belong to the disturbances of a {@link #search}. */
+    private Timeline timeline(TrialRecord trial) {
+        return timelines.computeIfAbsent(trial.cluster(), cluster -> {
+            Map<String, Long> until = new HashMap<>(Map.of("", Long.MAX_VALUE));
+            trials.getOrDefault(cluster, List.of(trial)).forEach(one -> until.put(one.trial(),
+                    one.kind() == TrialKind.TOLERANCE
+                            ? faults(one).stream().mapToLong(FaultRecord::t).min().orElse(Long.MAX_VALUE)
+                            : Long.MAX_VALUE));
+            return timeline(trial, faults.getOrDefault(cluster, List.of()), probes.getOrDefault(cluster, List.of())
+                    .stream().filter(probe -> probe.end() < until.getOrDefault(probe.trial(), 0L)).toList());
+        });
+    }
+
+    private Timeline timeline(TrialRecord trial, List<FaultRecord> injected, List<Probe> seen) {
+        String cluster = trial.cluster();
+        RunHeader.WorldRecord topology = run.header().worlds().stream()
+                .filter(world -> world.name().equals(trial.cell().world())).findFirst().orElseThrow();
+        return new Timeline(seen,
+                new Causes(topology.nodes(), trials.getOrDefault(cluster, List.of(trial)), injected,
+                        steps.getOrDefault(cluster, List.of()), stalls.getOrDefault(cluster, List.of()), seen),
+                ofProbes, 2 * topology.links().stream().mapToLong(RunHeader.LinkRecord::delay).max().orElse(0));
     }
 
     /** A view, because a copy of a large run's probes would double its heap. */

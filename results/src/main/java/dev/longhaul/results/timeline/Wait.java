@@ -61,6 +61,11 @@ public record Wait(long least, long most, boolean over) {
         return new Wait(Math.min(least, nanos), Math.min(most, nanos), over);
     }
 
+    /** Returns this wait as one that Longhaul itself may have caused. */
+    public Wait doubtful() {
+        return new Wait(0, most, over);
+    }
+
     public Wait censoredIf(boolean unfinished) {
         return new Wait(least, most, over && !unfinished);
     }

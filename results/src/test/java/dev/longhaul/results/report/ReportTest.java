@@ -69,7 +69,7 @@ class ReportTest {
     }
 
     @Test
-    void anObjectiveThatOnlyTheTwinMissesIsInconclusive() {
+    void anObjectiveThatOnlyTheSimulationMissesFailsTheRun() {
         RunHeader h = Runs.oneWorld("one zone", Map.of("timeToLeader", 1L)).header();
         Run real = Runs.ended("complete", 0, t -> t.cell().world().equals(h.worlds().get(0).name()));
         Run simulated = Runs.ended("complete", 0,
@@ -80,10 +80,9 @@ class ReportTest {
         Analysis analysis = Analysis.of(simulated.withHeader(h).withTwins(twins));
         assertTrue(analysis.cells().stream().flatMap(c -> c.verdict().findings().stream())
                 .anyMatch(f -> f.metric() == Metric.TIME_TO_LEADER && f.simulated() && f.status() == Status.MISSED));
-        assertEquals(List.of(), analysis.missed());
-        assertEquals(2, analysis.exitCode());
-        assertTrue(Report.files(analysis).get("junit.xml").contains("<error message=\"Objective missed"));
-        assertFalse(Report.files(analysis).get("junit.xml").contains("<failure"));
+        assertFalse(analysis.missed().isEmpty());
+        assertEquals(3, analysis.exitCode());
+        assertTrue(Report.files(analysis).get("junit.xml").contains("<failure message=\"Objective missed"));
     }
 
     @Test

@@ -33,8 +33,9 @@ class SystemNotesTest {
     void eachKindOfNoteHasItsPlace() {
         RunReport report = report(run.withEvents(Stream.of(Kind.values()).<RunEvent>map(
                 kind -> new RunEvent.Note(fault + 1, "s1", "s1", RunEvent.NO_NODE, kind, "a " + kind)).toList()));
-        assertEquals(List.of(Kind.FACT, Kind.WARNING, Kind.INPUT), kindsIn(report.markdown()));
-        assertEquals(List.of(Kind.CHANGE, Kind.FACT, Kind.WARNING, Kind.INPUT), kindsIn(report.page().markdown()));
+        assertEquals(List.of(Kind.FACT, Kind.WARNING, Kind.UNCONFIRMED, Kind.INPUT), kindsIn(report.markdown()));
+        assertEquals(List.of(Kind.CHANGE, Kind.FACT, Kind.WARNING, Kind.UNCONFIRMED, Kind.INPUT),
+                kindsIn(report.page().markdown()));
     }
 
     private static List<Kind> kindsIn(String page) {

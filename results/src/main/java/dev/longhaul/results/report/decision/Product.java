@@ -76,6 +76,9 @@ record Product(Facts facts, Assessment assessment, String name, boolean best) {
 
     /** Returns "after a leader kill". */
     String after(TrialKind kind) {
+        if (kind == TrialKind.TOLERANCE || kind == TrialKind.RECOVERY) {
+            return "in a " + kind.label() + " trial";
+        }
         return kind == TrialKind.QUIET || kind == TrialKind.WRITES
                 ? "without a fault"
                 : (kind == TrialKind.SCHEDULE

@@ -1,10 +1,6 @@
 package dev.longhaul.results.report.finding;
 
 import dev.longhaul.results.chart.Numbers;
-import dev.longhaul.results.check.CheckResult;
-import dev.longhaul.results.check.Safety;
-import dev.longhaul.results.check.TrialCheck;
-import dev.longhaul.results.check.Violation;
 import dev.longhaul.results.decision.Choice;
 import dev.longhaul.results.decision.Withdrawn;
 import dev.longhaul.results.evaluation.Assessment;
@@ -19,8 +15,6 @@ import dev.longhaul.results.measure.Sample;
 import dev.longhaul.results.measure.SplitBrain;
 import dev.longhaul.results.measure.TrialResult;
 import dev.longhaul.results.measure.Verdict;
-import dev.longhaul.results.record.TransferRecord;
-import dev.longhaul.results.record.TransferRecord.Keys;
 import dev.longhaul.results.record.TrialCause;
 import dev.longhaul.results.record.TrialKind;
 import dev.longhaul.results.record.TrialRecord;
@@ -65,11 +59,9 @@ final class Checks {
 
     static List<Check> of(Subject subject) {
         Checks checks = new Checks(subject);
-        subject.facts().analysis.clients(subject.cell())
-                .ifPresent(clients -> Stream.of(TrialKind.values())
-                        .forEach(kind -> checks.safety(clients.safety(), kind)));
-        Stream.of(TrialKind.values()).filter(TrialKind::movesData).forEach(checks::lostKeys);
+        checks.all.addAll(DataChecks.of(subject, checks.trials));
         checks.all.addAll(TargetChecks.of(subject));
+        checks.noRecovery();
         checks.verdict();
         checks.dependency();
         Stream.concat(Assessment.FAULTS.stream(), Stream.of(TrialKind.values())).distinct().forEach(checks::rto);
@@ -78,93 +70,17 @@ final class Checks {
         Assessment.FAULTS.forEach(checks::unresumed);
         checks.revocation();
         checks.choice.cell().splitBrain().forEach(checks::staleLeader);
-        checks.noRecovery();
         subject.facts().figures(subject.cell()).recoveries().forEach(checks::slowRecovery);
         Assessment.FAULTS.forEach(checks::manualSteps);
         return checks.all;
     }
 
-    private static String name(String check, Enum<?> kind) {
+    static String name(String check, Enum<?> kind) {
         return check + "-" + Facts.slug(kind.name());
     }
 
-    private static String trials(long n) {
+    static String trials(long n) {
         return Words.count(n, "trial", "trials");
-    }
-
-    private void safety(Safety safety, TrialKind kind) {
-        List<CheckResult> loss = safety.checks().stream().filter(one -> one.name().equals(Safety.NOTHING_LOST))
-                .toList();
-        List<TrialCheck> lossy = checked(loss, kind).filter(one -> one.violations() > 0).toList();
-        String corrupted = loss.stream().flatMap(one -> one.violations().stream())
-                .filter(one -> one.kind() == Violation.Kind.CORRUPTED_VALUE
-                        && lossy.stream().anyMatch(trial -> trial.trial().equals(one.trial())))
-                .findFirst().map(one -> " " + Words.sentence(one.detail()) + ".").orElse("");
-        Check lost = Check.of(name("lost-writes", kind), decided(loss, Safety.NOTHING_LOST, kind));
-        all.add(lossy.isEmpty()
-                ? lost
-                : lost.found("Lost writes: " + subject.kind(kind),
-                        Words.count(lossy.stream().mapToLong(TrialCheck::violations).sum(), "acknowledged write was",
-                                "acknowledged writes were") + (corrupted.isEmpty() ? " lost" : " lost or corrupted")
-                                + where(lossy, lost) + corrupted
-                                + (assessment.evaluation().result(Criterion.RPO).filter(CriterionResult::met)
-                                        .isPresent()
-                                                ? " The loss is within the RPO."
-                                                : ""),
-                        !corrupted.isEmpty()
-                                ? "Find what changed the stored values, and make the system verify checksums."
-                                : "Acknowledge a write only after a second region has stored it, by synchronous "
-                                        + "replication or a quorum that spans regions. "
-                                        + "Never promote a replica that is behind."));
-        List<CheckResult> others = safety.checks().stream().filter(one -> !one.name().equals(Safety.NOTHING_LOST))
-                .filter(one -> one.violations().stream().noneMatch(found -> found.kind() == Violation.Kind.LOST_DATA))
-                .toList();
-        List<TrialCheck> broken = checked(others, kind).filter(one -> one.violations() > 0).toList();
-        List<String> failed = others.stream()
-                .filter(one -> checked(List.of(one), kind).anyMatch(trial -> trial.violations() > 0))
-                .map(one -> "“" + one.name() + "”").toList();
-        Check safe = Check.of(name("safety", kind), decided(others, CheckResult.LINEARIZABLE, kind));
-        all.add(broken.isEmpty()
-                ? safe
-                : safe.found("Safety violation: " + subject.kind(kind),
-                        "Safety checks failed" + where(broken, safe) + " Failed: " + Words.list(failed) + ".",
-                        lossy.isEmpty()
-                                ? "Read the conflicting requests in the full report. Fence the old leader before a "
-                                        + "new one serves, and read through the quorum."
-                                : "Fix the lost writes first, because a read that misses a lost write also fails "
-                                        + "these checks. Fence the old leader before a new one serves."));
-    }
-
-    private Stream<TrialCheck> checked(List<CheckResult> results, TrialKind kind) {
-        return results.stream().flatMap(result -> result.trials().stream())
-                .filter(one -> trials.containsKey(one.trial()) && trials.get(one.trial()).kind() == kind);
-    }
-
-    /** Counts the trials that failed any of these checks, and the valid ones that passed the strongest. */
-    private long decided(List<CheckResult> results, String strongest, TrialKind kind) {
-        return results.stream().flatMap(result -> checked(List.of(result), kind)
-                .filter(one -> one.violations() > 0 || result.name().equals(strongest)
-                        && one.answer() == CheckResult.Answer.OK && trials.get(one.trial()).valid()))
-                .map(TrialCheck::trial).distinct().count();
-    }
-
-    private static String where(List<TrialCheck> broken, Check check) {
-        return " in " + broken.stream().map(TrialCheck::trial).distinct().count() + " of " + trials(check.trials())
-                + ", for example in trial " + broken.get(0).trial() + ".";
-    }
-
-    private void lostKeys(TrialKind kind) {
-        List<Keys> verified = trials.values().stream().filter(trial -> trial.valid() && trial.kind() == kind)
-                .flatMap(trial -> trial.transfer().stream()).map(TransferRecord::keys)
-                .filter(keys -> keys.missing() + keys.wrong() > 0 || keys.checked() > 0 && keys.unread() == 0).toList();
-        long lost = verified.stream().mapToLong(keys -> keys.missing() + keys.wrong()).sum();
-        Check check = Check.of(name("lost-keys", kind), verified.size());
-        all.add(lost == 0
-                ? check
-                : check.found("Lost keys: " + subject.kind(kind),
-                        Words.count(lost, "key was", "keys were") + " missing or wrong after " + trials(verified.size())
-                                + ".",
-                        "Correct the procedure, and make it compare the data before a node serves clients."));
     }
 
     /** Covers a failed verdict that no earlier check explains. */
@@ -217,6 +133,9 @@ final class Checks {
     }
 
     private String longest(TrialKind fault, Sample waits) {
+        if (fault == TrialKind.TOLERANCE) {
+            return new TimelineText(subject.facts(), subject.cell()).search().orElseThrow();
+        }
         return partial(fault, waits).map("Worst case: "::concat).orElse("Longest wait: " + Words.longest(waits)) + ".";
     }
 
@@ -353,7 +272,8 @@ final class Checks {
                             : check.found("No recovery: " + subject.kind(kind),
                                     "The cluster had not recovered at the end of " + stuck.size() + " of "
                                             + trials(check.trials()) + ", first in trial " + stuck.get(0).trial()
-                                            + (stuck.get(0).ranProcedure() ? ": " + stuck.get(0).reason() : "") + ".",
+                                            + (stuck.get(0).reason().isEmpty() ? "" : ": " + stuck.get(0).problem())
+                                            + ".",
                                     "Find the cause in the nodes’ logs in the run directory. Until it is fixed, alert "
                                             + "on nodes that do not rejoin, and write a runbook that restores them."));
                 });

@@ -1,5 +1,6 @@
 package dev.longhaul.results.report.finding;
 
+import dev.longhaul.results.figure.Figures;
 import dev.longhaul.results.report.page.LoadText;
 import dev.longhaul.results.report.page.TimelineText;
 import java.util.List;
@@ -19,6 +20,12 @@ final class TimelineChecks {
                         "Look in the nodes’ logs for a resync, failback or election when a node rejoins."),
                 check("unexplained-outage", trials, text.unexplained(), "Outage without a known cause",
                         "Look in the nodes’ logs for an election, a compaction or a backup at that time."),
+                check("spurious-elections",
+                        subject.assessment().figures().get(Figures.SPURIOUS_ELECTIONS).measured() ? trials : 0,
+                        text.spuriousElections(), "Elections without a fault",
+                        "Look in the nodes’ logs for the cause, and compare the election timeout with the longest RTT."),
+                check("unexpected-exit", trials, text.exit(), "A node exited by itself",
+                        "Look in the node’s log for a panic, and in the host’s for the OOM killer."),
                 check("degraded-latency", trials, text.degraded(), "Degraded latency",
                         "Look for a cold cache or a backlog, and allow for this latency in the clients’ timeouts."),
                 check("background-errors", trials, text.background(), "Requests fail without a fault",

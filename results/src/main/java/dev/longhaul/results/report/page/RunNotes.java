@@ -91,7 +91,7 @@ public final class RunNotes {
         addInputWarnings(top, facts);
         SystemNotes.of(facts, RunEvent.Note.Kind.WARNING).forEach(note -> top.warning(Prose.of(note)));
         HarnessNotes.details(facts.header()).forEach(note -> top.warning(Prose.of(note)));
-        if (facts.analysis.trials().isEmpty() && HarnessNotes.title(facts.header()).isEmpty()) {
+        if (!UnfinishedRun.hasFinishedTrial(facts) && HarnessNotes.title(facts.header()).isEmpty()) {
             facts.header().cells().stream()
                     .flatMap(cell -> cell.leftOut().stream().filter(left -> cell.trials().containsKey(left.kind())))
                     .map(RunHeader.LeftOut::why).distinct()

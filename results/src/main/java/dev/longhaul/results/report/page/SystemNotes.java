@@ -35,6 +35,8 @@ public final class SystemNotes {
 
     public static Stream<RunEvent.Note> notes(Facts facts, RunEvent.Note.Kind kind) {
         return facts.analysis.run().events().stream().filter(RunEvent.Note.class::isInstance)
-                .map(RunEvent.Note.class::cast).filter(note -> note.kind() == kind);
+                .map(RunEvent.Note.class::cast)
+                .filter(note -> note.kind() == kind
+                        || kind == RunEvent.Note.Kind.WARNING && note.kind() == RunEvent.Note.Kind.UNCONFIRMED);
     }
 }

@@ -5,6 +5,8 @@ import dev.longhaul.results.figure.Disruptions;
 import dev.longhaul.results.figure.Figures;
 import dev.longhaul.results.measure.Sample;
 import dev.longhaul.results.record.Cell;
+import dev.longhaul.results.record.RunEvent;
+import dev.longhaul.results.record.SystemRecord;
 import dev.longhaul.results.record.TrialRecord;
 import dev.longhaul.results.timeline.Cause;
 import dev.longhaul.results.timeline.Downtime;
@@ -39,7 +41,9 @@ public record TimelineText(Facts facts, Cell cell) {
 
     /** Returns the other warnings about this configuration. */
     public Stream<String> cautions() {
-        return Stream.of(afterHeal(), unexplained(), discarded(), degraded(), background(), missedLeader(),
+        return Stream.of(unrecovered(), exit(), search(), spuriousElections(), afterHeal(), unexplained(), discarded(),
+                degraded(),
+                background(), missedLeader(),
                 new LoadText(facts, cell).warning()).flatMap(Optional::stream).map(this::named);
     }
 
@@ -111,6 +115,44 @@ public record TimelineText(Facts facts, Cell cell) {
                 + " had an outage after a heal.");
     }
 
+    /** Names the longest outage of a tolerance search, if it may have missed the RTO. */
+    public Optional<String> search() {
+        return seen().searches().stream().findFirst().filter(worst -> worst.excess().most() > rto())
+                .map(worst -> "A " + (worst.disturbance().nature().cuts() ? "silence" : "disturbance") + " of "
+                        + Numbers.duration(worst.disturbed().length()) + " caused an outage of "
+                        + bounds(worst.outage().length())
+                        + " (trial " + worst.trial().trial() + ", tolerance search).");
+    }
+
+    private Optional<String> unrecovered() {
+        return seen().unrecovered().stream().findFirst()
+                .map(trial -> "The cluster did not recover (" + where(trial) + "): " + trial.problem() + ".");
+    }
+
+    public Optional<String> exit() {
+        List<RunEvent.Exited> exits = seen().exits();
+        return exits.stream().findFirst()
+                .map(first -> Words.sentence(FaultText.node(first.node(), facts.world(cell.world()).orElseThrow(),
+                        facts.header().system(cell).map(SystemRecord::services).orElse(List.of())))
+                        + " exited by itself with "
+                        + first.status() + ", " + Numbers.duration(first.t()) + " into the run"
+                        + (exits.size() == 1 ? "." : " (the first of " + Numbers.count(exits.size()) + " exits).")
+                        + (first.error().isEmpty() ? "" : " Last error: " + first.error()));
+    }
+
+    /** The limit on spurious elections is no default objective for a product, so they would pass unmentioned. */
+    public Optional<String> spuriousElections() {
+        return Optional.of(facts.figures(cell).get(Figures.SPURIOUS_ELECTIONS))
+                .filter(elections -> !cell.own() && elections.count() > 0)
+                .map(elections -> Words.count(elections.count(), "election", "elections")
+                        + " replaced a healthy leader in "
+                        + Numbers.duration(elections.total()) + " without a fault.");
+    }
+
+    private long rto() {
+        return facts.evaluation().assessment(cell).goals().service();
+    }
+
     public Optional<String> unexplained() {
         return seen().outages(Cause.Type.UNKNOWN).stream().findFirst()
                 .map(worst -> "A " + what(worst) + " has no known cause. It began "
@@ -122,10 +164,11 @@ public record TimelineText(Facts facts, Cell cell) {
         Function<Downtime, Wait> wait = trial -> trial.longest(any -> true).orElse(Wait.ZERO);
         long valid = seen().trials().stream().filter(one -> one.trial().valid())
                 .mapToLong(one -> wait.apply(one).most()).max().orElse(0);
-        long limit = Math.min(facts.evaluation().assessment(cell).goals().service(), valid + NOTABLE_OUTAGE);
+        long limit = Math.min(rto(), valid + NOTABLE_OUTAGE);
         return seen().trials().stream().filter(one -> !one.trial().valid() && wait.apply(one).most() > limit)
                 .max(Comparator.comparingLong(one -> wait.apply(one).most()))
-                .map(worst -> "A discarded trial had a downtime of " + bounds(wait.apply(worst)) + " ("
+                .map(worst -> (worst.trial().cause().finished() ? "A discarded" : "An unfinished")
+                        + " trial had a downtime of " + bounds(wait.apply(worst)) + " ("
                         + where(worst.trial()) + "). The medians leave it out, but the RTO and the ranking do not.");
     }
 

@@ -41,12 +41,17 @@ public final class UnfinishedRun {
         }).map(how -> how + " The results are partial.");
     }
 
+    public static boolean hasFinishedTrial(Facts facts) {
+        return facts.analysis.run().trials().stream().anyMatch(trial -> trial.cause().finished());
+    }
+
     /** Describes the latest trials that left lines but no result. A complete run has none to show. */
     public static List<String> trials(Run run) {
         if (status(run.header()).isEmpty()) {
             return List.of();
         }
-        Set<String> finished = run.trials().stream().map(TrialRecord::trial).collect(Collectors.toSet());
+        Set<String> finished = run.trials().stream().filter(trial -> trial.cause().finished()).map(TrialRecord::trial)
+                .collect(Collectors.toSet());
         Map<String, List<RunLine>> open = Stream
                 .<List<? extends RunLine>>of(run.events(), run.faults(), run.steps(), run.operations(), run.probes())
                 .<RunLine>flatMap(List::stream)

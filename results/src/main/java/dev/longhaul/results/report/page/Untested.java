@@ -6,14 +6,21 @@ import dev.longhaul.results.figure.Figure;
 import dev.longhaul.results.figure.Figures;
 import dev.longhaul.results.measure.summary.DiskFigures;
 import dev.longhaul.results.measure.summary.ScenarioFigures;
+import dev.longhaul.results.record.Cell;
+import dev.longhaul.results.record.Operation;
+import dev.longhaul.results.record.Probe;
+import dev.longhaul.results.record.Run;
 import dev.longhaul.results.record.SystemTrait;
 import dev.longhaul.results.record.TrialKind;
+import dev.longhaul.results.record.TrialRecord;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
 import org.apiguardian.api.API;
 
 /** What a run says nothing about, so that nobody takes a missing figure for a good one. */
@@ -36,6 +43,7 @@ public final class Untested {
             tested.put("upgrades", one -> !one.figures().procedures().isEmpty());
         }
         tested.put("lost writes", has(Figures.LOST_WRITES));
+        tested.put("deletes", one -> checkedDeletes(facts.analysis.run(), one.cell()));
         tested.put("revocation",
                 one -> one.claims(Criterion.REVOCATION).stream().allMatch(claim -> claim.trials() > 0));
         tested.put("tolerance of network silences",
@@ -55,6 +63,15 @@ public final class Untested {
             }
         });
         return gaps.isEmpty() ? "" : Words.sentence(Words.list(gaps)) + ".";
+    }
+
+    private static boolean checkedDeletes(Run run, Cell cell) {
+        Set<String> clusters = run.trials().stream().filter(trial -> trial.cell().equals(cell))
+                .map(TrialRecord::cluster).collect(Collectors.toSet());
+        return run.probes().stream().anyMatch(probe -> probe.kind() == Probe.Kind.DELETE
+                && probe.result() == Probe.Result.OK && clusters.contains(probe.cluster()))
+                || run.operations().stream().anyMatch(request -> request.op().equals("delete")
+                        && request.outcome() == Operation.Outcome.OK && clusters.contains(request.cluster()));
     }
 
     private static Predicate<Assessment> has(Figure figure) {

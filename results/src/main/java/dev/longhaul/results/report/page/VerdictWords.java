@@ -199,6 +199,7 @@ public final class VerdictWords {
             case SAFETY -> "a safety check failed";
             case SINGLE_POINTS -> ServiceText.singlePoints(result.targets());
             case SCHEDULES -> deciding.missed() ? "no recovery after a schedule" : "a schedule did not run as planned";
+            case RECOVERS -> "the cluster did not recover: " + deciding.obstacle();
             case DOWNTIME_OBSERVED -> "too little downtime data to judge the RTO";
             default -> ObjectiveText.result(deciding);
         };

@@ -46,7 +46,7 @@ public final class Headline {
     private static String answer(Facts facts) {
         Optional<String> violation = SafetySummary.worst(facts);
         Optional<String> failure = HarnessNotes.title(facts.header());
-        if (facts.analysis.trials().isEmpty() && violation.isEmpty()) {
+        if (!UnfinishedRun.hasFinishedTrial(facts) && violation.isEmpty()) {
             return failure.orElse(tooBusy(facts)
                     ? BUSY
                     : UnfinishedRun.trials(facts.analysis.run()).isEmpty()

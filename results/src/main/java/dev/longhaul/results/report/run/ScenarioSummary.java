@@ -49,9 +49,14 @@ final class ScenarioSummary {
                 ? "no safety violation"
                 : "safety undecided";
         return downtime(shown) + isolated(shown) + unresumed(shown, true).or(() -> unresumed(shown, false)).orElse("")
-                + (shown.elections() > 0 ? "; " + Words.count(shown.elections(), "election", "elections") : "") + "; "
-                + safety
+                + (shown.elections() > 0 ? "; " + Words.count(shown.elections(), "election", "elections") : "")
+                + (unrecovered().isEmpty() ? "" : "; the cluster did not recover") + "; " + safety
                 + (trials.size() > 1 ? " in " + trials.size() + " schedules" : "");
+    }
+
+    private List<TrialRecord> unrecovered() {
+        return facts.analysis.cells().stream()
+                .flatMap(one -> facts.figures(one.cell()).disruptions().unrecovered().stream()).toList();
     }
 
     private static String downtime(ScenarioFigures shown) {
@@ -91,11 +96,12 @@ final class ScenarioSummary {
     void addTo(Section top) {
         ScenarioFigures shown = ScenarioFigures.worst(facts.analysis, trials);
         TrialRecord trial = shown.trial().trial();
-        if (!trial.valid() || trial.outcome() != TrialRecord.Outcome.OK) {
+        // The warnings of every page already name a trial without a recovery.
+        if (!trial.valid() || trial.outcome() != TrialRecord.Outcome.OK && !unrecovered().contains(trial)) {
             top.warning(Prose.of(
                     "Trial " + trial.trial() + (trial.valid() ? ": " + Words.outcome(trial.outcome()) : " is invalid")
                             + (trial.reason().isEmpty() ? "." : " (" + trial.reason() + ").")));
-        } else if (!trial.reason().isEmpty()) {
+        } else if (trial.outcome() == TrialRecord.Outcome.OK && !trial.reason().isEmpty()) {
             top.warning(Prose.of(Words.sentence(trial.reason()) + "."));
         }
         top.strip(facts.analysis.cells().stream().map(one -> Value.of(facts.status(one).label())

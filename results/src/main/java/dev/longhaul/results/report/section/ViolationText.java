@@ -46,6 +46,9 @@ public final class ViolationText {
             return Words.count(lost.size(), "acknowledged probe write was", "acknowledged probe writes were")
                     + " corrupted: " + lost.get(0).detail() + ".";
         }
+        if (lost.get(0).kind() == Violation.Kind.DELETE_UNDONE) {
+            return Words.count(lost.size(), "deleted key", "deleted keys") + " returned: " + lost.get(0).detail() + ".";
+        }
         List<Operation> writes = lost.stream().map(violation -> violation.evidence().get(0))
                 .sorted(Comparator.comparingLong(Operation::end)).toList();
         String first = "key " + writes.get(0).key() + " at " + seconds(writes.get(0).end()) + " s.";
@@ -70,6 +73,7 @@ public final class ViolationText {
             case READ_BACKWARDS -> "Monotonic reads violated";
             case OWN_WRITE_MISSED -> "Read-your-writes violated";
             case CORRUPTED_VALUE -> "Acknowledged values corrupted";
+            case DELETE_UNDONE -> "Deleted keys returned";
             case TWO_HOLDERS -> "Lock held by two clients";
         };
     }
