@@ -1,6 +1,7 @@
 package dev.longhaul.chaos.cli;
 
 import dev.longhaul.chaos.experiment.ExitCode;
+import dev.longhaul.chaos.experiment.ExitReason;
 import dev.longhaul.chaos.experiment.Summary;
 import dev.longhaul.results.check.CheckResult;
 import dev.longhaul.results.check.IllegalHistory;
@@ -60,8 +61,10 @@ final class RecheckCommand implements Callable<Integer> {
         }
         safety.illegal().stream().limit(1).forEach(history -> explain(out, history));
         VerdictFiles.write(run, safety, directory);
+        Analysis analysis = Analysis.of(run, safety);
+        ExitReason.of(analysis).ifPresent(out::println);
         out.flush();
-        return ExitCode.ofStored(Analysis.of(run, safety)).code();
+        return ExitCode.ofStored(analysis).code();
     }
 
     private static void line(PrintWriter out, CheckResult check, long nanos) {

@@ -1,10 +1,5 @@
 package dev.longhaul.chaos.calibration;
 
-import java.util.function.Consumer;
-import java.util.Optional;
-import java.util.OptionalLong;
-import dev.longhaul.chaos.workload.Answer;
-import dev.longhaul.chaos.workload.Belief;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.within;
 import static org.assertj.core.api.Assertions.withinPercentage;
@@ -17,6 +12,8 @@ import dev.longhaul.chaos.scenario.RunConfig;
 import dev.longhaul.chaos.scenario.RunProperties;
 import dev.longhaul.chaos.scenario.TrialResult;
 import dev.longhaul.chaos.scenario.Trials;
+import dev.longhaul.chaos.workload.Answer;
+import dev.longhaul.chaos.workload.Belief;
 import dev.longhaul.chaos.workload.Workload;
 import dev.longhaul.regions.LinkId;
 import dev.longhaul.regions.World;
@@ -39,6 +36,9 @@ import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.function.Consumer;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -87,6 +87,19 @@ class ApplicationCalibrationTest {
         Schemas.check("measurements", directory.resolve("measurements.ndjson"));
         analysis = Analysis.of(RunReader.read(directory));
         return ApplicationFigures.of(analysis.run(), plan.cell());
+    }
+
+    /** Returns runs in which the store's limits make each figure of the application bad. */
+    static List<Analysis> badRuns(Path directory) throws IOException {
+        ApplicationCalibrationTest store = new ApplicationCalibrationTest();
+        store.folder = directory;
+        store.fault(OUTAGE, "app.ttl=5s");
+        Analysis outage = store.analysis;
+        store.capacity = 17;
+        store.search("app.p99=1s");
+        Analysis slow = store.analysis;
+        store.run(HEALTHY, TrialKind.OPERATIONS, "app.p99=1s");
+        return List.of(outage, slow, store.analysis);
     }
 
     private Capacity search(String properties) throws IOException {

@@ -6,6 +6,7 @@ import java.util.Deque;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
@@ -59,7 +60,9 @@ final class CalibrationStore {
         periods.addAll(started);
         started.stream().filter(one -> one.effect() == Program.Effect.DOWN).forEach(one -> Stream.of("reads", "writes")
                 .forEach(kind -> log.accept(kind + "-down " + one.from() + " " + (one.to() - one.from()))));
-        started.stream().filter(one -> one.effect() == Program.Effect.LOSE || one.effect() == Program.Effect.GARBLE)
+        started.stream()
+                .filter(one -> Set.of(Program.Effect.LOSE, Program.Effect.GARBLE, Program.Effect.UNDELETE)
+                        .contains(one.effect()))
                 .forEach(damage::add);
     }
 
@@ -83,7 +86,11 @@ final class CalibrationStore {
             Predicate<Entry> hit = write -> write.time >= 2 * due.from() - due.to() && write.time < due.from();
             List<Entry> garbled = data.values().stream().flatMap(Deque::stream).filter(hit)
                     .filter(write -> due.effect() == Program.Effect.GARBLE && write.key.equals(write.value)).toList();
-            drop(due.effect() == Program.Effect.LOSE ? hit : garbled::contains);
+            drop(switch (due.effect()) {
+                case LOSE -> hit;
+                case UNDELETE -> hit.and(write -> write.value.isEmpty());
+                default -> garbled::contains;
+            });
             garbled.forEach(write -> data.get(write.key).push(
                     new Entry(write.key, write.value.substring(0, write.key.length() / 2), write.version, write.time)));
         }
@@ -184,6 +191,9 @@ final class CalibrationStore {
         applyDamage();
         if (key.contains("-probe-") && slot(key) < 2 && isIn(Program.Effect.ERROR_TEXT, now)) {
             return new Entry(key, "shard 3 is unavailable", 1, now);
+        }
+        if (!key.contains("-probe-") && !key.contains("-marker-") && isIn(Program.Effect.PREVIOUS_VALUE, now)) {
+            return writes(key).skip(1).findFirst().orElse(latest(key));
         }
         if (now >= staleUntil) {
             return latest(key);

@@ -31,6 +31,10 @@ record Program(List<Episode> episodes, double errors) {
         GARBLE,
         /** Reads return an error message as their value. */
         ERROR_TEXT,
+        /** Undoes the deletes of the given length before it. */
+        UNDELETE,
+        /** Reads of the workload's keys return the previous value. */
+        PREVIOUS_VALUE,
         /** No probe is recorded. */
         GAP,
         /** The host is overloaded, so that the store is down. */

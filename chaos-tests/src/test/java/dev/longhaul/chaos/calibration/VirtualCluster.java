@@ -1,6 +1,5 @@
 package dev.longhaul.chaos.calibration;
 
-import dev.longhaul.chaos.workload.Answer;
 import dev.longhaul.chaos.application.ClientHost;
 import dev.longhaul.chaos.cluster.Backend;
 import dev.longhaul.chaos.cluster.Calibration;
@@ -13,6 +12,7 @@ import dev.longhaul.chaos.fault.Fault;
 import dev.longhaul.chaos.fault.FaultKind;
 import dev.longhaul.chaos.fault.Trouble;
 import dev.longhaul.chaos.random.Streams;
+import dev.longhaul.chaos.workload.Answer;
 import dev.longhaul.chaos.workload.ClientGroup;
 import dev.longhaul.chaos.workload.CpuTicks;
 import dev.longhaul.chaos.workload.Load;
@@ -71,6 +71,8 @@ final class VirtualCluster implements Cluster {
     private long term;
     /** What the store answers in place of an error with an unknown outcome. */
     Optional<Answer> rejection = Optional.empty();
+    /** The nodes that keep campaigning after a heal, as members do that the cluster has removed. */
+    Set<Integer> removed = Set.of();
 
     VirtualCluster(VirtualCase spec, RunSink sink, Consumer<String> truth) {
         this.spec = spec;
@@ -127,6 +129,7 @@ final class VirtualCluster implements Cluster {
                 || ((Trouble.PacketLoss) ((Fault.OnLinks) fault).trouble()).share() * 1_000_000 >= size;
         clock.schedule(loss ? Plant.SECOND : size, () -> {
             if (heals == before && elects && ofLeader != planted.ofFollowers()) {
+                store.fault();
                 store.stop(planted.failover());
                 elect(except(List.of(leader)));
                 except(List.of(leader)).forEach(this::follow);
@@ -155,9 +158,24 @@ final class VirtualCluster implements Cluster {
         voters.forEach(this::follow);
     }
 
+    /** Moves the leader without a fault, and without a sign of a candidate. */
+    void handOver() {
+        replaceLeader(except(List.of(leader)));
+        except(List.of(leader)).forEach(this::follow);
+    }
+
+    /** Lets a follower's process end by itself. */
+    void crashFollower() {
+        int node = except(List.of(leader)).get(0);
+        publish(new RunEvent.Down(now(), id(), trial, node));
+        publish(new RunEvent.Exited(now(), id(), trial, node, "status 2", "panic: out of range"));
+    }
+
     private void follow(int node) {
         if (!view.isLeaderless()) {
-            Role role = node == leader ? Role.Leader : Role.Follower;
+            Role role = node == leader
+                    ? Role.Leader
+                    : removed.contains(node) && heals > 0 ? Role.PreCandidate : Role.Follower;
             publish(new RunEvent.RoleChanged(now(), id(), trial, node, role, term));
             publish(new RunEvent.LeaderChanged(now(), id(), trial, node, leader, term));
         }

@@ -177,6 +177,9 @@ final class VirtualTransport implements Transport {
         }
 
         private String newValue(String old) {
+            if (call instanceof Call.Delete) {
+                return "";
+            }
             if (call instanceof Call.Append append) {
                 return old + append.value();
             }

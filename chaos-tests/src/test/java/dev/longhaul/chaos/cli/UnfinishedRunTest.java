@@ -97,6 +97,25 @@ class UnfinishedRunTest {
     }
 
     @Test
+    void aCommandThatExitsWith2SaysWhy() throws IOException {
+        Path directory = folder.resolve("run");
+        RunHeader stored = RunReader.header(STORED);
+        try (RunWriter writer = new RunWriter(directory, stored)) {
+            RunLines.forEach(STORED, stored, writer::accept);
+        }
+        Path header = directory.resolve("run.json");
+        ObjectNode fields = (ObjectNode) new ObjectMapper().readTree(header.toFile());
+        ((ObjectNode) fields.at("/cells/0")).putArray("left_out").addObject().put("kind", "kill").put("trials", 1)
+                .put("why", "it did not start").put("cause", "other");
+        Files.writeString(header, fields.put("exit_code", 2).toString());
+
+        for (String command : List.of("recheck", "report")) {
+            assertThat(run(2, command, directory.toString())).containsPattern(
+                    "Exit code 2: trials of .* were skipped \\(it did not start\\), so the run is inconclusive");
+        }
+    }
+
+    @Test
     void theLinesOfAnUnconfirmedClusterStayOnDiskButAreNoEvidence() throws IOException {
         Path directory = folder.resolve("run");
         try (RunWriter writer = new RunWriter(directory, RunReader.header(STORED))) {

@@ -18,6 +18,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Function;
 import java.util.function.IntFunction;
 import java.util.function.Predicate;
 import org.apiguardian.api.API;
@@ -133,6 +134,12 @@ public interface Backend extends AutoCloseable {
     @API(status = API.Status.INTERNAL)
     default Predicate<String> foreignContainers() {
         return id -> false;
+    }
+
+    /** Returns a lookup from a container's ID to the name of its cluster. For use by one thread. */
+    @API(status = API.Status.INTERNAL)
+    default Function<String, Optional<String>> containerClusters() {
+        return id -> Optional.empty();
     }
 
     /** Before its first cluster: where files of the run go that are not its lines. */

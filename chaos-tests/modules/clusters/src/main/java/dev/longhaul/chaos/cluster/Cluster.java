@@ -86,6 +86,12 @@ public interface Cluster extends AutoCloseable {
     default void compareLeaders() {
     }
 
+    /** Whether the system relies on an operator to return from this fault. */
+    @API(status = API.Status.INTERNAL)
+    default boolean needsOperator(Effect fault) {
+        return false;
+    }
+
     /** The nodes that run and do not vote yet, for they began without data. Where one of them is needed for a majority there is none. */
     default List<Integer> notVotingYet() {
         return List.of();

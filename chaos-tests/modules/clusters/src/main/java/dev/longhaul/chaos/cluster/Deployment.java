@@ -241,6 +241,12 @@ public interface Deployment {
         return false;
     }
 
+    /** Whether clients can delete a key. */
+    @API(status = API.Status.INTERNAL)
+    default boolean canDelete() {
+        return false;
+    }
+
     /** Whether a read may be old by all that the system promises. */
     default boolean readsLocally() {
         return false;

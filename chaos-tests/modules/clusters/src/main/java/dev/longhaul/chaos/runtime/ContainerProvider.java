@@ -1,9 +1,8 @@
 package dev.longhaul.chaos.runtime;
 
-import dev.longhaul.chaos.engine.ForeignContainers;
-import dev.longhaul.chaos.workload.HostLoad;
 import dev.longhaul.chaos.cluster.place.Layout;
 import dev.longhaul.chaos.engine.EngineException;
+import dev.longhaul.chaos.engine.ForeignContainers;
 import dev.longhaul.chaos.engine.ImageNames;
 import dev.longhaul.chaos.engine.Images;
 import dev.longhaul.chaos.engine.Launch;
@@ -17,6 +16,7 @@ import dev.longhaul.chaos.network.Capability;
 import dev.longhaul.chaos.network.Gateway;
 import dev.longhaul.chaos.network.packet.PacketNetwork;
 import dev.longhaul.chaos.network.toxiproxy.ToxiproxyNetwork;
+import dev.longhaul.chaos.workload.HostLoad;
 import dev.longhaul.results.record.BackendDescription;
 import dev.longhaul.results.record.EngineFacts;
 import dev.longhaul.results.record.LinkKind;
@@ -32,6 +32,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentSkipListSet;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.IntStream;
@@ -144,6 +145,11 @@ public final class ContainerProvider implements RuntimeProvider {
     @Override
     public Predicate<String> foreignContainers() {
         return new ForeignContainers(setup.engine(), run.label());
+    }
+
+    @Override
+    public Function<String, Optional<String>> containerClusters() {
+        return new ForeignContainers(setup.engine(), run.label())::cluster;
     }
 
     /** Records for {@link #facts()} how a node was started and how it can be killed. */

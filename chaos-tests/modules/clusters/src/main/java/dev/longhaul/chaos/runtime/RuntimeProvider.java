@@ -66,6 +66,11 @@ public interface RuntimeProvider extends AutoCloseable {
         return id -> false;
     }
 
+    /** Returns a lookup from a container's ID to the name of its cluster. For use by one thread. */
+    default Function<String, Optional<String>> containerClusters() {
+        return id -> Optional.empty();
+    }
+
     /** The {@link Network#description()} of clusters of built-in nodes, or of other systems. */
     String networkDescription(boolean builtInNodes);
 

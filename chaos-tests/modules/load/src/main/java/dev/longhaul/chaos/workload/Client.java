@@ -7,9 +7,9 @@ import dev.longhaul.results.record.Operation;
 import dev.longhaul.results.record.Operation.Outcome;
 import java.util.ArrayDeque;
 import java.util.Deque;
+import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
-import java.util.Map;
 import java.util.Set;
 
 /**
@@ -24,6 +24,9 @@ import java.util.Set;
  */
 final class Client {
     static final long SUSPICIOUS = 50_000_000;
+    /** A write is lost only if final reads keep missing it for this long. */
+    static final long CONVERGENCE = 10_000_000_000L;
+    private static final long REREAD_PAUSE = 500_000_000;
     /** What waited is not sent in the last tenth of its time. */
     private static final long LAST_PART = 10;
     /** Netty rounds timers up to whole milliseconds. That slack is ours, so it must not count as latency. */
@@ -39,8 +42,9 @@ final class Client {
     private final ClientTally tally;
     private final Processes processes;
     private final NodeChooser aim;
-    private final Map<String, Long> newest;
-    private final Set<String> written;
+    private final WrittenKeys written;
+    /** The keys whose latest successful final read was out of date. */
+    private final Set<String> outdated = new HashSet<>();
     private final Deque<ClientOperation> waiting = new ArrayDeque<>();
     private final Set<ClientOperation> open = new LinkedHashSet<>();
     /** For each node, when the latest write that it acknowledged was sent. */
@@ -53,16 +57,15 @@ final class Client {
     private long slots;
     private boolean ended;
     private Runnable whenQuiet;
+    private long convergedBy;
 
     /**
      * @param firstStart intended start of the first operation, ns since the run's origin
-     * @param newest the greatest acknowledged version of each key; all clients of the load share it
-     * @param written the keys that any client of the load has tried to write
+     * @param written is shared by all clients of the load
      */
     Client(int number, LoadSite site, Workload workload, Transport.Maker transports, OperationPlan plan,
             ClientTally tally,
-            long firstStart, Map<String, Long> newest, Set<String> written) {
-        this.newest = newest;
+            long firstStart, WrittenKeys written) {
         this.written = written;
         this.site = site;
         mine = site.clients().get(number);
@@ -109,18 +112,26 @@ final class Client {
 
     /** Reads each key through the log, all at once; {@code quiet} runs when the last answer is there or its time is over. */
     void readBack(Runnable quiet) {
+        convergedBy = transport.now() + CONVERGENCE;
         long now = transport.now();
         for (int key = 0; key < workload.keys(); key++) {
             // A burst of reads of unused keys proves nothing, and can overload a slow product.
-            if (site.hasProductLeader() && !written.contains(plan.key(key))) {
+            if (site.hasProductLeader() && !written.has(plan.key(key))) {
                 continue;
             }
-            ClientOperation op = plan.read(key, now, site.trial().get(), processes.take());
-            op.last = true;
-            issue(op);
+            readLast(key, now);
         }
         whenQuiet = quiet;
         tellIfQuiet();
+    }
+
+    private void readLast(int key, long now) {
+        if (!ended) {
+            ClientOperation op = plan.read(key, now, site.trial().get(), processes.take());
+            op.last = true;
+            op.repeat = () -> readLast(key, transport.now());
+            issue(op);
+        }
     }
 
     /** Gives everything up and closes the connections. */
@@ -164,7 +175,7 @@ final class Client {
         open.add(op);
         tally.started();
         if (op.writes()) {
-            written.add(op.key);
+            written.issued(op);
         }
         op.leader = site.leader().getAsInt();
         site.history()
@@ -262,7 +273,7 @@ final class Client {
             processes.release(op.process);
         }
         plan.ended(op, outcome, answer);
-        if (site.local()) {
+        if (site.local() || site.patient()) {
             compare(op, outcome, answer);
         }
         boolean shows = op.writes() || op.type == ClientOperation.Type.GET && !workload.mix().writesAtWill();
@@ -278,15 +289,23 @@ final class Client {
 
     /** A last read that found all that has been acknowledged shows that it is there, however little the system promises. */
     private void compare(ClientOperation op, Outcome outcome, Answer answer) {
-        if (outcome == Outcome.OK && op.writes()) {
-            newest.merge(op.key, answer.version(), Math::max);
+        if (op.writes()) {
+            written.ended(op, outcome, answer, transport.now());
         }
-        op.fresh = op.last && outcome == Outcome.OK && answer.version() > 0
-                && answer.version() >= newest.getOrDefault(op.key, 0L);
+        op.fresh = op.last && outcome == Outcome.OK && written.isCurrent(op.key, answer);
+        if (op.last && site.patient()) {
+            boolean behind = outcome == Outcome.OK ? written.isOutdated(op.key, answer) : outdated.contains(op.key);
+            if (behind && transport.now() < convergedBy) {
+                outdated.add(op.key);
+                transport.schedule(REREAD_PAUSE, op.repeat);
+            } else {
+                outdated.remove(op.key);
+            }
+        }
     }
 
     private void tellIfQuiet() {
-        if (whenQuiet != null && open.isEmpty()) {
+        if (whenQuiet != null && open.isEmpty() && outdated.isEmpty()) {
             Runnable quiet = whenQuiet;
             whenQuiet = null;
             quiet.run();

@@ -1,6 +1,5 @@
 package dev.longhaul.chaos.workload;
 
-import java.util.HashSet;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -38,15 +37,14 @@ public final class ClientGroup {
         this.transports = transports;
         writes = workload.mix().writes();
         ownKeys = workload.distribution().isOwn();
-        Map<String, Long> newest = new HashMap<>();
-        Set<String> written = new HashSet<>();
+        WrittenKeys written = new WrittenKeys();
         for (int number = 0; number < site.clients().size(); number++) {
             RandomGenerator draws = random.apply(number);
             ClientTally tally = new ClientTally(number, site.clients().get(number).region());
             long first = site.now().getAsLong() + (long) (draws.nextDouble() * 1e9 / workload.rate());
             OperationPlan plan = new OperationPlan(workload.of(number), name + "." + number, draws);
             tallies.add(tally);
-            clients.add(new Client(number, site, workload, transports, plan, tally, first, newest, written));
+            clients.add(new Client(number, site, workload, transports, plan, tally, first, written));
         }
     }
 

@@ -64,6 +64,8 @@ final class ClientOperation {
     boolean queued;
     /** Whether it reads its key back when nothing is written any more. */
     boolean last;
+    /** Repeats such a read. */
+    Runnable repeat;
     /** Whether such a read found all that had been acknowledged. */
     boolean fresh;
     /** When it was first sent to a node, ns since the run's origin; 0 not yet. */

@@ -20,7 +20,7 @@ public interface NodeChooser {
             Runnable found) {
         LoadSite.ClientSite mine = site.clients().get(client);
         if (mine.fixed()) {
-            return new EndpointAim(mine.nearest(), mine.balancer(), transport::closeIdle);
+            return new EndpointAim(mine.nearest(), mine.balancer(), transport, "endpoint-check-" + client);
         }
         return site.stay().isPresent()
                 ? new NearestAim(transport, mine, site.leaderless(), site.staysWhileHealthy(), found)

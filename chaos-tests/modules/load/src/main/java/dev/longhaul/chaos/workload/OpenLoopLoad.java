@@ -125,7 +125,7 @@ public final class OpenLoopLoad implements Load {
         if (!closed) {
             finish();
             awaitQuietly(quiet, workload.opTimeout() + GRACE);
-            awaitQuietly(read, workload.opTimeout() + GRACE);
+            awaitQuietly(read, Client.CONVERGENCE + workload.opTimeout() + GRACE);
             close();
         }
         return report();

@@ -103,7 +103,7 @@ final class ProbeClient {
         }
 
         private boolean writes() {
-            return kind == Probe.Kind.WRITE || kind == Probe.Kind.OVERWRITE;
+            return kind == Probe.Kind.WRITE || kind == Probe.Kind.OVERWRITE || kind == Probe.Kind.DELETE;
         }
 
         void send() {
@@ -129,7 +129,9 @@ final class ProbeClient {
             long patience = site.stay(plan.timeout()).orElse(plan.timeout()) + handshake;
             timers.add(transport.schedule(Client.SUSPICIOUS + 3 * distance / 2 + handshake, chooser::doubt));
             timers.add(transport.schedule(plan.timeout() + handshake, () -> end(Answer.NONE)));
-            Call call = writes() ? new Call.Put(key, key, plan.timeout()) : new Call.Get(key, false, plan.timeout());
+            Call call = kind == Probe.Kind.DELETE
+                    ? new Call.Delete(key, plan.timeout())
+                    : writes() ? new Call.Put(key, key, plan.timeout()) : new Call.Get(key, false, plan.timeout());
             if (newConnection) {
                 transport.sendOnNewConnection(node, call, patience, this);
             } else {
@@ -172,7 +174,8 @@ final class ProbeClient {
 
         /** Requests from an outage can time out after it. Leaving the node then would prolong the outage. */
         private void leaveNode() {
-            if (lastWritten[node] <= sent) {
+            // A system may forbid only deletes, which says nothing about the node.
+            if (kind != Probe.Kind.DELETE && lastWritten[node] <= sent) {
                 chooser.failed(node, sent);
             }
         }

@@ -2,6 +2,7 @@ package dev.longhaul.chaos.workload;
 
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Random;
@@ -19,6 +20,7 @@ final class ProbeKeys {
     private final Set<String> unverified = new LinkedHashSet<>();
     private final Set<String> found = new LinkedHashSet<>();
     private final Set<String> missing = new LinkedHashSet<>();
+    private final Set<String> deleted = new HashSet<>();
     private int series;
     private int taken;
 
@@ -54,6 +56,20 @@ final class ProbeKeys {
         unverified.add(key);
     }
 
+    /** The delete of a key was acknowledged, so its read-back must not find it. */
+    void deleted(String key) {
+        deleted.add(key);
+        unverified.add(key);
+    }
+
+    boolean isDeleted(String key) {
+        return deleted.contains(key);
+    }
+
+    boolean hasDeleted() {
+        return !deleted.isEmpty();
+    }
+
     /** Returns whether a key was acknowledged, and has had no read-back yet. */
     boolean isNew(String key) {
         return unverified.contains(key);
@@ -65,7 +81,7 @@ final class ProbeKeys {
         (present ? found : missing).add(key);
     }
 
-    /** Returns the keys that their latest read-back found. */
+    /** Returns the keys that were intact at their latest read-back. */
     Set<String> found() {
         return Collections.unmodifiableSet(found);
     }

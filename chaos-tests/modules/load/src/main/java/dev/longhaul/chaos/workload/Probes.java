@@ -1,14 +1,15 @@
 package dev.longhaul.chaos.workload;
 
-import java.util.function.BooleanSupplier;
 import dev.longhaul.results.record.Probe;
 import dev.longhaul.results.timeline.LiveProbes;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.Executor;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Predicate;
@@ -40,6 +41,8 @@ public final class Probes {
     private Plan plan;
     private volatile boolean running;
     private BooleanSupplier hostIsBusy = () -> false;
+    private boolean canDelete;
+    private Optional<ProbeDeletes> deletes = Optional.empty();
 
     /**
      * What each region sends.
@@ -88,6 +91,12 @@ public final class Probes {
         return this;
     }
 
+    /** Adds deletes to probes that write, if the system has that operation. Call this method before they start. */
+    public Probes deleting(boolean supported) {
+        canDelete = supported;
+        return this;
+    }
+
     /** Returns what the cluster's earlier trials have shown. */
     public ProbeHistory history() {
         return history;
@@ -111,6 +120,12 @@ public final class Probes {
             next.start(wanted.interval() * series.size() / clients.size());
             series.add(next);
         }));
+        if (canDelete && wanted.writes()) {
+            thread.execute(() -> {
+                deletes = Optional.of(new ProbeDeletes(List.copyOf(clients), site, wanted, keys, sink));
+                deletes.get().start();
+            });
+        }
     }
 
     private void connect() {
@@ -165,6 +180,7 @@ public final class Probes {
     }
 
     private CompletableFuture<Void> drain() {
+        deletes.ifPresent(ProbeDeletes::stop);
         return CompletableFuture.allOf(series.stream().map(region -> {
             CompletableFuture<Void> drained = new CompletableFuture<>();
             region.stop(() -> drained.complete(null));

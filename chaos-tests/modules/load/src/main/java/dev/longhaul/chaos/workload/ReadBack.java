@@ -1,6 +1,5 @@
 package dev.longhaul.chaos.workload;
 
-import java.util.function.BooleanSupplier;
 import dev.longhaul.results.record.Probe;
 import dev.longhaul.results.record.Probe.Kind;
 import dev.longhaul.results.record.Probe.Result;
@@ -16,13 +15,14 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.stream.IntStream;
 
 /**
  * Reads acknowledged probe writes back, in rounds. Replication lag is not loss, so a key is missing only if a region
  * misses it several times after newer marker keys have become readable there. The same holds for a
- * wrong value. Runs on the probes' thread.
+ * wrong value, and for a deleted key that is found. Runs on the probes' thread.
  */
 final class ReadBack {
     private static final long PAUSE = 500_000_000;
@@ -82,6 +82,10 @@ final class ReadBack {
         include(wanted);
         round();
         return done;
+    }
+
+    static boolean isAbsent(Answer answer) {
+        return answer.kind() == Answer.Kind.ABSENT || answer.done() && answer.body().isEmpty();
     }
 
     private void include(Collection<String> wanted) {
@@ -201,11 +205,12 @@ final class ReadBack {
             long begun = now();
             client.send(Kind.READ_BACK, key, false, (answer, node) -> {
                 boolean present = answer.done() && answer.body().equals(key);
-                boolean absent = answer.kind() == Answer.Kind.ABSENT || answer.done() && answer.body().isEmpty();
+                boolean absent = isAbsent(answer);
                 if (present || absent || answer.done() && WrongValues.mayBeValue(key, answer.body())) {
                     if (included.contains(key)) {
                         String value = present || absent ? "" : WrongValues.shortened(answer.body());
-                        decide(key, present, value).ifPresent(result -> record(key, result, begun, node, value));
+                        decide(key, keys.isDeleted(key) ? absent : present, value)
+                                .ifPresent(result -> record(key, result, begun, node, value));
                     } else if (present) {
                         seenMarkers.add(key);
                     }
@@ -218,13 +223,16 @@ final class ReadBack {
             });
         }
 
-        /** @param value the text that the key returned in place of its value, if any */
-        private Optional<Result> decide(String key, boolean present, String value) {
+        /**
+         * @param intact whether the key has its value, or is absent after its delete
+         * @param value the text that the key returned in place of its value, if any
+         */
+        private Optional<Result> decide(String key, boolean intact, String value) {
             // A text that changes with each read, such as a message with a request ID, is no progress.
-            if (present || converged && value.isEmpty() || !misses.containsKey(key)) {
+            if (intact || converged && value.isEmpty() || !misses.containsKey(key)) {
                 lastProgress = now();
             }
-            if (present) {
+            if (intact) {
                 boolean late = misses.remove(key) != null && !wrong.has(key);
                 lagged |= late;
                 return Optional.of(late ? Result.LAGGED : Result.OK);
@@ -247,7 +255,7 @@ final class ReadBack {
                 return Optional.empty();
             }
             misses.remove(key);
-            return Optional.of(Result.MISSING);
+            return Optional.of(keys.isDeleted(key) ? Result.RETURNED : Result.MISSING);
         }
 
         void record(String key, Result result, long begun, int node, String value) {

@@ -245,7 +245,8 @@ final class DescribedDeployment extends DescribedNodes {
 
     @Override
     public Optional<String> unhealthy() throws InterruptedException {
-        return new HealthChecks(names, ground).firstFailure();
+        Optional<String> failure = new HealthChecks(names, ground).firstFailure();
+        return failure.isPresent() ? failure : new VoterCount(this).shortfall();
     }
 
     @Override

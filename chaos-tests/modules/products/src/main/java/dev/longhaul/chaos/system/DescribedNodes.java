@@ -227,6 +227,11 @@ abstract class DescribedNodes implements Deployment {
     }
 
     @Override
+    public boolean canDelete() {
+        return system.operations().containsKey(Operation.Kind.DELETE);
+    }
+
+    @Override
     public boolean readsLocally() {
         return system.readsLocally();
     }

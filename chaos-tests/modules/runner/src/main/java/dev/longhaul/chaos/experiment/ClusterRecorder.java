@@ -80,7 +80,7 @@ final class ClusterRecorder implements RunSink {
         synchronized (this) {
             if (line instanceof RunEvent event) {
                 keep(event);
-            } else if (line instanceof Probe probe && probe.kind() != Probe.Kind.READ_BACK
+            } else if (line instanceof Probe probe && probe.periodic()
                     && probes.size() < MOST_WRITES) {
                 probes.add(probe);
             } else if (line instanceof Access access) {
@@ -104,7 +104,7 @@ final class ClusterRecorder implements RunSink {
         confirmed = true;
     }
 
-    /** Marks the lines of an unconfirmed cluster as no evidence. They stay in the raw files. */
+    /** Marks the events of an unconfirmed cluster as no evidence. They stay in the raw files. */
     void failed(long now, String why) {
         if (!confirmed && !cluster.isEmpty() && writer.failure().isEmpty()) {
             writer.accept(new RunEvent.Note(now, cluster, "", RunEvent.NO_NODE, RunEvent.Note.Kind.UNCONFIRMED, why));

@@ -19,6 +19,7 @@ import dev.longhaul.results.record.RunWriter;
 import dev.longhaul.results.record.Shard;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.function.LongFunction;
 
 /**
@@ -27,7 +28,7 @@ import java.util.function.LongFunction;
  * @param hardEnd when a chaos run aborts its trials, in nanoseconds since the run's origin
  */
 record ClusterWorker(Backend backend, RunSystems systems, RunWriter writer, RunHeader header, TrialLog log,
-        LongFunction<CpuStarvation.Totals> cpu, BooleanSupplier hostIsBusy, long hardEnd)
+        Function<String, LongFunction<CpuStarvation.Totals>> cpu, BooleanSupplier hostIsBusy, long hardEnd)
         implements
             Consumer<Slot> {
     @Override
@@ -52,8 +53,10 @@ record ClusterWorker(Backend backend, RunSystems systems, RunWriter writer, RunH
         try (Cluster cluster = systems.open(cell, backlog.topology(), random.named("cluster"), recorder,
                 (fill, loading) -> log.loading(cell, fill, loading))) {
             try {
+                // The load of a built-in node is mostly the start of its JVM, which is the harness's doing.
                 new TrialRunner(cluster, slot, random.named("trials"), recorder, log,
-                        Goals.of(header.objectives()).revocation(), cpu, backend.remoteEngine().isPresent()).run();
+                        Goals.of(header.objectives()).revocation(), cpu.apply(cell.own() ? "" : cluster.id()),
+                        backend.remoteEngine().isPresent()).run();
                 recorder.confirm();
                 ProbeWatch.readAllBack(cluster);
             } catch (Violation violation) {

@@ -9,12 +9,16 @@ import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.NavigableMap;
+import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.concurrent.locks.LockSupport;
+import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /**
  * Adds up the time during which the host's CPUs were saturated, and other programs took a large share. Saturation
@@ -87,8 +91,10 @@ final class CpuStarvation implements AutoCloseable {
     /** The processes at the previous sample; empty unless the host was saturated then. */
     private Map<Long, Task> tasks = Map.of();
     /** The totals after each saturated sample, by its time. */
-    private final NavigableMap<Long, Totals> history = new ConcurrentSkipListMap<>(
-            Map.of(Long.MIN_VALUE, Totals.ZERO));
+    private final NavigableMap<Long, Totals> history = emptyHistory();
+    /** For each cluster, the part of those totals in which it used most of the CPU time itself. */
+    private final Map<String, NavigableMap<Long, Totals>> selfInflicted = new ConcurrentHashMap<>();
+    private Function<String, Optional<String>> clusters = id -> Optional.empty();
     private volatile boolean closed;
 
     CpuStarvation(Path proc) {
@@ -98,6 +104,12 @@ final class CpuStarvation implements AutoCloseable {
     /** Counts the containers whose IDs match as other programs. Call this method before the first sample. */
     CpuStarvation knowing(Predicate<String> foreign) {
         foreignContainer = foreign;
+        return this;
+    }
+
+    /** Sets the lookup from a container's ID to its cluster. Call this method before the first sample. */
+    CpuStarvation attributing(Function<String, Optional<String>> lookup) {
+        clusters = lookup;
         return this;
     }
 
@@ -118,6 +130,16 @@ final class CpuStarvation implements AutoCloseable {
         return history.floorEntry(instant).getValue();
     }
 
+    /** Returns the same without the load that a cluster caused itself, which is no excuse for its outages. */
+    Totals totals(long instant, String cluster) {
+        return totals(instant)
+                .since(selfInflicted.getOrDefault(cluster, emptyHistory()).floorEntry(instant).getValue());
+    }
+
+    private static NavigableMap<Long, Totals> emptyHistory() {
+        return new ConcurrentSkipListMap<>(Map.of(Long.MIN_VALUE, Totals.ZERO));
+    }
+
     /** Judges the time since the previous sample. Reading every process takes CPU time, so it waits for saturation. */
     void sample(long now) {
         try {
@@ -130,10 +152,12 @@ final class CpuStarvation implements AutoCloseable {
             Map<Long, Task> running = spent.idle() < IDLE * spent.total() ? readTasks() : Map.of();
             if (!running.isEmpty() && !ticks.equals(CpuTicks.ZERO)) {
                 boolean starved = !tasks.isEmpty() && othersCompete(spent, running, queued);
-                Totals totals = totals(now);
-                history.put(now, new Totals(totals.saturated() + (busy > 1 - IDLE ? now - sampled : 0),
-                        totals.starved() + (starved ? now - sampled : 0),
-                        totals.backlogged() + (fullSamples > BURST ? now - sampled : 0)));
+                long saturated = busy > 1 - IDLE ? now - sampled : 0;
+                long backlogged = fullSamples > BURST ? now - sampled : 0;
+                add(history, now, new Totals(saturated, starved ? now - sampled : 0, backlogged));
+                dominant(spent, running).ifPresent(cluster -> add(
+                        selfInflicted.computeIfAbsent(cluster, any -> emptyHistory()), now,
+                        new Totals(saturated, 0, backlogged)));
             }
             ticks = current;
             tasks = running;
@@ -141,6 +165,27 @@ final class CpuStarvation implements AutoCloseable {
             tasks = Map.of();
         }
         sampled = now;
+    }
+
+    private static void add(NavigableMap<Long, Totals> sums, long now, Totals more) {
+        Totals before = sums.lastEntry().getValue();
+        sums.put(now, new Totals(before.saturated + more.saturated, before.starved + more.starved,
+                before.backlogged + more.backlogged));
+    }
+
+    /** Returns the cluster whose containers used more than half of the CPU time. */
+    private Optional<String> dominant(CpuTicks spent, Map<Long, Task> running) {
+        Map<String, Long> shares = new HashMap<>();
+        running.values().stream().filter(task -> !tasks.isEmpty() && used(task) > 0)
+                .forEach(task -> containers(task).flatMap(id -> clusters.apply(id).stream()).findFirst()
+                        .ifPresent(cluster -> shares.merge(cluster, used(task), Long::sum)));
+        return shares.keySet().stream().filter(cluster -> 2 * shares.get(cluster) > spent.total()).findAny();
+    }
+
+    /** Returns the ticks since the previous sample. */
+    private long used(Task task) {
+        Task before = tasks.get(task.pid());
+        return task.used() - (before != null && before.started() == task.started() ? before.used() : 0);
     }
 
     private static boolean hasLongQueue(String stat) {
@@ -153,25 +198,24 @@ final class CpuStarvation implements AutoCloseable {
         long spare = spent.idle();
         long others = spent.stolen();
         for (Task task : running.values()) {
-            Task before = tasks.get(task.pid());
-            long used = task.used() - (before != null && before.started() == task.started() ? before.used() : 0);
+            long used = used(task);
             if (task.lowPriority() && !queued) {
                 spare += used;
-            } else if (used > 0 && (isInForeignContainer(task) || !mayBeOurs(task, self, running))) {
+            } else if (used > 0 && (containers(task).anyMatch(foreignContainer) || !mayBeOurs(task, self, running))) {
                 others += used;
             }
         }
         return spare < SPARE * spent.total() && others > OTHERS * spent.total();
     }
 
-    /** This JVM may itself run in a container of the engine. */
-    private boolean isInForeignContainer(Task task) {
+    /** Returns the IDs of a process's containers, without the one in which this JVM may itself run. */
+    private Stream<String> containers(Task task) {
         try {
             String own = read("self/cgroup");
             return CONTAINER_ID.matcher(read(task.pid() + "/cgroup")).results().map(MatchResult::group)
-                    .anyMatch(id -> !own.contains(id) && foreignContainer.test(id));
+                    .filter(id -> !own.contains(id));
         } catch (IOException exited) {
-            return false;
+            return Stream.empty();
         }
     }
 

@@ -3,6 +3,7 @@ package dev.longhaul.chaos.experiment;
 import dev.longhaul.results.measure.Analysis;
 import dev.longhaul.results.record.RunHeader;
 import dev.longhaul.results.record.SkipCause;
+import java.util.Optional;
 import java.util.stream.Stream;
 import org.apiguardian.api.API;
 
@@ -45,7 +46,15 @@ public enum ExitCode {
 
     /** A shard is inconclusive by itself if it lacks a kind of trial. That only matters if it was meant to have one. */
     static boolean gaveUp(RunHeader run) {
-        return run.exitCode() == UNKNOWN.code && run.cells().stream().anyMatch(cell -> cell.leftOut().stream()
-                .anyMatch(left -> left.cause() == SkipCause.OTHER && cell.trials().containsKey(left.kind())));
+        return run.exitCode() == UNKNOWN.code && givenUp(run).isPresent();
+    }
+
+    /** Says why Longhaul gave up trials of a configuration, as when its product did not start. */
+    static Optional<String> givenUp(RunHeader run) {
+        return run.cells().stream().flatMap(cell -> cell.leftOut().stream()
+                .filter(left -> left.cause() == SkipCause.OTHER && cell.trials().containsKey(left.kind()))
+                .map(left -> "trials of " + run.label(cell.cell()) + " were skipped (" + left.why().split(" \\| ")[0]
+                        + ")"))
+                .findFirst();
     }
 }

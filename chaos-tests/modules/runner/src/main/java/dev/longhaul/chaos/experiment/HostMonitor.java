@@ -8,6 +8,7 @@ import dev.longhaul.chaos.scenario.Plan;
 import dev.longhaul.results.record.TrialKind;
 import java.nio.file.Path;
 import java.util.Optional;
+import java.util.function.Function;
 import java.util.function.LongFunction;
 
 /** Watches the load of the host from before the first trial to after the last one. */
@@ -83,21 +84,24 @@ final class HostMonitor implements AutoCloseable {
         return loadAtStart;
     }
 
-    /** Starts to watch the CPUs. A remote engine is watched only for products, whose trials probe no links. */
-    LongFunction<CpuStarvation.Totals> watchStarvation(Plan plan, Backend backend) {
+    /**
+     * Starts to watch the CPUs. A remote engine is watched only for products, whose trials probe no links.
+     * The result gives a cluster's view of the totals, as they were a number of nanoseconds ago.
+     */
+    Function<String, LongFunction<CpuStarvation.Totals>> watchStarvation(Plan plan, Backend backend) {
         Optional<RemoteEngine> remote = backend.remoteEngine();
         if (!active || remote.isPresent() && plan.cells().stream().allMatch(cell -> cell.cell().yardstick())) {
-            return ago -> CpuStarvation.Totals.ZERO;
+            return cluster -> ago -> CpuStarvation.Totals.ZERO;
         }
         if (remote.isEmpty()) {
-            starvation.knowing(backend.foreignContainers()).start();
-            return ago -> starvation.totals(System.nanoTime() - ago);
+            starvation.knowing(backend.foreignContainers()).attributing(backend.containerClusters()).start();
+            return cluster -> ago -> starvation.totals(System.nanoTime() - ago, cluster);
         }
         EngineLoad load = new EngineLoad(plan.cells().stream()
                 .anyMatch(cell -> cell.fill().isPresent() || cell.count(TrialKind.THROUGHPUT) > 0));
         engineLoad = load;
         load.start(remote.get()::startTimer, console::line);
-        return ago -> load.totals(System.nanoTime() - ago);
+        return cluster -> ago -> load.totals(System.nanoTime() - ago);
     }
 
     /** Returns whether recent link delays can explain a failed link calibration. */

@@ -2,7 +2,9 @@ package dev.longhaul.chaos.experiment;
 
 import dev.longhaul.chaos.scenario.TrialSettings;
 import dev.longhaul.results.check.CheckResult;
-import dev.longhaul.results.check.Safety;
+import dev.longhaul.results.evaluation.Criterion;
+import dev.longhaul.results.evaluation.CriterionResult;
+import dev.longhaul.results.evaluation.RunEvaluation;
 import dev.longhaul.results.measure.Analysis;
 import dev.longhaul.results.record.Cell;
 import dev.longhaul.results.record.EngineFacts;
@@ -72,14 +74,21 @@ public final class Merge {
         }
     }
 
-    /** Repeating a shard must not hide a safety violation, even one of an attempt that was killed. */
+    /** Repeating a shard must not hide a safety violation or a missed RTO, even of an attempt that was killed. */
     private static int attemptToKeep(List<EarlierTrials> attempts) throws IOException {
+        int missed = -1;
         for (int i = 0; i < attempts.size(); i++) {
-            if (Safety.of(RunReader.read(attempts.get(i).directory())).answer() == CheckResult.Answer.ILLEGAL) {
+            Analysis attempt = Analysis.of(RunReader.read(attempts.get(i).directory()));
+            if (attempt.safety().answer() == CheckResult.Answer.ILLEGAL) {
                 return i;
             }
+            if (missed < 0 && new RunEvaluation(attempt).assessments().stream()
+                    .flatMap(one -> one.evaluation().result(Criterion.RTO).stream())
+                    .anyMatch(CriterionResult::missed)) {
+                missed = i;
+            }
         }
-        return 0;
+        return Math.max(0, missed);
     }
 
     /**

@@ -37,6 +37,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.apiguardian.api.API;
@@ -110,6 +111,8 @@ public final class Summary {
         lines.addAll(gaps(analysis.run()));
         SystemNotes.of(facts, RunEvent.Note.Kind.WARNING)
                 .forEach(note -> lines.add(TerminalText.paragraph("Warning: " + note)));
+        Optional.of(ExitCode.ofStored(analysis)).filter(ExitCode.UNKNOWN::equals)
+                .flatMap(exit -> ExitReason.of(facts, exit)).ifPresent(lines::add);
         Path decision = report.resolveSibling(Report.DECISION);
         if (Files.exists(decision)) {
             lines.add("decision page: " + decision.toAbsolutePath().normalize());
@@ -181,7 +184,7 @@ public final class Summary {
     }
 
     /** Many CI logs cannot encode these signs. */
-    private static String ascii(String text) {
+    static String ascii(String text) {
         return text.replace("≤", "<=").replace("≥", ">=").replace('×', 'x');
     }
 

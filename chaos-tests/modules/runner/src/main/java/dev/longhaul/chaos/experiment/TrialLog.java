@@ -120,14 +120,19 @@ final class TrialLog {
         }
     }
 
+    /** Returns the names of the suites that a trial feeds. */
+    List<String> suites(TrialKind kind, List<FaultRecord> faults, Optional<Schedule> schedule) {
+        List<String> fed = new ArrayList<>(Suite.fedBy(kind, faults.stream().map(FaultRecord::kind).toList(), suites));
+        schedule.filter(one -> !one.procedure().isEmpty()).ifPresent(any -> fed.add(Suite.MAINTENANCE.text()));
+        return fed;
+    }
+
     /** Writes a trial that has ended and returns its line for {@link #print}. */
     Line write(Cluster cluster, CellPlan plan, TrialKind kind, Optional<Schedule> schedule, String name, long seed,
             ClusterRecorder flight, TrialResult result) {
         Cell cell = plan.cell();
         List<FaultRecord> faults = result.faults(cluster, name);
-        List<String> fed = new ArrayList<>(Suite.fedBy(kind, faults.stream().map(FaultRecord::kind).toList(), suites));
-        schedule.filter(one -> !one.procedure().isEmpty())
-                .ifPresent(any -> fed.add(Suite.MAINTENANCE.text()));
+        List<String> fed = suites(kind, faults, schedule);
         TrialRecord trial = result.record(cluster, name, cell, kind, fed, seed, plan.in(cluster.world()).cap(kind));
         faults.forEach(writer::accept);
         writer.accept(trial);

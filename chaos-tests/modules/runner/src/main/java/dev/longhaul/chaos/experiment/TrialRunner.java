@@ -1,5 +1,6 @@
 package dev.longhaul.chaos.experiment;
 
+import dev.longhaul.chaos.cluster.Backend;
 import dev.longhaul.chaos.cluster.Cluster;
 import dev.longhaul.chaos.cluster.ClusterFailure;
 import dev.longhaul.chaos.cluster.Service;
@@ -19,8 +20,10 @@ import dev.longhaul.chaos.schedule.Schedule;
 import dev.longhaul.chaos.workload.CpuTicks;
 import dev.longhaul.results.measure.Span;
 import dev.longhaul.results.record.Cell;
+import dev.longhaul.results.record.Measurement;
 import dev.longhaul.results.record.Measurement.SustainedLoad;
 import dev.longhaul.results.record.RunEvent;
+import dev.longhaul.results.record.TrialCause;
 import dev.longhaul.results.record.TrialKind;
 import dev.longhaul.results.record.TrialRecord.Outcome;
 import java.util.Collections;
@@ -185,6 +188,10 @@ final class TrialRunner {
             // Operator steps are not saved, because their requests and configuration may hold secrets.
             schedule.filter(one -> one.procedure().isEmpty()).ifPresent(log::playing);
             cluster.trial(name);
+            if (!cluster.backend().name().equals(Backend.SIMULATED)) {
+                recorder.accept(new Measurement.TrialStart(cluster.now(), cluster.id(), name, cell, type.kind(),
+                        log.suites(type.kind(), List.of(), schedule)));
+            }
             if (steadiesAfter(type)) {
                 cluster.deferSteady();
             }
@@ -222,7 +229,9 @@ final class TrialRunner {
     }
 
     private boolean isReusable(Step step, TrialResult result, boolean restartedBefore) {
-        boolean reusable = result.reusable() && !mayBeBackingOff(result);
+        // An existing cluster has no substitute, so its next trial waits for a node that has stopped.
+        boolean reusable = result.reusable() && !mayBeBackingOff(result)
+                && (cell.own() || !cluster.faultsAreCheap() || cluster.view().allUp());
         if (lostNode(result) || reusable && steadiesAfter(step.type()) && !awaitSteady()) {
             giveUpIfRestartIsBroken(restartedBefore);
             return false;
@@ -274,7 +283,7 @@ final class TrialRunner {
         if (!result.valid()) {
             return step.isFault() || step.is(Stage.WRITE_LATENCY) || step.is(Stage.RECOVERY)
                     || kind == TrialKind.WITHDRAWAL && !result.effects().isEmpty()
-                    || result.cause().starved() && !step.is(Stage.START);
+                    || result.cause().starved() && !step.is(Stage.START) || result.cause() == TrialCause.NODE_DOWN;
         }
         // An existing cluster gets no fault just for precision, and a small sample needs only one precise trial.
         return step.isFault() && !result.effects().isEmpty() && cluster.faultsAreCheap() && (missedRegion(step, result)

@@ -6,6 +6,7 @@ import dev.longhaul.chaos.experiment.CpuStarvation.Totals;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -84,6 +85,28 @@ class CpuStarvationTest {
         }
 
         assertThat(starvation.totals(Long.MAX_VALUE).starved()).isEqualTo(starved);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"150, 1, 0", "60, 8, 4"})
+    void aClustersOwnLoadIsNoExcuseForIt(int ticks, long saturated, long backlogged) throws IOException {
+        write("self/stat", STAT.formatted(10, 1, 0, 0, 500, 0));
+        write("self/cgroup", "0::/\n");
+        write("20/status", "NSpid:\t20 1\n");
+        write("20/cgroup", "0::/docker/" + "a".repeat(64) + "\n");
+        CpuStarvation starvation = new CpuStarvation(proc).attributing(id -> Optional.of("c1"));
+        // The first saturated sample after this one cannot yet tell who used the CPUs.
+        write("stat", "cpu  100 0 0 100 0 0 0 0\n");
+        starvation.sample(0);
+
+        for (int second = 1; second <= 8; second++) {
+            write("stat", "cpu  %d 0 0 100 0 0 0 0\n".formatted(100 + 200 * second));
+            write("20/stat", STAT.formatted(20, 1, ticks * second, 0, 900, 0));
+            starvation.sample(second);
+        }
+
+        assertThat(starvation.totals(Long.MAX_VALUE, "c1")).isEqualTo(new Totals(saturated, 0, backlogged));
+        assertThat(starvation.totals(Long.MAX_VALUE, "c2")).isEqualTo(new Totals(8, 0, 4));
     }
 
     @Test

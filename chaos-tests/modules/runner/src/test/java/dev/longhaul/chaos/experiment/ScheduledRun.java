@@ -138,7 +138,7 @@ final class ScheduledRun {
             Console console = new Console(new PrintStream(out, true, StandardCharsets.UTF_8)).showing(Display.VERBOSE);
             TrialLog log = new TrialLog(writer, console, config.suites(), runner::progress);
             ClusterWorker worker = new ClusterWorker(backend, new RunSystems(standIn.orElse(config), backend), writer,
-                    header.running(), log, ago -> cpuAt(backend.now() - ago), () -> busy, Long.MAX_VALUE);
+                    header.running(), log, cluster -> ago -> cpuAt(backend.now() - ago), () -> busy, Long.MAX_VALUE);
             runner.run(plan, log, clusters == 1
                     ? worker
                     : slot -> worker.accept(new Slot(slot.block, slot.backlog, backend::now, slot.until,

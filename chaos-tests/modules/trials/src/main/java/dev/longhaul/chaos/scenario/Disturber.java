@@ -1,6 +1,5 @@
 package dev.longhaul.chaos.scenario;
 
-import java.util.concurrent.atomic.AtomicBoolean;
 import dev.longhaul.chaos.cluster.Cluster;
 import dev.longhaul.chaos.cluster.ClusterView;
 import dev.longhaul.chaos.cluster.Service;
@@ -21,6 +20,7 @@ import dev.longhaul.results.timeline.Timeline;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Predicate;
 import java.util.random.RandomGenerator;
 import java.util.stream.Stream;
@@ -57,7 +57,7 @@ final class Disturber {
         calm = begun;
         healthy = settle(begun, view -> false);
         calm = cluster.now();
-        steps.faults().allowUnnoticed();
+        steps.beginSearch();
     }
 
     /** Returns how long a disturbance lasts. */
@@ -95,6 +95,7 @@ final class Disturber {
     private Optional<Injection> injectOnce(DisturbanceKind kind, long size, Optional<Target> blind) {
         long cycle = trials.traits().timersRunOn() ? trials.timeouts().min() / 2 : trials.timeouts().heartbeat();
         cluster.advanceTo(cluster.now() + random.nextLong(Math.min(cycle, Trials.SECOND)));
+
         ClusterView before = cluster.view();
         if (blind.isEmpty() && !isWhole(before)) {
             // An election that no disturbance has caused says nothing about this one.
@@ -198,14 +199,17 @@ final class Disturber {
 
     /** Waits until the cluster has been whole and serving for so long that no election can still follow. */
     private boolean settle(long healed, Predicate<ClusterView> observer) {
-        long deadline = cluster.now() + trials.faultLimit();
+        long deadline = cluster.now() + trials.recoveryWait();
         long hold = Math.min(trials.timeouts().max(), Trials.SECOND);
         long steady = cluster.now();
         while (cluster.now() - steady < hold
                 || probes(calm).anyMatch(one -> one.end() == Probes.OPEN && one.t() < healed)) {
+            if (!steps.allRun()) {
+                return false;
+            }
             if (cluster.now() >= deadline) {
                 steps.outcome().collapsed(
-                        "the cluster did not serve steadily within " + TrialSteps.seconds(trials.faultLimit()));
+                        "the cluster did not serve steadily within " + TrialSteps.seconds(trials.recoveryWait()));
                 return false;
             }
             cluster.await(cluster.now() + Math.max(POLL, interval() / 2), view -> {

@@ -100,7 +100,7 @@ record FaultTrial(TrialKind kind, Function<Target, Fault> fault, Trials trials, 
             // until the last entry's acknowledgements are in, and a whole heartbeat interval has gone by
             cluster.advanceTo(cluster.now() + 2 * trials.timeouts().heartbeat());
         }
-        if (servesAtRandomPhase(cluster, random.named("phase").generator(), course)) {
+        if (servesAtRandomPhase(cluster, random.named("phase").generator(), course) && course.allRun()) {
             breakAndMend(cluster, course);
         }
     }

@@ -201,7 +201,10 @@ final class RecoveryProbe {
             boolean named = followersReport
                     ? node.leader() == view.leader() && node.leaderTerm() == view.recognisedTerm()
                     : node.role() != Role.Leader || view.leader() == id;
-            return node.up() && !node.paused() && (view.isLeaderless() || view.leader() != RunEvent.NO_LEADER && named);
+            // A removed member can still name the leader while it campaigns.
+            boolean campaigns = node.role() == Role.PreCandidate;
+            return node.up() && !node.paused() && !campaigns
+                    && (view.isLeaderless() || view.leader() != RunEvent.NO_LEADER && named);
         }
 
         private void send(int node, Call call, Consumer<Answer> then) {

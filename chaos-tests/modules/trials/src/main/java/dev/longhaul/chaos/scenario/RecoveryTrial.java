@@ -75,7 +75,7 @@ record RecoveryTrial(Trials trials, String name, int index) implements Trial {
         TrialSteps course = TrialSteps.start(cluster, trials, trials.watch(TrialKind.RECOVERY, index));
         try {
             if (course.warmForFaults(trials.workload().withKeyPrefix(name + "-")) && course.allVote()
-                    && course.stillServes()) {
+                    && course.stillServes() && course.allRun()) {
                 partitionAndHeal(cluster, course);
             }
             return course.finish();

@@ -9,6 +9,8 @@ import dev.longhaul.chaos.fault.Effect;
 import dev.longhaul.chaos.workload.Load;
 import dev.longhaul.results.measure.Span;
 import dev.longhaul.results.record.RecoveryRecord;
+import dev.longhaul.results.record.Role;
+import dev.longhaul.results.report.page.Words;
 import dev.longhaul.results.timeline.Outage;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -17,6 +19,7 @@ import java.util.Optional;
 import java.util.function.IntToLongFunction;
 import java.util.stream.IntStream;
 import java.util.stream.LongStream;
+import java.util.stream.Stream;
 
 /**
  * Waits until a cluster has recovered from a trial's faults, and measures the recovery if clients are running. One per
@@ -29,6 +32,7 @@ final class RecoveryWatch {
     /** A wait this short only confirms a state. */
     private static final long PROMPT = Trials.SECOND;
     private static final long JUST_AFTER = 5 * Trials.SECOND;
+    private static final String NOT_RESTORED = "the cluster was not restored";
 
     private final Cluster cluster;
     private final Trials trials;
@@ -148,13 +152,14 @@ final class RecoveryWatch {
      *
      * @param healed when the heal was verified
      * @param mayWait false if the trial has already timed out waiting for the cluster to serve
+     * @param patience the least wait before the cluster counts as not recovered
      * @return what has not recovered; empty if the cluster has
      */
-    Optional<String> await(long healed, boolean mayWait) {
+    Optional<String> await(long healed, boolean mayWait, long patience) {
         if (from == 0) {
             return Optional.empty();
         }
-        long deadline = mayWait ? Math.max(healed, restored) + limit() : 0;
+        long deadline = mayWait ? Math.max(healed, restored) + Math.max(limit(), patience) : 0;
         Optional<String> unhealthy = awaitHealthy(deadline);
         Optional<String> missing = probe.isPresent()
                 ? measure(probe.get(), healed, deadline)
@@ -165,7 +170,8 @@ final class RecoveryWatch {
         }
         long waited = cluster.now() - from;
         reset();
-        return unhealthy.or(() -> missing)
+        return Stream.concat(missing.filter(what -> unhealthy.isEmpty() || !what.equals(NOT_RESTORED)).stream(),
+                unhealthy.stream()).reduce((nodes, check) -> nodes + ", and " + check)
                 .map(what -> what + " within " + TrialSteps.seconds(waited) + " of the heal");
     }
 
@@ -202,8 +208,8 @@ final class RecoveryWatch {
                 restoreFailed == 0 ? cluster.now() : restoreFailed,
                 redundant != 0 && returned.stream().allMatch(running::caughtUp)));
         return absent.isEmpty()
-                ? Optional.of("the cluster was not restored").filter(text -> restoreFailed != 0)
-                : Optional.of(String.join(", ", absent) + " did not rejoin");
+                ? Optional.of(NOT_RESTORED).filter(text -> restoreFailed != 0)
+                : Optional.of(Words.list(absent) + " did not rejoin");
     }
 
     /** Returns the nodes that the faults hit, or all nodes if the faults name none. */
@@ -212,8 +218,11 @@ final class RecoveryWatch {
         return hit.isEmpty() ? allNodes().boxed().toList() : hit;
     }
 
+    /** A removed member follows briefly between its campaigns, so its present role counts too. */
     private List<String> absent(RecoveryProbe running) {
-        return allNodes().filter(node -> running.rejoined(node) == 0).mapToObj(node -> "n" + node).toList();
+        return allNodes().filter(node -> running.rejoined(node) == 0
+                || !trials.isBuiltIn() && cluster.view().node(node).role() == Role.PreCandidate)
+                .mapToObj(node -> "n" + node).toList();
     }
 
     private IntStream allNodes() {

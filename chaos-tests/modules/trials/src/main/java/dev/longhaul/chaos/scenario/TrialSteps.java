@@ -50,6 +50,8 @@ final class TrialSteps implements SchedulePlayer.Hands {
     /** Whether {@link #live} timed out. */
     private boolean lifeless;
     private boolean rested;
+    /** Whether the system must recover by itself. The built-in node and Compose projects have rules of their own. */
+    private boolean mustRecover;
     /** When the cluster had recovered from the last heal. */
     private long rejoined;
     private long plannedWatch;
@@ -64,6 +66,7 @@ final class TrialSteps implements SchedulePlayer.Hands {
         probes = new ProbeWatch(cluster);
         application = new ApplicationWatch(cluster, trials);
         faults = new TrialFaults(cluster, outcome, recovery, application);
+        mustRecover = !trials.isBuiltIn() && !trials.traits().faultsServices();
     }
 
     TrialOutcome outcome() {
@@ -135,15 +138,18 @@ final class TrialSteps implements SchedulePlayer.Hands {
     public boolean awaitRecovery() {
         boolean failed = outcome.outcome() == Outcome.NOT_HEALED || lifeless;
         long begin = cluster.now();
-        Optional<String> missing = recovery.await(healed == 0 ? begin : healed, !failed);
+        boolean judged = mustRecover && faults.effects().stream().noneMatch(cluster::needsOperator);
+        Optional<String> missing = recovery.await(healed == 0 ? begin : healed, !failed,
+                judged ? trials.recoveryWait() : 0);
         rejoined = cluster.now() > begin + Trials.SECOND / 10 ? cluster.now() : rejoined;
         // Built-in nodes fail to serve because their timeouts are too short, so a new cluster would do no better. The
         // next trial injects no fault until they serve.
         if (missing.isPresent() && !(failed && trials.isBuiltIn() && !cluster.dropsPackets())) {
             outcome.retireCluster();
-            outcome.reason(missing.get() + (cluster.faultsAreCheap()
-                    ? ", so further trials get a new cluster"
-                    : ", so no further trial runs"));
+            outcome.fail(judged && outcome.outcome() == Outcome.OK ? Outcome.NOT_RECOVERED : outcome.outcome(),
+                    missing.get() + (cluster.faultsAreCheap()
+                            ? ", so further trials get a new cluster"
+                            : ", so no further trial runs"));
         }
         return outcome.reusable();
     }
@@ -157,6 +163,12 @@ final class TrialSteps implements SchedulePlayer.Hands {
             cluster.advanceTo(cluster.now() + trials.rest());
         }
         rested = true;
+    }
+
+    /** Prepares for the brief disturbances of a search, from which every product must recover. */
+    void beginSearch() {
+        mustRecover = !trials.isBuiltIn();
+        faults.allowUnnoticed();
     }
 
     /** See {@link RecoveryWatch#expectPartition}. */
@@ -215,7 +227,7 @@ final class TrialSteps implements SchedulePlayer.Hands {
         if (probes.isRunning() && mayWrite(workload)) {
             cluster.advanceTo(Math.max(cluster.now(), lead));
         }
-        return true;
+        return allRun();
     }
 
     /** Like {@link #warmForFaults}, without the application and without the watch after the heal. */
@@ -322,6 +334,25 @@ final class TrialSteps implements SchedulePlayer.Hands {
                 "node " + node + " started without data and did not become a voter within "
                         + seconds(trials.leaderWait())));
         return waiting.isEmpty();
+    }
+
+    /**
+     * A fault must be the only failure. If a node has stopped by itself and does not return, the trial is discarded
+     * and its cluster replaced. Longhaul waits only for an existing cluster, which may restart the node itself.
+     *
+     * @return whether every node runs
+     */
+    boolean allRun() {
+        if (!cluster.view().allUp() && !cluster.faultsAreCheap()) {
+            cluster.await(cluster.now() + trials.leaderWait(), view -> view.allUp() && service.isWhole(view));
+        }
+        List<String> down = cluster.view().nodes().stream().filter(node -> !node.up()).map(node -> "n" + node.id())
+                .toList();
+        if (!down.isEmpty()) {
+            outcome.invalid(TrialCause.NODE_DOWN, String.join(", ", down) + " stopped before the fault");
+            outcome.retireCluster();
+        }
+        return down.isEmpty();
     }
 
     /**

@@ -44,6 +44,8 @@ public record Trials(Timeouts timeouts, World world, Clients clients, Workload w
     /** Start of a cell's nodes. */
     private static final long OPENING = 5 * SECOND;
     private static final long MAX_PROBE_LEAD = 30 * SECOND;
+    /** A product that does not recover fails, so a slow one must get the time to merely miss its RTO. */
+    private static final long MIN_RECOVERY_WAIT = 60 * SECOND;
 
     public Trials {
         clients = world.clients().isEmpty() ? Clients.NONE : clients;
@@ -210,6 +212,11 @@ public record Trials(Timeouts timeouts, World world, Clients clients, Workload w
         return applies && clients == Clients.WORKING
                 ? objective(Goals.RTO).orElse(Goals.of(Map.of()).service()) + SECOND + 2 * resolution
                 : 0;
+    }
+
+    /** Returns how long a trial waits after a heal before it says that the cluster did not recover. */
+    long recoveryWait() {
+        return isRealProduct() ? Math.max(faultLimit(), MIN_RECOVERY_WAIT) : faultLimit();
     }
 
     /** Returns how long a fault lasts if writes do not resume. */

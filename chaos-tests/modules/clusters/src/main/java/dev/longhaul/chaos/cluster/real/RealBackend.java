@@ -36,6 +36,7 @@ import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Function;
 import java.util.function.Predicate;
 
 /** Runs clusters of real nodes on one {@link RuntimeProvider}. They share a start gate, a folder and a janitor. */
@@ -124,6 +125,11 @@ public final class RealBackend extends RealTimeBackend<RealCluster> {
     @Override
     public Predicate<String> foreignContainers() {
         return provider.foreignContainers();
+    }
+
+    @Override
+    public Function<String, Optional<String>> containerClusters() {
+        return provider.containerClusters();
     }
 
     @Override

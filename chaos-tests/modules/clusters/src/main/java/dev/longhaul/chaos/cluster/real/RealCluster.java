@@ -250,6 +250,11 @@ public final class RealCluster extends RealTimeCluster {
     }
 
     @Override
+    public boolean needsOperator(Effect fault) {
+        return !deployment.steps(fault, ManualStep.Purpose.RETURN).isEmpty();
+    }
+
+    @Override
     public List<Integer> notVotingYet() {
         journal().check();
         return IntStream.range(0, nodes.size())

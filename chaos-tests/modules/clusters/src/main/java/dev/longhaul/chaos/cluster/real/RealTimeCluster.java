@@ -1,6 +1,5 @@
 package dev.longhaul.chaos.cluster.real;
 
-import dev.longhaul.chaos.workload.HostLoad;
 import dev.longhaul.chaos.application.ClientHost;
 import dev.longhaul.chaos.cluster.Backend;
 import dev.longhaul.chaos.cluster.Cluster;
@@ -15,6 +14,7 @@ import dev.longhaul.chaos.cluster.Withdrawable;
 import dev.longhaul.chaos.cluster.Withdrawals;
 import dev.longhaul.chaos.random.Streams;
 import dev.longhaul.chaos.workload.CpuTicks;
+import dev.longhaul.chaos.workload.HostLoad;
 import dev.longhaul.chaos.workload.Load;
 import dev.longhaul.chaos.workload.LoadSite;
 import dev.longhaul.chaos.workload.LoadSite.ClientSite;
@@ -180,7 +180,7 @@ public abstract class RealTimeCluster implements Cluster {
         if (probes == null && !closed) {
             probeThread = OpenLoopLoad.thread(id + "-probes").next();
             probes = new Probes(this::site, () -> transports(probeThread), task -> runOn(probeThread, task),
-                    backend.mark(), journal::publish)
+                    backend.mark(), journal::publish).deleting(deployment().canDelete())
                     .yielding(() -> deployment().answersLate() && HostLoad.isSaturated());
         }
         return Optional.ofNullable(probes);
