@@ -23,7 +23,7 @@ final class TimelineChecks {
                 check("spurious-elections",
                         subject.assessment().figures().get(Figures.SPURIOUS_ELECTIONS).measured() ? trials : 0,
                         text.spuriousElections(), "Elections without a fault",
-                        "Look in the nodes’ logs for the cause, and compare the election timeout with the longest RTT."),
+                        "Find the cause in the nodes’ logs, and compare the election timeout with the longest RTT."),
                 check("unexpected-exit", trials, text.exit(), "A node exited by itself",
                         "Look in the node’s log for a panic, and in the host’s for the OOM killer."),
                 check("degraded-latency", trials, text.degraded(), "Degraded latency",
