@@ -6,6 +6,7 @@ import dev.longhaul.regions.Exposure.FailureRate;
 import dev.longhaul.regions.Exposure.Kind;
 import dev.longhaul.regions.Exposure.Series;
 import dev.longhaul.text.Nearest;
+import dev.longhaul.text.Warnings;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -170,6 +171,11 @@ final class ExposureReader {
     }
 
     private static long period(Fields entry, String key) {
+        // Releases read this as minutes, so it cannot be refused.
+        if (entry.text(key).matches("[\\d.]+\\s*[mM]")) {
+            Warnings.add(entry.error(key, entry.text(key) + " is read as minutes. Write 'min' or 'months' as the unit.")
+                    .getMessage());
+        }
         return entry.duration(key, 1000 * MILLI, 100 * YEAR);
     }
 

@@ -23,7 +23,9 @@ final class FsyncHistogram {
     private static final int MOST_BUCKETS = 1000;
     private static final int MOST_LINE = 10_000;
     private static final int MOST_HINTS = 5;
-    private static final Pattern LINE = Pattern.compile("\\s*\\{(.*)}\\s*(\\S+)(?:\\s+[-\\d.eE+]+)?");
+    /** Labels, a value, and perhaps a timestamp and an OpenMetrics exemplar. */
+    private static final Pattern LINE = Pattern.compile(
+            "\\s*\\{((?:[^\"}]++|\"(?:[^\"\\\\]++|\\\\.)*+\")*+)}\\s*(\\S+)(?:\\s+[-\\d.eE+]+)?(?:\\s+#.*)?");
     private static final Pattern LABEL = Pattern
             .compile("\\G\\s*(\\w+)\\s*=\\s*\"((?:[^\"\\\\]++|\\\\.)*+)\"\\s*,?\\s*");
     private static final Pattern NUMBER = Pattern.compile("\\+?(\\d+\\.?\\d*|\\.\\d+)([eE][-+]?\\d{1,3})?");

@@ -2,6 +2,9 @@ package dev.longhaul.regions;
 
 import java.io.IOException;
 import java.io.InputStream;
+import java.io.InputStreamReader;
+import java.io.Reader;
+import java.nio.charset.StandardCharsets;
 import java.util.function.Consumer;
 import org.apiguardian.api.API;
 
@@ -17,7 +20,8 @@ public record RecordingFile(String site, long intact) {
 
     private static final String FORMAT = "longhaul-recording ";
     private static final String HEADER = FORMAT + "1 ";
-    private static final int LONGEST_LINE = 200;
+    private static final int LONGEST_LINE = 300;
+    private static final char BYTE_ORDER_MARK = '\uFEFF';
 
     /** The first line, without its line feed. */
     public static String header(String site) {
@@ -31,7 +35,13 @@ public record RecordingFile(String site, long intact) {
      * @throws ProfileException if it is no recording, or is damaged
      */
     public static RecordingFile read(String name, InputStream in, Consumer<RecordingLine> action) throws IOException {
-        byte[] chunk = new byte[1 << 16];
+        // In this charset, each character is one byte.
+        return read(name, new InputStreamReader(in, StandardCharsets.ISO_8859_1), action);
+    }
+
+    /** The same for decoded text. Copies of a recording may follow each other, each with its header. */
+    static RecordingFile read(String name, Reader in, Consumer<RecordingLine> action) throws IOException {
+        char[] chunk = new char[1 << 16];
         StringBuilder line = new StringBuilder();
         String site = "";
         long position = 0;
@@ -41,34 +51,48 @@ public record RecordingFile(String site, long intact) {
             for (int i = 0; i < length; i++) {
                 position++;
                 if (chunk[i] == '\n') {
-                    String text = line.toString().stripTrailing();
-                    if (number == 1) {
-                        site = site(name, text);
-                    } else {
-                        action.accept(parse(name, number, text));
-                    }
+                    site = accept(name, number, line.toString().strip(), site, action);
                     line.setLength(0);
                     intact = position;
                     number++;
-                } else if (line.length() < LONGEST_LINE) {
-                    line.append((char) (chunk[i] & 0xff));
+                } else if (line.length() < LONGEST_LINE && chunk[i] != BYTE_ORDER_MARK) {
+                    line.append(chunk[i]);
                 }
             }
             if (position > MOST_BYTES) {
                 throw new ProfileException(name + ": the file exceeds the limit of 1 GB. Use a shorter recording.");
             }
         }
-        if (number == 1 && !HEADER.startsWith(line.toString())) {
-            site(name, line.toString());
+        if (site.isEmpty() && !HEADER.startsWith(line.toString())) {
+            site(name, number, line.toString());
         }
         return new RecordingFile(site, intact);
     }
 
-    private static String site(String name, String header) {
+    /** Handles one line, and returns the site that is known after it. */
+    private static String accept(String name, int number, String text, String site, Consumer<RecordingLine> action) {
+        if (text.isEmpty()) {
+            return site;
+        }
+        if (site.isEmpty()) {
+            return site(name, number, text);
+        }
+        // A copy can end in the middle of a line, so that the next header does not start one.
+        int header = text.indexOf(FORMAT);
+        if (header < 0) {
+            action.accept(parse(name, number, text));
+        } else if (!site(name, number, text.substring(header)).equals(site)) {
+            throw new ProfileException(name, number,
+                    "a recording of another site than " + site + " starts here. Keep one file for each site.");
+        }
+        return site;
+    }
+
+    private static String site(String name, int number, String header) {
         if (header.startsWith(HEADER) && header.substring(HEADER.length()).matches(RecordingLine.SITE)) {
             return header.substring(HEADER.length());
         }
-        throw new ProfileException(name, 1, header.startsWith(FORMAT) && !header.startsWith(HEADER)
+        throw new ProfileException(name, number, header.startsWith(FORMAT) && !header.startsWith(HEADER)
                 ? "this version of Longhaul cannot read the recording's format. Use the version that wrote it."
                 : "the file is not a recording, or its first line is damaged. A recording of 'longhaul record'"
                         + " starts with '" + header("SITE") + "'.");

@@ -3,12 +3,14 @@ package dev.longhaul.regions;
 import dev.longhaul.regions.Silences.Gap;
 import dev.longhaul.text.TextFile;
 import java.io.IOException;
-import java.io.InputStream;
+import java.io.Reader;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 
 /** What one site's recording holds. Times are milliseconds. */
@@ -22,7 +24,8 @@ final class SiteRecording {
     final List<Gap> stalls = new ArrayList<>();
     final String site;
     private final Map<String, Link> links = new TreeMap<>(String.CASE_INSENSITIVE_ORDER);
-    private int disturbances;
+    /** A file that was appended to an earlier copy repeats its lines. */
+    private final Set<RecordingLine> seen = new HashSet<>();
 
     /**
      * What arrived from one peer.
@@ -45,10 +48,11 @@ final class SiteRecording {
     /** @throws ProfileException if the file is damaged or empty */
     SiteRecording(Path file) {
         this.file = file;
-        try (InputStream in = ProfileException.told(() -> TextFile.open(file))) {
+        try (Reader in = ProfileException.told(() -> TextFile.openText(file))) {
             site = RecordingFile.read(file.toString(), in, this::add).site();
         } catch (IOException unreadable) {
-            throw new ProfileException(file + ": cannot be read (" + unreadable.getMessage() + "). Check the disk.");
+            throw new ProfileException(
+                    file + ": cannot be read (" + unreadable.getMessage() + "). Copy the file again.");
         }
         if (observed.length() == 0) {
             throw new ProfileException(file + ": the recording is empty. Run 'longhaul record' for longer, and copy"
@@ -57,18 +61,23 @@ final class SiteRecording {
     }
 
     private void add(RecordingLine line) {
+        if (!line.type().isPeriod() && !seen.add(line)) {
+            return;
+        }
         Gap gap = new Gap(line.start(), line.shortest(), line.longest());
         switch (line.type()) {
             case HOST -> observed.add(line.start(), line.end());
             case LINK -> {
+                boolean repeated = link(line).periods().contains((line.start() + line.end()) / 2)
+                        && link(line).rtts().containsKey(line.rtt());
                 link(line).periods().add(line.start(), line.end());
-                link(line).rtts().merge(line.rtt(), line.longest(), Long::sum);
+                link(line).rtts().merge(line.rtt(), repeated ? 0 : line.longest(), Long::sum);
             }
             case SILENCE -> link(line).silences().add(gap);
             case PAUSE -> pauses.add(gap);
             default -> stalls.add(gap);
         }
-        if (!line.type().isPeriod() && ++disturbances > MOST_DISTURBANCES || links.size() > MOST_PEERS) {
+        if (seen.size() > MOST_DISTURBANCES || links.size() > MOST_PEERS) {
             throw new ProfileException(file + ": the recording has more than " + MOST_DISTURBANCES
                     + " disturbances or " + MOST_PEERS + " peers. Keep only its first lines.");
         }

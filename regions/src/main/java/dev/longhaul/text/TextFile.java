@@ -2,9 +2,11 @@ package dev.longhaul.text;
 
 import java.io.BufferedInputStream;
 import java.io.BufferedReader;
+import java.io.EOFException;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.InputStreamReader;
+import java.io.Reader;
 import java.nio.ByteBuffer;
 import java.nio.CharBuffer;
 import java.nio.charset.Charset;
@@ -19,6 +21,8 @@ import java.text.Normalizer;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import java.util.regex.Pattern;
+import java.util.zip.GZIPInputStream;
+import java.util.zip.ZipException;
 import org.apiguardian.api.API;
 
 /** Reads the text of a file that a person saved, whatever editor or spreadsheet it was saved with. */
@@ -111,6 +115,39 @@ public final class TextFile {
             return Files.newInputStream(file);
         } catch (IOException e) {
             throw unreadable(file, e);
+        }
+    }
+
+    /**
+     * Opens a file that a program wrote, and that may since have been compressed with gzip or saved in UTF-16.
+     *
+     * @throws BadFile if the file cannot be read
+     */
+    @API(status = API.Status.INTERNAL)
+    public static Reader openText(Path file) {
+        try {
+            byte[] head;
+            try (InputStream in = decompressed(file)) {
+                head = in.readNBytes(2);
+            }
+            return new InputStreamReader(decompressed(file), charset(head));
+        } catch (ZipException | EOFException damaged) {
+            throw new BadFile(file + ": the gzip file is damaged. Copy it again.");
+        } catch (IOException e) {
+            throw unreadable(file, e);
+        }
+    }
+
+    private static InputStream decompressed(Path file) throws IOException {
+        InputStream in = new BufferedInputStream(open(file));
+        try {
+            in.mark(2);
+            boolean compressed = (in.read() << 8 | in.read()) == GZIP;
+            in.reset();
+            return compressed ? new GZIPInputStream(in) : in;
+        } catch (IOException failed) {
+            in.close();
+            throw failed;
         }
     }
 

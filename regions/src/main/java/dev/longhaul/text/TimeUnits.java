@@ -1,6 +1,7 @@
 package dev.longhaul.text;
 
 import java.math.BigDecimal;
+import java.time.Duration;
 import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -12,6 +13,8 @@ import java.util.stream.Stream;
 /** Units of time, by the names that people give them; letter case does not matter. */
 public final class TimeUnits {
     private static final Map<String, BigDecimal> NANOS = nanos();
+    /** These are units only in a duration. In the heading of a table, such a word names a column of dates. */
+    private static final Map<String, BigDecimal> CALENDAR = calendar();
     private static final List<String> USUAL = List.of("ms", "s", "min", "h", "d");
 
     private TimeUnits() {
@@ -30,8 +33,22 @@ public final class TimeUnits {
         return units;
     }
 
+    private static Map<String, BigDecimal> calendar() {
+        long year = Duration.ofDays(1461).toNanos() / 4;
+        Map<String, BigDecimal> units = new LinkedHashMap<>();
+        add(units, Duration.ofDays(7).toNanos(), "w", "wk", "wks", "week", "weeks");
+        add(units, year / 12, "mo", "mos", "mon", "month", "months");
+        add(units, year, "y", "yr", "yrs", "year", "years");
+        return units;
+    }
+
     private static void add(Map<String, BigDecimal> units, long nanos, String... names) {
         Stream.of(names).forEach(name -> units.put(name, BigDecimal.valueOf(nanos)));
+    }
+
+    private static List<String> hints() {
+        return Stream.concat(NANOS.keySet().stream(), CALENDAR.keySet().stream().filter(name -> name.length() > 3))
+                .toList();
     }
 
     /** All of them, in small letters. */
@@ -45,9 +62,10 @@ public final class TimeUnits {
 
     /** Nanoseconds in a unit. */
     public static BigDecimal nanos(String name) {
-        BigDecimal unit = NANOS.get(name.toLowerCase(Locale.ROOT));
+        String lower = name.toLowerCase(Locale.ROOT);
+        BigDecimal unit = NANOS.getOrDefault(lower, CALENDAR.get(lower));
         if (unit == null) {
-            throw new IllegalArgumentException("unknown time unit '" + name + "'" + Nearest.hint(name, names())
+            throw new IllegalArgumentException("unknown time unit '" + name + "'" + Nearest.hint(name, hints())
                     + " (valid units: " + String.join(", ", USUAL) + ")");
         }
         return unit;

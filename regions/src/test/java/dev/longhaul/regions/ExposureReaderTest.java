@@ -9,6 +9,7 @@ import dev.longhaul.regions.Exposure.Failure;
 import dev.longhaul.regions.Exposure.FailureRate;
 import dev.longhaul.regions.Exposure.Kind;
 import dev.longhaul.regions.Exposure.Series;
+import dev.longhaul.text.Warnings;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Locale;
@@ -43,6 +44,32 @@ class ExposureReaderTest {
 
     private Exposure read(String keys) {
         return files.load(NODES, "rtt\n" + keys).exposure();
+    }
+
+    @ParameterizedTest
+    @CsvSource({"2w, 336, false", "2 weeks, 336, false", "6 months, 4383, false", "3mo, 2191.5, false",
+            "1y, 8766, false",
+            "6min, 0.1, false", "6M, 0.1, true", "6 m, 0.1, true"})
+    void aPeriodTakesCalendarUnitsAndABareMIsDoubtful(String period, double hours, boolean warns) {
+        Warnings.clear();
+        Series read = read(
+                "disturbances: [{kind: pause, sites: a, length: 2s, count: 3, source: s, in: " + period + "}]")
+                .disturbances().get(0);
+
+        assertEquals(Math.round(hours * 3600) * SECOND, read.period());
+        assertEquals(warns, Warnings.all().toString().contains("is read as minutes. Write 'min' or 'months'"));
+    }
+
+    @Test
+    void anExemplarIsNotTheCountOfItsBucket() {
+        files.with("m", """
+                etcd_disk_wal_fsync_duration_seconds_bucket{le="0.064",job="a}b"} 1000
+                etcd_disk_wal_fsync_duration_seconds_bucket{le="0.128",job="a}b"} 1040 # {trace_id="ab"} 0.1
+                etcd_disk_wal_fsync_duration_seconds_bucket{le="+Inf",job="a}b"} 1040 17 # {trace_id="cd"} 0.2 17
+                """);
+
+        assertEquals(40,
+                read(HISTOGRAM.formatted("")).disturbances().get(0).bins().stream().mapToDouble(Bin::count).sum());
     }
 
     @Test

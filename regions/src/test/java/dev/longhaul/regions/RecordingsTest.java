@@ -8,11 +8,13 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import dev.longhaul.regions.Exposure.Bin;
 import dev.longhaul.regions.Exposure.Series;
 import java.io.IOException;
+import java.io.OutputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.zip.GZIPOutputStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -67,6 +69,22 @@ class RecordingsTest {
 
     private void assertRefused(String keys, String error) {
         assertHas(assertThrows(ProfileException.class, () -> load(keys)).getMessage(), error);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"UTF-8, false", "UTF-8, true", "UTF-16LE, false", "UTF-16BE, true"})
+    void aCopyThatWasAppendedToAnEarlierOneCountsOnce(String charset, boolean compressed) throws IOException {
+        add("a", "stall 5000 900 1020");
+        Exposure once = load(ALL).exposure();
+        String early = files.get("a") + "\r\nlink 1000000 10";
+
+        try (OutputStream file = Files.newOutputStream(folder.resolve("a.rec"));
+                OutputStream out = compressed ? new GZIPOutputStream(file) : file) {
+            out.write(("\uFEFF" + early + files.get("a") + "\n").getBytes(charset));
+        }
+
+        assertEquals(1, once.recorded().size());
+        assertEquals(once, World.load(folder.resolve("t.yaml").toString()).exposure());
     }
 
     @Test
@@ -184,6 +202,7 @@ class RecordingsTest {
             "longhaul-recording 1 a;host 0 9;pause 1 5;host 9 9; | a.rec:3: the recording is damaged",
             "longhaul-recording 1 a;pause 1 9 5; | a.rec:2: the recording is damaged",
             "longhaul-recording 1 a;pause 1 5 99999999999999999999; | a.rec:2: the recording is damaged",
+            "longhaul-recording 1 a;host 0 9;longhaul-recording 1 b; | a.rec:3: a recording of another site than a",
             "longhaul-recording 1 b;host 0 9; | are both recordings of b"})
     void aBadFileIsNamed(String text, String error) {
         files.put("a", text.replace(';', '\n'));

@@ -13,12 +13,15 @@ import java.nio.file.FileSystemException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
+import java.nio.file.attribute.BasicFileAttributes;
+import java.util.Objects;
 
 /** Appends to a recording, which it locks against other recorders. */
 final class RecordingWriter implements Closeable {
     private final Path path;
     private final FileChannel file;
     private final long limit;
+    private final Object identity;
     private long size;
     private long latest;
     private boolean full;
@@ -32,6 +35,7 @@ final class RecordingWriter implements Closeable {
         }
         file = FileChannel.open(path, StandardOpenOption.CREATE, StandardOpenOption.READ, StandardOpenOption.WRITE);
         try {
+            identity = identity();
             resume(site);
         } catch (IOException | RuntimeException failed) {
             file.close();
@@ -56,6 +60,17 @@ final class RecordingWriter implements Closeable {
         }
     }
 
+    private Object identity() throws IOException {
+        return Files.readAttributes(path, BasicFileAttributes.class).fileKey();
+    }
+
+    /** Writes to a deleted file succeed, and are lost when it is closed. */
+    private void requireSameFile() throws IOException {
+        if (!Files.exists(path) || !Objects.equals(identity, identity())) {
+            throw new BadFile(path + ": the file was deleted or moved during the recording. Start the recorder again.");
+        }
+    }
+
     private boolean lock() throws IOException {
         try {
             return file.tryLock() != null;
@@ -75,6 +90,7 @@ final class RecordingWriter implements Closeable {
     }
 
     void append(String lines) throws IOException {
+        requireSameFile();
         full |= size + lines.length() > limit;
         if (full) {
             return;
