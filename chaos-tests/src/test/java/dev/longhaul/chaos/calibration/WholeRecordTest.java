@@ -113,6 +113,8 @@ class WholeRecordTest {
         assertThat(analysis.exitCode()).isEqualTo(3);
         assertEveryOutputSays("outage of over \\d+");
         assertThat(folder.resolve("findings.json")).content().contains("No recovery: tolerance");
+        assertThat(folder.resolve("decision.html")).content().doesNotContain("Reads: ");
+        assertThat(console).containsOnlyOnce("did not rejoin");
     }
 
     @ParameterizedTest

@@ -125,10 +125,11 @@ record CandidateTable(Facts facts, List<Product> products) {
 
     /** The RTO also limits reads, whose outage must not pass for one of writes. */
     private static boolean isReadOutage(Product product, Claim rto) {
-        return !rto.kinds().contains(TrialKind.QUIET) && product.figures().disruptions().trials().stream()
-                .filter(trial -> rto.kinds().contains(trial.trial().kind()))
-                .flatMap(trial -> trial.longest(Downtime.Region::writes).stream())
-                .noneMatch(wait -> wait.most() >= rto.observed().longest());
+        return rto.kinds().stream().noneMatch(kind -> kind.isUndisturbed() || kind == TrialKind.TOLERANCE)
+                && product.figures().disruptions().trials().stream()
+                        .filter(trial -> rto.kinds().contains(trial.trial().kind()))
+                        .flatMap(trial -> trial.longest(Downtime.Region::writes).stream())
+                        .noneMatch(wait -> wait.most() >= rto.observed().longest());
     }
 
     /** A forecast says the most about elections, and a count in a few quiet minutes the least. */

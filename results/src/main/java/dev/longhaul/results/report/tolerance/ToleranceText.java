@@ -58,11 +58,13 @@ public final class ToleranceText {
     public List<String> summary() {
         List<String> trades = offeredTrades();
         List<Cell> featured = facts.featured().stream().map(CellResult::cell).toList();
-        return Stream.of(troubles(trial -> trial.valid() && featured.contains(trial.cell())),
+        // A cluster that did not recover has a warning of its own.
+        return Stream.of(troubles(trial -> trial.valid() && featured.contains(trial.cell())
+                && !facts.figures(trial.cell()).disruptions().unrecovered().contains(trial)),
                 trades.subList(Math.max(0, trades.size() - 1), trades.size()), doubts()).flatMap(List::stream).toList();
     }
 
-    /** Returns what went wrong in any search, such as a cluster that did not recover. No verdict covers that. */
+    /** Returns what went wrong in any search, such as a cluster that did not recover. */
     List<String> troubles() {
         return troubles(trial -> true);
     }
