@@ -2,6 +2,7 @@ package dev.longhaul.chaos.cli;
 
 import dev.longhaul.chaos.advice.Advice;
 import dev.longhaul.chaos.advice.ConfigurationAdvice;
+import dev.longhaul.chaos.advice.CurrentSettings;
 import dev.longhaul.chaos.cluster.Backend;
 import dev.longhaul.chaos.experiment.OutputDirectory;
 import dev.longhaul.chaos.experiment.TopologyText;
@@ -38,6 +39,7 @@ import picocli.CommandLine.Parameters;
                 "  longhaul advise --regions us-eu-ap",
                 "  longhaul advise --regions my-topology.yaml",
                 "  longhaul advise vault.hcl --regions us-eu-ap",
+                "  longhaul advise --timeouts election-timeout=2500 --regions us-eu-ap",
                 "  longhaul advise --sites aws:eu-central-1,gcp:europe-west4,azure:northeurope"})
 final class AdviseCommand implements Callable<Integer>, Flags.TakesProperties {
     private static final Setting<Long> SEED = Setting.of("Simulation", "seed", "N", Settings.SEED.parser())
@@ -45,6 +47,10 @@ final class AdviseCommand implements Callable<Integer>, Flags.TakesProperties {
     private static final Setting<Boolean> AGGRESSIVE = Setting.flag("Simulation", "aggressive")
             .help("Allows etcd election timeouts that are shorter than the default, and shorter than the 10 RTTs that "
                     + "etcd's tuning guide recommends.");
+    private static final Setting<List<String>> TIMEOUTS = Setting
+            .of(Settings.TIMEOUTS.group(), "timeouts", "SETTING", Settings.TIMEOUTS.parser())
+            .help("The timeouts that your cluster has now, such as `performance_multiplier=2` or "
+                    + "`heartbeat-interval=500+election-timeout=5000`. They replace the values in FILE.");
     private static final String RUNS = "results/advice";
     private static final DateTimeFormatter NAME = DateTimeFormatter.ofPattern("uuuuMMdd-HHmmss")
             .withZone(ZoneOffset.UTC);
@@ -61,23 +67,28 @@ final class AdviseCommand implements Callable<Integer>, Flags.TakesProperties {
 
     @Override
     public List<Setting<?>> properties() {
-        return List.of(Settings.REGIONS, Settings.SITES, SEED, AGGRESSIVE);
+        return List.of(Settings.REGIONS, Settings.SITES, TIMEOUTS, SEED, AGGRESSIVE);
     }
 
     @Override
     public Integer call() throws IOException {
-        refuseOthers("advise", properties.given,
-                " To judge your own timeouts, pass the product's configuration file. Use 'longhaul run' for other properties.");
+        refuseOthers("advise", properties.given, " Use 'longhaul run' for other properties.");
         if (properties.printHelp()) {
             return 0;
         }
         boolean aggressive = AGGRESSIVE.read(properties.given);
+        List<String> timeouts = properties.given.containsKey(TIMEOUTS.name())
+                ? TIMEOUTS.read(properties.given)
+                : List.of();
+        // The configuration below would apply them to the built-in node.
+        properties.given.remove(TIMEOUTS.name());
         RunConfig config = properties.run(Map.of(), Map.of("cluster", Backend.SIMULATED), SEED.read(properties.given));
         runs.ifPresent(directory -> Writable.directory("--runs", directory));
-        Optional<ConfigurationAdvice> own = file
-                .map(path -> new ConfigurationAdvice(ConfigurationFile.read(path), topologyOptions()));
+        Optional<ConfigurationAdvice> own = CurrentSettings.of(file.map(ConfigurationFile::read), timeouts)
+                .map(settings -> new ConfigurationAdvice(settings, topologyOptions()));
+        boolean once = own.isPresent() && !own.get().usesTopology();
         boolean first = true;
-        for (World world : config.worlds()) {
+        for (World world : once ? config.worlds().subList(0, 1) : config.worlds()) {
             System.out.print(first ? "" : System.lineSeparator());
             List<String> topology = world.builtIn() ? List.of() : TopologyText.lines(world);
             Document page = own.isPresent()

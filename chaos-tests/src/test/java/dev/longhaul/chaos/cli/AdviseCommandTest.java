@@ -8,6 +8,9 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import picocli.CommandLine;
 
 class AdviseCommandTest {
     @TempDir
@@ -30,6 +33,22 @@ class AdviseCommandTest {
                 .endsWith("--runs DIR.");
         assertThat(BadUsageTest.errors("advise", "--regions", "three-az", "--runs", file.toString())).singleElement()
                 .asString().contains("is not a directory");
+    }
+
+    @Test
+    void adviceThatUsesNoTopologyIsGivenOnce() throws IOException {
+        Path file = Files.writeString(directory.resolve("patroni.yml"), "loop_wait: 10\nttl: 30\nretry_timeout: 10");
+        Path runs = directory.resolve("runs");
+
+        assertThat(new CommandLine(new AdviseCommand()).execute(file.toString(), "--runs", runs.toString())).isZero();
+        assertThat(runs.toFile().list()).hasSize(1);
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', value = {"1000-2000 | performance_multiplier=5 (OpenBao", "ttl=60,loop_wait=5 | '+'",
+            "ttl=60+tickTime=5 | Patroni has no timing setting", "performance_multiplier=9999 | at most 1 hour"})
+    void unclearTimeoutsAreRefused(String word, String error) {
+        assertThat(String.join(" ", BadUsageTest.errors("advise", "--timeouts", word))).contains(word, error);
     }
 
     @Test

@@ -3,8 +3,6 @@ package dev.longhaul.chaos.advice;
 import dev.longhaul.chaos.advice.ProductFamily.Snippet;
 import dev.longhaul.chaos.advice.TunedProduct.Choice;
 import dev.longhaul.chaos.system.ConfigurationFile;
-import dev.longhaul.chaos.system.SystemFiles;
-import dev.longhaul.chaos.tuning.Terms;
 import dev.longhaul.chaos.tuning.Tuning;
 import dev.longhaul.regions.World;
 import dev.longhaul.results.record.Timeouts;
@@ -20,27 +18,28 @@ import java.util.function.Consumer;
 import java.util.stream.Stream;
 import org.apiguardian.api.API;
 
-/** The advice for a user's configuration file: what it sets, the vendor's rules, and the lines to change. */
+/** The advice for a user's settings: their values, the vendor's rules, and the lines to change. */
 @API(status = API.Status.INTERNAL)
 public final class ConfigurationAdvice {
-    private final ConfigurationFile file;
+    private final CurrentSettings settings;
     private final Tuning tuning;
-    private final String command;
+    private final String options;
     private final Optional<ProductFamily> family;
 
     /** @param options what selects the topology on a command line */
-    public ConfigurationAdvice(ConfigurationFile file, String options) {
-        this.file = file;
-        tuning = file.reading().tuning();
-        command = "longhaul run " + ConfigurationFile.word(file.file().toString()) + options;
-        family = switch (SystemFiles.load(file.reading().system()).timing().orElseThrow().timer()) {
-            case TICKS -> Optional.of(new EtcdRules());
-            case LAST_CONTACT -> Optional.of(new HashicorpRules());
-            case RESET -> Optional.empty();
-        };
+    public ConfigurationAdvice(CurrentSettings settings, String options) {
+        this.settings = settings;
+        this.options = options;
+        tuning = settings.tuning();
+        family = settings.family();
     }
 
-    /** Works like {@link Advice#give}, for this file's product only. */
+    /** Whether the advice differs between topologies. */
+    public boolean usesTopology() {
+        return family.isPresent();
+    }
+
+    /** Works like {@link Advice#give}, for the user's product only. */
     public Document give(World world, long seed, boolean aggressive, List<String> topology, Consumer<String> console) {
         return give(world, new Screening(world, seed), seed, aggressive, topology, console);
     }
@@ -48,19 +47,18 @@ public final class ConfigurationAdvice {
     Document give(World world, Screening screening, long seed, boolean aggressive, List<String> topology,
             Consumer<String> console) {
         console.accept(heading());
-        file.settings().forEach(setting -> wrap("    " + setting, console));
-        file.warnings().forEach(warning -> wrap("  Warning: " + warning, console));
+        settings.lines().forEach(setting -> wrap("    " + setting, console));
+        settings.warnings().forEach(warning -> wrap("  Warning: " + warning, console));
         remarks().forEach(remark -> wrap("  " + remark, console));
         console.accept("");
         Document page;
         List<Snippet> steps;
         if (family.isEmpty()) {
-            page = new Document("Advice for " + file.file().getFileName(),
+            page = new Document("Advice for " + tuning.title(),
                     "Longhaul cannot simulate " + tuning.title() + ".");
             steps = steps(Optional.empty());
         } else {
-            Optional<Choice> own = Optional.of(file).filter(one -> !one.isRefused())
-                    .map(one -> family.get().choice(one.timeouts().range()));
+            Optional<Choice> own = settings.timeouts().map(one -> family.get().choice(one.range()));
             Survival.Timers timers = new Survival.Timers(family.get(), own.orElse(family.get().defaultChoice()));
             Survival survival = Advice.show(Survival.of(world, seed, List.of(timers)), topology, console);
             TimeoutAdvice timeouts = TimeoutAdvice.of(world, screening, aggressive, family.get(), own);
@@ -71,8 +69,8 @@ public final class ConfigurationAdvice {
                     .map(Screening.Result::choice).findFirst());
         }
         console.accept("Next steps");
-        Section section = page.top().heading(heading()).code(String.join("\n", file.settings()));
-        file.warnings().forEach(warning -> section.warning(Prose.of(warning)));
+        Section section = page.top().heading(heading()).code(String.join("\n", settings.lines()));
+        settings.warnings().forEach(warning -> section.warning(Prose.of(warning)));
         remarks().forEach(section::text);
         for (Snippet step : steps) {
             wrap("  " + step.instruction(), console);
@@ -90,14 +88,16 @@ public final class ConfigurationAdvice {
     }
 
     private String heading() {
-        return "Your settings: " + file.file() + " (" + tuning.title() + ")";
+        return "Your settings" + settings.file().map(file -> ": " + file.file()).orElse("") + " (" + tuning.title()
+                + ")";
     }
 
     private List<String> remarks() {
-        boolean valid = tuning.violations(file.reading().values()).isEmpty();
+        boolean valid = tuning.violations(settings.values()).isEmpty();
         return Stream
                 .of(valid ? "The settings follow the vendor's rules: " + String.join(", ", tuning.rules()) + "." : "",
-                        tuning.note(), file.unused(), "Source: " + tuning.source())
+                        tuning.note(), settings.file().map(ConfigurationFile::unused).orElse(""),
+                        "Source: " + tuning.source())
                 .filter(text -> !text.isEmpty()).toList();
     }
 
@@ -107,19 +107,20 @@ public final class ConfigurationAdvice {
             long timeout = family.orElseThrow().electionTimeout(choice);
             return tuning.ofRange(new Timeouts(timeout, timeout, choice.timeouts().heartbeat()));
         });
-        List<String> changes = target.map(file.reading()::changes).orElseGet(file::fixes);
+        List<String> changes = settings.changes(target.orElseGet(() -> tuning.fixed(settings.values())));
         if (!changes.isEmpty()) {
             steps.add(
                     new Snippet((target.isPresent() ? "To use the recommended setting" : "To follow the vendor's rules")
                             + ", make these changes for every server:", String.join("\n", changes)));
         } else if (target.isPresent()) {
-            steps.add(new Snippet("The file already has the recommended setting.", ""));
+            steps.add(new Snippet("You already have the recommended setting.", ""));
         }
-        String compared = target.filter(values -> !changes.isEmpty() && !file.isRefused())
-                .map(values -> " --timeouts " + Terms.text(values)).orElse("");
+        boolean refused = settings.timeouts().isEmpty();
+        Optional<Map<String, Long>> compared = target.filter(values -> !changes.isEmpty() && !refused);
         steps.add(new Snippet((family.isEmpty() ? "Longhaul cannot simulate " + tuning.title() + ". " : "")
-                + (file.isRefused() ? "After the change, test" : "Test") + " your settings"
-                + (compared.isEmpty() ? "" : " and the recommended ones") + " on real nodes:", command + compared));
+                + (refused ? "After the change, test" : "Test") + " your settings"
+                + (compared.isEmpty() ? "" : " and the recommended ones") + " on real nodes:",
+                settings.command(options, compared)));
         return steps;
     }
 }

@@ -10,9 +10,12 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class ConfigurationAdviceTest {
     private static final Effort LITTLE = new Effort(20, 2000);
@@ -31,7 +34,9 @@ class ConfigurationAdviceTest {
     /** The console's text on one line, followed by the page. */
     private String advice(String text) throws IOException {
         List<String> lines = new ArrayList<>();
-        String page = new ConfigurationAdvice(ConfigurationFile.read(file(text)), " --regions r.yaml")
+        CurrentSettings settings = CurrentSettings.of(Optional.of(ConfigurationFile.read(file(text))), List.of())
+                .orElseThrow();
+        String page = new ConfigurationAdvice(settings, " --regions r.yaml")
                 .give(world(), new Screening(world(), 1, LITTLE, LITTLE), 1, false, List.of(), lines::add).html();
         return String.join(" ", lines).replaceAll(" +", " ") + page;
     }
@@ -46,6 +51,26 @@ class ConfigurationAdviceTest {
                 // With the default multiplier, a site loss costs under 10 s.
                 .containsPattern("(?i)yes [12]\\d(\\.\\d)?\\hs")
                 .doesNotContain("hunter2", "Keep your existing keys", "default timeouts");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"Election_Timeout=2500, etcd, 2500", "performance_multiplier=2, openbao, 2000",
+            "raft_multiplier=7, consul, 7000", "ttl=60, patroni, 50000", "syncLimit=2, zookeeper, 4000",
+            "down-after-milliseconds=9000, valkey, 9000"})
+    void aSettingsNameIdentifiesItsProduct(String word, String system, long millis) {
+        CurrentSettings settings = CurrentSettings.of(Optional.empty(), List.of(word)).orElseThrow();
+
+        assertThat(settings.command("", Optional.empty())).startsWith("longhaul run --systems " + system + " --timeo");
+        assertThat(settings.timeouts().orElseThrow().min()).isEqualTo(millis * 1_000_000);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"election-timeout=4000, 4000-8000/200", "3000-6000/300, 3000-6000/300", "default, 1000-2000/100"})
+    void givenTimeoutsReplaceThoseOfTheFile(String word, String range) throws IOException {
+        ConfigurationFile file = ConfigurationFile.read(file("heartbeat-interval: 200\nelection-timeout: 2000"));
+
+        assertThat(CurrentSettings.of(Optional.of(file), List.of(word)).orElseThrow().timeouts().orElseThrow().range()
+                .label()).isEqualTo(range);
     }
 
     @Test
