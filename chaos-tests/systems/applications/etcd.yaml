@@ -25,5 +25,5 @@ renewal: keep-alive
 watch: watch
 
 # From options.go, retry.go and lease.go of go.etcd.io/etcd/client/v3 3.7.5. That client leaves the timeout to its
-# caller, so 5 s is Longhaul's choice.
-client: {timeout: 5 s, retries: 99, backoff: 22.5ms..27.5ms, sendOnce: [write], waitForNode: yes, renewAfter: 33 %}
+# caller, so 5 s is Longhaul's choice. With three endpoints, it pauses for 25 ms before every second retry (client.go).
+client: {timeout: 5 s, retries: 99, backoff: 11.25ms..13.75ms, sendOnce: [write], waitForNode: yes, renewAfter: 33 %}

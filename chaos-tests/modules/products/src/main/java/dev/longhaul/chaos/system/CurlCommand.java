@@ -90,6 +90,9 @@ final class CurlCommand {
             throw fields.error(BODY, "the curl command does not send this body. Add --data-binary @- to the command.");
         }
         Template target = path.orElseThrow(() -> error(0, "the command has no URL. Add one, as in http://HOST/PATH."));
+        if (!given.contains(CurlOption.PATH_AS_IS)) {
+            target = template(withoutDotSegments(target.text()));
+        }
         if (given.contains(CurlOption.GET) && data.isPresent()) {
             target = target.join(target.text().contains("?") ? "&" : "?", data.get());
             data = Optional.empty();
@@ -157,6 +160,9 @@ final class CurlCommand {
                 // The option does not change the request.
             }
         }
+        if (implied.values().stream().anyMatch(header -> header.text().strip().lines().count() > 1)) {
+            throw new IllegalArgumentException("a header cannot have a line break. Write the value in one line.");
+        }
     }
 
     private void method(String name) {
@@ -189,6 +195,20 @@ final class CurlCommand {
                     + " percent-encode spaces, quotes and braces, as in %20.");
         }
         path = Optional.of(template(target));
+    }
+
+    /** Follows RFC 3986, section 5.2.4. {@code URI.normalize} would also remove empty segments. */
+    private static String withoutDotSegments(String target) {
+        String path = target.split("\\?", 2)[0];
+        Deque<String> kept = new ArrayDeque<>();
+        for (String segment : path.replaceFirst("/\\.\\.?$", "$0/").substring(1).split("/", -1)) {
+            if (segment.equals("..")) {
+                kept.pollLast();
+            } else if (!segment.equals(".")) {
+                kept.add(segment);
+            }
+        }
+        return "/" + String.join("/", kept) + target.substring(path.length());
     }
 
     private void header(String text) {

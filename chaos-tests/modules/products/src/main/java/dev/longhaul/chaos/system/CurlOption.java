@@ -23,11 +23,12 @@ enum CurlOption {
     REFERER(true, "-e --referer"),
     GET(false, "-G --get"),
     HEAD(false, "-I --head"),
+    PATH_AS_IS(false, "--path-as-is"),
     LOCATION(false, "-L --location"),
     /** These concern only curl's output or its certificate check, or ask for what Longhaul does anyway. */
     IGNORED(false, "-s --silent -S --show-error -v --verbose -i --include -f --fail --fail-with-body -k --insecure"
             + " -g --globoff -N --no-buffer -# --progress-bar --no-progress-meter --compressed --http1.1 --basic"
-            + " --path-as-is -q -4 --ipv4"),
+            + " -q -4 --ipv4"),
     IGNORED_WITH_VALUE(true, "-o --output -w --write-out -D --dump-header --cacert --capath --noproxy");
 
     private static final Map<String, String> FIXES = Map.of(

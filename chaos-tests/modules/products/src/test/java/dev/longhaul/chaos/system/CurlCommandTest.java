@@ -6,10 +6,13 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import com.sun.net.httpserver.HttpServer;
 import dev.longhaul.regions.Fields;
+import dev.longhaul.regions.ProfileException;
 import dev.longhaul.regions.Yaml;
 import dev.longhaul.text.Warnings;
 import java.io.IOException;
 import java.net.InetSocketAddress;
+import java.net.URI;
+import java.net.http.HttpRequest;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -19,11 +22,13 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.SplittableRandom;
 import java.util.TreeMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -155,5 +160,35 @@ class CurlCommandTest {
                 Map.of("X-Token", List.of("h"), "set-cookie", List.of("id=s=2; HttpOnly", "idle=3")));
         assertThat(Capture.read(Fields.of("f", "", Yaml.parse("f", "t: " + source), List.of()), "t").from(answer))
                 .isEqualTo(value);
+    }
+
+    @Test
+    @Timeout(60)
+    void aMutatedCommandGivesASendableRequestOrAnErrorWithItsPlace() throws IOException {
+        List<String> commands = commands().toList();
+        List<String> pieces = List.of("' \" \\ $ ${ } ${key} $key | @ - -- -G -H -d -A -b : / .. ? # % & = < [ é \n s"
+                .split(" "));
+        int accepted = 0;
+        for (int seed = 0; seed < 3000; seed++) {
+            SplittableRandom random = new SplittableRandom(seed);
+            StringBuilder command = new StringBuilder(commands.get(random.nextInt(commands.size())));
+            for (int edits = random.nextInt(1, 4); edits > 0; edits--) {
+                int at = random.nextInt("curl ".length(), command.length() + 1);
+                String piece = pieces.get(random.nextInt(pieces.size())) + " ".repeat(random.nextInt(2));
+                command.replace(at, at + random.nextInt(4), piece.repeat(seed % 30 == 0 ? 1000 : random.nextInt(3)));
+            }
+            try {
+                Ask.HttpAsked request = read("ask: |\n" + command.toString().indent(2))
+                        .with(Map.of("secret.TOKEN", "t1", "key", "k1"));
+                HttpRequest.Builder sendable = HttpRequest.newBuilder(URI.create("http://127.0.0.1" + request.path()));
+                request.headers().forEach((name, value) -> sendable.header("X-" + name, value));
+                accepted++;
+            } catch (ProfileException refused) {
+                assertThat(refused.getMessage()).as("seed " + seed).matches("(?s)f:\\d+:\\d+: write\\.ask: .{15,}");
+            } catch (RuntimeException | StackOverflowError crash) {
+                throw new AssertionError("seed " + seed + ": " + command, crash);
+            }
+        }
+        assertThat(accepted).isBetween(500, 2500);
     }
 }
