@@ -174,6 +174,23 @@ public final class Forecast {
         return effects.needed().stream().filter(kind -> !costs.containsKey(kind)).toList();
     }
 
+    /** Returns whether the true figures may be any higher. Such a forecast confirms nothing and ranks nothing. */
+    public boolean isLowerBound() {
+        return !blindSpots().isEmpty();
+    }
+
+    /** Returns why this is only a lower bound, as clauses that can follow "because". */
+    public List<String> blindSpots() {
+        return missingTolerances().stream().map(kind -> "the tolerance of a " + kind.label() + " was not measured")
+                .toList();
+    }
+
+    /** Returns whether the evidence decides that this configuration has less downtime than a rival. */
+    public boolean beats(Forecast rival) {
+        return !isLowerBound() && comparable(List.of(Optional.of(this), Optional.of(rival)))
+                && recordingToBeat(rival).isEmpty();
+    }
+
     /** Returns the failures of the exposure that the forecast leaves out, because no trial measured them. */
     public List<TrialKind> missingFailures() {
         return topology.failures().stream().filter(rate -> rate.perYear() > 0).map(FailureRate::kind)
