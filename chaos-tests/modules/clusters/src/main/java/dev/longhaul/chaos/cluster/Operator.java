@@ -1,7 +1,9 @@
 package dev.longhaul.chaos.cluster;
 
+import dev.longhaul.chaos.compose.Secrets;
 import dev.longhaul.chaos.engine.HostCommand;
 import dev.longhaul.results.record.ManualStep;
+import dev.longhaul.results.record.Masking;
 import java.io.BufferedReader;
 import java.io.File;
 import java.io.IOException;
@@ -120,7 +122,8 @@ public final class Operator implements AutoCloseable {
             return Optional.empty();
         }
         // for the terminal alone: it may hold secrets
-        told.println(OutputLimit.lastLines(printed, LINES_SHOWN));
+        told.println(Masking.apply(OutputLimit.lastLines(printed, LINES_SHOWN),
+                Secrets.unlabeled(action.command().orElseThrow())));
         return Optional.of("the command exited with status " + status);
     }
 

@@ -21,7 +21,7 @@ import org.apiguardian.api.API;
 /** Collects the values of a project that no output may show. */
 @API(status = API.Status.INTERNAL)
 public final class Secrets {
-    private static final Pattern NAME = Pattern.compile("(?i)pass|secret|token|key|credential|licen[cs]e"
+    private static final Pattern NAME = Pattern.compile("(?i)pass|secret|token|key|cred|licen[cs]e"
             + "|(?<=.)(?<!^old)pwd|(?:auth|authorization|_pw|_pin|salt|pepper|cookie|jwt|psk)$");
     /** Stricter than {@link #NAME}, because free text has options such as {@code --key-prefix}. */
     private static final String LABEL = "(?:pass(?:word|wd|phrase)?(?<!proxy_pass)|pwd|secret|token(?:-id)?|masterauth"
@@ -35,6 +35,9 @@ public final class Secrets {
             "^[ \\t]*\\w*" + LABEL + " +" + VALUE + "$",
             "(?:password|identified by) +'([^'\\n]+)'", "authorization: *\\w+ +" + VALUE)
             .map(form -> Pattern.compile("(?im)" + form)).toList();
+    /** A word with both cases and a digit, which is no option, version, locale or class name. */
+    private static final Pattern UNLABELED = Pattern
+            .compile("(?=.*[a-z])(?=.*[A-Z])(?=.*\\d)(?!-|\\$|.*\\d\\.\\d|.*\\.(?i:utf)|(?:[a-z]+\\.){2}).{8,}");
     /** What follows a name in {@code user:password}, {@code NAME=value}, JSON or YAML. */
     private static final List<Pattern> PARTS = Stream.of("^[^:=\\n]*[:=] *(.+)", "[:=] *([^:=\\s]+)$",
             "[:=] *[\"']([^\"'\\n]+)[\"']", "^[ \\t]*(\\S+)$").map(form -> Pattern.compile("(?m)" + form)).toList();
@@ -54,8 +57,17 @@ public final class Secrets {
         }
     }
 
+    public static boolean isName(String name) {
+        return NAME.matcher(name).find();
+    }
+
+    /** Returns the words of a text that look like passwords, whatever their labels. */
+    public static List<String> unlabeled(String text) {
+        return Stream.of(text.split("[\\s\"'=:;,&?/\\\\(){}\\[\\]<>|]+")).filter(UNLABELED.asMatchPredicate()).toList();
+    }
+
     public void addVariable(String name, String value) {
-        if (NAME.matcher(name).find()) {
+        if (isName(name)) {
             add(value);
             // A variable such as RAFT_AUTH may hold user:password. One such as VALKEY_HOST holds host:port.
             if (value.matches("[\\w.@-]+:(?!//|\\d{1,5}\\b)\\S+")) {
@@ -88,9 +100,14 @@ public final class Secrets {
         // A reference to a variable or a file is not the password itself.
         captures(EMBEDDED, text).filter(value -> !value.matches("[$/].*")).forEach(value -> {
             add(value);
-            add(URLDecoder.decode(value.replaceAll("%(?!\\p{XDigit}{2})", "%25").replace("+", "%2B"),
-                    StandardCharsets.UTF_8));
+            add(decoded(value));
         });
+    }
+
+    /** Reverses percent-encoding. */
+    public static String decoded(String value) {
+        return URLDecoder.decode(value.replaceAll("%(?!\\p{XDigit}{2})", "%25").replace("+", "%2B"),
+                StandardCharsets.UTF_8);
     }
 
     /** Returns a text without the passwords in it. Short numbers stay, because they are more likely settings. */

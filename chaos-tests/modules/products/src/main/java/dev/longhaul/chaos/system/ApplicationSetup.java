@@ -124,7 +124,7 @@ final class ApplicationSetup {
             send(step, values, "cleanup failed", () -> System.nanoTime() < deadline);
             return true;
         } catch (SystemFailure | IllegalStateException | InterruptedException failed) {
-            problems.add("the cleanup failed at " + step.ask().method() + " " + step.ask().path().text());
+            problems.add("the cleanup failed at " + Redaction.request(step.ask().method(), step.ask().path().text()));
             return false;
         }
     }

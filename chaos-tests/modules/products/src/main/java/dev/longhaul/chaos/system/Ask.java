@@ -31,10 +31,10 @@ public record Ask(String method, Template path, Map<String, Template> headers, T
 
     /** A request that is ready to be sent. */
     public record HttpAsked(String method, String path, Map<String, String> headers, String body) {
-        /** Without headers and body, which may have secrets in them. */
+        /** Shows none of the values that a user wrote, because any of them may be a secret. */
         @Override
         public String toString() {
-            return method + " " + path;
+            return Redaction.request(method, path);
         }
     }
 }

@@ -4,6 +4,7 @@ import dev.longhaul.chaos.cluster.ClusterFailure;
 import dev.longhaul.chaos.cluster.Ground;
 import dev.longhaul.chaos.cluster.SystemUnderTest.Port;
 import dev.longhaul.regions.NodeRole;
+import dev.longhaul.regions.Yaml;
 import dev.longhaul.results.record.Timeouts;
 import java.security.SecureRandom;
 import java.util.Collections;
@@ -59,7 +60,7 @@ final class ClusterNames {
         system.requirements().secrets(variable -> Optional.ofNullable(System.getenv(variable))).forEach(this::keep);
         system.packaging().values().forEach(this::keep);
         system.packaging().secrets().forEach(this::hide);
-        WrittenSecrets.in(system.spots().document()).forEach(this::hide);
+        hideWritten(system.spots().document());
     }
 
     /** Returns the same cluster's variables for an edited file. */
@@ -186,6 +187,12 @@ final class ClusterNames {
         if (everKept.add(secret)) {
             Redaction.register(secret);
         }
+    }
+
+    /** Unlabeled values are hidden only in a product's text, because reports may need one as a name. */
+    void hideWritten(Yaml document) {
+        WrittenSecrets.in(document).forEach(this::hide);
+        everKept.addAll(WrittenSecrets.possible(document));
     }
 
     Set<String> hidden() {

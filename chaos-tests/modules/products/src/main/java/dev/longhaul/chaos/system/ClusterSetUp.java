@@ -191,10 +191,17 @@ final class ClusterSetUp {
             Thread.sleep(step.every() > 0 ? LOGIN_PAUSE_MILLIS : PAUSE_MILLIS);
         }
         throw new SystemFailure(system.name() + " " + trouble + ": " + labels.apply(node)
-                + " did not give the expected response to " + names.withoutSecrets(asked.toString()) + " within "
+                + " did not give the expected response to " + shown(step, asked) + " within "
                 + BigDecimal.valueOf(limit, 9).stripTrailingZeros().toPlainString() + " s. Last response: "
                 + names.withoutSecrets(last)
                 + (limit < step.within() ? ". If the step only needs more time, try again." : ""));
+    }
+
+    /** The start of a command may not identify its step. */
+    private String shown(SetUpStep step, HttpAsked asked) {
+        int number = step.indexIn(system.setUp()) + 1;
+        String text = names.withoutSecrets(asked.toString());
+        return number > 0 && text.endsWith("...") ? text + " (setup[" + number + "])" : text;
     }
 
     /** Returns the response, unless it ends the step. */

@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 import javax.net.ssl.SSLContext;
 
 /**
@@ -39,6 +40,7 @@ public record Contact(SystemDescriptor system, List<InetSocketAddress> nodes, Su
 
     /** A text for people, with every secret in it hidden. */
     public String shown(String text) {
-        return new Redaction(secrets.get().values()).apply(text);
+        return new Redaction(Stream.concat(secrets.get().values().stream(), system.spots().secrets().stream()).toList())
+                .apply(text);
     }
 }

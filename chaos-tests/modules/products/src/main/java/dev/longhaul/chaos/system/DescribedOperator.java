@@ -2,6 +2,7 @@ package dev.longhaul.chaos.system;
 
 import dev.longhaul.chaos.cluster.ClusterFailure;
 import dev.longhaul.chaos.cluster.OperatorRequests;
+import dev.longhaul.chaos.compose.Secrets;
 import dev.longhaul.chaos.engine.LaunchChange;
 import dev.longhaul.chaos.engine.Ran;
 import dev.longhaul.chaos.system.Ask.HttpAsked;
@@ -28,7 +29,6 @@ class DescribedOperator implements OperatorRequests {
     private static final String RUN = "run";
     private static final String ASK = "ask";
     private static final int MAX_CHANGES = 20;
-    private static final Pattern SECRET_NAME = Pattern.compile("(?i)pass|pwd|secret|token|key|auth|cred|licen");
     private static final int MIN_SECRET = 6;
 
     private final DescribedNodes cluster;
@@ -72,7 +72,7 @@ class DescribedOperator implements OperatorRequests {
         promised.forEach(values::putIfAbsent);
         read(cluster.system, step, values).forEach(name -> promised.put(ClusterNames.SECRET + name, ""));
         Stream.of("environment", "headers").forEach(key -> texts(step, key, values).forEach((name, value) -> {
-            if (SECRET_NAME.matcher(name).find() && value.length() >= MIN_SECRET) {
+            if (Secrets.isName(name) && value.length() >= MIN_SECRET) {
                 names.hide(value);
             }
         }));
@@ -133,7 +133,7 @@ class DescribedOperator implements OperatorRequests {
     @Override
     public Optional<String> attempt(Fields step, int node, int recipient, IntPredicate running, Duration timeout)
             throws InterruptedException {
-        WrittenSecrets.in(step.document()).forEach(names::hide);
+        names.hideWritten(step.document());
         Map<String, String> values = variables(node, running);
         if (step.has(ASK)) {
             return send(request(cluster.system, step, values), recipient, values, timeout);
@@ -174,7 +174,7 @@ class DescribedOperator implements OperatorRequests {
 
     @Override
     public LaunchChange change(Fields step, int node, IntPredicate running, LaunchChange earlier) {
-        WrittenSecrets.in(step.document()).forEach(names::hide);
+        names.hideWritten(step.document());
         Map<String, String> values = variables(node, running);
         Map<String, String> environment = new HashMap<>(earlier.environment());
         environment.putAll(texts(step, "environment", values));

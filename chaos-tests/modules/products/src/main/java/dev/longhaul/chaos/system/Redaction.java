@@ -29,12 +29,16 @@ final class Redaction {
             .compile("(?i)pass|pwd|secret|token(?!_type)|credential|accessor|otp|plaintext|cookie|jwt|.key|keys");
     /** OpenBao and Vault return secrets under these keys, with any name. */
     private static final List<String> PAYLOADS = List.of("data", "auth", "wrap_info");
+    private static final String EVERY_VALUE = "secret/";
     private static final Pattern WORD = Pattern.compile("[A-Za-z]?[a-z]{0,11}");
     private static final Pattern LONG_WORD = Pattern.compile("[\\w+/-]{20,}=*");
 
     /** What the initial checks write. Users need to see where a response has it. */
     private static final Pattern TEST_VALUE = Pattern
             .compile("longhaul-\\p{XDigit}{8}(\\.v\\d+|-\\d+|-unwritten|-rehearsal[a-z-]*)");
+    private static final Pattern PARAMETER = Pattern.compile("([^&=]*=)?([^&]*)");
+    /** Where the first value of a command or a statement can start. */
+    private static final Pattern ARGUMENTS = Pattern.compile("(?s)(?:\\s-|[\"'=?$<]).*");
 
     private final List<String> forms;
 
@@ -56,6 +60,21 @@ final class Redaction {
 
     static boolean isWord(String text) {
         return WORD.matcher(text).matches();
+    }
+
+    /** Returns a request's first line without the values of its query, or the start of a command or statement. */
+    static String request(String method, String target) {
+        if (!target.startsWith("/") || !Protocols.of("GET").methods().contains(method)) {
+            return method + " " + ARGUMENTS.matcher(target).replaceFirst(" ...").replace("  ...", " ...");
+        }
+        String[] parts = target.split("\\?", 2);
+        return method + " " + parts[0] + (parts.length > 1 ? "?" + parameters(parts[1]) : "");
+    }
+
+    private static String parameters(String query) {
+        return PARAMETER.matcher(query)
+                .replaceAll(found -> found.group(2).isEmpty() || TEST_VALUE.matcher(found.group(2)).matches()
+                        || found.group(1) == null && isWord(found.group(2)) ? "$0" : "$1" + Masking.HIDDEN);
     }
 
     /** A log has a secret of several lines, such as a private key, line by line. */
@@ -96,10 +115,15 @@ final class Redaction {
                         : Matcher.quoteReplacement(word.group()));
     }
 
-    /** Hides every string of a JSON document, and any other text as a whole. */
+    /** Hides every value of a JSON document or a form, and any other text as a whole. */
     String structure(String text) {
         JsonNode document = HttpAnswer.of(0, text).json();
-        return document.isContainerNode() ? quote(masked(document, "secret/").toString()) : Masking.HIDDEN;
+        if (document.isContainerNode()) {
+            return quote(masked(document, EVERY_VALUE).toString());
+        }
+        return text.matches("[a-z_]+=[^\\s=]\\S*") || TEST_VALUE.matcher(text).matches()
+                ? apply(parameters(text))
+                : Masking.HIDDEN;
     }
 
     private static JsonNode masked(JsonNode value, String path) {
@@ -110,7 +134,8 @@ final class Redaction {
             for (int i = 0; i < array.size(); i++) {
                 array.set(i, masked(array.get(i), path));
             }
-        } else if (value.isTextual() && !value.asText().isEmpty() && !TEST_VALUE.matcher(value.asText()).matches()
+        } else if ((value.isTextual() || value.isNumber() && path.startsWith(EVERY_VALUE))
+                && !value.asText().isEmpty() && !TEST_VALUE.matcher(value.asText()).matches()
                 && (SECRET_KEY.matcher(path).find()
                         || PAYLOADS.contains(path.replaceFirst("(?s)/.*", "")) && !isWord(value.asText()))) {
             return TextNode.valueOf(Masking.HIDDEN);

@@ -3,20 +3,22 @@ package dev.longhaul.chaos.system;
 import dev.longhaul.regions.Yaml;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.Set;
 
 /**
  * Where each key of a descriptor stands, for whoever has to mend it.
  *
  * @param places by key with its parents, such as {@code clients.operations.get.answers[1].value}
  * @param document the descriptor, after {@code like} and {@code change}
+ * @param secrets the values in the document that may be credentials
  */
-record Spots(String file, Map<String, Yaml.Place> places, Yaml document) {
+record Spots(String file, Map<String, Yaml.Place> places, Yaml document, Set<String> secrets) {
     static Spots of(String file, Yaml document) {
         Map<String, Yaml.Place> places = new HashMap<>();
         walk("", document, document.place(), places);
         likenesses(document, places);
         WrittenSecrets.in(document).forEach(Redaction::register);
-        return new Spots(file, Map.copyOf(places), document);
+        return new Spots(file, Map.copyOf(places), document, WrittenSecrets.possible(document));
     }
 
     private static void walk(String path, Yaml value, Yaml.Place place, Map<String, Yaml.Place> places) {

@@ -29,7 +29,7 @@ final class Transcript {
     }
 
     /**
-     * @param login whether any string of the bodies may be a credential
+     * @param login whether any value of the response may be a credential
      * @param response empty if there was none
      */
     record Exchange(String title, HttpAsked request, Optional<HttpAnswer> response, boolean login, String remark) {}
@@ -44,7 +44,7 @@ final class Transcript {
         List<String> lines = new ArrayList<>(List.of("> " + redaction.apply(request.toString())));
         request.headers().forEach((name, value) -> header("> ", name, value, redaction).ifPresent(lines::add));
         if (Protocols.of(request.method()).body(List.of()).isEmpty()) {
-            body("> ", request.body(), exchange.login, redaction).ifPresent(lines::add);
+            body("> ", request.body(), true, redaction).ifPresent(lines::add);
         }
         exchange.response.ifPresent(response -> {
             lines.add("< " + response.status());
@@ -73,8 +73,8 @@ final class Transcript {
                 : LABEL.matcher(line).results().findFirst().orElseThrow().group() + Masking.HIDDEN));
     }
 
-    private static Optional<String> body(String arrow, String text, boolean login, Redaction redaction) {
+    private static Optional<String> body(String arrow, String text, boolean confidential, Redaction redaction) {
         return Optional.of(text).filter(any -> !text.isBlank())
-                .map(any -> arrow + (login ? redaction.structure(text) : redaction.quote(text)));
+                .map(any -> arrow + (confidential ? redaction.structure(text) : redaction.quote(text)));
     }
 }

@@ -3,15 +3,26 @@ package dev.longhaul.chaos.system;
 import dev.longhaul.chaos.compose.Secrets;
 import dev.longhaul.regions.Yaml;
 import dev.longhaul.results.record.Masking;
+import java.util.List;
 import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.apiguardian.api.API;
 
 /** Finds the credentials that a user has written into a descriptor or a step, instead of using a variable. */
-final class WrittenSecrets {
+@API(status = API.Status.INTERNAL)
+public final class WrittenSecrets {
     private static final Set<String> NAMED_VALUES = Set.of("environment", "headers", "variables");
     private static final Pattern CURL_CREDENTIAL = Pattern.compile("\\s(?:(?:-[a-zA-Z]*u|--user)[ =]*['\"]?[^\\s:]*:"
             + "|--oauth2-bearer[ =]+['\"]?|(?:-b|--cookie|['\"]Cookie:) +['\"]?[^\\s=]+=)(?![$/])([^\\s'\";]+)");
+    /** The values of JSON, of a query, form or cookie, and of a header or {@code user:password}. */
+    private static final List<Pattern> VALUES = Stream.of("\"((?:[^\"\\\\]++|\\\\.)*+)\"(\\s*:)?", ":\\s*(\\d+)",
+            "[?&=]([^&;=\\s]+=*+)(?![^&;\\s])", "^[\\w.@-]+: *(?:\\w+ )?(.+)").map(Pattern::compile).toList();
+    /** Logs need these, or the value is incomplete. */
+    private static final Pattern PUBLIC = Pattern
+            .compile("(?s).{0,5}|\\d{1,3}0*[a-z]{0,2}|(?:application|text|https?:)?/[a-z/].*"
+                    + "|.*(?:\\$\\{|longhaul| \\{).*");
 
     private WrittenSecrets() {
     }
@@ -23,6 +34,53 @@ final class WrittenSecrets {
         return found.values().stream().filter(value -> value.length() >= Masking.SHORTEST_REGISTERED
                 && !Redaction.isWord(value) && !value.contains("${") && !value.startsWith("/"))
                 .collect(Collectors.toSet());
+    }
+
+    /** Also returns the values of HTTP requests, and whatever else looks like a password. A product may echo them. */
+    static Set<String> possible(Yaml document) {
+        return Stream.concat(in(document).stream(), literals("", document)
+                .filter(value -> !Redaction.isWord(value) && !PUBLIC.matcher(value).matches()))
+                .collect(Collectors.toSet());
+    }
+
+    /** Masks the possible credentials of a descriptor in a text that quotes it. */
+    public static String hide(SystemDescriptor system, String text) {
+        return new Redaction(system.spots().secrets()).apply(text);
+    }
+
+    private static Stream<String> literals(String key, Yaml value) {
+        if (value instanceof Yaml.Mapping mapping) {
+            return mapping.fields().entrySet().stream()
+                    .flatMap(field -> literals(key.equals("headers") ? key : field.getKey(), field.getValue()));
+        } else if (key.matches("title|version|licence|images?")) {
+            return Stream.empty();
+        } else if (value instanceof Yaml.Sequence list) {
+            return list.items().stream().flatMap(item -> literals(key, item));
+        }
+        String text = ((Yaml.Scalar) value).text().strip();
+        Stream<String> parts = CurlCommand.is(value) ? arguments(text) : switch (key) {
+            case "headers" -> Stream.of("name: " + text);
+            case "body" -> Stream.of(text);
+            default -> Stream.of(text).filter(any -> text.matches("[A-Z]+ +/\\S*"));
+        };
+        return Stream.concat(Secrets.unlabeled(text).stream(), parts.flatMap(WrittenSecrets::values));
+    }
+
+    private static Stream<String> arguments(String curl) {
+        try {
+            return ShellWords.of(curl, (line, why) -> new IllegalArgumentException(why)).stream()
+                    .map(word -> word.text().replaceFirst("^(?:--[\\w.-]+=?|-[a-zA-Z]*?[dubHAe])", ""));
+        } catch (IllegalArgumentException reportedByTheReader) {
+            return Stream.empty();
+        }
+    }
+
+    private static Stream<String> values(String part) {
+        return Stream.concat(Stream.of(part).filter(any -> part.matches("[^\\s\"=]+=*")),
+                VALUES.stream().flatMap(form -> form.matcher(part).results())
+                        .filter(found -> found.groupCount() == 1 || found.group(2) == null)
+                        .map(found -> found.group(1)))
+                .flatMap(value -> Stream.of(value, Secrets.decoded(value)));
     }
 
     private static void search(String key, Yaml value, Secrets found) {

@@ -56,6 +56,7 @@ class RedactionTest {
     @Test
     void shippedDescriptorsHaveNoWordThatWouldBeMasked() {
         assertThat(SystemFiles.names()).allSatisfy(
-                name -> assertThat(WrittenSecrets.in(SystemFiles.load(name).spots().document())).as(name).isEmpty());
+                name -> assertThat(WrittenSecrets.possible(SystemFiles.load(name).spots().document())).as(name)
+                        .isEmpty());
     }
 }

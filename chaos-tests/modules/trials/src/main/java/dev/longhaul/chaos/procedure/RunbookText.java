@@ -7,6 +7,7 @@ import dev.longhaul.chaos.system.Ask;
 import dev.longhaul.chaos.system.SetUpStep;
 import dev.longhaul.chaos.system.SystemDescriptor;
 import dev.longhaul.chaos.system.Template;
+import dev.longhaul.chaos.system.WrittenSecrets;
 import dev.longhaul.regions.Fields;
 import dev.longhaul.regions.Yaml;
 import dev.longhaul.results.report.page.Words;
@@ -41,7 +42,7 @@ public final class RunbookText {
                         .forEach(line -> text.append("       ").append(line).append("\n"));
             }
         });
-        return text.toString();
+        return WrittenSecrets.hide(system, text.toString());
     }
 
     private static String title(Action action) {
