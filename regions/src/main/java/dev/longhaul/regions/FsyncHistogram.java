@@ -39,6 +39,8 @@ final class FsyncHistogram {
     private final double unit;
     private Map<String, String> labels;
     private int line;
+    private boolean hasSummary;
+    private boolean hasMetric;
 
     private record Bucket(double cumulative, int line) {}
 
@@ -51,6 +53,11 @@ final class FsyncHistogram {
             given.keys().forEach(key -> wanted.put(key, given.text(key)));
         }
         found.forEachLine(this::read);
+        if (buckets.isEmpty() && hasSummary && !hasMetric && otherMetrics.isEmpty()) {
+            throw new ProfileException(file + ": the file has summaries, but no histogram of fsync times. OpenBao,"
+                    + " Vault and Consul export only quantiles, which do not count stalls. Measure the disk with"
+                    + " 'longhaul record' instead.");
+        }
         if (buckets.isEmpty()) {
             throw new ProfileException(file + ": no line has " + metric + BUCKET
                     + (wanted.isEmpty() ? "" : " with the labels " + wanted)
@@ -76,11 +83,14 @@ final class FsyncHistogram {
         String text = raw.strip();
         String name = text.split("[{\\s]", 2)[0];
         if (!name.equals(metric + BUCKET)) {
+            // Every Go program exports a summary of its garbage collections.
+            hasSummary |= text.contains("quantile=") && !name.startsWith("go_");
             if (name.endsWith(BUCKET) && name.contains("sync") && otherMetrics.size() < MOST_HINTS) {
                 otherMetrics.add(name.substring(0, name.length() - BUCKET.length()));
             }
             return;
         }
+        hasMetric = true;
         Matcher sample = LINE.matcher(text.substring(name.length()));
         Map<String, String> own = text.length() <= MOST_LINE && sample.matches() ? labels(sample.group(1)) : Map.of();
         if (!own.containsKey("le")) {

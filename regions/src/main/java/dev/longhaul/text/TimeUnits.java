@@ -8,6 +8,8 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Units of time, by the names that people give them; letter case does not matter. */
@@ -46,9 +48,14 @@ public final class TimeUnits {
         Stream.of(names).forEach(name -> units.put(name, BigDecimal.valueOf(nanos)));
     }
 
-    private static List<String> hints() {
-        return Stream.concat(NANOS.keySet().stream(), CALENDAR.keySet().stream().filter(name -> name.length() > 3))
-                .toList();
+    /** A wrong unit is worse than no hint, so the nearest names must mean the same. */
+    private static String hint(String wrong) {
+        int most = Math.min(2, (wrong.length() - 1) / 2);
+        List<String> near = Stream.concat(NANOS.keySet().stream(), CALENDAR.keySet().stream())
+                .filter(name -> wrong.startsWith(name.substring(0, 1)))
+                .collect(Collectors.groupingBy(name -> Nearest.distance(wrong, name), TreeMap::new, Collectors.toList()))
+                .headMap(most, true).values().stream().findFirst().orElse(List.of());
+        return near.stream().map(TimeUnits::nanos).distinct().count() == 1 ? Nearest.hint(wrong, near) : "";
     }
 
     /** All of them, in small letters. */
@@ -65,7 +72,7 @@ public final class TimeUnits {
         String lower = name.toLowerCase(Locale.ROOT);
         BigDecimal unit = NANOS.getOrDefault(lower, CALENDAR.get(lower));
         if (unit == null) {
-            throw new IllegalArgumentException("unknown time unit '" + name + "'" + Nearest.hint(name, hints())
+            throw new IllegalArgumentException("unknown time unit '" + name + "'" + hint(lower)
                     + " (valid units: " + String.join(", ", USUAL) + ")");
         }
         return unit;

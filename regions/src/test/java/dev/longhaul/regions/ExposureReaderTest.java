@@ -2,6 +2,7 @@ package dev.longhaul.regions;
 
 import static dev.longhaul.regions.Measurements.assertHas;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.longhaul.regions.Exposure.Bin;
@@ -58,6 +59,14 @@ class ExposureReaderTest {
 
         assertEquals(Math.round(hours * 3600) * SECOND, read.period());
         assertEquals(warns, Warnings.all().toString().contains("is read as minutes. Write 'min' or 'months'"));
+    }
+
+    @Test
+    void aScrapeWithOnlySummariesPointsToTheRecorder() {
+        files.with("m", "vault_raft_boltdb_storeLogs{quantile=\"0.99\"} 4.2\nvault_raft_boltdb_storeLogs_count 90\n");
+
+        String error = assertThrows(ProfileException.class, () -> read(HISTOGRAM.formatted(""))).getMessage();
+        assertTrue(error.contains("'longhaul record'"), error);
     }
 
     @Test

@@ -25,6 +25,8 @@ class DurationsTest {
     @CsvSource(delimiter = '|', value = {"5 | invalid duration '5'. Use a number and a unit", "fast | invalid"
             + " duration 'fast'",
             "5 parsecs | unknown time unit 'parsecs'", "1,5s | Use a point as the decimal separator",
+            "1q | 'q' (valid", "3mth | 'mth' (valid", "3mn | 'mn' (valid", "2ds | 'ds' (valid", "3mons | 'mons' (valid",
+            "3 monts | did you mean 'month'?", "2 weks | did you mean 'wks'?",
             "999999999999d | is too long", "1 500 ms | Do not use thousands separators",
             "1.5e3 ms | Do not use an exponent"})
     void whatIsNoTimeIsToldWithWhatWouldBeOne(String text, String told) {

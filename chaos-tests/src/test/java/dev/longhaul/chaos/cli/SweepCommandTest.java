@@ -152,7 +152,7 @@ class SweepCommandTest {
     @CsvSource(delimiter = '|', quoteCharacter = '`', value = {
             "timeouts:|timeuots:|3:1: timeuots: unknown key; did you mean 'timeouts'?",
             "[three-az,|[three-zones,|2:10: worlds: unknown topology 'three-zones'",
-            "20 ms,|20 mz,|2:48: worlds.roundTrip: unknown time unit 'mz'; did you mean 'ms'?",
+            "20 ms,|20 mz,|2:48: worlds.roundTrip: unknown time unit 'mz' (valid units: ms, s",
             "150-300|300-150|3:12: timeouts: '300-150': the values must satisfy 0 < HEARTBEAT < MIN <= MAX",
             "50 ms]|500 ms]|4:18: heartbeat: 500 ms is invalid for the election timeouts 150-300",
             "pause|puase|6:16: faults: unknown value 'puase'; did you mean 'pause'?",

@@ -132,7 +132,7 @@ class SourceTest {
                     + "150-300",
             ",1,0, | ,1,0.00000001, | column 'disk': 0.00000001 ms is finer than a nanosecond",
             ",1,0, | ,1,9e9, | column 'disk': 9e9 ms is longer than an hour",
-            ",1,0, | ,1,1 x, | column 'disk': unknown time unit 'x'; did you mean 's'? (valid units: ms,"
+            ",1,0, | ,1,1 x, | column 'disk': unknown time unit 'x' (valid units: ms,"
                     + " s, min, h, d)"})
     void whatCannotBeIsSaidWithFileLineAndColumn(String right, String wrong, String told) {
         Lines table = Lines.of("mine.csv", HEAD + LINE.replaceFirst(right, wrong).replace("MIN-MAX", "10-20"));

@@ -80,7 +80,7 @@ class TheoryTest {
     @CsvSource(delimiter = '|', quoteCharacter = '~', value = {
             "5,1,15,300,150 | column 'T_max_ms': '150' is invalid with a minimum timeout of '300'; use 0 < T_min_ms "
                     + "<= T_max_ms",
-            "5,1,15 mls,150,300 | column 'one_way_ms': unknown time unit 'mls'; did you mean 'ms'? (valid"
+            "5,1,15 mls,150,300 | column 'one_way_ms': unknown time unit 'mls' (valid"
                     + " units: ms, s, min, h, d)"})
     void aTimeThatCannotBeIsRefused(String line, String told) {
         Lines table = Lines.of("t", TIMES + line + "\n");
