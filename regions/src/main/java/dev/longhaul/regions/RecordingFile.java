@@ -19,7 +19,8 @@ public record RecordingFile(String site, long intact) {
     public static final long MOST_BYTES = 1_000_000_000;
 
     private static final String FORMAT = "longhaul-recording ";
-    private static final String HEADER = FORMAT + "1 ";
+    private static final String HEADER = FORMAT + "2 ";
+    private static final String FIRST_HEADER = FORMAT + "1 ";
     private static final int LONGEST_LINE = 300;
     private static final char BYTE_ORDER_MARK = '\uFEFF';
 
@@ -63,7 +64,7 @@ public record RecordingFile(String site, long intact) {
                 throw new ProfileException(name + ": the file exceeds the limit of 1 GB. Use a shorter recording.");
             }
         }
-        if (site.isEmpty() && !HEADER.startsWith(line.toString())) {
+        if (site.isEmpty() && !HEADER.startsWith(line.toString()) && !FIRST_HEADER.startsWith(line.toString())) {
             site(name, number, line.toString());
         }
         return new RecordingFile(site, intact);
@@ -89,10 +90,11 @@ public record RecordingFile(String site, long intact) {
     }
 
     private static String site(String name, int number, String header) {
-        if (header.startsWith(HEADER) && header.substring(HEADER.length()).matches(RecordingLine.SITE)) {
+        boolean known = header.startsWith(HEADER) || header.startsWith(FIRST_HEADER);
+        if (known && header.substring(HEADER.length()).matches(RecordingLine.SITE)) {
             return header.substring(HEADER.length());
         }
-        throw new ProfileException(name, number, header.startsWith(FORMAT) && !header.startsWith(HEADER)
+        throw new ProfileException(name, number, header.startsWith(FORMAT) && !known
                 ? "this version of Longhaul cannot read the recording's format. Use the version that wrote it."
                 : "the file is not a recording, or its first line is damaged. A recording of 'longhaul record'"
                         + " starts with '" + header("SITE") + "'.");

@@ -32,6 +32,8 @@ public record RecordingLine(Type type, long start, long shortest, long longest, 
         HOST(PERIOD),
         /** The recorders at both ends of a link ran. */
         LINK(PERIOD + " (" + SITE + ") (\\d{1,5}(?:\\.\\d{1,6})?)"),
+        /** From this moment on, the peer's silences include those of a long-lived connection. */
+        CONNECTION(PERIOD + " (" + SITE + ")"),
         SILENCE(BOUNDS + " (" + SITE + ")"),
         PAUSE(BOUNDS),
         STALL(BOUNDS);
@@ -44,7 +46,7 @@ public record RecordingLine(Type type, long start, long shortest, long longest, 
         }
 
         boolean isPeriod() {
-            return this == HOST || this == LINK;
+            return this == HOST || this == LINK || this == CONNECTION;
         }
     }
 
@@ -55,7 +57,9 @@ public record RecordingLine(Type type, long start, long shortest, long longest, 
             if (fields.matches()) {
                 long shortest = Long.parseLong(fields.group(2));
                 long longest = type.isPeriod() ? shortest : Long.parseLong(fields.group(3));
-                String peer = type == Type.LINK ? fields.group(3) : type == Type.SILENCE ? fields.group(4) : "";
+                String peer = type == Type.LINK || type == Type.CONNECTION
+                        ? fields.group(3)
+                        : type == Type.SILENCE ? fields.group(4) : "";
                 return Optional.of(new RecordingLine(type, Long.parseLong(fields.group(1)), shortest, longest, peer,
                         type == Type.LINK ? Double.parseDouble(fields.group(4)) : 0))
                         .filter(line -> shortest <= longest && line.rtt <= Matrix.MOST_MILLIS);

@@ -31,6 +31,8 @@ final class Recordings {
     private static final int MOST_EVENTS = 5000;
     /** Links that were observed together for less than this share of the best link's time deserve a warning. */
     private static final double MOST_OF_THE_TIME = 0.9;
+    /** The milliseconds that a recorder may need to open its long-lived connection. */
+    private static final long CONNECTING = 5000;
 
     private final Fields fields;
     private final List<String> nodeSites;
@@ -101,6 +103,13 @@ final class Recordings {
         if (length < MOST_OF_THE_TIME * best) {
             warn("silences count only for the " + Estimates.span(length / 1e3) + " in which all recorders ran, out of "
                     + Estimates.span(best / 1e3) + ".");
+        }
+        long blind = nodeSites.stream().filter(bySite::containsKey)
+                .flatMapToLong(site -> nodeSites.stream().mapToLong(bySite.get(site)::withoutConnection)).max()
+                .orElse(0);
+        if (blind > Math.max(CONNECTING, (1 - MOST_OF_THE_TIME) * best)) {
+            warn("an older recorder ran for " + Estimates.span(blind / 1e3) + ". It misses faults that hit only open"
+                    + " connections, which favors short timeouts. Upgrade all recorders.");
         }
         Silences silences = new Silences(observed.keySet().stream()
                 .mapToDouble(link -> roundTrips.get(new RegionPair(link.get(0), link.get(1)))).max().orElseThrow());

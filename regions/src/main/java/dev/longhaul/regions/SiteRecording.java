@@ -24,6 +24,7 @@ final class SiteRecording {
     final List<Gap> stalls = new ArrayList<>();
     final String site;
     private final Map<String, Link> links = new TreeMap<>(String.CASE_INSENSITIVE_ORDER);
+    private final Map<String, Long> firstConnections = new TreeMap<>(String.CASE_INSENSITIVE_ORDER);
     /** A file that was appended to an earlier copy repeats its lines. */
     private final Set<RecordingLine> seen = new HashSet<>();
 
@@ -73,11 +74,12 @@ final class SiteRecording {
                 link(line).periods().add(line.start(), line.end());
                 link(line).rtts().merge(line.rtt(), repeated ? 0 : line.longest(), Long::sum);
             }
+            case CONNECTION -> firstConnections.merge(line.peer(), line.start(), Math::min);
             case SILENCE -> link(line).silences().add(gap);
             case PAUSE -> pauses.add(gap);
             default -> stalls.add(gap);
         }
-        if (seen.size() > MOST_DISTURBANCES || links.size() > MOST_PEERS) {
+        if (seen.size() > MOST_DISTURBANCES || Math.max(links.size(), firstConnections.size()) > MOST_PEERS) {
             throw new ProfileException(file + ": the recording has more than " + MOST_DISTURBANCES
                     + " disturbances or " + MOST_PEERS + " peers. Keep only its first lines.");
         }
@@ -86,6 +88,13 @@ final class SiteRecording {
     private Link link(RecordingLine line) {
         return links.computeIfAbsent(line.peer(),
                 peer -> new Link(new ObservedTime(), new ArrayList<>(), new TreeMap<>()));
+    }
+
+    /** For how long the link to a peer was observed before it had a long-lived connection. */
+    long withoutConnection(String peer) {
+        ObservedTime before = new ObservedTime();
+        before.add(0, firstConnections.getOrDefault(peer, RecordingLine.LATEST));
+        return link(peer).map(link -> link.periods().intersection(before).length()).orElse(0L);
     }
 
     /** Empty if the two recorders never heard each other. */

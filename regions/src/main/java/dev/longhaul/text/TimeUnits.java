@@ -53,7 +53,8 @@ public final class TimeUnits {
         int most = Math.min(2, (wrong.length() - 1) / 2);
         List<String> near = Stream.concat(NANOS.keySet().stream(), CALENDAR.keySet().stream())
                 .filter(name -> wrong.startsWith(name.substring(0, 1)))
-                .collect(Collectors.groupingBy(name -> Nearest.distance(wrong, name), TreeMap::new, Collectors.toList()))
+                .collect(
+                        Collectors.groupingBy(name -> Nearest.distance(wrong, name), TreeMap::new, Collectors.toList()))
                 .headMap(most, true).values().stream().findFirst().orElse(List.of());
         return near.stream().map(TimeUnits::nanos).distinct().count() == 1 ? Nearest.hint(wrong, near) : "";
     }

@@ -99,6 +99,19 @@ class RecordingsTest {
                 .allMatch(one -> one.measured() && one.bins().isEmpty() && one.period() == 1_000_000 * MILLI));
     }
 
+    @Test
+    void aDeadConnectionCountsOnceAndARecorderThatCannotSeeOneIsNamed() throws IOException {
+        assertHas(load(ALL).sources().get(World.WARNINGS), "an older recorder ran");
+        for (String site : files.keySet()) {
+            files.keySet().forEach(peer -> add(site, "connection 100 0 " + peer));
+        }
+        add("a", "silence 5000 0 164 b\nsilence 5000 4847 10000 b");
+        add("b", "silence 5020 4860 10030 a");
+
+        assertFalse(load(ALL).sources().containsKey(World.WARNINGS));
+        assertEquals(List.of("LINK_SILENCE ab 4860-10000"), events(load(ALL)));
+    }
+
     /** Release 4da79282 recorded these files on loopback. A relay held a-c for 1.5 s, and b was stopped for 0.8 s. */
     @Test
     void releasedRecordingsKeepTheirFigures() {
@@ -198,7 +211,7 @@ class RecordingsTest {
             "'' | a.rec: the recording is empty",
             "longhaul-recording 1 a; | a.rec: the recording is empty",
             "from,to,rtt; | a.rec:1: the file is not a recording",
-            "longhaul-recording 2 a; | a.rec:1: this version of Longhaul cannot read",
+            "longhaul-recording 3 a; | a.rec:1: this version of Longhaul cannot read",
             "longhaul-recording 1 a;host 0 9;pause 1 5;host 9 9; | a.rec:3: the recording is damaged",
             "longhaul-recording 1 a;pause 1 9 5; | a.rec:2: the recording is damaged",
             "longhaul-recording 1 a;pause 1 5 99999999999999999999; | a.rec:2: the recording is damaged",

@@ -82,16 +82,21 @@ final class Dialer {
         SocketChannel channel = null;
         try {
             channel = SocketChannel.open();
-            channel.configureBlocking(false);
-            channel.setOption(StandardSocketOptions.TCP_NODELAY, true);
-            // A reset leaves nothing behind that retransmits or waits.
-            channel.setOption(StandardSocketOptions.SO_LINGER, 0);
-            boolean done = channel.bind(source).connect(peer);
+            boolean done = connect(channel);
             channel.register(selector, done ? SelectionKey.OP_WRITE : SelectionKey.OP_CONNECT, attachment);
             requests.add(new Request(channel, now, previous));
         } catch (IOException unreachable) {
             abort(channel);
         }
+    }
+
+    /** Begins to connect a new channel to the peer, and returns whether that is already done. */
+    boolean connect(SocketChannel channel) throws IOException {
+        channel.configureBlocking(false);
+        channel.setOption(StandardSocketOptions.TCP_NODELAY, true);
+        // A reset leaves nothing behind that retransmits or waits.
+        channel.setOption(StandardSocketOptions.SO_LINGER, 0);
+        return channel.bind(source).connect(peer);
     }
 
     /** Handles the answer to a request, and returns whether there is a new connection. */

@@ -4,12 +4,13 @@ import dev.longhaul.regions.RecordingLine;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.Optional;
+import java.util.SplittableRandom;
 import java.util.UUID;
 
 /**
  * The only message between recorders. Its times are on the sender's clock, except {@code echo}.
  *
- * @param route identifies the sender's and the receiver's site
+ * @param route identifies the sender's and the receiver's site, plus the message's purpose
  * @param session differs at each start of the sender
  * @param shared the {@link SharedClock}, in milliseconds
  * @param paused the sum of the sender's pauses
@@ -30,8 +31,22 @@ record Heartbeat(long route, long session, long sent, long shared, long paused, 
     static final long GAP = INTERVAL + PAUSE + 5 * MILLI;
     static final int BYTES = 11 * Long.BYTES;
 
+    /** Added to the route of a heartbeat on the persistent connection. */
+    static final long PERSISTENT = 1;
+    /** Added to the route of a request to replace that connection. */
+    static final long REPLACE = 2;
+
     /** "LHREC001" */
     private static final long MAGIC = 0x4c48_5245_4330_3031L;
+
+    static long newSession() {
+        return 2 * new SplittableRandom().nextLong(1, Long.MAX_VALUE / 2);
+    }
+
+    /** Recorders of format 1 have odd sessions, and refuse a persistent connection. */
+    boolean supportsPersistent() {
+        return session % 2 == 0;
+    }
 
     static long route(String from, String to) {
         return UUID.nameUUIDFromBytes((from + " " + to).getBytes(StandardCharsets.UTF_8)).getLeastSignificantBits();

@@ -15,6 +15,7 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
+import java.util.stream.LongStream;
 
 /** Accepts connections from the peers' addresses, and reads heartbeats from them. It never sends a byte. */
 final class Listener implements Closeable {
@@ -27,13 +28,13 @@ final class Listener implements Closeable {
     private final Selector selector;
     private final Map<Long, Recorder.Peer> peersByRoute = new HashMap<>();
     private final Map<InetAddress, Deque<Inbound>> unidentified = new HashMap<>();
-    private final Map<Recorder.Peer, Inbound> current = new HashMap<>();
+    private final Map<Long, Inbound> current = new HashMap<>();
     private final Consumer<String> warn;
     private boolean warnedOfStranger;
 
     private record Inbound(SocketChannel channel, InetAddress from, ByteBuffer bytes) {}
 
-    /** Takes a heartbeat, and returns whether it is the peer's newest. */
+    /** Takes a heartbeat, and returns whether it is the newest of its route. */
     interface Receiver {
         boolean receive(Recorder.Peer peer, Heartbeat beat);
     }
@@ -42,7 +43,9 @@ final class Listener implements Closeable {
         this.selector = selector;
         this.warn = warn;
         for (Recorder.Peer peer : options.peers()) {
-            peersByRoute.put(Heartbeat.route(peer.site(), options.site()), peer);
+            long route = Heartbeat.route(peer.site(), options.site());
+            LongStream.of(0, Heartbeat.PERSISTENT, Heartbeat.REPLACE)
+                    .forEach(purpose -> peersByRoute.put(route + purpose, peer));
             unidentified.put(peer.address().getAddress(), new ArrayDeque<>());
         }
         server = ServerSocketChannel.open();
@@ -115,9 +118,9 @@ final class Listener implements Closeable {
                 drop(inbound);
                 return;
             }
-            if (receiver.receive(peer, beat) && current.get(peer) != inbound) {
+            if (receiver.receive(peer, beat) && current.get(beat.route()) != inbound) {
                 unidentified.get(inbound.from()).removeIf(other -> other == inbound);
-                Optional.ofNullable(current.put(peer, inbound)).ifPresent(this::drop);
+                Optional.ofNullable(current.put(beat.route(), inbound)).ifPresent(this::drop);
             }
         }
         bytes.compact();

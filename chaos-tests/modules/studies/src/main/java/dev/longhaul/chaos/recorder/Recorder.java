@@ -19,7 +19,6 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.SplittableRandom;
 import java.util.function.Consumer;
 import org.apiguardian.api.API;
 
@@ -32,7 +31,7 @@ public final class Recorder {
 
     private final Options options;
     private final Consumer<String> console;
-    private final long session = new SplittableRandom().nextLong() | 1;
+    private final long session = Heartbeat.newSession();
     private final Map<Peer, Link> links = new LinkedHashMap<>();
     private final Set<String> printed = new HashSet<>();
     private final ByteBuffer message = ByteBuffer.allocateDirect(Heartbeat.BYTES);
@@ -66,6 +65,9 @@ public final class Recorder {
         private final long route;
         private final LinkWatch watch;
         private final Dialer dialer;
+        private final long inboundRoute;
+        private final ConnectionWatch inbound;
+        private final PersistentConnection outbound;
         private boolean up;
 
         Link(Peer peer, Selector selector) {
@@ -73,21 +75,37 @@ public final class Recorder {
             route = Heartbeat.route(options.site(), peer.site());
             watch = new LinkWatch(peer.site(), session, clock, disk::write);
             dialer = new Dialer(options.listen().getAddress(), peer.address(), selector, watch, this);
+            inboundRoute = Heartbeat.route(peer.site(), options.site());
+            inbound = new ConnectionWatch(peer.site(), watch, clock, disk::write);
+            outbound = new PersistentConnection(dialer, watch);
         }
 
         void send() {
             readClock();
+            dialer.send(heartbeat(0));
+            if (watch.last() != null && watch.last().supportsPersistent()) {
+                outbound.send(heartbeat(Heartbeat.PERSISTENT), now);
+                if (inbound.isDead(now) && watch.silent(now) <= Heartbeat.GAP) {
+                    dialer.send(heartbeat(Heartbeat.REPLACE));
+                }
+            }
+        }
+
+        private ByteBuffer heartbeat(long purpose) {
             Heartbeat last = watch.last();
-            new Heartbeat(route, session, now, clock.millis(now), paused, dialer.dialed(), dialer.failed(),
+            new Heartbeat(route + purpose, session, now, clock.millis(now), paused, dialer.dialed(), dialer.failed(),
                     last == null ? 0 : last.session(), last == null ? 0 : last.sent(), now - watch.heard())
                     .write(message.clear());
-            dialer.send(message.flip());
+            return message.flip();
         }
 
         void printChange() {
             boolean answers = watch.rtt() > 0 && watch.silent(now) < SUMMARY_INTERVAL;
             if (answers && !up) {
                 disk.print(peer.site() + " is connected.");
+                if (!watch.last().supportsPersistent()) {
+                    warn(peer.site() + " runs an older recorder, which misses faults of open connections. Upgrade it.");
+                }
             } else if (!answers && up) {
                 if (now - resumed < SECOND) {
                     // This host's own pause may be the reason.
@@ -145,10 +163,12 @@ public final class Recorder {
                         tick();
                     }
                 }
+                links.values().forEach(link -> link.inbound.finish());
                 links.values().forEach(link -> link.watch.finish());
                 summarize();
             } finally {
                 links.values().forEach(link -> link.dialer.close());
+                links.values().forEach(link -> link.outbound.close());
                 disk.finish();
             }
         }
@@ -188,7 +208,16 @@ public final class Recorder {
     }
 
     private boolean receive(Peer peer, Heartbeat beat) {
-        LinkWatch watch = links.get(peer).watch;
+        Link link = links.get(peer);
+        if (beat.route() == link.inboundRoute + Heartbeat.PERSISTENT) {
+            return link.inbound.accept(beat, now);
+        }
+        if (beat.route() == link.inboundRoute + Heartbeat.REPLACE) {
+            link.outbound.replace(now);
+            return false;
+        }
+        link.inbound.acceptFromLink(beat, now);
+        LinkWatch watch = link.watch;
         long lead = clock.lead(beat, now, watch.rtt());
         if (lead > SECOND / MILLI) {
             // An observed period must stay on the same timeline as its events.

@@ -136,6 +136,37 @@ class RecorderTest {
     }
 
     @Test
+    void aCurrentPeerGetsAPersistentConnectionAndAnOlderOneAWarning() throws Exception {
+        try (ServerSocket peer = new ServerSocket(b.getPort(), 50, LOOPBACK)) {
+            start("a");
+            long route = Heartbeat.route("a", "b");
+            for (int round = 0; round < 3; round++) {
+                assertThat(answerNextConnection(peer, 1)).isEqualTo(route);
+            }
+            awaitLine("b runs an older recorder");
+            long next = route;
+            while (next == route) {
+                next = answerNextConnection(peer, 2);
+            }
+            assertThat(next).isEqualTo(route + Heartbeat.PERSISTENT);
+        }
+    }
+
+    /** Echoes the first heartbeat of the next connection that has one, and returns its route. */
+    private long answerNextConnection(ServerSocket peer, long session) throws IOException {
+        try (Socket in = peer.accept(); Socket out = new Socket(LOOPBACK, a.getPort())) {
+            ByteBuffer bytes = ByteBuffer.wrap(in.getInputStream().readNBytes(Heartbeat.BYTES));
+            Heartbeat beat = Heartbeat.read(bytes).orElseThrow();
+            new Heartbeat(Heartbeat.route("b", "a"), session, beat.sent(), 1, 0, 0, 0, beat.session(), beat.sent(), 0)
+                    .write(bytes.clear());
+            out.getOutputStream().write(bytes.array());
+            return beat.route();
+        } catch (SocketException replaced) {
+            return answerNextConnection(peer, session);
+        }
+    }
+
+    @Test
     void aSlowFsyncIsAStall() throws Exception {
         Recorder recorder = recorder("a", 1_000_000, Duration.ofSeconds(30).toNanos());
         try (RecordingWriter writer = new RecordingWriter(file("a"), "a", 1_000_000)) {
