@@ -221,6 +221,10 @@ clients:
       answers:
         - {status: 200, is: done, value: /data/data/v, version: /data/metadata/version}
         - {status: 404, is: absent}
+    delete:
+      ask: DELETE /v1/kv/data/${key}
+      answers:
+        - {status: 204, is: done}
   # Any other response counts as unknown. A write that gets a 500 "leadership lost" error may still commit.
   answers:
     - {status: 307, is: not_leader}

@@ -230,7 +230,16 @@ public record SystemChoice(Optional<DescribedSystem> described, List<Timeouts> t
     /** What clients that do this would ask for and the system does not have; empty if it has all. */
     Optional<String> lacks(Mix mix) {
         return running().flatMap(system -> mix.shares().keySet().stream().filter(share -> !has(system, share))
-                .findFirst().map(share -> system.name() + " has no operation for '" + share.text() + "'"));
+                .findFirst().map(share -> system.name() + " has no operation for '" + share.text() + "'")
+                .or(() -> Optional.of(system.name() + " keeps the version of a deleted key, so 'delete' cannot be mixed"
+                        + " with 'cas'")
+                        .filter(any -> mix.shares().keySet().containsAll(List.of(Share.DELETE, Share.CAS))
+                                && deletesSoftly(system))));
+    }
+
+    /** In a KV v2 engine, a compare-and-set can succeed on a deleted key, which would look like a violation. */
+    private static boolean deletesSoftly(DescribedSystem system) {
+        return system.descriptor().operations().get(Kind.DELETE).ask().path().text().matches("/v1/.+/data/.+");
     }
 
     /**
