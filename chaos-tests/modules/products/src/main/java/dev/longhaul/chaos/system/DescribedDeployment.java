@@ -245,8 +245,8 @@ final class DescribedDeployment extends DescribedNodes {
 
     @Override
     public Optional<String> unhealthy() throws InterruptedException {
-        Optional<String> failure = new HealthChecks(names, ground).firstFailure();
-        return failure.isPresent() ? failure : new VoterCount(this).shortfall();
+        return new HealthChecks(names, ground).firstFailure()
+                .or(() -> VoterCount.of(this).flatMap(VoterCount::shortfall));
     }
 
     @Override

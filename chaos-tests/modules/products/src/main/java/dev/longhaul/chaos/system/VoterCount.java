@@ -1,42 +1,55 @@
 package dev.longhaul.chaos.system;
 
 import com.fasterxml.jackson.core.JsonPointer;
+import dev.longhaul.chaos.cluster.ClusterFailure;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/** Asks a product whether it still counts all its voters, with the setup step that first waited for them. */
-record VoterCount(DescribedNodes cluster) {
+/** Asks a product whether it still counts all its voters, with the setup step that waits for them. */
+record VoterCount(DescribedNodes cluster, SetUpStep step, JsonPointer list, int wanted) {
+
     private static final Duration TIMEOUT = Duration.ofSeconds(2);
 
-    /** Describes a count that falls short. A product that cannot answer has not said that it lost a voter. */
-    Optional<String> shortfall() throws InterruptedException {
-        // An operator's steps may change the membership on purpose.
-        for (SetUpStep step : cluster.system.steps().isEmpty() ? cluster.system.setUp() : List.<SetUpStep>of()) {
-            for (Map.Entry<JsonPointer, Template> size : step.until().sizes().entrySet()) {
-                if (step.onlyWaits() && List.of("${voters}", "${nodes}").contains(size.getValue().text())) {
-                    int wanted = Integer.parseInt(size.getValue().with(cluster.names.of(0)));
-                    return count(step, size.getKey()).filter(found -> found < wanted)
-                            .map(found -> "the product counted only " + found + " of its " + wanted + " members");
-                }
-            }
-        }
-        return Optional.empty();
+    /** Is empty if the descriptor has no such step, or if its operator's steps may change the membership on purpose. */
+    static Optional<VoterCount> of(DescribedNodes cluster) {
+        Map<String, String> values = cluster.names.of(0);
+        return cluster.system.setUp().stream()
+                .filter(step -> cluster.system.steps().isEmpty() && step.onlyWaits()
+                        && step.ask().names().allMatch(values::containsKey))
+                .flatMap(step -> step.until().sizes().entrySet().stream()
+                        .filter(size -> List.of("${voters}", "${nodes}").contains(size.getValue().text()))
+                        .map(size -> new VoterCount(cluster, step, size.getKey(),
+                                Integer.parseInt(size.getValue().with(values)))))
+                .findFirst();
     }
 
-    private Optional<Integer> count(SetUpStep step, JsonPointer list) throws InterruptedException {
-        for (int node = 0; node < cluster.nodes.size(); node++) {
-            try {
-                int found = cluster.send(node, step.ask().with(cluster.names.of(node)), TIMEOUT).at(list).size();
-                if (found > 0) {
-                    return Optional.of(found);
+    /** Expects the present count, because an existing cluster may have non-voters, or nodes that are not listed. */
+    Optional<VoterCount> asItIs() {
+        return count().map(found -> new VoterCount(cluster, step, list, found));
+    }
+
+    /** Describes a count that falls short. A product that cannot answer has not said that it lost a voter. */
+    Optional<String> shortfall() {
+        return count().filter(found -> found < wanted)
+                .map(found -> "the product counted only " + found + " of its " + wanted + " members");
+    }
+
+    private Optional<Integer> count() {
+        return ClusterFailure.whileDoing("counting the voters", () -> {
+            for (int node = 0; node < cluster.nodes.size(); node++) {
+                try {
+                    int found = cluster.send(node, step.ask().with(cluster.names.of(node)), TIMEOUT).at(list).size();
+                    if (found > 0) {
+                        return Optional.of(found);
+                    }
+                } catch (IOException silent) {
+                    continue;
                 }
-            } catch (IOException silent) {
-                continue;
             }
-        }
-        return Optional.empty();
+            return Optional.empty();
+        });
     }
 }

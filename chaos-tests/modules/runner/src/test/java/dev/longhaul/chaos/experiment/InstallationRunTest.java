@@ -144,6 +144,24 @@ class InstallationRunTest {
         assertFalse(Files.exists(folder.resolve("n0")), "no fault was brought about");
     }
 
+    /** The file lists three nodes, of which two vote. */
+    @Tag("extended")
+    @ParameterizedTest
+    @CsvSource({"rm n0, OK, ''", "mv n0 removed, NOT_RECOVERED, counted only 1 of its 2 members"})
+    void redundancyNeedsAllVotersOfTheStart(String heal, TrialRecord.Outcome outcome, String reason)
+            throws IOException {
+        Path like = Files.writeString(folder.resolve("counting.yaml"),
+                Files.readString(LIKE) + "setup: [{ask: GET /members, sizes: {/voters: '${voters}'}}]\n");
+        RunProperties properties = properties(like, "kill: {begin: touch n0, end: " + heal + "}", "kill");
+
+        Finished finished = new Experiment(properties.run(1), NOWHERE).run(folder.resolve("runs"));
+
+        TrialRecord trial = finished.analysis().run().trials().get(0);
+        assertEquals(outcome, trial.outcome());
+        assertTrue(trial.reason().contains(reason), trial.reason());
+        assertEquals(reason.isEmpty(), trial.recovery().orElseThrow().redundant() > 0);
+    }
+
     /** Also with one seed: what the first run has left would else pass for what the second one has lost, or never wrote. */
     @Tag("extended")
     @Test

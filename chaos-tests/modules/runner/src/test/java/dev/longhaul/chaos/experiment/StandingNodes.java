@@ -106,6 +106,8 @@ final class StandingNodes implements AutoCloseable {
             exchange.close();
         } else if (key.equals("/status")) {
             send(exchange, 200, "{\"state\":\"" + (leads(node) ? "Leader" : "Follower") + "\",\"current_term\":0}");
+        } else if (key.equals("/members")) {
+            send(exchange, 200, Files.exists(folder.resolve("removed")) ? "{\"voters\":[1]}" : "{\"voters\":[0,1]}");
         } else if (!serves(node)) {
             send(exchange, 503, "");
         } else if (exchange.getRequestMethod().equals("PUT")) {

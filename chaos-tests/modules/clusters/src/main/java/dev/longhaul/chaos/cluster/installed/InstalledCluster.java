@@ -30,6 +30,7 @@ import java.util.stream.IntStream;
 /** The nodes of an installation. Faults are brought about by its runbooks; who leads is what the nodes say when they are asked. */
 final class InstalledCluster extends RealTimeCluster {
     private static final long ANSWER_WITHIN = 30_000_000_000L;
+    private static final long HEALTH_POLL = 1_000_000_000L;
 
     private final InstalledBackend backend;
     private final Installation installation;
@@ -90,6 +91,18 @@ final class InstalledCluster extends RealTimeCluster {
     public Optional<String> attend(Effect fault, ManualStep.Purpose purpose) {
         journal().check();
         return faults.take(fault.fault().kind(), purpose, fault.nodes());
+    }
+
+    @Override
+    public Optional<String> awaitHealthy(long deadline) {
+        return ClusterFailure.whileDoing("checking the health of cluster " + id(), () -> {
+            Optional<String> failure = deployment.unhealthy();
+            while (failure.isPresent() && now() < deadline) {
+                advanceTo(now() + HEALTH_POLL);
+                failure = deployment.unhealthy();
+            }
+            return failure;
+        });
     }
 
     /** Somebody may have to bring each about by hand. */
