@@ -52,6 +52,8 @@ import java.util.stream.Stream;
  */
 record ProgramRun(VirtualCase spec, Run run, List<Program.Period> periods, Truth truth) {
     static final int PROBE_RATE = 5;
+    /** The properties that the trials of an application need. */
+    static final String[] APPLICATION = {"suites=Throughput,TimeToLeader", "app.max-rate=100"};
     private static final List<String> SUITES = List.of("TimeToLeader");
 
     static VirtualCase spec(VirtualCase.Style style, String topology, TrialKind fault, Plant.Symptom symptom) {
@@ -135,7 +137,9 @@ record ProgramRun(VirtualCase spec, Run run, List<Program.Period> periods, Truth
         return with(run.withTrials(until(time, run.trials(), one -> one.phases().end())).withFaults(faults)
                 .withEvents(until(time, run.events(), RunEvent::t)).withProbes(until(time, run.probes(), Probe::end))
                 .withOperations(until(time, run.operations(), Operation::end))
-                .withMeasurements(until(time, run.measurements(), Measurement::t))).ended("interrupted", 1);
+                .withMeasurements(until(time, run.measurements(),
+                        one -> one instanceof Measurement.Outage outage ? outage.end() : one.t())))
+                .ended("interrupted", 1);
     }
 
     private static <T> List<T> until(long time, List<T> lines, ToLongFunction<T> written) {

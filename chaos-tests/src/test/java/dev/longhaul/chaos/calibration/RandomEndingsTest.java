@@ -11,8 +11,10 @@ import dev.longhaul.chaos.random.Streams;
 import dev.longhaul.results.evaluation.Assessment;
 import dev.longhaul.results.evaluation.RunEvaluation;
 import dev.longhaul.results.measure.Analysis;
+import dev.longhaul.results.record.Operation;
 import dev.longhaul.results.record.Probe;
 import dev.longhaul.results.record.Run;
+import dev.longhaul.results.record.RunLine;
 import dev.longhaul.results.record.RunReader;
 import dev.longhaul.results.record.TrialKind;
 import dev.longhaul.results.report.Report;
@@ -21,10 +23,13 @@ import java.io.OutputStream;
 import java.io.PrintStream;
 import java.nio.file.Path;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.random.RandomGenerator;
 import java.util.stream.LongStream;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -41,7 +46,8 @@ class RandomEndingsTest {
     /** Covers the resolution, a search's own disturbance and the overload of a discarded trial. */
     private static final long MARGIN = 5 * SECOND;
     private static final List<TrialKind> KINDS = List.of(TrialKind.KILL, TrialKind.CUT_OFF, TrialKind.REGION_LOSS,
-            TrialKind.SCHEDULE, TrialKind.RECOVERY, TrialKind.TOLERANCE, TrialKind.WRITES);
+            TrialKind.SCHEDULE, TrialKind.RECOVERY, TrialKind.TOLERANCE, TrialKind.WRITES, TrialKind.CATCH_UP,
+            TrialKind.REPLACE, TrialKind.RESTORE, TrialKind.OPERATIONS, TrialKind.THROUGHPUT, TrialKind.QUIET);
 
     @TempDir
     private Path folder;
@@ -63,8 +69,12 @@ class RandomEndingsTest {
     }
 
     private static ProgramRun run(VirtualCase spec, Program program, TrialKind kind) {
-        return ProgramRun.of(spec, program, List.of(kind, TrialKind.KILL), RTO / SECOND, cluster -> {}, "watch=10s",
-                "partitions=5s", "latency.rate=2");
+        // No trial follows a restore on its cluster.
+        return ProgramRun.of(spec, program,
+                kind == TrialKind.RESTORE ? List.of(TrialKind.KILL, kind) : List.of(kind, TrialKind.KILL), RTO / SECOND,
+                cluster -> {}, kind.measuresApplication()
+                        ? ProgramRun.APPLICATION
+                        : new String[]{"watch=10s", "partitions=5s", "latency.rate=2"});
     }
 
     @ParameterizedTest
@@ -77,15 +87,18 @@ class RandomEndingsTest {
                 pick(random, List.of("three-az", "us-eu-ap")), TrialKind.KILL,
                 pick(random, List.of(Plant.Symptom.values())));
         Effect effect = pick(random, List.of(Effect.DOWN, Effect.DOWN, Effect.DOWN, Effect.LOSE));
+        boolean faultless = kind.isUndisturbed() || kind.measuresApplication();
         Episode episode = new Episode(effect,
-                kind == TrialKind.WRITES ? Anchor.START : pick(random, List.of(Anchor.FAULT, Anchor.HEAL)),
-                1, random.nextLong(kind == TrialKind.WRITES ? 3 * SECOND : 0, 4 * SECOND),
+                faultless ? Anchor.START : pick(random, List.of(Anchor.FAULT, Anchor.HEAL)),
+                1, random.nextLong(faultless ? 3 * SECOND : 0, 4 * SECOND),
                 random.nextInt(4) == 0 ? SECOND : random.nextLong(15 * SECOND, 40 * SECOND));
         ProgramRun whole = run(spec, Program.of(episode), kind);
         ProgramRun recorded = switch (ending) {
             case COMPLETE -> whole;
             case DISCARDED -> whole.discard(0, 0, SECOND);
-            default -> whole.stoppedAt(pick(random, whole.run().probes()).end());
+            default -> whole.stoppedAt(pick(random, Stream.<RunLine>concat(whole.run().probes().stream(),
+                    Stream.concat(whole.run().operations().stream(), whole.run().measurements().stream())).toList())
+                    .t());
         };
         Analysis analysis = Analysis.of(ending == Ending.RESUMED || ending == Ending.MERGED
                 ? combined(recorded, run(spec, Program.NONE, kind).ended("complete", 2), ending)
@@ -95,7 +108,7 @@ class RandomEndingsTest {
         String name = "seed " + seed + ": " + kind + " " + ending + " " + episode + " " + spec;
         Assessment found = new RunEvaluation(analysis).assessments().get(0);
         boolean lost = recorded.run().probes().stream().anyMatch(probe -> probe.result() == Probe.Result.MISSING);
-        boolean outage = longestSeen(recorded, false) > RTO + MARGIN;
+        boolean outage = Math.max(longestSeen(recorded, false), longestWithoutProbes(recorded, kind)) > RTO + MARGIN;
         if (lost || outage) {
             assertThat(found.passes()).as(name).isFalse();
             assertThat(ExitCode.ofStored(analysis)).as(name)
@@ -121,6 +134,31 @@ class RandomEndingsTest {
                 new PrintStream(OutputStream.nullOutputStream())).writeTo(merged, Optional.empty());
         Run run = RunReader.read(merged);
         return ending == Ending.MERGED ? run : first.with(run).ended("complete", 2).run();
+    }
+
+    /** Returns the longest time without a success in the first trial, from its workload or from the store's own log. */
+    private static long longestWithoutProbes(ProgramRun recorded, TrialKind kind) {
+        Run run = recorded.run();
+        if (kind.measuresApplication()) {
+            // An outage within a load step may be an overload.
+            long step = kind == TrialKind.THROUGHPUT ? MARGIN : 0;
+            return recorded.periods().stream()
+                    .filter(period -> period.effect() == Effect.DOWN && !run.trials().isEmpty())
+                    .mapToLong(period -> period.to() - period.from() - step).max().orElse(0);
+        }
+        Map<List<Object>, Long> failingSince = new HashMap<>();
+        long longest = 0;
+        for (Operation request : run.operations().stream().filter(one -> one.trial().equals("t1")
+                && (kind.isUndisturbed() || kind.movesData() && kind != TrialKind.RESTORE))
+                .sorted(Comparator.comparingLong(Operation::t)).toList()) {
+            List<Object> series = List.of(request.client(), request.writes());
+            if (!request.failed()) {
+                failingSince.put(series, Long.MAX_VALUE);
+            } else if (failingSince.containsKey(series)) {
+                longest = Math.max(longest, request.t() - failingSince.merge(series, request.t(), Math::min));
+            }
+        }
+        return longest;
     }
 
     /**

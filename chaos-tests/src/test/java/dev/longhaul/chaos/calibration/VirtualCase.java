@@ -6,6 +6,7 @@ import dev.longhaul.chaos.fault.Fault;
 import dev.longhaul.chaos.fault.Target;
 import dev.longhaul.chaos.random.Streams;
 import dev.longhaul.chaos.scenario.Clients;
+import dev.longhaul.chaos.scenario.Plan;
 import dev.longhaul.chaos.scenario.ProbeWatch;
 import dev.longhaul.chaos.scenario.RunConfig;
 import dev.longhaul.chaos.scenario.RunProperties;
@@ -114,7 +115,9 @@ record VirtualCase(long seed, Plant plant, Style style, String topology, TrialKi
         Workload load = Workload.of(workload, rate, "").onKeys(rate > 20 ? 300 : rate > 5 ? 30 : 4);
         return new Trials(TIMEOUTS, world(), Clients.WORKING, load, new Traits(false, false, false, false, true, false,
                 style.leaderless(), style == Style.ENDPOINTS ? FAILOVER : 0),
-                config(properties).values());
+                properties.containsKey("suites")
+                        ? Plan.of(config(properties)).cells().get(0).in(world()).settings()
+                        : config(properties).values());
     }
 
     static RunConfig config(Map<String, String> properties) {

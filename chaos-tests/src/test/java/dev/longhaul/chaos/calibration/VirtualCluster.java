@@ -5,6 +5,7 @@ import dev.longhaul.chaos.cluster.Backend;
 import dev.longhaul.chaos.cluster.Calibration;
 import dev.longhaul.chaos.cluster.Cluster;
 import dev.longhaul.chaos.cluster.ClusterView;
+import dev.longhaul.chaos.cluster.FilledCluster;
 import dev.longhaul.chaos.cluster.RunSink;
 import dev.longhaul.chaos.cluster.aim.Roles;
 import dev.longhaul.chaos.fault.Effect;
@@ -22,6 +23,7 @@ import dev.longhaul.chaos.workload.Transport;
 import dev.longhaul.chaos.workload.Workload;
 import dev.longhaul.regions.LinkId;
 import dev.longhaul.regions.World;
+import dev.longhaul.results.record.ManualStep;
 import dev.longhaul.results.record.Measurement;
 import dev.longhaul.results.record.Role;
 import dev.longhaul.results.record.RunEvent;
@@ -73,6 +75,8 @@ final class VirtualCluster implements Cluster {
     Optional<Answer> rejection = Optional.empty();
     /** The nodes that keep campaigning after a heal, as members do that the cluster has removed. */
     Set<Integer> removed = Set.of();
+    /** How the system's own check fails after a heal. */
+    Optional<String> unrestored = Optional.empty();
 
     VirtualCluster(VirtualCase spec, RunSink sink, Consumer<String> truth) {
         this.spec = spec;
@@ -104,7 +108,9 @@ final class VirtualCluster implements Cluster {
         if (!(fault instanceof Fault.CutOff)) {
             hit.forEach(node -> publish(new RunEvent.Down(now(), id(), trial, node)));
         }
-        clock.schedule(ELECTION, () -> replaceLeader(except(hit)));
+        if (!except(hit).isEmpty()) {
+            clock.schedule(ELECTION, () -> replaceLeader(except(hit)));
+        }
         return new Effect(fault, hit, now(), now(), now(), 0, 0, "planted");
     }
 
@@ -187,11 +193,16 @@ final class VirtualCluster implements Cluster {
             return effect;
         }
         long begun = now();
+        restart(effect.nodes());
+        return effect.healed(begun, now(), "healed");
+    }
+
+    void restart(List<Integer> nodes) {
         heals++;
         store.heal();
         isolated = Set.of();
-        advanceTo(begun + RESTART);
-        for (int node : effect.nodes()) {
+        advanceTo(now() + RESTART);
+        for (int node : nodes) {
             if (!view.node(node).up()) {
                 publish(new RunEvent.Up(now(), id(), trial, node));
             }
@@ -199,7 +210,16 @@ final class VirtualCluster implements Cluster {
                 follow(node);
             }
         }
-        return effect.healed(begun, now(), "healed");
+    }
+
+    @Override
+    public Optional<String> attend(Effect fault, ManualStep.Purpose purpose) {
+        return unrestored.filter(any -> purpose == ManualStep.Purpose.RETURN);
+    }
+
+    @Override
+    public Optional<FilledCluster> filled() {
+        return Optional.of(new VirtualFill(this));
     }
 
     @Override

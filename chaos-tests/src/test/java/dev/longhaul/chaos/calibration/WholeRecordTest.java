@@ -24,6 +24,7 @@ import dev.longhaul.results.record.RunReader;
 import dev.longhaul.results.record.TrialCause;
 import dev.longhaul.results.record.TrialKind;
 import dev.longhaul.results.record.TrialRecord;
+import dev.longhaul.results.record.WholeRecord;
 import dev.longhaul.results.report.Report;
 import java.io.IOException;
 import java.io.OutputStream;
@@ -41,12 +42,16 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Damage at the edges of a run: in a search, in a trial that never ended, between faults and after the last read. */
 class WholeRecordTest {
     private static final long SECOND = Plant.SECOND;
     private static final Episode FAILOVER = new Episode(Effect.DOWN, Anchor.FAULT, 0, 0, 1200 * Plant.MILLISECOND);
+    private static final VirtualCase BUSY = new VirtualCase(1,
+            new Plant(Behavior.HEALTHY, Plant.Symptom.REFUSAL, 0, 0, 0), VirtualCase.Style.LEADER, "single-zone",
+            TrialKind.KILL, false, Workload.Kind.MIXED, 5);
     private static final List<TrialKind> KILL_AND_SEARCH = List.of(TrialKind.KILL, TrialKind.TOLERANCE);
 
     @TempDir
@@ -69,6 +74,11 @@ class WholeRecordTest {
 
     private static ProgramRun kills(Program program, int count) {
         return run(program, Collections.nCopies(count, TrialKind.KILL), cluster -> {});
+    }
+
+    private static Run stopsByItself(long seconds, TrialKind... kinds) {
+        return ProgramRun.of(BUSY, Program.of(new Episode(Effect.DOWN, Anchor.START, 1, 7 * SECOND, seconds * SECOND)),
+                List.of(kinds), 10, cluster -> {}, ProgramRun.APPLICATION).run();
     }
 
     private static ProgramRun stoppedAfterLastKill(ProgramRun whole, double seconds) {
@@ -145,6 +155,56 @@ class WholeRecordTest {
         report(kills(Program.of(FAILOVER), 1).withUnfinishedRevocation(40).run());
 
         assertThat(outcome(Criterion.REVOCATION)).isEqualTo(Outcome.MISSED);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"40, 2, MISSED", "40, 15, UNDECIDED", "20, 2, NOT_MEASURED"})
+    void aDiscardedRevocationCountsBeyondTheOverload(long accepted, long overload, Outcome expected)
+            throws IOException {
+        ProgramRun unfinished = kills(Program.of(FAILOVER), 1).withUnfinishedRevocation(accepted);
+        Run run = WholeRecord.of(unfinished.run());
+
+        report(unfinished.with(run).discard(1, run.trials().get(1).t() + 2 * SECOND, overload * SECOND).run());
+
+        assertThat(outcome(Criterion.REVOCATION)).isEqualTo(expected);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"CATCH_UP, 5, 0", "CATCH_UP, 25, 3", "REPLACE, 25, 3", "OPERATIONS, 5, 0", "OPERATIONS, 25, 3",
+            "THROUGHPUT, 5, 0", "THROUGHPUT, 25, 3"})
+    void anOutageInATransferOrAnApplicationsTrialCounts(TrialKind kind, long seconds, int exitCode) throws IOException {
+        report(stopsByItself(seconds, kind, TrialKind.KILL));
+
+        assertThat(analysis.exitCode()).isEqualTo(exitCode);
+        assertThat(found.status()).isEqualTo(exitCode == 0 ? Status.PROVISIONAL : Status.MISSES_OBJECTIVE);
+        if (exitCode != 0) {
+            assertEveryOutputSays("Clients had an outage of 2[0-5][^(]*\\(trial t1, " + kind.label());
+        }
+    }
+
+    @ParameterizedTest
+    @EnumSource(names = {"CATCH_UP", "REPLACE", "OPERATIONS", "THROUGHPUT"})
+    void aClusterThatStopsForGoodFailsInAnyTrial(TrialKind kind) throws IOException {
+        report(stopsByItself(3600, kind));
+
+        assertThat(found.status()).isEqualTo(Status.FAIL);
+        assertThat(analysis.exitCode()).isEqualTo(3);
+        assertThat(console).contains("Clients had an outage of over").containsPattern("Result: .*did not recover");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"on, 3, failure", "off, 0, skipped"})
+    void aProjectWhoseOwnCheckFailsAfterTheHealFails(String enforce, int exitCode, String tag) throws IOException {
+        report(ProgramRun.of(
+                ProgramRun.spec(VirtualCase.Style.ENDPOINTS, "single-zone", TrialKind.KILL, Plant.Symptom.ERROR),
+                Program.of(FAILOVER), List.of(TrialKind.KILL), 10,
+                cluster -> cluster.unrestored = Optional.of("only 2 voters"), "objective.enforce=" + enforce).run());
+
+        assertThat(found.status()).isEqualTo(Status.FAIL);
+        assertThat(analysis.exitCode()).isEqualTo(exitCode);
+        assertThat(folder.resolve("junit.xml")).content()
+                .contains("<" + tag + " message=\"The cluster did not recover");
+        assertEveryOutputSays("only 2 voters");
     }
 
     @Test
@@ -272,10 +332,7 @@ class WholeRecordTest {
 
     @Test
     void staleReadsAtTheEndOfATrialAreNoLostWrites() throws IOException {
-        VirtualCase busy = new VirtualCase(1, new Plant(Behavior.HEALTHY, Plant.Symptom.REFUSAL, 0, 0, 0),
-                VirtualCase.Style.LEADER, "single-zone", TrialKind.KILL, false, Workload.Kind.MIXED, 5);
-
-        report(ProgramRun.of(busy, failoversAnd(Effect.PREVIOUS_VALUE, Anchor.HEAL, 2, 5), 2, 10).run());
+        report(ProgramRun.of(BUSY, failoversAnd(Effect.PREVIOUS_VALUE, Anchor.HEAL, 2, 5), 2, 10).run());
 
         assertThat(console).contains("Unsafe", "stale read");
         assertThat(found.figures().lostWrites().lost()).isZero();

@@ -3,6 +3,7 @@ package dev.longhaul.chaos.suite;
 import static org.junit.jupiter.api.DynamicTest.dynamicTest;
 
 import dev.longhaul.chaos.experiment.ExitCode;
+import dev.longhaul.chaos.experiment.ExitReason;
 import dev.longhaul.chaos.experiment.Experiment.Finished;
 import dev.longhaul.chaos.experiment.OutputDirectory;
 import dev.longhaul.chaos.experiment.Unmeasured;
@@ -81,6 +82,7 @@ final class RunChecks {
     private static Optional<String> unmetObjectives(Finished run) {
         return new RunEvaluation(run.analysis()).unmet().stream().filter(one -> one.result().limit().enforced())
                 .map(one -> ObjectiveText.sentence(run.analysis().run().header(), one))
-                .reduce((first, next) -> first + " " + next);
+                .reduce((first, next) -> first + " " + next)
+                .or(() -> ExitReason.of(run.analysis()).filter(any -> run.exit() == ExitCode.OBJECTIVE_MISSED));
     }
 }

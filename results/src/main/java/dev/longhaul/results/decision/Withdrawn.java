@@ -6,7 +6,11 @@ import dev.longhaul.results.record.Access;
 import dev.longhaul.results.record.Access.Answer;
 import dev.longhaul.results.record.FaultNature;
 import dev.longhaul.results.record.FaultRecord;
+import dev.longhaul.results.record.Run;
 import dev.longhaul.results.record.RunHeader.WorldRecord;
+import dev.longhaul.results.record.TrialRecord;
+import dev.longhaul.results.timeline.Timelines;
+import dev.longhaul.results.timeline.Wait;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -53,19 +57,38 @@ public record Withdrawn(String thing, String client, Meanwhile meanwhile, Sample
      * @param trials of that cell, by name
      */
     public static List<Withdrawn> of(WorldRecord world, List<Access> accesses, Map<String, TrialResult> trials) {
-        return of(world, accesses, trials, Long.MAX_VALUE);
+        return of(world, accesses, trials, (trial, from, delay) -> Sample.EMPTY);
     }
 
-    /** @param limit an unfinished trial counts only where it has already missed this objective */
-    static List<Withdrawn> of(WorldRecord world, List<Access> accesses, Map<String, TrialResult> trials, long limit) {
+    /** Says what counts of a delay that a discarded or unfinished trial saw. */
+    private interface Discarded {
+        Sample counted(TrialRecord trial, long from, Sample delay);
+    }
+
+    /** A discarded trial counts only if it may have missed the objective, and then with its lower bound. */
+    static List<Withdrawn> of(WorldRecord world, List<Access> accesses, Map<String, TrialResult> trials, Run run) {
+        long limit = Goals.of(run.header().objectives()).revocation();
+        return of(world, accesses, trials, (trial, from, delay) -> {
+            Wait wait = Timelines.of(run).bounded(trial, from, from + delay.longest());
+            return wait.most() <= limit
+                    ? Sample.EMPTY
+                    : wait.censoredIf(delay.censoredCount() > 0 || wait.least() < wait.most()).lowerBound()
+                            .from(trial);
+        });
+    }
+
+    private static List<Withdrawn> of(WorldRecord world, List<Access> accesses, Map<String, TrialResult> trials,
+            Discarded discarded) {
         Map<List<String>, List<Access>> things = new LinkedHashMap<>();
         accesses.forEach(a -> things.computeIfAbsent(List.of(a.cluster(), a.thing()), t -> new ArrayList<>()).add(a));
         Map<Place, Sample> samples = new HashMap<>();
         things.forEach((thing, all) -> all.stream().filter(a -> a.answer() == Answer.WITHDRAWN).findFirst()
                 .ifPresent(withdrawal -> of(world, withdrawal, all, trials.get(withdrawal.trial()))
                         .forEach((place, one) -> {
-                            if (trials.get(withdrawal.trial()).trial().valid() || one.longest() > limit) {
-                                samples.merge(place, one, Sample::plus);
+                            TrialRecord trial = trials.get(withdrawal.trial()).trial();
+                            Sample counted = trial.valid() ? one : discarded.counted(trial, withdrawal.end(), one);
+                            if (!counted.isEmpty()) {
+                                samples.merge(place, counted, Sample::plus);
                             }
                         })));
         return samples.entrySet().stream()
@@ -74,7 +97,7 @@ public record Withdrawn(String thing, String client, Meanwhile meanwhile, Sample
     }
 
     private static Map<Place, Sample> of(WorldRecord world, Access withdrawal, List<Access> all, TrialResult trial) {
-        if (trial == null || !trial.trial().cause().leavesOutages()) {
+        if (trial == null) {
             return Map.of();
         }
         Map<String, List<Access>> clients = new HashMap<>();

@@ -120,9 +120,11 @@ public record Confidence(List<Claim> claims) {
         Map<TrialKind, List<Evidence>> trials = new TreeMap<>();
         BiConsumer<TrialKind, Evidence> add = (kind, found) -> trials.computeIfAbsent(kind, any -> new ArrayList<>())
                 .add(found);
-        Stream.concat(seen.trials().stream(), seen.steady().stream())
+        seen.trials()
                 .forEach(one -> Evidence.of(one, rto, seen).ifPresent(found -> add.accept(one.trial().kind(), found)));
         // Any other outage can miss the RTO too, but says nothing about meeting it.
+        seen.incidental().stream().filter(one -> one.length().most() > rto)
+                .forEach(one -> add.accept(one.trial().kind(), new Evidence(one.length(), !one.trial().valid())));
         seen.searches().stream().filter(one -> one.excess().most() > rto)
                 .collect(
                         Collectors.toMap(SearchOutage::trial, SearchOutage::excess, Wait::orLonger, LinkedHashMap::new))

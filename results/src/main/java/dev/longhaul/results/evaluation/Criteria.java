@@ -60,7 +60,8 @@ final class Criteria {
         List<CriterionResult> results = new ArrayList<>(List.of(safety(measured)));
         schedules(cell).ifPresent(results::add);
         figures.disruptions().unrecovered().stream().limit(1).forEach(trial -> results
-                .add(CriterionResult.of(Criterion.RECOVERS, Outcome.MISSED).with(Outcome.MISSED, trial.problem())));
+                .add(CriterionResult.of(Criterion.RECOVERS, Outcome.MISSED).with(Outcome.MISSED, trial.problem())
+                        .with(new Limit(0, false, goals.enforced()))));
         measured.results().stream().filter(one -> one.criterion().role() == Role.REQUIREMENT)
                 .filter(one -> tuning || !scenario && countsForProduct(one, choice, confidence)).forEach(results::add);
         if (!tuning) {

@@ -10,6 +10,7 @@ import dev.longhaul.results.record.TrialKind;
 import dev.longhaul.results.record.TrialRecord;
 import dev.longhaul.results.timeline.Cause;
 import dev.longhaul.results.timeline.Downtime;
+import dev.longhaul.results.timeline.IncidentalOutage;
 import dev.longhaul.results.timeline.Outage;
 import dev.longhaul.results.timeline.SearchOutage;
 import dev.longhaul.results.timeline.SlowPeriod;
@@ -27,26 +28,34 @@ import org.apiguardian.api.API;
  *
  * @param trials those with a fault or an operator step, including the discarded ones
  * @param searches the outages of tolerance searches, the longest excess first
- * @param steady the trials whose clients ran without a fault
+ * @param incidental those of all other trials, the longest first
  * @param exits of nodes, while no fault or operator step could explain them
  * @param unrecovered the valid trials of a product that had still not recovered when the observation ended
  */
 @API(status = API.Status.INTERNAL)
 public record Disruptions(List<Downtime> trials, List<Timeline> timelines, List<SearchOutage> searches,
-        List<Downtime> steady, List<RunEvent.Exited> exits, List<TrialRecord> unrecovered) {
+        List<IncidentalOutage> incidental, List<RunEvent.Exited> exits, List<TrialRecord> unrecovered) {
     static final Disruptions NONE = new Disruptions(List.of(), List.of(), List.of(), List.of(), List.of(), List.of());
 
     public static Disruptions of(Run run, Cell cell) {
         Timelines all = Timelines.of(run);
         List<TrialRecord> own = run.trials().stream().filter(trial -> trial.cell().equals(cell)).toList();
         return new Disruptions(own.stream().filter(trial -> trial.cause() != TrialCause.NODE_DOWN
-                && (Downtime.measures(trial.kind()) || trial.kind() == TrialKind.RECOVERY)).map(all::of).toList(),
+                && hasDowntime(trial)).map(all::of).toList(),
                 all.of(cell),
                 own.stream().filter(trial -> trial.kind() == TrialKind.TOLERANCE)
                         .flatMap(trial -> all.search(trial).stream())
                         .sorted(Comparator.comparingLong(one -> -one.excess().most())).toList(),
-                own.stream().filter(trial -> trial.kind().isUndisturbed()).map(all::of).toList(), exits(run, own),
+                // In a restore, Longhaul itself keeps the clients away.
+                own.stream().filter(trial -> !hasDowntime(trial) && trial.kind() != TrialKind.TOLERANCE
+                        && trial.kind() != TrialKind.RESTORE).flatMap(trial -> all.incidental(trial).stream())
+                        .sorted(Comparator.comparingLong(one -> -one.length().most())).toList(),
+                exits(run, own),
                 own.stream().filter(trial -> isUnrecovered(trial, all)).toList());
+    }
+
+    private static boolean hasDowntime(TrialRecord trial) {
+        return Downtime.measures(trial.kind()) || trial.kind() == TrialKind.RECOVERY;
     }
 
     private static List<RunEvent.Exited> exits(Run run, List<TrialRecord> trials) {
@@ -66,9 +75,12 @@ public record Disruptions(List<Downtime> trials, List<Timeline> timelines, List<
                 || trial.ranProcedure()) {
             return false;
         }
-        return trial.kind() == TrialKind.TOLERANCE
-                || (Downtime.measures(trial.kind()) || trial.kind() == TrialKind.RECOVERY) && (trial.phases().live() > 0
-                        || all.of(trial).outages().stream().anyMatch(outage -> !outage.length().over()));
+        if (trial.kind().measuresApplication()) {
+            // A single operation that keeps failing may be the descriptor's mistake.
+            return all.incidental(trial).filter(outage -> !outage.length().over()).isPresent();
+        }
+        return !hasDowntime(trial) || trial.phases().live() > 0
+                || all.of(trial).outages().stream().anyMatch(outage -> !outage.length().over());
     }
 
     /** Returns the valid trials that had probes. */

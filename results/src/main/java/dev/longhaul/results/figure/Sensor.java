@@ -20,7 +20,7 @@ import org.apiguardian.api.API;
 public enum Sensor {
     /** Which node leads. */
     LEADER,
-    /** Probes, or the requests of a workload. */
+    /** Probes, the requests of a workload, or an application's outages. */
     REQUESTS,
     PROBES,
     /** Reads of keys that were written. */
@@ -48,7 +48,8 @@ public enum Sensor {
         return switch (this) {
             // A built-in node reports its role itself, so the lack of a leader is an observation.
             case LEADER -> cell.own() || choice.seenToLead() || choice.cell().targets().leaderSeen();
-            case REQUESTS -> PROBES.isIn(run, choice) || run.operations().stream().anyMatch(own);
+            case REQUESTS -> PROBES.isIn(run, choice) || run.operations().stream().anyMatch(own)
+                    || run.measurements().stream().filter(Measurement.Outage.class::isInstance).anyMatch(own);
             case PROBES -> run.probes().stream().filter(Probe::measuresService).anyMatch(own);
             case READ_BACK -> run.probes().stream().filter(probe -> probe.kind() == Probe.Kind.READ_BACK).anyMatch(own)
                     || run.operations().stream().filter(request -> !request.writes()).anyMatch(own)

@@ -17,6 +17,7 @@ import org.apiguardian.api.API;
         @JsonSubTypes.Type(value = Measurement.LoadStep.class, name = "load_step"),
         @JsonSubTypes.Type(value = Measurement.Expiry.class, name = "expiry"),
         @JsonSubTypes.Type(value = Measurement.Impact.class, name = "impact"),
+        @JsonSubTypes.Type(value = Measurement.Outage.class, name = "outage"),
         @JsonSubTypes.Type(value = Measurement.Injection.class, name = "injection"),
         @JsonSubTypes.Type(value = Measurement.SustainedLoad.class, name = "sustained_load"),
         @JsonSubTypes.Type(value = Measurement.TrialStart.class, name = "trial_start")})
@@ -103,6 +104,14 @@ public sealed interface Measurement extends RunLine {
 
     /** A period, which is a lower bound if it was still {@code open} when the trial ended. */
     record Period(long nanos, boolean open) {}
+
+    /** A time in which no request of the application succeeded. A later line with the same {@code t} updates it. */
+    record Outage(long t, String cluster, String trial, Period unserved) implements Measurement {
+
+        public long end() {
+            return t + unserved.nanos;
+        }
+    }
 
     /** The leases of one region. {@code minimumTtl} would have kept all of them alive. */
     record Leases(long ttl, int checked, int expired, Period minimumTtl) {}

@@ -58,7 +58,8 @@ public final class WholeRecord {
     private Stream<TrialRecord> unfinished() {
         Set<String> finished = run.trials().stream().map(TrialRecord::trial).collect(Collectors.toSet());
         return Stream
-                .<List<? extends RunLine>>of(run.faults(), run.steps(), run.operations(), run.probes(), run.accesses())
+                .<List<? extends RunLine>>of(run.faults(), run.steps(), run.operations(), run.probes(), run.accesses(),
+                        only(Measurement.Outage.class, run.measurements()).toList())
                 .<RunLine>flatMap(List::stream)
                 .filter(line -> !line.trial().isEmpty() && !finished.contains(line.trial()))
                 .collect(Collectors.groupingBy(RunLine::trial, TreeMap::new, Collectors.toList())).values().stream()
@@ -124,6 +125,9 @@ public final class WholeRecord {
     private static long end(RunLine line) {
         if (line instanceof Probe probe) {
             return probe.end();
+        }
+        if (line instanceof Measurement.Outage outage) {
+            return outage.end();
         }
         if (line instanceof FaultRecord fault) {
             return Math.max(fault.inEffect(), Math.max(fault.healBegun(), fault.healed()));

@@ -59,6 +59,16 @@ public final class Requests {
                 (since, until) -> lateness.of(first.cluster(), first.client(), since, until)));
     }
 
+    /** Returns the pause between a wait's last failed request and the next one, in which service may have resumed. */
+    static long unasked(List<Operation> inOrder, Span wait) {
+        List<Operation> due = Series.during(inOrder, wait);
+        int next = due.size();
+        while (next > 0 && !due.get(next - 1).failed()) {
+            next--;
+        }
+        return next == 0 || next == due.size() ? 0 : due.get(next).t() - due.get(next - 1).t();
+    }
+
     /** Returns whether a request after the last successful one had waited much longer than that one took. */
     public static boolean downAtEnd(List<Operation> inOrder, Span window) {
         List<Operation> due = Series.during(inOrder, window);

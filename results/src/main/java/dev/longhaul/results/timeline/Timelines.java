@@ -1,9 +1,11 @@
 package dev.longhaul.results.timeline;
 
 import dev.longhaul.results.measure.Lateness;
+import dev.longhaul.results.measure.Span;
 import dev.longhaul.results.record.Cell;
 import dev.longhaul.results.record.FaultRecord;
 import dev.longhaul.results.record.ManualStep;
+import dev.longhaul.results.record.Measurement;
 import dev.longhaul.results.record.Operation;
 import dev.longhaul.results.record.Probe;
 import dev.longhaul.results.record.Run;
@@ -42,6 +44,7 @@ public final class Timelines {
     private final Map<String, List<RunEvent.Stall>> stalls;
     private final Map<String, List<Probe>> probesOfTrial;
     private final Map<String, List<Operation>> workloadOfTrial;
+    private final Map<String, List<Measurement.Outage>> applicationOutages;
     private final Lateness ofProbes;
     private final Lateness ofWorkload;
     private final Map<String, Timeline> timelines = new ConcurrentHashMap<>();
@@ -58,6 +61,8 @@ public final class Timelines {
         probesOfTrial = group(run.probes().stream().filter(Probe::measuresService)
                 .sorted(Comparator.comparingLong(Probe::t)), RunLine::trial);
         workloadOfTrial = group(run.operations().stream(), RunLine::trial);
+        applicationOutages = group(run.measurements().stream().filter(Measurement.Outage.class::isInstance)
+                .map(Measurement.Outage.class::cast), RunLine::trial);
         ofProbes = Lateness.ofProbes(run);
         ofWorkload = Lateness.of(run);
     }
@@ -95,6 +100,37 @@ public final class Timelines {
 
     public List<Operation> workload(TrialRecord trial) {
         return workloadOfTrial.getOrDefault(trial.trial(), List.of());
+    }
+
+    /** Returns the longest wait of a trial's workload or application, also outside its measured window. */
+    public Optional<IncidentalOutage> incidental(TrialRecord trial) {
+        Stream<Wait> ofApplication = applicationOutages.getOrDefault(trial.trial(), List.of()).stream()
+                .collect(Collectors.toMap(RunLine::t, one -> one, (one, two) -> one.end() > two.end() ? one : two))
+                .values().stream().map(one -> bounded(trial, one.t(), one.end()).censoredIf(one.unserved().open()));
+        Stream<Wait> ofClients = Requests.byClient(workload(trial).stream()).values().stream()
+                .flatMap(own -> Stream.of(Requests.select(own, true), Requests.select(own, false)))
+                .filter(own -> !own.isEmpty()).flatMap(own -> longestWait(trial, own).stream());
+        return Stream.concat(ofApplication, ofClients).reduce(Wait::orLonger)
+                .map(wait -> new IncidentalOutage(trial, wait));
+    }
+
+    /** Longhaul may just have moved the leader, so a wait for the first success of a warm-up proves nothing. */
+    private Optional<Wait> longestWait(TrialRecord trial, List<Operation> own) {
+        Operation last = own.get(own.size() - 1);
+        long measured = trial.phases().from() > 0 ? trial.phases().from() : last.t();
+        long warm = own.stream().filter(one -> !one.failed()).mapToLong(Operation::end).reduce(measured, Math::min);
+        return Requests.longestWait(own, Causes.between(own.get(0).t(), last.failed() ? last.t() : last.end()),
+                (from, to) -> Math.min(to - from, Math.max(0, warm - from) + Requests.unasked(own, new Span(from, to))
+                        + Math.max(ofWorkload.of(last.cluster(), last.client(), from, to), overload(trial, from, to))));
+    }
+
+    /** Returns a period of a trial as a wait, whose lower bound leaves out what the host's overload may explain. */
+    public Wait bounded(TrialRecord trial, long from, long to) {
+        return new Wait(to - from - overload(trial, from, to), to - from, true);
+    }
+
+    private long overload(TrialRecord trial, long from, long to) {
+        return timeline(trial).causes.overload(new Cause(Cause.Type.UNKNOWN, trial.trial(), from), from, to);
     }
 
     /**

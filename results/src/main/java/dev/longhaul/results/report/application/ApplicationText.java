@@ -185,7 +185,8 @@ public record ApplicationText(Facts facts) {
                             + one.requests().succeeded() + " of " + one.requests().total() + " succeeded)."));
         }
         facts.analysis.run().trials().stream()
-                .filter(trial -> trial.kind().measuresApplication() && !trial.reason().isEmpty())
+                .filter(trial -> trial.kind().measuresApplication() && !trial.reason().isEmpty()
+                        && !facts.figures(trial.cell()).disruptions().unrecovered().contains(trial))
                 .map(trial -> name(trial.cell()) + (trial.valid() ? ": " : ": a trial was discarded: ") + trial.reason()
                         + ".")
                 .distinct()

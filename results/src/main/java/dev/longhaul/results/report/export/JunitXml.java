@@ -15,6 +15,7 @@ import dev.longhaul.results.record.TrialKind;
 import dev.longhaul.results.record.TrialRecord;
 import dev.longhaul.results.report.page.Facts;
 import dev.longhaul.results.report.page.ObjectiveText;
+import dev.longhaul.results.report.page.TimelineText;
 import dev.longhaul.results.report.page.UnfinishedRun;
 import dev.longhaul.results.report.page.VerdictWords;
 import dev.longhaul.results.report.page.Words;
@@ -63,7 +64,7 @@ public final class JunitXml {
                     .forEach(t -> t.trial().suites()
                             .forEach(suite -> trials.computeIfAbsent(suite, s -> new ArrayList<>()).add(t)));
             Stream.concat(trials.entrySet().stream().map(own -> test(facts, own.getKey(), cell, own.getValue())),
-                    otherObjectives(facts, cell, trials.keySet()))
+                    Stream.concat(otherObjectives(facts, cell, trials.keySet()), recovery(facts, cell).stream()))
                     .forEach(one -> suites.computeIfAbsent(one.suite, s -> new ArrayList<>())
                             .add(one.with(facts.evaluation(cell))));
         }
@@ -151,6 +152,13 @@ public final class JunitXml {
                 .map(one -> new Case(OBJECTIVES, cell.cell().label() + ": " + one.criterion().key(), 0,
                         one.failsRun() ? "failure" : one.leavesRunOpen() ? "error" : one.met() ? "" : "skipped",
                         messages(facts, cell, Stream.of(one)) + (one.limit().enforced() ? "" : " Not enforced.")));
+    }
+
+    private static Optional<Case> recovery(Facts facts, CellResult cell) {
+        return facts.evaluation(cell).result(Criterion.RECOVERS).map(missed -> new Case(OBJECTIVES,
+                cell.cell().label() + ": " + missed.criterion().key(), 0, missed.failsRun() ? "failure" : "skipped",
+                new TimelineText(facts, cell.cell()).unrecovered().orElseThrow()
+                        + (missed.failsRun() ? "" : " Not enforced.")));
     }
 
     private static String messages(Facts facts, CellResult cell, Stream<CriterionResult> objectives) {

@@ -133,10 +133,12 @@ final class Checks {
     }
 
     private String longest(TrialKind fault, Sample waits) {
+        TimelineText text = new TimelineText(subject.facts(), subject.cell());
         if (fault == TrialKind.TOLERANCE) {
-            return new TimelineText(subject.facts(), subject.cell()).search().orElseThrow();
+            return text.search().orElseThrow();
         }
-        return partial(fault, waits).map("Worst case: "::concat).orElse("Longest wait: " + Words.longest(waits)) + ".";
+        return partial(fault, waits).map(worst -> "Worst case: " + worst + ".").or(() -> text.incidental(fault::equals))
+                .orElse("Longest wait: " + Words.longest(waits) + ".");
     }
 
     private Optional<String> deadPod(TrialKind fault, Sample waits) {

@@ -7,6 +7,7 @@ import dev.longhaul.results.measure.Sample;
 import dev.longhaul.results.record.Cell;
 import dev.longhaul.results.record.RunEvent;
 import dev.longhaul.results.record.SystemRecord;
+import dev.longhaul.results.record.TrialKind;
 import dev.longhaul.results.record.TrialRecord;
 import dev.longhaul.results.timeline.Cause;
 import dev.longhaul.results.timeline.Downtime;
@@ -16,6 +17,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.apiguardian.api.API;
 
@@ -41,9 +43,8 @@ public record TimelineText(Facts facts, Cell cell) {
 
     /** Returns the other warnings about this configuration. */
     public Stream<String> cautions() {
-        return Stream.of(unrecovered(), exit(), search(), spuriousElections(), afterHeal(), unexplained(), discarded(),
-                degraded(),
-                background(), missedLeader(),
+        return Stream.of(unrecovered(), exit(), search(), incidental(any -> !cell.own()), spuriousElections(),
+                afterHeal(), unexplained(), discarded(), degraded(), background(), missedLeader(),
                 new LoadText(facts, cell).warning()).flatMap(Optional::stream).map(this::named);
     }
 
@@ -55,9 +56,16 @@ public record TimelineText(Facts facts, Cell cell) {
 
     /** Returns the clauses that a title must not leave out. */
     static List<String> title(Facts facts) {
-        return facts.featured().stream().map(one -> facts.figures(one.cell()).get(Figures.UNEXPLAINED_OUTAGE).times())
+        // The title of these suites gives a figure instead of the verdict.
+        Optional<String> unrecovered = facts.featured().stream()
+                .flatMap(one -> facts.figures(one.cell()).disruptions().unrecovered().stream()).map(TrialRecord::kind)
+                .filter(kind -> kind.movesData() || kind.measuresApplication()).findFirst()
+                .map(kind -> "a cluster did not recover in its " + kind.label() + " trial");
+        Optional<String> unexplained = facts.featured().stream()
+                .map(one -> facts.figures(one.cell()).get(Figures.UNEXPLAINED_OUTAGE).times())
                 .filter(times -> !times.isEmpty()).max(Comparator.comparingLong(Sample::longest))
-                .map(longest -> "an outage of " + Words.longest(longest) + " has no known cause").stream().toList();
+                .map(longest -> "an outage of " + Words.longest(longest) + " has no known cause");
+        return Stream.concat(unrecovered.stream(), unexplained.stream()).toList();
     }
 
     /** Returns "after the heal". */
@@ -124,7 +132,14 @@ public record TimelineText(Facts facts, Cell cell) {
                         + " (trial " + worst.trial().trial() + ", tolerance search).");
     }
 
-    private Optional<String> unrecovered() {
+    /** Names the longest outage in some trials that do not measure downtime, if it may have missed the RTO. */
+    public Optional<String> incidental(Predicate<TrialKind> kinds) {
+        return seen().incidental().stream().filter(one -> kinds.test(one.trial().kind())).findFirst()
+                .filter(worst -> worst.length().most() > rto()).map(worst -> "Clients had an outage of "
+                        + bounds(worst.length()) + " (" + where(worst.trial()) + ").");
+    }
+
+    public Optional<String> unrecovered() {
         return seen().unrecovered().stream().findFirst()
                 .map(trial -> "The cluster did not recover (" + where(trial) + "): " + trial.problem() + ".");
     }

@@ -20,6 +20,8 @@ public final class Session implements AutoCloseable {
 
     /** For the requests that prepare a measurement. */
     static final ClientPolicy PATIENT = ClientPolicy.of(TimeUnit.MINUTES.toNanos(1), 15);
+    /** A longer timeout would add a request that hangs to the outage. */
+    private static final ClientPolicy RECOVERY = ClientPolicy.of(TimeUnit.SECONDS.toNanos(10), 9);
     private static final int MAX_POOL = 32;
     private static final long REFRESH = TimeUnit.SECONDS.toNanos(10);
     private static final long MAX_PAUSE = 100_000_000;
@@ -28,6 +30,7 @@ public final class Session implements AutoCloseable {
     private final ClientHost host;
     private final Application application;
     private final List<RegionClient> clients = new ArrayList<>();
+    private final OutageLog outages;
     private final long capInterval;
     private long nextPermit;
 
@@ -45,6 +48,7 @@ public final class Session implements AutoCloseable {
     public Session(ClientHost host, Application application, long cap) {
         this.host = host;
         this.application = application;
+        outages = new OutageLog(host);
         capInterval = TimeUnit.SECONDS.toNanos(1) / cap;
         for (int number = 0; number < host.site().clients().size(); number++) {
             Variables variables = new Variables(application, host.keyPrefix() + "app" + number + "-",
@@ -111,10 +115,31 @@ public final class Session implements AutoCloseable {
         return clients.get(0).transport().controlsConnections();
     }
 
-    /** Returns whether the cluster serves these operations again after an overload. */
+    /** Records outages from now on. */
+    public void logOutages() {
+        host.thread().execute(() -> observe(outages));
+    }
+
+    /** Stops recording outages, because a deliberate overload follows. */
+    public void ignoreOutages() {
+        host.thread().execute(() -> observe(new RegionClient.Observer() {
+        }));
+    }
+
+    private void observe(RegionClient.Observer observer) {
+        outages.reset();
+        clients.forEach(client -> client.observe(observer));
+    }
+
+    /** Returns whether a recorded outage has not ended yet. */
+    public CompletableFuture<Boolean> isDown() {
+        return call(outages::isOpen);
+    }
+
+    /** Returns whether the cluster serves these operations within a few seconds. */
     public CompletableFuture<Boolean> recover(Collection<String> operations) {
         return begin(() -> all(operations.stream()
-                .flatMap(name -> clients.stream().map(client -> required(client.request(name, PATIENT))))))
+                .flatMap(name -> clients.stream().map(client -> required(client.request(name, RECOVERY))))))
                 .handle((any, failure) -> failure == null);
     }
 

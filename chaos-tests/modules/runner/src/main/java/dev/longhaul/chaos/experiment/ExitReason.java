@@ -33,7 +33,7 @@ public final class ExitReason {
                     ? "the cluster did not recover from a schedule."
                     : inconclusive(facts) + ", so the run is inconclusive.");
             case OBJECTIVE_MISSED -> Optional.of(objective(facts, CriterionResult::failsRun)
-                    .orElse("the cluster did not recover from a procedure") + ".");
+                    .orElse("the cluster did not recover") + ".");
             case HARNESS_FAILED -> Optional.of("the harness failed.");
             default -> Optional.empty();
         };

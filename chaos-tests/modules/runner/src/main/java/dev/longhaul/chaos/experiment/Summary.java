@@ -58,7 +58,8 @@ public final class Summary {
         Analysis analysis = facts.analysis;
         ApplicationText application = new ApplicationText(facts);
         if (application.isWholeRun()) {
-            return (application(application) + NEWLINE + objectives(facts, false)).stripTrailing() + NEWLINE;
+            return Stream.of(application(application), limits(facts, false), objectives(facts, false))
+                    .filter(part -> !part.isEmpty()).collect(Collectors.joining(NEWLINE)).stripTrailing() + NEWLINE;
         }
         ProcedureText procedures = new ProcedureText(facts);
         if (procedures.isWholeRun()) {

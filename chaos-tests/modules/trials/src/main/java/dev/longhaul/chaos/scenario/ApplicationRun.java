@@ -50,11 +50,13 @@ final class ApplicationRun implements AutoCloseable {
     final long grantedTtl;
     private final Cluster cluster;
     private final SettingValues settings;
+    private final long recoveryWait;
 
     /** Sets the operations up, and sends each of them once. */
-    ApplicationRun(Cluster cluster, SettingValues settings, Collection<String> operations) {
+    ApplicationRun(Cluster cluster, Trials trials, Collection<String> operations) {
         this.cluster = cluster;
-        this.settings = settings;
+        settings = trials.settings();
+        recoveryWait = trials.recoveryWait();
         application = settings.get(ApplicationChoices.APPLICATION);
         List<String> needed = application.withSources(operations);
         host = cluster.clientHost(needed, ApplicationChoices.cap(settings))
@@ -125,11 +127,25 @@ final class ApplicationRun implements AutoCloseable {
         long length = Math.max(shortest, Math.min(MAX_STRETCHED_STEP, MIN_REQUESTS * Trials.SECOND / rate));
         LoadStep step = await(session.load(new LoadWindow.Plan(mix, rate, length, limits, false))).asStep(load);
         host.record(step);
-        if (!step.passed() && !await(session.recover(mix.keySet()))) {
+        session.logOutages();
+        if (!step.passed() && !recovers(mix.keySet())) {
             throw new Session.Unusable("the cluster did not recover from " + rate + " requests per second of " + load
                     + ", so the search ended early");
         }
+        session.ignoreOutages();
         return step;
+    }
+
+    /** Returns whether the cluster serves these operations again in time. */
+    boolean recovers(Collection<String> operations) {
+        long deadline = cluster.now() + recoveryWait;
+        while (!await(session.recover(operations))) {
+            if (cluster.now() > deadline) {
+                return false;
+            }
+            cluster.advanceTo(cluster.now() + Trials.SECOND);
+        }
+        return true;
     }
 
     /** Returns the capacity for the mix, which is measured once for each cluster. */

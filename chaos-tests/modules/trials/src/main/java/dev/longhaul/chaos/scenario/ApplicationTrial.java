@@ -64,7 +64,7 @@ record ApplicationTrial(TrialKind kind, Trials trials) implements Trial {
         if (!steps.warm() || !placeLeader(cluster, steps)) {
             return steps.result();
         }
-        try (ApplicationRun run = new ApplicationRun(cluster, trials.settings(), operations())) {
+        try (ApplicationRun run = new ApplicationRun(cluster, trials, operations())) {
             cluster.suspendSpares(estimate());
             steps.begin();
             measure(run, steps);
@@ -95,10 +95,15 @@ record ApplicationTrial(TrialKind kind, Trials trials) implements Trial {
             }
             return;
         }
+        run.session.logOutages();
         operations().forEach(name -> run.measureLatency(name, false));
         operations().stream().filter(name -> !run.application.isWatch(name) && run.session.controlsConnections())
                 .min(Comparator.comparing(name -> !name.equals(Application.READ)))
                 .ifPresent(name -> run.measureLatency(name, true));
+        if (run.await(run.session.isDown()) && !run.recovers(operations().stream()
+                .map(name -> run.application.isWatch(name) ? Application.WRITE : name).toList())) {
+            steps.outcome().collapsed("it stopped serving under a light load");
+        }
 
     }
 }

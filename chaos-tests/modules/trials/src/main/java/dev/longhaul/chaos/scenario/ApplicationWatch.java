@@ -41,7 +41,7 @@ final class ApplicationWatch {
         Application application = settings.get(ApplicationChoices.APPLICATION);
         ApplicationSettings.Rate rate = settings.get(ApplicationSettings.RATE);
         try {
-            run = new ApplicationRun(cluster, settings, Stream.of(application.mix().keySet().stream(),
+            run = new ApplicationRun(cluster, trials, Stream.of(application.mix().keySet().stream(),
                     application.renewal().stream(), application.watch().stream()).flatMap(names -> names).toList());
             load = run.await(run.session.faultLoad(new FaultLoad.Plan(
                     rate.share() == 0 ? rate.perSecond() : Math.max(1, Math.round(rate.share() * run.capacity())),

@@ -141,6 +141,10 @@ final class RecoveryWatch {
         restoreFailed = complete ? restoreFailed : cluster.now();
     }
 
+    boolean failedOwnCheck() {
+        return restoreFailed != 0;
+    }
+
     /** Returns the time limit for each wait after a heal. It allows for one retransmission that fails. */
     long limit() {
         boolean grows = from != 0 && (chosenLength > 0 || cluster.dropsPackets());

@@ -138,7 +138,7 @@ final class TrialSteps implements SchedulePlayer.Hands {
     public boolean awaitRecovery() {
         boolean failed = outcome.outcome() == Outcome.NOT_HEALED || lifeless;
         long begin = cluster.now();
-        boolean judged = mustRecover && faults.effects().stream().noneMatch(cluster::needsOperator);
+        boolean judged = isRecoveryJudged();
         Optional<String> missing = recovery.await(healed == 0 ? begin : healed, !failed,
                 judged ? trials.recoveryWait() : 0);
         rejoined = cluster.now() > begin + Trials.SECOND / 10 ? cluster.now() : rejoined;
@@ -152,6 +152,12 @@ final class TrialSteps implements SchedulePlayer.Hands {
                             : ", so no further trial runs"));
         }
         return outcome.reusable();
+    }
+
+    /** Longhaul cannot tell whether a Compose service has rejoined, but the project's own checks can. */
+    private boolean isRecoveryJudged() {
+        return (mustRecover || recovery.failedOwnCheck())
+                && faults.effects().stream().noneMatch(cluster::needsOperator);
     }
 
     /**
@@ -499,7 +505,9 @@ final class TrialSteps implements SchedulePlayer.Hands {
 
     /** Like {@link #live()} for other clients. Without clients, it also gives every node some time to follow. */
     void live(Optional<Load> load) {
-        long deadline = healed + recovery.limit();
+        // Without probes, nothing watches the cluster after this wait.
+        long patience = isRecoveryJudged() && !probes.isRunning() ? trials.recoveryWait() : 0;
+        long deadline = healed + Math.max(recovery.limit(), patience);
         if (cluster.await(deadline, view -> service.isThere(view, load, healed))
                 && (load.isEmpty() || cluster.await(deadline, view -> load.get().acknowledgedSince(healed)))) {
             if (load.isEmpty()) {
