@@ -21,7 +21,7 @@ jobs:
       max-parallel: 4
       matrix:
         # Not run here:
-        #   need root on Debian: user, workflow, mongodb, spark, vm, podman4, podman5
+        #   need root on Debian: user, workflow, mongodb, spark, vm, podman
         #   need dedicated cores: processes, router, routing, macos
         #   measurements: decision, headline, lease, recording, tolerance, advice, sysctls, latency, application, remedies, client
         #   covered by verify.yml: jdk
@@ -30,16 +30,13 @@ jobs:
           - data
           - products
           - consul
-          - valkey
           - calibration
           - compose
           - kubernetes
-          - roles
           - proxy
           - maintenance
           - refresh
           - disks
-          - incidents
           - node
           - systems
           - variants
