@@ -12,7 +12,8 @@ import java.util.function.Consumer;
  * its wait after each retransmission, so a fault of length L leaves a gap of L to 2 L plus one retransmission timeout.
  */
 final class ConnectionWatch {
-    private static final long DEAD_AFTER = 30 * SECOND;
+    /** Soon afterwards, the heartbeats would fill the send buffer. */
+    private static final long DEAD_AFTER = 25 * SECOND;
     /** Linux's shortest retransmission timeout. */
     private static final long MIN_RTO = 200 * MILLI;
 

@@ -89,10 +89,10 @@ class ConnectionWatchTest {
 
     @Test
     void aConnectionThatNeverRecoversIsRecordedAndReplaced() {
-        run(29_000, true, false);
+        run(24_000, true, false);
         assertThat(watch.isDead(now * MILLI)).isFalse();
         run(2000, true, false);
         assertThat(watch.isDead(now * MILLI)).isTrue();
-        assertThat(silences()).containsExactly("silence 1000 15347 31000 b");
+        assertThat(silences()).containsExactly("silence 1000 12847 26000 b");
     }
 }
