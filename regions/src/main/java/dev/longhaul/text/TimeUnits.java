@@ -17,7 +17,7 @@ public final class TimeUnits {
     private static final Map<String, BigDecimal> NANOS = nanos();
     /** These are units only in a duration. In the heading of a table, such a word names a column of dates. */
     private static final Map<String, BigDecimal> CALENDAR = calendar();
-    private static final List<String> USUAL = List.of("ms", "s", "min", "h", "d");
+    private static final List<String> USUAL = List.of("ms", "s", "min", "h", "d", "w", "mo", "y");
 
     private TimeUnits() {
     }

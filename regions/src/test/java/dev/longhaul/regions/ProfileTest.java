@@ -109,7 +109,7 @@ class ProfileTest {
                     + " our own|10:40: episodes.factor: put the smaller factor first",
             "source: our own|drift: {spread: 0.1, step: 30 secnds, memory: 1 h, source: x}\\nsource: our"
                     + " own|10:28: drift.step: unknown time unit 'secnds'; did you mean 'seconds'? (valid units:"
-                    + " ms, s, min, h, d)",
+                    + " ms, s, min, h, d, w, mo, y)",
             "source: our own|drift: {spread: 0.1, step: 1 s, memory: 1 h, source: x}\\nsource: our own|"
                     + "10:28: drift.step: 1 s is out of range. Use a duration from 10 s to 3600 s"})
     void aMistakeIsNamedWithItsPlaceItsKeyAndTheCure(String right, String wrong, String expected) throws IOException {

@@ -35,7 +35,7 @@ import picocli.CommandLine.Parameters;
 /** {@code longhaul advise}: which failures a topology survives, what to change, and which timeouts to set. */
 @Command(name = "advise", mixinStandardHelpOptions = true, description = {
         "Shows which site and link losses a topology survives, and recommends a layout and timeouts.",
-        "The command uses only simulation, and takes a minute or two."}, footer = {
+        "The command uses only simulation, and takes some seconds for each topology."}, footer = {
                 "  longhaul advise --regions us-eu-ap",
                 "  longhaul advise --regions my-topology.yaml",
                 "  longhaul advise vault.hcl --regions us-eu-ap",
@@ -45,8 +45,8 @@ final class AdviseCommand implements Callable<Integer>, Flags.TakesProperties {
     private static final Setting<Long> SEED = Setting.of("Simulation", "seed", "N", Settings.SEED.parser())
             .byDefault("1").help("Seed for every random choice.");
     private static final Setting<Boolean> AGGRESSIVE = Setting.flag("Simulation", "aggressive")
-            .help("Allows etcd election timeouts that are shorter than the default, and shorter than the 10 RTTs that "
-                    + "etcd's tuning guide recommends.");
+            .help("Recommends the fastest passing timeouts without evidence from your sites, even below yours, the "
+                    + "default and the 10 RTTs of etcd's tuning guide.");
     private static final Setting<List<String>> TIMEOUTS = Setting
             .of(Settings.TIMEOUTS.group(), "timeouts", "SETTING", Settings.TIMEOUTS.parser())
             .help("The timeouts that your cluster has now, such as `performance_multiplier=2` or "
@@ -109,7 +109,7 @@ final class AdviseCommand implements Callable<Integer>, Flags.TakesProperties {
     }
 
     /**
-     * Writes the page into a new directory, and returns a line that says where. The advice on the console is complete
+     * Writes the page into a new directory, and returns a line that says where. The console has the answer
      * without the page, so a read-only working directory is no error.
      */
     static String write(Document page, Path parent) throws IOException {

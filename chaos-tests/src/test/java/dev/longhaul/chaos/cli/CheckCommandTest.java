@@ -80,7 +80,8 @@ class CheckCommandTest {
         assertEquals(2, check("--model", "cas-registr", legal.toString()));
         assertTrue(err.contains("--model cas-registr: unknown value; did you mean 'cas-register'?"), err);
         assertEquals(2, check("--budget", "1 fortnight", legal.toString()));
-        assertTrue(err.contains("'--budget': unknown time unit 'fortnight' (valid units: ms, s, min, h, d)"), err);
+        assertTrue(err.contains("'--budget': unknown time unit 'fortnight' (valid units: ms, s, min, h,"
+                + " d, w, mo, y)"), err);
     }
 
     @ParameterizedTest

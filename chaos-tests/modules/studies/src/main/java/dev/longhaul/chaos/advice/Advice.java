@@ -4,6 +4,7 @@ import dev.longhaul.regions.World;
 import dev.longhaul.results.report.page.Document;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.Consumer;
 import org.apiguardian.api.API;
 
@@ -24,28 +25,17 @@ public final class Advice {
     }
 
     /**
-     * Passes each part of the advice to the console as soon as it is known, and returns the whole advice as a page.
+     * Passes a summary to the console, and returns the whole advice as a page.
      *
-     * @param aggressive whether to consider timeouts below the vendors' rules
-     * @param topology lines that show the topology as it was read; they follow the tables
+     * @param aggressive whether to recommend shorter timeouts without evidence
+     * @param topology lines that show the topology as it was read, for the page
      */
     @API(status = API.Status.INTERNAL)
     public static Document give(World world, long seed, boolean aggressive, List<String> topology,
             Consumer<String> console) {
-        Survival survival = show(Survival.of(world, seed), topology, console);
-        TimeoutAdvice timeouts = TimeoutAdvice.of(world, seed, aggressive);
-        timeouts.lines().forEach(console);
-        return AdvicePage.of(survival, timeouts, seed, topology);
-    }
-
-    /** Passes the tables of the failures and the topology to the console. */
-    static Survival show(Survival survival, List<String> topology, Consumer<String> console) {
-        SurvivalConsole.lines(survival).forEach(console);
-        console.accept("");
-        if (!topology.isEmpty()) {
-            topology.forEach(console);
-            console.accept("");
-        }
-        return survival;
+        Survival survival = Survival.of(world, seed);
+        TimeoutAdvice timeouts = TimeoutAdvice.of(world, new Screening(world, seed), aggressive);
+        new AdviceConsole(console).print(survival, timeouts);
+        return AdvicePage.of(survival, timeouts, seed, topology, Optional.empty());
     }
 }

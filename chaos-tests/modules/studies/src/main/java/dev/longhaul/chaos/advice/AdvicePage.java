@@ -12,19 +12,23 @@ import dev.longhaul.results.report.page.Prose;
 import dev.longhaul.results.report.page.Section;
 import dev.longhaul.results.report.page.Value;
 import java.util.List;
+import java.util.Optional;
 
 /** Lays out the advice as a page. The first screen holds the answer, the table of lost sites and the fix. */
 final class AdvicePage {
     private AdvicePage() {
     }
 
-    static Document of(Survival survival, TimeoutAdvice timeouts, long seed, List<String> topology) {
+    static Document of(Survival survival, TimeoutAdvice timeouts, long seed, List<String> topology,
+            Optional<String> error) {
         World world = survival.world();
         SurvivalText text = new SurvivalText(survival);
         Document page = new Document(
                 "Advice for " + world.name() + " · " + new LayoutText(survival.layout()).summary(), text.headline());
+        error.ifPresent(sentence -> page.top().error(Prose.of(sentence)));
+        timeouts.answers()
+                .forEach(answer -> page.top().text(new Prose().figure(answer, "timeouts")));
         firstScreen(page.top(), survival);
-        page.top().text(recommended(timeouts));
         page.section("sites", "Sites").chart(diagram(survival));
         if (!survival.linkOutcomes().isEmpty()) {
             page.section("links", "Links").text(text.linkSummary()).grid(grid(text.links()))
@@ -38,8 +42,8 @@ final class AdvicePage {
         text.method().forEach(method::text);
         method.text("Topology: " + world.title() + ". Seed: " + seed + ".").heading("Sources of the network model")
                 .facts(world.sources());
-        if (!world.exposure().isEmpty()) {
-            method.details("", "The topology and its exposure, as read").code(String.join("\n", topology));
+        if (!topology.isEmpty()) {
+            method.details("", "The topology, as read").code(String.join("\n", topology));
         }
         return page;
     }
@@ -61,23 +65,6 @@ final class AdvicePage {
             top.text(layout.manual()).code(LayoutText.MANUAL);
         }
         top.text(text.linkSummary());
-    }
-
-    private static Prose recommended(TimeoutAdvice timeouts) {
-        Prose text = new Prose();
-        for (FamilyAdvice advice : timeouts.families()) {
-            ProductFamily family = advice.family();
-            (text.isEmpty() ? text.figure("Recommended timeouts", "timeouts").text(" for ") : text.text("; for "))
-                    .text(family.name() + ": ");
-            advice.recommended().map(Screening.Result::choice).ifPresentOrElse(choice -> {
-                if (choice.equals(family.defaultChoice())) {
-                    text.text("the default");
-                } else {
-                    text.code(family.label(choice));
-                }
-            }, () -> text.text("no setting passes"));
-        }
-        return text.isEmpty() ? text : text.text(".");
     }
 
     private static Grid grid(List<List<Cell>> rows) {

@@ -3,13 +3,13 @@ package dev.longhaul.chaos.advice;
 import dev.longhaul.chaos.advice.ProductFamily.Snippet;
 import dev.longhaul.chaos.advice.TunedProduct.Choice;
 import dev.longhaul.chaos.system.ConfigurationFile;
+import dev.longhaul.chaos.tuning.Terms;
 import dev.longhaul.chaos.tuning.Tuning;
 import dev.longhaul.regions.World;
 import dev.longhaul.results.record.Timeouts;
 import dev.longhaul.results.report.page.Document;
 import dev.longhaul.results.report.page.Prose;
 import dev.longhaul.results.report.page.Section;
-import dev.longhaul.results.report.page.TerminalText;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -46,35 +46,37 @@ public final class ConfigurationAdvice {
 
     Document give(World world, Screening screening, long seed, boolean aggressive, List<String> topology,
             Consumer<String> console) {
-        console.accept(heading());
-        settings.lines().forEach(setting -> wrap("    " + setting, console));
-        settings.warnings().forEach(warning -> wrap("  Warning: " + warning, console));
-        remarks().forEach(remark -> wrap("  " + remark, console));
-        console.accept("");
+        AdviceConsole out = new AdviceConsole(console);
         Document page;
         List<Snippet> steps;
         if (family.isEmpty()) {
-            page = new Document("Advice for " + tuning.title(),
-                    "Longhaul cannot simulate " + tuning.title() + ".");
-            steps = steps(Optional.empty());
+            out.line(0, verdict());
+            page = new Document("Advice for " + tuning.title(), verdict());
+            steps = steps(Optional.empty(), Optional.empty());
         } else {
-            Optional<Choice> own = settings.timeouts().map(one -> family.get().choice(one.range()));
-            Survival.Timers timers = new Survival.Timers(family.get(), own.orElse(family.get().defaultChoice()));
-            Survival survival = Advice.show(Survival.of(world, seed, List.of(timers)), topology, console);
-            TimeoutAdvice timeouts = TimeoutAdvice.of(world, screening, aggressive, family.get(), own);
-            timeouts.lines().forEach(console);
-            console.accept("");
-            page = AdvicePage.of(survival, timeouts, seed, topology);
+            Choice own = family.get().choice(tuning.timeouts(settings.usable(), List.of()).range());
+            Survival survival = Survival.of(world, seed, List.of(new Survival.Timers(family.get(), own)));
+            TimeoutAdvice timeouts = TimeoutAdvice.of(world, screening, aggressive, family.get(), Optional.of(own));
+            Optional<String> refusal = Optional.of(verdict() + " This advice assumes that you fix them, and have "
+                    + Terms.text(settings.usable()) + ".").filter(any -> settings.timeouts().isEmpty());
+            refusal.ifPresent(text -> out.line(0, text));
+            out.print(survival, timeouts);
+            page = AdvicePage.of(survival, timeouts, seed, topology, refusal);
             steps = steps(timeouts.families().stream().flatMap(advice -> advice.recommended().stream())
-                    .map(Screening.Result::choice).findFirst());
+                    .map(Screening.Result::choice).filter(choice -> !choice.equals(own)).findFirst(),
+                    timeouts.families().stream().flatMap(advice -> advice.shorter().stream())
+                            .filter(Screening.Result::passes).map(Screening.Result::choice).findFirst());
         }
-        console.accept("Next steps");
+        out.heading(heading());
+        settings.lines().forEach(setting -> out.line(1, setting));
+        settings.warnings().forEach(warning -> out.line(1, "Warning: " + warning));
+        remarks().forEach(remark -> out.line(1, remark));
         Section section = page.top().heading(heading()).code(String.join("\n", settings.lines()));
         settings.warnings().forEach(warning -> section.warning(Prose.of(warning)));
         remarks().forEach(section::text);
+        section.note("The vendor's rules: " + String.join(", ", tuning.rules()) + ". Source: " + tuning.source());
         for (Snippet step : steps) {
-            wrap("  " + step.instruction(), console);
-            step.text().lines().forEach(line -> console.accept("    " + line));
+            out.snippet(step);
             section.text(step.instruction());
             if (!step.text().isEmpty()) {
                 section.code(step.text());
@@ -83,8 +85,12 @@ public final class ConfigurationAdvice {
         return page;
     }
 
-    private static void wrap(String text, Consumer<String> console) {
-        TerminalText.wrap(text, TerminalText.WIDTH).forEach(console);
+    private String verdict() {
+        if (settings.timeouts().isEmpty()) {
+            return tuning.title() + " does not start with your settings.";
+        }
+        return "Your timeouts " + (tuning.violations(settings.values()).isEmpty() ? "follow" : "break")
+                + " the rules of " + tuning.title() + ".";
     }
 
     private String heading() {
@@ -93,33 +99,31 @@ public final class ConfigurationAdvice {
     }
 
     private List<String> remarks() {
-        boolean valid = tuning.violations(settings.values()).isEmpty();
-        return Stream
-                .of(valid ? "The settings follow the vendor's rules: " + String.join(", ", tuning.rules()) + "." : "",
-                        tuning.note(), settings.file().map(ConfigurationFile::unused).orElse(""),
-                        "Source: " + tuning.source())
+        return Stream.of(tuning.note(), settings.file().map(ConfigurationFile::unused).orElse(""))
                 .filter(text -> !text.isEmpty()).toList();
     }
 
-    private List<Snippet> steps(Optional<Choice> recommended) {
+    private Map<String, Long> values(Choice choice) {
+        long timeout = family.orElseThrow().electionTimeout(choice);
+        return tuning.ofRange(new Timeouts(timeout, timeout, choice.timeouts().heartbeat()));
+    }
+
+    /** @param recommended empty unless it is a change */
+    private List<Snippet> steps(Optional<Choice> recommended, Optional<Choice> shorter) {
         List<Snippet> steps = new ArrayList<>();
-        Optional<Map<String, Long>> target = recommended.map(choice -> {
-            long timeout = family.orElseThrow().electionTimeout(choice);
-            return tuning.ofRange(new Timeouts(timeout, timeout, choice.timeouts().heartbeat()));
-        });
+        Optional<Map<String, Long>> target = recommended.map(this::values);
         List<String> changes = settings.changes(target.orElseGet(() -> tuning.fixed(settings.values())));
         if (!changes.isEmpty()) {
             steps.add(
                     new Snippet((target.isPresent() ? "To use the recommended setting" : "To follow the vendor's rules")
                             + ", make these changes for every server:", String.join("\n", changes)));
-        } else if (target.isPresent()) {
-            steps.add(new Snippet("You already have the recommended setting.", ""));
         }
         boolean refused = settings.timeouts().isEmpty();
-        Optional<Map<String, Long>> compared = target.filter(values -> !changes.isEmpty() && !refused);
+        Optional<Map<String, Long>> compared = target.or(() -> shorter.map(this::values)).filter(any -> !refused);
         steps.add(new Snippet((family.isEmpty() ? "Longhaul cannot simulate " + tuning.title() + ". " : "")
                 + (refused ? "After the change, test" : "Test") + " your settings"
-                + (compared.isEmpty() ? "" : " and the recommended ones") + " on real nodes:",
+                + (compared.isEmpty() ? "" : target.isPresent() ? " and the recommended ones" : " and the shorter ones")
+                + " on real nodes:",
                 settings.command(options, compared)));
         return steps;
     }

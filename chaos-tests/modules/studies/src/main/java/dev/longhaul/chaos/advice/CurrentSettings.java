@@ -120,6 +120,11 @@ public record CurrentSettings(Tuning tuning, String system, Optional<Configurati
                 : Optional.of(tuning.timeouts(tuning.effective(values()), List.of()));
     }
 
+    /** The values that the product uses, or the nearest ones with which it starts. */
+    Map<String, Long> usable() {
+        return timeouts().isPresent() ? tuning.effective(values()) : tuning.fixed(values());
+    }
+
     /** Each setting, with its origin. */
     List<String> lines() {
         return onlyFile().map(ConfigurationFile::settings).orElseGet(() -> values().entrySet().stream()
@@ -143,8 +148,7 @@ public record CurrentSettings(Tuning tuning, String system, Optional<Configurati
 
     /** The command that tests these settings, and perhaps others, on real nodes. */
     String command(String options, Optional<Map<String, Long>> others) {
-        Map<String, Long> own = timeouts().isPresent() ? tuning.effective(values()) : tuning.fixed(values());
-        String timeouts = Stream.concat(Stream.of(own).filter(any -> onlyFile().isEmpty()), others.stream())
+        String timeouts = Stream.concat(Stream.of(usable()).filter(any -> onlyFile().isEmpty()), others.stream())
                 .map(Terms::text).distinct().collect(Collectors.joining(","));
         return "longhaul run "
                 + onlyFile().map(one -> ConfigurationFile.word(one.file().toString())).orElse("--systems " + system)

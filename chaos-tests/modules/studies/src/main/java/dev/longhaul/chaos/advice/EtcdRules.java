@@ -75,6 +75,11 @@ final class EtcdRules implements ProductFamily {
     }
 
     @Override
+    public boolean electsAfterDiskStall() {
+        return true;
+    }
+
+    @Override
     public String label(Choice choice) {
         return choice.words();
     }

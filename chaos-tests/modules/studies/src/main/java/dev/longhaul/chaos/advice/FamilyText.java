@@ -14,12 +14,12 @@ import dev.longhaul.results.report.page.Words;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /** The wording of the advice for one product family. The console and the page both show it. */
 final class FamilyText {
     /** The number of kills with which a user might check the advice. */
     private static final int TRIED = 10;
-    private static final int DAYS_PER_MONTH = 30;
 
     private final FamilyAdvice advice;
     private final ProductFamily family;
@@ -81,16 +81,36 @@ final class FamilyText {
         advice.own().filter(own -> !own.choice().equals(family.defaultChoice()))
                 .flatMap(own -> family.departure(own.choice(), advice.rtt()))
                 .ifPresent(text -> findings.add(text.replaceFirst("^This", "Your")));
-        rows().forEach(row -> row.result().failure()
-                .ifPresent(why -> findings.add(Words.sentence(name(row.result().choice())) + " fails. " + why)));
+        rows().forEach(row -> failure(row.result()).ifPresent(findings::add));
         return findings;
+    }
+
+    private Optional<String> failure(Result result) {
+        return result.failure().map(why -> Words.sentence(advice.name(result.choice())) + " fails. " + why);
+    }
+
+    /** The reasons for the recommendation, in paragraphs. */
+    List<String> reasons() {
+        OutlookText outlooks = new OutlookText(advice);
+        Optional<String> change = failure(advice.current()).or(() -> advice.recommended().map(Result::choice)
+                .filter(any -> !advice.keeps() && !advice.byDowntime())
+                .map(choice -> family.electionTimeout(choice) < family.electionTimeout(advice.current().choice())
+                        ? "With --aggressive, no evidence shows that your sites are calm enough for this setting."
+                        : family.rule(advice.rtt())));
+        Optional<String> failover = advice.recommended().map(result -> "The recommended setting has a median time to"
+                + " leader of " + median(result) + ". Latency spikes and packet loss alone cause 0 to "
+                + Numbers.significant(result.figures().elections().dailyInterval().high())
+                + " elections a day (95% CI).");
+        return Stream.of(change, failover, Optional.of(String.join(" ", outlooks.forecast())), outlooks.shorter())
+                .flatMap(Optional::stream).filter(text -> !text.isEmpty()).toList();
     }
 
     /** Problems that no setting solves. */
     List<String> warnings() {
         List<String> warnings = new ArrayList<>();
         advice.withoutLoss().ifPresent(result -> warnings.add("The problem is packet loss, not the setting: without "
-                + "the loss, " + name(result.choice()) + " passes, with a median time to leader of " + median(result)
+                + "the loss, " + advice.name(result.choice()) + " passes, with a median time to leader of "
+                + median(result)
                 + ". Fix the links first."));
         if (isRaised()) {
             warnings.add("Fix the disturbances first. A longer timeout avoids their elections, but slows every "
@@ -106,27 +126,27 @@ final class FamilyText {
         return warnings;
     }
 
-    /** Whether disturbances rule out the vendor's setting, and no failure rates say what a longer timeout costs. */
+    /** Whether disturbances rule out the current setting, and no failure rates say what a longer timeout costs. */
     private boolean isRaised() {
-        return !advice.byDowntime() && advice.recommended().filter(result -> advice.outlook(advice.vendor())
+        return !advice.byDowntime() && advice.recommended().filter(result -> advice.outlook(advice.current())
                 .electionsPerDay() > advice.outlook(result).electionsPerDay() + FamilyAdvice.MOST_PER_DAY).isPresent();
     }
 
     String recommendation() {
         if (advice.recommended().isEmpty()) {
-            return "No setting passes the checks in this topology.";
+            return "Timeouts for " + family.name() + ": no setting passes the checks in this topology.";
         }
         Choice choice = advice.recommended().get().choice();
         String until = advice.withoutLoss().isPresent()
                 ? " until the links are fixed"
                 : isRaised() ? " until the disturbances are fixed" : "";
-        return "Recommended" + until + ": "
-                + (choice.equals(advice.own().map(Result::choice).orElse(family.defaultChoice())) ? "keep " : "")
-                + name(choice) + ".";
+        return "Timeouts for " + family.name() + ": " + (advice.keeps() ? "keep " : "use ") + advice.name(choice)
+                + until
+                + ".";
     }
 
     List<Snippet> snippets() {
-        return advice.recommended().map(Result::choice).filter(choice -> !choice.equals(family.defaultChoice()))
+        return advice.recommended().map(Result::choice).filter(any -> !advice.keeps())
                 .map(family::snippets).orElse(List.of());
     }
 
@@ -134,7 +154,7 @@ final class FamilyText {
     List<String> consequences() {
         List<String> texts = new ArrayList<>();
         advice.recommended().ifPresent(result -> {
-            texts.addAll(new OutlookText(advice).consequences());
+            texts.addAll(new OutlookText(advice).details());
             comparison(result).ifPresent(texts::add);
             stalls(result.choice()).ifPresent(texts::add);
             texts.add(expectation(result.figures()));
@@ -149,10 +169,10 @@ final class FamilyText {
     private Optional<String> comparison(Result result) {
         Result vendor = advice.vendor();
         Optional<String> departure = family.departure(result.choice(), advice.rtt());
-        if (result.equals(vendor)) {
+        if (result.equals(vendor) || advice.shorter().isPresent()) {
             return departure;
         }
-        return Optional.of(departure.map(text -> text + " ").orElse("") + "With " + name(vendor.choice())
+        return Optional.of(departure.map(text -> text + " ").orElse("") + "With " + advice.name(vendor.choice())
                 + ", the median time to leader would be " + median(vendor) + " instead of " + median(result)
                 + (vendor.passes() ? "." : ", but that setting fails a check."));
     }
@@ -172,19 +192,7 @@ final class FamilyText {
         Interval median = Prediction.median(figures.timeToLeader(), TRIED);
         return "If you kill your cluster's leader " + TRIED + " times, expect a median time to leader of "
                 + Numbers.duration(median.low()) + " to " + Numbers.duration(median.high())
-                + " (95% prediction interval). Latency spikes and packet loss alone cause 0 to "
-                + Numbers.significant(DAYS_PER_MONTH * figures.elections().dailyInterval().high())
-                + " spurious elections per month (95% CI).";
-    }
-
-    private String name(Choice choice) {
-        if (advice.own().filter(own -> own.choice().equals(choice)).isPresent()) {
-            return "your setting";
-        }
-        if (choice.equals(family.defaultChoice())) {
-            return "the default";
-        }
-        return choice.equals(advice.vendor().choice()) ? "the vendor's setting" : family.label(choice);
+                + " (95% prediction interval).";
     }
 
     private static String median(Result result) {

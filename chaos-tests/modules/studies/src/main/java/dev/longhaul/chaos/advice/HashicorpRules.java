@@ -53,6 +53,11 @@ final class HashicorpRules implements ProductFamily {
     }
 
     @Override
+    public boolean electsAfterDiskStall() {
+        return false;
+    }
+
+    @Override
     public String label(Choice choice) {
         return "multiplier " + multiplier(choice);
     }

@@ -3,7 +3,6 @@ package dev.longhaul.chaos.advice;
 import dev.longhaul.chaos.advice.Outlooks.Outlook;
 import dev.longhaul.results.chart.Numbers;
 import dev.longhaul.results.measure.summary.Estimate;
-import dev.longhaul.results.record.DisturbanceKind;
 import dev.longhaul.results.record.TrialKind;
 import dev.longhaul.results.report.page.FigureText;
 import dev.longhaul.results.report.page.Words;
@@ -25,23 +24,27 @@ record OutlookText(FamilyAdvice advice) {
         return "Tolerance is the length of a silence on all of the leader's links at which elections start."
                 + " Downtime is the median time to leader after a kill, plus one write of the farthest client. "
                 + (exposed
-                        ? "Elections and yearly downtime are forecasts from the topology's exposure, with intervals"
-                                + " that cover the best and worst site for the leader."
+                        ? "Elections and yearly downtime are forecast from the topology's exposure, with 95% intervals."
                         : "The topology lists no disturbances, so the advice cannot say how often they occur. Run"
                                 + " 'longhaul record' at your sites to find out.");
     }
 
     /** The heading, and then one row for each outlook. */
     List<List<String>> table() {
-        boolean forecasts = advice.outlooks().stream().anyMatch(one -> one.forecast().isPresent());
+        boolean forecasts = advice.outlooks().stream().anyMatch(one -> known(one).isPresent());
         List<List<String>> rows = new ArrayList<>(List.of(
                 List.of("Setting", "Tolerance", "Downtime", "Elections a month", "Downtime a year")));
         advice.outlooks().forEach(one -> rows.add(List.of(advice.family().shortLabel(one.choice()),
                 one.silence().injections().isEmpty() ? NONE : ToleranceText.interval(one.silence()),
                 one.downtime().isEmpty() ? NONE : Words.middle(one.downtime()),
-                one.forecast().map(OutlookText::elections).orElse(NONE),
-                one.forecast().map(OutlookText::downtime).orElse(NONE))));
+                known(one).map(OutlookText::elections).orElse(NONE),
+                known(one).map(OutlookText::downtime).orElse(NONE))));
         return rows.stream().map(row -> forecasts ? row : row.subList(0, 3)).toList();
+    }
+
+    /** A lower bound of no elections says nothing. */
+    private static Optional<Forecast> known(Outlook outlook) {
+        return outlook.forecast().filter(one -> !one.isLowerBound() || outlook.electionsPerDay() > 0);
     }
 
     boolean isRecommended(int row) {
@@ -61,7 +64,10 @@ record OutlookText(FamilyAdvice advice) {
     }
 
     private static String text(Estimate estimate, DoubleFunction<String> format) {
-        String value = (estimate.beyond() ? "over " : "") + format.apply(estimate.value());
+        String value = format.apply(estimate.value());
+        if (estimate.beyond()) {
+            return "at least " + value;
+        }
         return estimate.low() == estimate.high() ? value : value + " (" + FigureText.range(estimate, format) + ")";
     }
 
@@ -73,10 +79,6 @@ record OutlookText(FamilyAdvice advice) {
                 warnings.add("Some disturbances outlast every setting. Expect "
                         + Numbers.significant(outlook.electionsPerDay()) + " failovers per day until they are fixed.");
             }
-            if (forecast.missingTolerances().contains(DisturbanceKind.DISK_STALL)) {
-                warnings.add("The forecast leaves out the topology's disk stalls, because election timers do not"
-                        + " predict their outcome. To count them, test the product with 'longhaul run -Dsystems'.");
-            }
             if (!forecast.missingFailures().isEmpty()) {
                 warnings.add("The forecast leaves out "
                         + Words.list(forecast.missingFailures().stream().map(TrialKind::label).toList())
@@ -86,41 +88,79 @@ record OutlookText(FamilyAdvice advice) {
         return warnings;
     }
 
-    /** Why the recommended setting is better than its rivals, or when it stops being so. */
-    List<String> consequences() {
-        return recommended().map(best -> best.forecast().map(forecast -> forecast(best, forecast))
-                .orElseGet(() -> Stream.of(advice.byDefault(), advice.vendor()).filter(Screening.Result::passes)
-                        .map(advice::outlook).flatMap(rival -> Stream.of(trade(best, rival), trade(rival, best)))
-                        .flatMap(Optional::stream).limit(1).toList()))
-                .orElse(List.of());
+    /** What to expect of the recommended setting, and what the evidence cannot show. */
+    List<String> forecast() {
+        List<String> texts = new ArrayList<>();
+        recommended().flatMap(OutlookText::known).ifPresent(forecast -> texts.add("Expect " + elections(forecast)
+                + " spurious elections a month, and " + downtime(forecast) + " of write downtime a year"
+                + (forecast.isBalanced() ? "." : " from disturbances alone.")));
+        Outlook current = advice.outlook(advice.current());
+        current.forecast().filter(any -> advice.byDowntime() && !advice.keeps()).ifPresent(forecast -> texts
+                .add("With " + advice.name(current.choice()) + ", the downtime is " + downtime(forecast) + "."));
+        List<Outlook> compared = Stream.of(advice.shorter(), Optional.of(advice.current()), advice.recommended())
+                .flatMap(Optional::stream).map(advice::outlook).distinct().toList();
+        if (compared.stream().anyMatch(one -> one.stallsPerDay() > 0)) {
+            texts.add("Disk stalls that outlast the timeout: " + Words.list(compared.stream()
+                    .map(one -> (one.stallsPerDay() > 0
+                            ? "up to " + Numbers.significant(one.stallsPerDay()) + " a day"
+                            : "none") + " at " + Numbers.duration(advice.family().electionTimeout(one.choice())))
+                    .toList()) + ".");
+        }
+        List<String> blind = compared.stream().flatMap(one -> one.forecast().stream())
+                .flatMap(one -> one.blindSpots().stream()).distinct().toList();
+        if (!blind.isEmpty()) {
+            texts.add("The forecast cannot compare these settings, because " + Words.list(blind) + ".");
+        }
+        return texts;
     }
 
-    private List<String> forecast(Outlook best, Forecast forecast) {
-        List<String> texts = new ArrayList<>();
-        texts.add("Expect " + elections(forecast) + " spurious elections a month, and " + downtime(forecast)
-                + " of write downtime a year" + (advice.byDowntime()
-                        ? ", the least of the settings that pass. Real failures cause "
-                                + Numbers.duration(forecast.failures()) + " of it."
-                        : " from disturbances alone. Add 'failures' to the topology to choose by total downtime."));
-        Outlook byDefault = advice.outlook(advice.byDefault());
-        if (advice.byDowntime() && !best.choice().equals(byDefault.choice()) && byDefault.isBalanced()
-                && advice.byDefault().passes()) {
-            ToleranceText.longer(forecast, forecast.recordingToBeat(byDefault.forecast().orElseThrow()),
-                    "confirm that this setting beats the default").ifPresent(texts::add);
+    /** What a shorter setting would save, what it risks, and how to find out. */
+    Optional<String> shorter() {
+        return advice.shorter().filter(result -> !advice.outlook(result).downtime().isEmpty()).map(result -> {
+            Outlook fast = advice.outlook(result);
+            Outlook safe = recommended().orElseThrow();
+            String saving = "With " + advice.name(fast.choice()) + ", a leader kill would stop writes for "
+                    + Words.middle(fast.downtime()) + " instead of " + Words.middle(safe.downtime()) + ". ";
+            return saving + result.failure().map(why -> "But that setting fails. " + why)
+                    .orElseGet(() -> "But a silence of " + Numbers.duration(fast.silence().threshold())
+                            + " would cause an election, instead of " + Numbers.duration(safe.silence().threshold())
+                            + ". " + nextStep(fast, safe));
+        });
+    }
+
+    private static String nextStep(Outlook fast, Outlook safe) {
+        if (fast.canRank() && safe.canRank()) {
+            Forecast own = fast.forecast().orElseThrow();
+            Forecast rival = safe.forecast().orElseThrow();
+            double saved = rival.downtime().value() - own.downtime().value();
+            return saved <= 0
+                    ? "In all, it would add " + Numbers.duration(-saved) + " of downtime a year."
+                    : "It may save " + Numbers.duration(saved) + " a year. " + ToleranceText
+                            .longer(own, own.recordingToBeat(rival), "confirm that").orElse("That is not certain.");
         }
-        ToleranceText.longer(forecast, forecast.recordingToDecide(FamilyAdvice.MOST_PER_DAY),
-                "show whether this setting has under one election a day").ifPresent(texts::add);
-        return texts;
+        if (fast.forecast().filter(one -> !one.missingTolerances().isEmpty()).isPresent()) {
+            return "To find out what your disks do to it, test both on real nodes with 'longhaul run'.";
+        }
+        return fast.forecast().filter(one -> !one.isLowerBound() && !one.hasFailureRates()).isPresent()
+                ? "Add 'failures' to the topology to choose by total downtime."
+                : "To find out how often that happens, run 'longhaul record' at your sites.";
+    }
+
+    /** The break-even point against a rival, and how long to record. */
+    List<String> details() {
+        return recommended().stream().flatMap(best -> Stream.concat(
+                Stream.concat(advice.shorter().stream(), Stream.of(advice.current())).filter(Screening.Result::passes)
+                        .map(advice::outlook).flatMap(rival -> Stream.of(trade(best, rival), trade(rival, best)))
+                        .flatMap(Optional::stream).limit(1),
+                best.forecast().flatMap(forecast -> ToleranceText.longer(forecast,
+                        forecast.recordingToDecide(FamilyAdvice.MOST_PER_DAY),
+                        "show whether the recommended setting has under one election a day")).stream()))
+                .toList();
     }
 
     private Optional<String> trade(Outlook faster, Outlook slower) {
         return BreakEven.of(faster.silence(), faster.downtime(), slower.silence(), slower.downtime())
-                .map(even -> ToleranceText.trade(Words.sentence(name(faster)), name(slower), even));
-    }
-
-    private String name(Outlook outlook) {
-        return outlook.choice().equals(advice.family().defaultChoice())
-                ? "the default"
-                : advice.family().shortLabel(outlook.choice());
+                .map(even -> ToleranceText.trade(Words.sentence(advice.name(faster.choice())),
+                        advice.name(slower.choice()), even));
     }
 }

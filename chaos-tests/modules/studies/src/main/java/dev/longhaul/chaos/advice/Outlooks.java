@@ -17,6 +17,7 @@ import dev.longhaul.results.measure.Sample;
 import dev.longhaul.results.measure.SimulatedCells;
 import dev.longhaul.results.record.Cell;
 import dev.longhaul.results.record.DisturbanceKind;
+import dev.longhaul.results.record.ExposureRecord;
 import dev.longhaul.results.record.ExposureRecord.FailureRate;
 import dev.longhaul.results.record.Measurement.Injection;
 import dev.longhaul.results.record.RunHeader.WorldRecord;
@@ -47,14 +48,19 @@ final class Outlooks {
      * @param downtime the write downtime after a leader kill, in the slowest client site
      * @param forecast empty if the topology lists no disturbances
      */
-    record Outlook(Choice choice, Tolerance silence, Sample downtime, Optional<Forecast> forecast) {
+    record Outlook(Choice choice, Tolerance silence, Sample downtime, Optional<Forecast> forecast,
+            double stallsPerDay) {
         double electionsPerDay() {
             return forecast.map(one -> one.elections(Forecast.DAY).value()).orElse(0.0);
         }
 
-        /** Whether its yearly downtime covers both real failures and false alarms. */
-        boolean isBalanced() {
-            return forecast.filter(Forecast::isBalanced).isPresent();
+        /** Whether its yearly downtime covers real failures and all false alarms. */
+        boolean canRank() {
+            return forecast.filter(one -> one.isBalanced() && !one.isLowerBound()).isPresent();
+        }
+
+        boolean beats(Outlook rival) {
+            return canRank() && rival.canRank() && forecast.orElseThrow().beats(rival.forecast.orElseThrow());
         }
     }
 
@@ -87,6 +93,15 @@ final class Outlooks {
         return !topology.disturbances().isEmpty();
     }
 
+    /** How many stalls a day may outlast a setting's timeout, on the worst disk that a leader can have. */
+    double stallsPerDay(Choice choice) {
+        return Layout.of(world).sitesWithVoters().stream().mapToDouble(site -> topology.disturbances().stream()
+                .filter(series -> series.kind() == ExposureRecord.Kind.DISK_STALL && series.sites().contains(site))
+                .flatMapToDouble(series -> series.bins().stream().filter(bin -> bin.longest() > choice.timeouts().min())
+                        .mapToDouble(bin -> bin.count() * Forecast.DAY / series.period()))
+                .sum()).max().orElse(0);
+    }
+
     /** Not computeIfAbsent, which would block other threads during the simulation. */
     Outlook of(Choice choice) {
         if (!known.containsKey(choice)) {
@@ -106,7 +121,8 @@ final class Outlooks {
         boolean searched = tolerances.stream().noneMatch(one -> one.injections().isEmpty());
         return new Outlook(choice, tolerances.get(disturbances.indexOf(DisturbanceKind.SILENCE)),
                 downtime(failed, TrialKind.KILL),
-                Forecast.of(topology, searched ? tolerances : List.of(), kind -> downtime(failed, kind)));
+                Forecast.of(topology, searched ? tolerances : List.of(), kind -> downtime(failed, kind)),
+                stallsPerDay(choice));
     }
 
     /**

@@ -39,6 +39,9 @@ interface ProductFamily {
     /** The election timeout as the product's documentation counts it, in nanoseconds. */
     long electionTimeout(Choice choice);
 
+    /** Whether a leader stops its heartbeats while its disk stalls. */
+    boolean electsAfterDiskStall();
+
     /** A setting in a table or a sentence. */
     String label(Choice choice);
 

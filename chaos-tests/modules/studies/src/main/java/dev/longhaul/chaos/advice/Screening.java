@@ -34,13 +34,12 @@ import java.util.concurrent.ConcurrentHashMap;
  */
 public final class Screening {
     private static final long SECOND = 1_000_000_000L;
-    private static final long MOST_WATCHED = 30 * 24 * 3600 * SECOND;
+    /** Long enough to show a rate below one election a day. */
+    private static final long MOST_WATCHED = 4 * 24 * 3600 * SECOND;
     private static final int PAUSED = 100;
     private static final int WRITTEN = 60;
     /** Enough for a mean downtime within a few percent. */
     private static final int FAILOVERS = 300;
-    /** The kills of a cluster of seven nodes. */
-    private static final int THOROUGH = 500;
     /** One spurious election fails a setting. These many end the steady state early, and still give a rough rate. */
     private static final int MOST_ELECTIONS = 10;
     /** Share of the losses of a region's leader after which nobody may be able to write until it is back. */
@@ -66,7 +65,7 @@ public final class Screening {
     /** @param seed of the search; what comes after it has another */
     public Screening(World world, long seed) {
         // The simulator skips over uneventful heartbeats. With packet loss it rarely can, so it gets fewer.
-        this(world, seed, effort(world, 200_000), effort(world, lossy(world) ? 2_000_000 : 8_000_000));
+        this(world, seed, effort(world, 100_000), effort(world, lossy(world) ? 500_000 : 3_500_000));
     }
 
     /** The links grow with the square of the nodes, so a cluster of more than five gets a shorter simulation. */
@@ -145,7 +144,7 @@ public final class Screening {
             }
             Result result = screened(choice);
             long slowest = result.figures().timeToLeader().p99().map(Quantile::value).orElse(Long.MAX_VALUE);
-            if (result.passes() && slowest < soonest) {
+            if (result.passes() && (best.isEmpty() || slowest < soonest)) {
                 best = Optional.of(choice);
                 soonest = slowest;
             }
@@ -165,11 +164,6 @@ public final class Screening {
 
     Outlooks outlooks() {
         return outlooks;
-    }
-
-    /** Whether there is time to simulate the tolerance of settings that no check or forecast needs. */
-    boolean isThorough() {
-        return search.kills() >= THOROUGH;
     }
 
     /** Repeats a simulation without packet loss; empty if the topology has none. */

@@ -178,6 +178,17 @@ record SurvivalText(Survival survival) {
                         + (cuts ? ", but clients that reach the leader over that link are cut off." : ".");
     }
 
+    /** Returns a short form of {@link #siteLegend}. */
+    String siteCaption() {
+        return omitted(Survival.MOST_SITES, layout().sites().size(), "sites") + tooLarge()
+                .orElse("Medians for the slowest client site, simulated with " + timeouts("the default") + ".");
+    }
+
+    private Optional<String> tooLarge() {
+        return Optional.of("Failures are not simulated for more than " + Survival.MOST_NODES + " nodes.")
+                .filter(any -> layout().nodes().size() > Survival.MOST_NODES);
+    }
+
     String siteLegend() {
         return (omitted(Survival.MOST_SITES, layout().sites().size(), "sites") + legend(survival.siteOutcomes()))
                 .strip();
@@ -246,9 +257,7 @@ record SurvivalText(Survival survival) {
         if (clients > Survival.MOST_CLIENTS) {
             texts.add("The simulation has the " + Survival.MOST_CLIENTS + " farthest of " + clients + " client sites.");
         }
-        if (layout().nodes().size() > Survival.MOST_NODES) {
-            texts.add("Failures are not simulated for more than " + Survival.MOST_NODES + " nodes.");
-        }
+        tooLarge().ifPresent(texts::add);
         return texts;
     }
 }

@@ -12,7 +12,6 @@ import dev.longhaul.results.measure.Pauses;
 import dev.longhaul.results.report.page.Grid;
 import dev.longhaul.results.report.page.Prose;
 import dev.longhaul.results.report.page.Section;
-import dev.longhaul.results.report.page.TerminalText;
 import dev.longhaul.results.report.page.Value;
 import dev.longhaul.results.report.page.Words;
 import java.util.ArrayList;
@@ -31,18 +30,12 @@ record TimeoutAdvice(World world, List<FamilyAdvice> families, boolean withSnipp
     private static final int LEAST_VOTES = 3;
     /** The simulation starts its nodes one by one, and gives up after a minute. */
     private static final int MOST_NODES = 60;
-    private static final String INDENT = "  ";
 
     TimeoutAdvice(World world, List<FamilyAdvice> families) {
         this(world, families, true);
     }
 
-    /** Simulates the settings of every product family. The same seed gives the same advice. */
-    static TimeoutAdvice of(World world, long seed, boolean aggressive) {
-        return of(world, new Screening(world, seed), aggressive);
-    }
-
-    /** The same with a screening of this topology that has its own effort. */
+    /** Simulates the settings of every product family. */
     static TimeoutAdvice of(World world, Screening screening, boolean aggressive) {
         return new TimeoutAdvice(world, simulate(world, screening, aggressive, ProductFamily.all(), Optional.empty()));
     }
@@ -58,10 +51,11 @@ record TimeoutAdvice(World world, List<FamilyAdvice> families, boolean withSnipp
         return noFailover(world).isPresent() || world.nodes().size() > MOST_NODES
                 ? List.of()
                 : families.parallelStream()
-                        .map(family -> FamilyAdvice.of(family, screening, rtt(world), aggressive, own)).toList();
+                        .map(family -> new TimeoutSearch(family, screening, rtt(world), aggressive, own).run())
+                        .toList();
     }
 
-    private List<Snippet> snippets(FamilyText text) {
+    List<Snippet> snippets(FamilyText text) {
         return withSnippets ? text.snippets() : List.of();
     }
 
@@ -84,7 +78,7 @@ record TimeoutAdvice(World world, List<FamilyAdvice> families, boolean withSnipp
                 : Optional.empty();
     }
 
-    private List<String> introduction() {
+    private List<String> method() {
         Optional<String> noFailover = noFailover(world);
         if (noFailover.isPresent()) {
             return List.of("No timeout setting can give this layout a failover: " + noFailover.get()
@@ -103,6 +97,7 @@ record TimeoutAdvice(World world, List<FamilyAdvice> families, boolean withSnipp
             texts.add("A setting also fails if the topology's disturbances cause over one election a day more than "
                     + "with the most tolerant setting.");
         }
+        texts.add("Timeouts below yours or the default need a forecast that shows less downtime, or --aggressive.");
         texts.add("Spurious elections are those of steady state. " + Words.SIMULATED_RATES);
         texts.add(OutlookText.legend(exposed));
         List<String> missing = Stream.of(world.jitterShare() == 0 ? "jitter" : "",
@@ -124,58 +119,29 @@ record TimeoutAdvice(World world, List<FamilyAdvice> families, boolean withSnipp
                 + ". Lost packets also delay writes, and no timeout setting changes that.";
     }
 
-    /** The heading and the advice, within the width of the console. */
-    List<String> lines() {
-        List<String> lines = new ArrayList<>(List.of("Election timeouts (simulated)"));
-        introduction().forEach(text -> wrap(lines, 1, text));
-        for (FamilyAdvice family : families) {
-            FamilyText text = new FamilyText(family);
-            lines.add("");
-            wrap(lines, 1, text.heading());
-            table(text.rows()).lines().forEach(line -> wrap(lines, 2, line));
-            lines.add("");
-            TerminalText.table(new OutlookText(family).table(), TerminalText.WIDTH - 2 * INDENT.length()).lines()
-                    .forEach(line -> wrap(lines, 2, line));
-            lines.add("");
-            Stream.concat(text.findings().stream(), text.warnings().stream()).forEach(line -> wrap(lines, 2, line));
-            lines.add("");
-            wrap(lines, 2, text.recommendation());
-            for (Snippet snippet : snippets(text)) {
-                wrap(lines, 2, snippet.instruction());
-                snippet.text().lines().forEach(line -> wrap(lines, 4, line));
-            }
-            text.consequences().forEach(line -> wrap(lines, 2, line));
-            text.sources().forEach(source -> wrap(lines, 2, "Source: " + source));
-        }
-        return lines;
+    /** One sentence for each product family, or why there is no advice. */
+    List<String> answers() {
+        return families.isEmpty()
+                ? method().subList(0, 1)
+                : families.stream().map(family -> new FamilyText(family).recommendation()).toList();
     }
 
-    private static void wrap(List<String> lines, int depth, String text) {
-        lines.addAll(TerminalText.wrap(INDENT.repeat(depth) + text, TerminalText.WIDTH));
-    }
-
-    private static String table(List<Row> rows) {
-        List<List<String>> cells = new ArrayList<>();
-        cells.add(List.of("", "Setting", "Median time to leader", "Spurious elections", "Checks"));
-        rows.forEach(row -> cells.add(List.of(row.name(), row.setting(),
-                Words.middle(row.timeToLeader()) + (row.p99().isEmpty() ? "" : " (" + row.p99() + ")"),
-                row.elections(), row.status().label())));
-        return TerminalText.table(cells, TerminalText.WIDTH - 2 * INDENT.length());
-    }
-
-    /** Writes the same advice into a section of the page. */
+    /** Writes the whole advice into a section of the page. */
     void addTo(Section section) {
-        introduction().forEach(section::text);
         for (FamilyAdvice family : families) {
             FamilyText text = new FamilyText(family);
-            section.heading(text.heading()).grid(grid(text.rows())).grid(grid(new OutlookText(family)));
-            text.findings().forEach(section::text);
+            section.heading(text.heading()).text(new Prose().strong(text.recommendation()));
+            List<String> reasons = text.reasons();
+            reasons.forEach(section::text);
             text.warnings().forEach(warning -> section.warning(Prose.of(warning)));
-            section.text(new Prose().strong(text.recommendation()));
             snippets(text).forEach(snippet -> section.text(snippet.instruction()).code(snippet.text()));
+            section.grid(grid(text.rows())).grid(grid(new OutlookText(family)));
+            text.findings().stream().filter(finding -> !reasons.contains(finding)).forEach(section::text);
             section.list(text.consequences().stream().map(Prose::of).toList());
             section.note("Sources: " + String.join(", ", text.sources()));
         }
+        section.heading("Method");
+        method().forEach(section::text);
     }
 
     private static Grid grid(List<Row> rows) {

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.longhaul.chaos.advice.Screening.Effort;
 import dev.longhaul.chaos.system.ConfigurationFile;
 import dev.longhaul.regions.World;
+import dev.longhaul.results.report.page.Document;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -22,13 +23,14 @@ class ConfigurationAdviceTest {
 
     @TempDir
     private Path folder;
+    private String exposure = "";
 
     private Path file(String text) throws IOException {
         return Files.writeString(folder.resolve("own"), text);
     }
 
     private World world() {
-        return TimeoutAdviceTest.topology(folder, "[a, b, c]", "{a: {b: 41, c: 48}, b: {c: 44}}");
+        return Topologies.load(folder, "nodes: [a, b, c]\nroundTrips: {a: {b: 41, c: 48}, b: {c: 44}}\n" + exposure);
     }
 
     /** The console's text on one line, followed by the page. */
@@ -36,9 +38,9 @@ class ConfigurationAdviceTest {
         List<String> lines = new ArrayList<>();
         CurrentSettings settings = CurrentSettings.of(Optional.of(ConfigurationFile.read(file(text))), List.of())
                 .orElseThrow();
-        String page = new ConfigurationAdvice(settings, " --regions r.yaml")
-                .give(world(), new Screening(world(), 1, LITTLE, LITTLE), 1, false, List.of(), lines::add).html();
-        return String.join(" ", lines).replaceAll(" +", " ") + page;
+        Document page = new ConfigurationAdvice(settings, " --regions r.yaml")
+                .give(world(), new Screening(world(), 1, LITTLE, LITTLE), 1, false, List.of(), lines::add);
+        return String.join(" ", lines).replaceAll(" +", " ") + TimeoutAdviceTest.text(page);
     }
 
     @Test
@@ -46,11 +48,45 @@ class ConfigurationAdviceTest {
     void theUsersSettingStandsBesideTheDefaultAndTheRecommendation() throws IOException {
         assertThat(advice("api_addr = \"hunter2\"\nstorage \"raft\" {\n  performance_multiplier = 10\n}"))
                 .contains("line 3: performance_multiplier = 10 (default: 5)", "Not used: api_addr",
-                        "Yours multiplier 10", "Default multiplier 5", "own:3: performance_multiplier = 1 ",
+                        "Yours multiplier 10", "Default multiplier 5", "keep your setting (multiplier 10)",
                         "own --regions r.yaml --timeouts performance_multiplier=1", "simulated with your timeouts")
                 // With the default multiplier, a site loss costs under 10 s.
                 .containsPattern("(?i)yes [12]\\d(\\.\\d)?\\hs")
-                .doesNotContain("hunter2", "Keep your existing keys", "default timeouts");
+                .doesNotContain("hunter2", "own:3:", "Keep your existing keys", "default timeouts");
+    }
+
+    private void stallDisks() throws IOException {
+        Files.writeString(folder.resolve("metrics.txt"), """
+                etcd_disk_wal_fsync_duration_seconds_bucket{le="0.064"} 9997000
+                etcd_disk_wal_fsync_duration_seconds_bucket{le="1.024"} 9997000
+                etcd_disk_wal_fsync_duration_seconds_bucket{le="4.096"} 10000000
+                etcd_disk_wal_fsync_duration_seconds_bucket{le="+Inf"} 10000000
+                """);
+        exposure = "disturbances: [{kind: disk_stall, histogram: metrics.txt, period: 20d}]\n"
+                + "failures: {leaderKill: 4, source: assumed}";
+    }
+
+    @Test
+    @Tag("long")
+    void timeoutsThatOutlastTheDiskStallsStay() throws IOException {
+        stallDisks();
+        assertThat(advice("ETCD_HEARTBEAT_INTERVAL=500\nETCD_ELECTION_TIMEOUT=5000"))
+                .contains("keep your setting", "150 a day at 1 s and none at 5 s", "longhaul run")
+                .doesNotContain("own:2:", "Expect 0", "a year");
+    }
+
+    @Test
+    @Tag("extended")
+    void timeoutsBelowTheDiskStallsAreRaised() throws IOException {
+        stallDisks();
+        assertThat(advice("ETCD_ELECTION_TIMEOUT=2000")).contains("own:1: ETCD_ELECTION_TIMEOUT=5000");
+    }
+
+    @Test
+    @Tag("extended")
+    void refusedSettingsAreFixedWithoutShorteningThem() throws IOException {
+        assertThat(advice("ETCD_HEARTBEAT_INTERVAL=500\nETCD_ELECTION_TIMEOUT=2000")).startsWith("etcd does not start")
+                .contains("own:2: ETCD_ELECTION_TIMEOUT=5000");
     }
 
     @ParameterizedTest

@@ -12,12 +12,15 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** The advice counts the disturbances of a topology, and invents none. */
 class OutageAdviceTest {
@@ -29,18 +32,17 @@ class OutageAdviceTest {
     Path folder;
 
     private static FamilyAdvice advice(World world, ProductFamily family) {
-        return FamilyAdvice.of(family, new Screening(world, 1, LITTLE, LITTLE), 21_000_000, false);
+        return new TimeoutSearch(family, new Screening(world, 1, LITTLE, LITTLE), 21_000_000, false, Optional.empty())
+                .run();
     }
 
     private static String text(World world, ProductFamily family) {
-        List<String> lines = new TimeoutAdvice(world, List.of(advice(world, family))).lines();
-        assertThat(lines).allMatch(line -> line.length() <= 120);
-        return String.join(" ", lines).replaceAll(" +", " ");
+        return TimeoutAdviceTest.text(new TimeoutAdvice(world, List.of(advice(world, family))));
     }
 
     private World silent(String rate) {
         return Topologies.load(folder, SITES + FAILURES + "disturbances: [{kind: silence, length: 800ms, " + rate
-                + "}, {kind: disk_stall, length: 2s, perDay: 1}]");
+                + "}]");
     }
 
     /** A lease of 500 ms ends in each silence of the leader's site, and one of 1 s in none. */
@@ -60,10 +62,18 @@ class OutageAdviceTest {
     @Tag("extended")
     @Test
     void theExposureDecidesTheRecommendation() {
-        assertThat(text(silent("perMonth: 6"), new HashicorpRules())).contains("Recommended: multiplier 2.",
-                "Elections a month", "the least of the settings that pass", "leaves out the topology's disk stalls");
+        assertThat(text(silent("perMonth: 6"), new HashicorpRules())).contains("use multiplier 2.",
+                "Elections a month", "With the default (multiplier 5), the downtime is");
         assertThat(advice(silent("perYear: 0.1"), new HashicorpRules()).recommended().orElseThrow().choice().words())
                 .isEqualTo("performance_multiplier = 1");
+    }
+
+    @Tag("extended")
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', value = {"in: 7d | keep the default | record for another",
+            "in: 3000d | use multiplier 1 | performance { raft_multiplier = 1 }"})
+    void onlyALongAndFineRecordingJustifiesShorterTimeouts(String source, String answer, String detail) {
+        assertThat(text(silent("count: 0, source: ours, " + source), new HashicorpRules())).contains(answer, detail);
     }
 
     /** The site a loses its links to these sites for some seconds, three times in half an hour. */
@@ -78,21 +88,21 @@ class OutageAdviceTest {
     @Test
     void theRecommendedSettingSurvivesRecurringShortOutages() throws IOException {
         assertThat(text(pinged(3, "b", "c"), new EtcdRules())).contains("disturbances would cause 48 elections per day",
-                "until the disturbances are fixed: --heartbeat-interval=100 --election-timeout=5000", "Add 'failures'")
+                "--election-timeout=5000 until the disturbances are fixed", "from disturbances alone")
                 .doesNotContain("outlast every setting");
     }
 
     @Tag("extended")
     @Test
     void outagesThatNoSettingSurvivesGetAWarning() throws IOException {
-        assertThat(text(pinged(60, "b", "c"), new EtcdRules())).contains("Recommended: keep the default",
+        assertThat(text(pinged(60, "b", "c"), new EtcdRules())).contains("etcd: keep the default",
                 "Expect 48 failovers per day");
     }
 
     @Tag("extended")
     @Test
     void aLeaderThatKeepsItsQuorumNeedsNoLongerTimeout() throws IOException {
-        assertThat(text(pinged(4, "b"), new HashicorpRules())).contains("Recommended: the vendor's setting")
-                .doesNotContain("would cause");
+        assertThat(text(pinged(4, "b"), new HashicorpRules())).contains("keep the default")
+                .doesNotContain("disturbances would cause");
     }
 }

@@ -38,13 +38,14 @@ class SurvivalTest {
     }
 
     private static String console(Survival survival) {
-        List<String> lines = SurvivalConsole.lines(survival);
+        List<String> lines = new ArrayList<>();
+        new AdviceConsole(lines::add).print(survival, new TimeoutAdvice(survival.world(), List.of()));
         assertThat(lines).allMatch(line -> line.length() <= 120);
         return String.join("\n", lines).replaceAll("\\s+", " ");
     }
 
     private static Document page(Survival survival) {
-        return AdvicePage.of(survival, new TimeoutAdvice(survival.world(), List.of()), 1, List.of());
+        return AdvicePage.of(survival, new TimeoutAdvice(survival.world(), List.of()), 1, List.of(), Optional.empty());
     }
 
     @Test
@@ -52,8 +53,9 @@ class SurvivalTest {
         Survival survival = survival(Topologies.THREE_AND_TWO);
 
         assertThat(console(survival)).startsWith("Writes stop if main is lost.").contains("main no until it returns",
-                "second yes", "no number of nodes helps", "move 1 voter from main to a third site", LayoutText.MANUAL,
-                "main / second only main", "RTTs (assumed), no jitter, no latency spikes, no packet loss.");
+                "second yes", "no number of nodes helps", "move 1 voter from main to a third site",
+                "RTTs (assumed), no jitter, no latency spikes, no packet loss.");
+        assertThat(TimeoutAdviceTest.text(page(survival))).contains(LayoutText.MANUAL, "main / second only main");
         List<Optional<Sample>> downtimes = outcome(survival, Failure.site("second")).downtimes();
         assertThat(millis(downtimes.get(0).orElseThrow())).isBetween(900.0, 2000.0);
         assertThat(millis(downtimes.get(1).orElseThrow())).isBetween(5000.0, 15_000.0);
@@ -71,7 +73,8 @@ class SurvivalTest {
         assertThat(lost.latencies()).extracting(Survival.Latency::leader).containsExactly("dc2", "ship");
         assertThat(millis(lost.latencies().get(0).sample())).isBetween(594.0, 596.0);
         assertThat(millis(lost.latencies().get(1).sample())).isBetween(1184.0, 1186.0);
-        assertThat(console(survival)).startsWith("The cluster survives the loss of any one site.")
+        assertThat(console(survival)).startsWith("The cluster survives the loss of any one site.");
+        assertThat(TimeoutAdviceTest.text(page(survival)))
                 .contains("dc1 / dc2 dc1 or dc2", "with the leader in dc1 is 12.3 ms to 20 ms (mean 16.1 ms).")
                 .doesNotContainIgnoringCase("without dc1");
     }
@@ -101,7 +104,8 @@ class SurvivalTest {
         assertThat(millis(outcome(survival, Failure.NONE).latencies().get(0).sample())).isBetween(4.0, 7.0);
         assertThat(outcome(survival, Failure.site("spare")).downtimes()).hasSize(2).allMatch(Optional::isEmpty);
         assertThat(console(survival)).startsWith("Writes stop if main is lost.")
-                .contains("quorum 2 of 3 votes", "Non-voters do not count.").doesNotContain("leader in spare");
+                .contains("quorum 2 of 3 votes", "Non-voters do not count.");
+        assertThat(TimeoutAdviceTest.text(page(survival))).doesNotContain("leader in spare");
     }
 
     @ParameterizedTest

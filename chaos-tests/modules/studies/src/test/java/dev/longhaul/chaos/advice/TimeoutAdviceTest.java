@@ -10,7 +10,9 @@ import dev.longhaul.results.report.page.Document;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -35,9 +37,22 @@ class TimeoutAdviceTest {
         return topology(folder, "[a, b, c]", roundTrips);
     }
 
-    private static String text(TimeoutAdvice advice) {
-        advice.lines().forEach(line -> assertTrue(line.length() <= 120, line));
-        return String.join(" ", advice.lines()).replaceAll(" +", " ");
+    /** The page's section as one line. */
+    static String text(TimeoutAdvice advice) {
+        Document page = new Document("", "");
+        advice.addTo(page.section("timeouts", "Timeouts"));
+        return text(page);
+    }
+
+    static String text(Document page) {
+        return page.html().replaceAll("(?s)<style.*?</style>|<[^>]*>", " ").replace("&#39;", "'")
+                .replace("&quot;", "\"").replaceAll("[\\s\\h]+", " ");
+    }
+
+    static List<String> console(TimeoutAdvice advice) {
+        List<String> lines = new ArrayList<>();
+        new AdviceConsole(lines::add).print(Survival.of(advice.world(), 1, 7), advice);
+        return lines;
     }
 
     private static String recommended(TimeoutAdvice advice, int family) {
@@ -53,23 +68,21 @@ class TimeoutAdviceTest {
     }
 
     @Test
-    void theDefaultComesFirstAndOnlyADocumentedSettingGoesBelowIt() {
+    void withoutEvidenceTheDefaultStaysAndTheAnswerComesFirst() {
         TimeoutAdvice advice = advice(threeSites(TOWNS), false);
+        List<String> console = console(advice);
 
-        assertInOrder(text(advice), "no jitter and no latency spikes",
-                "Default --heartbeat-interval=100 --election-timeout=1000 1.", "Recommended: keep the default.",
-                "Source: https://etcd.io/", "Default multiplier 5 ", "Vendor multiplier 1 ",
-                "vendors supports. Vault's", "storage \"raft\" {", "performance_multiplier = 1 }",
-                "performance { raft_multiplier = 1 }", "below the default (1 s instead of 5 s)", "Disk stalls");
-        assertInOrder(text(advice), "cannot say how often", "timeout 1 s, heartbeat 100 ms ",
-
-                "Multiplier 1 is better than the default unless silences of 0.5 to 2.5");
-        assertFalse(text(advice).contains("a year"));
+        assertEquals(List.of("Timeouts for etcd: keep the default (timeout 1 s, heartbeat 100 ms).",
+                "Timeouts for OpenBao, Vault and Consul: keep the default (multiplier 5)."), console.subList(1, 3));
+        assertTrue(console.size() < 30 && console.stream().allMatch(line -> line.length() <= 120), console::toString);
+        for (String text : List.of(text(advice), String.join(" ", console).replaceAll(" +", " "))) {
+            assertInOrder(text, console.get(2), "With multiplier 1, a leader kill would stop writes for 2",
+                    "But a silence of", "'longhaul record'", "vendors supports. Vault's");
+            assertFalse(text.contains("a year") || text.contains("_multiplier"), text);
+        }
+        assertInOrder(text(advice), "https://etcd.io/", "Default multiplier 5 ",
+                "Vendor multiplier 1 ", "Multiplier 1 is better than the default", "no jitter and no latency spikes");
         assertFalse(text(advice).contains("Consul requires") || text(advice).contains("includes packet loss"));
-        Document page = new Document("", "");
-        advice.addTo(page.section("timeouts", "Timeouts"));
-        assertInOrder(page.html(), "--election-timeout=1000", "keep the default", "multiplier 5",
-                "  performance_multiplier = 1\n}", "performance { raft_multiplier = 1 }", "Disk stalls");
     }
 
     @Test
@@ -78,12 +91,13 @@ class TimeoutAdviceTest {
         World world = threeSites(TOWNS);
         Effort enoughForP99 = new Effort(300, 2000);
 
-        FamilyAdvice etcd = FamilyAdvice.of(new EtcdRules(), new Screening(world, 1, enoughForP99, LITTLE),
-                48_000_000, true);
+        FamilyAdvice etcd = new TimeoutSearch(new EtcdRules(), new Screening(world, 1, enoughForP99, LITTLE),
+                48_000_000, true, Optional.empty()).run();
 
         assertInOrder(text(new TimeoutAdvice(world, List.of(etcd))), "Default --heartbeat-interval=100",
                 "Recommended --heartbeat-interval=25 --election-timeout=250", "departs from etcd's rule",
-                "only 5.2 RTTs", "With the default, the median time to leader would be 1.",
+                "only 5.2 RTTs",
+                "With the default (timeout 1 s, heartbeat 100 ms), the median time to leader would be 1.",
                 "(250 ms instead of 1 s)", "Disk stalls");
     }
 
@@ -102,16 +116,16 @@ class TimeoutAdviceTest {
     void distantNonVotersDoNotRaiseTheTimeouts() {
         World world = Topologies.load(folder, "nodes: [a, a, a, b]\nnonVoters: [3]\nroundTrips: {a: {b: 300}}\n");
 
-        assertInOrder(text(advice(world, false)), "between voting nodes is 0.3 ms", "Recommended: keep the default.");
+        assertInOrder(text(advice(world, false)), "etcd: keep the default", "between voting nodes is 0.3 ms");
     }
 
     @Test
     void twoNodesLackAQuorumWhateverTheirDistanceAndSetting() {
         World world = topology(folder, "[virginia, mumbai]", "{virginia: {mumbai: 190}}");
 
-        assertEquals("Election timeouts (simulated) No timeout setting can give this layout a failover: with 2 voting "
+        assertEquals("No timeout setting can give this layout a failover: with 2 voting "
                 + "nodes, no quorum remains when the leader fails. Change the layout first, then run 'longhaul advise' "
-                + "again.", text(advice(world, false)));
+                + "again.", String.join("", advice(world, false).answers()));
     }
 
     @Tag("extended")
@@ -119,7 +133,7 @@ class TimeoutAdviceTest {
     void aLayoutThatStopsWithItsLargerSiteStillGetsTimeouts() {
         TimeoutAdvice advice = advice(topology(folder, "[a, a, b]", "{a: {b: 20}}"), false);
 
-        assertEquals("performance_multiplier = 1", recommended(advice, 1));
+        assertEquals("performance_multiplier = 5", recommended(advice, 1));
     }
 
     @Tag("extended")
@@ -133,13 +147,15 @@ class TimeoutAdviceTest {
                 """);
         World world = Topologies.load(folder, "nodes: [fra, ams, waw]\nmatrix: pings.csv\n");
 
-        FamilyAdvice advice = FamilyAdvice.of(new HashicorpRules(), new Screening(world, 1, LITTLE, LITTLE),
-                48_000_000, false);
+        FamilyAdvice advice = new TimeoutSearch(new HashicorpRules(), new Screening(world, 1, LITTLE, LITTLE),
+                48_000_000, false, Optional.of(new HashicorpRules().vendorChoice(0))).run();
 
         assertInOrder(text(new TimeoutAdvice(world, List.of(advice))),
-                "packet loss of up to 15% per round trip, between fra and waw", "The vendor's setting fails.",
-                "The problem is packet loss, not the setting: without the loss, the vendor's setting passes",
-                "Recommended until the links are fixed", "departs from the vendors' recommendation");
+                "until the links are fixed",
+                "Your setting (multiplier 1) fails.",
+                "The problem is packet loss, not the setting: without the loss, your",
+                "departs from the vendors' recommendation",
+                "packet loss of up to 15% per round trip, between fra and waw");
     }
 
     @Test
@@ -147,11 +163,11 @@ class TimeoutAdviceTest {
         World world = threeSites("{a: {b: 9000, c: 9000}, b: {c: 9000}}");
         Effort least = new Effort(2, 100);
 
-        FamilyAdvice advice = FamilyAdvice.of(new HashicorpRules(), new Screening(world, 1, least, least),
-                9_000_000_000L, false);
+        FamilyAdvice advice = new TimeoutSearch(new HashicorpRules(), new Screening(world, 1, least, least),
+                9_000_000_000L, false, Optional.empty()).run();
 
         String text = text(new TimeoutAdvice(world, List.of(advice)));
-        assertInOrder(text, "The default fails.", "vendors supports", "No setting passes");
+        assertInOrder(text, "no setting passes", "The default (multiplier 5) fails.", "vendors supports");
         assertFalse(text.contains("_multiplier") || text.contains("problem is packet"), text);
     }
 }

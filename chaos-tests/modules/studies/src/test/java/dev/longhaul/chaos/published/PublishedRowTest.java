@@ -39,7 +39,8 @@ class PublishedRowTest {
 
     @ParameterizedTest
     @CsvSource(delimiter = '|', quoteCharacter = '~', value = {
-            "150 parsecs,300,400,160 | column 'p50': unknown time unit 'parsecs' (valid units: ms, s, min, h, d)",
+            "150 parsecs,300,400,160 | column 'p50': unknown time unit 'parsecs' (valid units: ms, s, min, h,"
+                    + " d, w, mo, y)",
             "NaN,300,400,160 | column 'p50': invalid duration 'NaN'. Use a number and a unit, such as"
                     + " 500ms, 2.5s or 4m.",
             "-150,300,400,160 | column 'p50': invalid election time '-150'. Use a positive number of milliseconds.",

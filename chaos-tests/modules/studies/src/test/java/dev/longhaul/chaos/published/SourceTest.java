@@ -133,7 +133,7 @@ class SourceTest {
             ",1,0, | ,1,0.00000001, | column 'disk': 0.00000001 ms is finer than a nanosecond",
             ",1,0, | ,1,9e9, | column 'disk': 9e9 ms is longer than an hour",
             ",1,0, | ,1,1 x, | column 'disk': unknown time unit 'x' (valid units: ms,"
-                    + " s, min, h, d)"})
+                    + " s, min, h, d, w, mo, y)"})
     void whatCannotBeIsSaidWithFileLineAndColumn(String right, String wrong, String told) {
         Lines table = Lines.of("mine.csv", HEAD + LINE.replaceFirst(right, wrong).replace("MIN-MAX", "10-20"));
         String message = assertThrows(BadTable.class, () -> Source.of(row("f", "10-20"), table)).getMessage();

@@ -81,7 +81,7 @@ class TheoryTest {
             "5,1,15,300,150 | column 'T_max_ms': '150' is invalid with a minimum timeout of '300'; use 0 < T_min_ms "
                     + "<= T_max_ms",
             "5,1,15 mls,150,300 | column 'one_way_ms': unknown time unit 'mls' (valid"
-                    + " units: ms, s, min, h, d)"})
+                    + " units: ms, s, min, h, d, w, mo, y)"})
     void aTimeThatCannotBeIsRefused(String line, String told) {
         Lines table = Lines.of("t", TIMES + line + "\n");
         assertEquals("t, line 2, " + told,

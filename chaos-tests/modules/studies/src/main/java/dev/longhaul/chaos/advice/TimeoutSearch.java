@@ -1,0 +1,137 @@
+package dev.longhaul.chaos.advice;
+
+import dev.longhaul.chaos.advice.Outlooks.Outlook;
+import dev.longhaul.chaos.advice.Screening.Result;
+import dev.longhaul.chaos.advice.TunedProduct.Choice;
+import dev.longhaul.results.chart.Numbers;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Function;
+import java.util.stream.Stream;
+
+/**
+ * Chooses one product family's setting. Failovers alone always favor short timeouts, whose price depends on the user's
+ * sites. So a setting below the current one or the default needs a forecast that beats them.
+ */
+final class TimeoutSearch {
+    /** A forecast is expensive, so the settings above the default that get one are this far apart. */
+    private static final double SPACING = 1.3;
+
+    private final ProductFamily family;
+    private final Screening screening;
+    private final Outlooks outlooks;
+    private final long rtt;
+    private final boolean aggressive;
+    private final Optional<Choice> own;
+    private final Choice current;
+    private final Choice vendor;
+    private final List<Choice> candidates;
+
+    /** @param aggressive whether shorter timeouts need no evidence */
+    TimeoutSearch(ProductFamily family, Screening screening, long rtt, boolean aggressive, Optional<Choice> own) {
+        this.family = family;
+        this.screening = screening;
+        this.rtt = rtt;
+        this.aggressive = aggressive;
+        this.own = own;
+        outlooks = screening.outlooks();
+        current = this.own.orElse(family.defaultChoice());
+        vendor = family.vendorChoice(rtt);
+        List<Choice> offered = new ArrayList<>();
+        long shortest = 0;
+        for (Choice choice : family.candidates(rtt, aggressive)) {
+            if (!outlooks.hasDisturbances() || family.electionTimeout(choice) > shortest || choice.equals(vendor)
+                    || isShorter(choice, family.defaultChoice())) {
+                offered.add(choice);
+                shortest = (long) (SPACING * family.electionTimeout(choice));
+            }
+        }
+        candidates = sorted(Stream.concat(Stream.of(current, family.defaultChoice()), offered.stream()));
+    }
+
+    private List<Choice> sorted(Stream<Choice> choices) {
+        return choices.distinct().sorted(Comparator.comparingLong(family::electionTimeout)).toList();
+    }
+
+    FamilyAdvice run() {
+        List<Outlook> all = outlooks.hasDisturbances()
+                ? candidates.parallelStream().map(outlooks::of).toList()
+                : List.of();
+        List<Choice> ranked = all.stream().filter(Outlook::canRank).filter(any -> outlooks.of(current).canRank())
+                .sorted(Comparator.comparingDouble(one -> one.forecast().orElseThrow().downtime().value()))
+                .map(Outlook::choice).toList();
+        List<Choice> eligible = Stream.concat(ranked.stream(), candidates.stream().filter(this::suitsRtt)).distinct()
+                .filter(choice -> excess(choice).isEmpty()).toList();
+        Optional<Result> recommended = firstToPass(eligible.stream().filter(this::isJustified).toList(),
+                aggressive && ranked.isEmpty());
+        Optional<Result> shorter = recommended.flatMap(best -> Stream
+                .concat(eligible.stream().takeWhile(choice -> !choice.equals(best.choice())), Stream.of(vendor))
+                .filter(choice -> isShorter(choice, best.choice()) && !isJustified(choice))
+                .min(Comparator.comparing(choice -> ranked.isEmpty() && !choice.equals(vendor))))
+                .map(this::result);
+        Optional<Result> withoutLoss = Stream.of(current, vendor).map(screening::result).filter(one -> !one.passes())
+                .filter(any -> recommended.filter(best -> best.choice().equals(current)).isEmpty())
+                .flatMap(failed -> screening.withoutLoss(failed).stream()).filter(Result::passes).findFirst();
+        List<Choice> shown = sorted(Stream.of(all.stream().map(Outlook::choice),
+                Stream.of(current, family.defaultChoice(), vendor), recommended.map(Result::choice).stream(),
+                shorter.map(Result::choice).stream()).flatMap(Function.identity()));
+        return new FamilyAdvice(family, rtt, result(family.defaultChoice()), result(vendor), recommended, withoutLoss,
+                shown.stream().map(outlooks::of).toList(),
+                recommended.map(Result::choice).filter(ranked::contains).isPresent(), own.map(this::result), shorter);
+    }
+
+    /** A longer heartbeat interval also lets a follower time out sooner. */
+    private boolean isShorter(Choice one, Choice other) {
+        return family.electionTimeout(one) < family.electionTimeout(other)
+                || one.timeouts().min() < other.timeouts().min();
+    }
+
+    private boolean suitsRtt(Choice choice) {
+        return !isShorter(choice, vendor) || family.departure(choice, rtt).isEmpty()
+                || family.candidates(rtt, aggressive).contains(choice);
+    }
+
+    private boolean isJustified(Choice choice) {
+        return choice.equals(current) || Stream.of(current, family.defaultChoice())
+                .filter(baseline -> isShorter(choice, baseline))
+                .allMatch(baseline -> aggressive
+                        ? outlooks.stallsPerDay(choice) <= outlooks.stallsPerDay(baseline)
+                        : outlooks.hasDisturbances() && outlooks.of(choice).beats(outlooks.of(baseline)));
+    }
+
+    /** Elections that even the most tolerant setting has, such as those of long outages, count against none. */
+    private Optional<String> excess(Choice choice) {
+        if (!outlooks.hasDisturbances()) {
+            return Optional.empty();
+        }
+        Choice longest = candidates.get(candidates.size() - 1);
+        double elections = outlooks.of(choice).electionsPerDay();
+        if (elections > outlooks.of(longest).electionsPerDay() + FamilyAdvice.MOST_PER_DAY) {
+            return Optional.of("The topology's disturbances would cause " + Numbers.significant(elections)
+                    + " elections per day.");
+        }
+        return Optional.of("Disk stalls outlast its timeout, and each can cause an election.")
+                .filter(any -> family.electsAfterDiskStall()
+                        && outlooks.stallsPerDay(choice) > outlooks.stallsPerDay(longest) + FamilyAdvice.MOST_PER_DAY);
+    }
+
+    private Result result(Choice choice) {
+        return screening.result(choice).orFailing(excess(choice));
+    }
+
+    private Optional<Result> firstToPass(List<Choice> choices, boolean fastest) {
+        List<Choice> left = new ArrayList<>(choices);
+        while (true) {
+            Optional<Result> confirmed = (fastest
+                    ? screening.fastest(left)
+                    : left.stream().filter(choice -> screening.result(choice).passes()).findFirst())
+                    .map(screening::confirm);
+            if (confirmed.isEmpty() || confirmed.get().passes()) {
+                return confirmed;
+            }
+            left.remove(confirmed.get().choice());
+        }
+    }
+}
