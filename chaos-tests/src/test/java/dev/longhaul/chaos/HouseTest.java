@@ -74,7 +74,8 @@ class HouseTest {
     @ArchTest
     static final ArchRule resultsAskTheBackendDescriptionAndNotTheName = noClasses().that().resideInAPackage(RESULTS)
             .and()
-            .haveNameNotMatching(".*\\.(ComparisonPage|MeasuredLinks|MetricsJson|SummaryCsv|TestSetup|WholeRecord)")
+            .haveNameNotMatching(
+                    ".*\\.(ComparisonPage|MeasuredLinks|MetricsJson|Origin|SummaryCsv|TestSetup|WholeRecord)")
             .should().callMethod(RunHeader.class, "backend").orShould().callMethod(TrialRecord.class, "backend");
 
     /** Class files do not show string literals, so this rule reads the sources. */

@@ -17,7 +17,7 @@ import picocli.CommandLine.Parameters;
 
 /** {@code longhaul merge DIR...}: one run from the shards of a plan. */
 @Command(name = "merge", mixinStandardHelpOptions = true, description = {
-        "Combines shards from several hosts into one run and report.",
+        "Combines shards, or runs of different systems, into one run and report.",
         "Exits with 2 if a shard is missing, and otherwise like 'longhaul run'."}, footer = {
                 "  longhaul merge results/runs/*-shard-*", "  longhaul merge shards/* --out merged"})
 final class MergeCommand implements Callable<Integer> {
@@ -25,7 +25,7 @@ final class MergeCommand implements Callable<Integer> {
     private static final Path RUNS = Path.of("results/runs");
 
     @Parameters(paramLabel = "DIR", arity = "1..*", description = "Run directories: shards, or runs with different"
-            + " seeds.")
+            + " seeds or systems.")
     private List<Path> directories;
 
     @Option(names = "--out", paramLabel = "DIR", description = "The new run directory. Default:"

@@ -2,6 +2,7 @@ package dev.longhaul.results.check;
 
 import dev.longhaul.results.record.Operation;
 import dev.longhaul.results.record.Operation.Outcome;
+import dev.longhaul.results.record.Origin;
 import dev.longhaul.results.record.Run;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -20,8 +21,8 @@ public final class ForeignValues {
     private long found;
 
     private ForeignValues(Run run, List<KeyHistory> keys) {
-        boolean others = run.header() != null && run.header().backendDescription().existingCluster();
-        keys.forEach(key -> own(key, others).ifPresent(own::add));
+        Predicate<String> shared = Origin.existingClusters(run);
+        keys.forEach(key -> own(key, shared.test(key.cluster())).ifPresent(own::add));
     }
 
     static ForeignValues in(Run run, List<KeyHistory> keys) {

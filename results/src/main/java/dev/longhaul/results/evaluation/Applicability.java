@@ -59,11 +59,11 @@ public final class Applicability {
                         && run.has(cell, SystemTrait.SERVICE_FAULTS)),
                 needs.text()));
         return switch (objective) {
-            case RTO -> missing.or(() -> idle().filter(any -> !plans(cell, TrialKind.SCHEDULE)));
+            case RTO -> missing.or(() -> idle(cell).filter(any -> !plans(cell, TrialKind.SCHEDULE)));
             case SPURIOUS_ELECTIONS -> missing.filter(any -> !isSimulatedToo(cell));
-            case TIME_TO_FIRST_WRITE -> missing.or(this::idle);
+            case TIME_TO_FIRST_WRITE -> missing.or(() -> idle(cell));
             case WRITE_FACTOR ->
-                run.has(cell, SystemTrait.HIDDEN_ELECTIONS) || run.backendDescription().existingCluster()
+                run.has(cell, SystemTrait.HIDDEN_ELECTIONS) || run.existingCluster(cell)
                         ? Optional.of("Longhaul does not know the minimum write latency of this system")
                         : missing.filter(any -> cells().noneMatch(other -> other.world().equals(cell.world())
                                 && other.system().equals(cell.system()) && plans(other, TrialKind.WRITES)));
@@ -78,11 +78,12 @@ public final class Applicability {
     }
 
     private boolean isSimulatedToo(Cell cell) {
-        return cell.own() && isOn("twin").orElse(false);
+        return cell.own() && isOn("twin", cell).orElse(false);
     }
 
-    private Optional<String> idle() {
-        return Optional.of("clients are idle during faults (-Dload=off)").filter(any -> !isOn("load").orElse(true));
+    private Optional<String> idle(Cell cell) {
+        return Optional.of("clients are idle during faults (-Dload=off)")
+                .filter(any -> !isOn("load", cell).orElse(true));
     }
 
     private Optional<String> needs(Cell cell, Predicate<TrialKind> kinds, String what) {
@@ -98,8 +99,10 @@ public final class Applicability {
     }
 
     /** Returns whether a switch was on, if the run recorded it. */
-    Optional<Boolean> isOn(String setting) {
-        return Optional.ofNullable(run.settings().get(setting)).map(text -> !text.matches("(?i)off|false|no|0"));
+    Optional<Boolean> isOn(String setting, Cell cell) {
+        return run.system(cell).map(system -> system.trialSettings().get(setting))
+                .or(() -> Optional.ofNullable(run.of(cell).settings().get(setting)))
+                .map(text -> !text.matches("(?i)off|false|no|0"));
     }
 
     private Stream<RunHeader.PlannedCell> planned(Cell cell) {

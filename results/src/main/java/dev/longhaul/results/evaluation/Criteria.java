@@ -173,7 +173,7 @@ final class Criteria {
 
     /** {@code -Dobjective.enforce} and {@code --until-confident} refer to these objectives in every kind of run. */
     private boolean isServiceDefault(Criterion objective, Cell cell) {
-        boolean wanted = !tuning || goals.enforced() || plan.isOn("until-confident").orElse(false);
+        boolean wanted = !tuning || goals.enforced() || plan.isOn("until-confident", cell).orElse(false);
         return wanted && !plan.isAddedControl(cell) && !plan.onlyMeasuresApplication()
                 && (objective != Criterion.REVOCATION || !tuning && !scenario
                         || plan.plans(cell, TrialKind.WITHDRAWAL));

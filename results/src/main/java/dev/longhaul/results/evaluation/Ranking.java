@@ -13,6 +13,7 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.apiguardian.api.API;
 
 /**
@@ -32,18 +33,24 @@ public record Ranking(String topology, List<Assessment> products, List<Assessmen
         references = List.copyOf(references);
     }
 
-    /** Returns one ranking for each topology of a run. */
+    /** Returns one ranking for each topology of a run. The first also lists the clusters on other networks. */
     static List<Ranking> of(RunHeader run, List<Assessment> all) {
-        return run.worlds().stream().map(world -> world.name().replaceFirst("/.*", "")).distinct()
-                .map(topology -> of(topology,
-                        all.stream().filter(one -> (one.cell().world() + "/").startsWith(topology + "/")).toList()))
-                .toList();
+        List<String> topologies = run.topologies();
+        return topologies.stream().map(topology -> of(topology, Stream.concat(
+                all.stream().filter(one -> network(one).equals(topology)),
+                all.stream().filter(one -> run.onAnotherNetwork(one.cell()) && topology.equals(topologies.get(0))))
+                .toList())).toList();
+    }
+
+    private static String network(Assessment product) {
+        return product.cell().world().replaceFirst("/.*", "");
     }
 
     /** Returns the ranking of one topology. A run that compares only Raft and Paxos ranks those two. */
     private static Ranking of(String topology, List<Assessment> unranked) {
         List<String> groups = unranked.stream().map(Ranking::conditions).toList();
-        Predicate<Assessment> candidate = one -> one.passes() && !one.cell().yardstick();
+        Predicate<Assessment> candidate = one -> one.passes() && !one.cell().yardstick()
+                && network(one).equals(topology);
         boolean yearly = Assessment.haveForecasts(unranked.stream().filter(candidate).toList());
         List<Assessment> all = unranked.stream()
                 .sorted(Comparator.comparing((Assessment one) -> groups.indexOf(conditions(one)))
@@ -65,14 +72,15 @@ public record Ranking(String topology, List<Assessment> products, List<Assessmen
         return passing.stream().filter(one -> conditions(one).equals(group)).findFirst().orElseThrow();
     }
 
-    /** Products are rivals only if their trials had the same fill and the same settings. */
+    /** Products are rivals only if their trials had the same network and fill, and are equally current. */
     private static String conditions(Assessment product) {
-        return product.cell().fillLabel() + " " + product.cell().earlierSettings();
+        return network(product) + " " + product.cell().fillLabel() + " " + product.cell().earlierSettings();
     }
 
-    /** Returns this ranking without the trials that an earlier run made with other settings, if it has others. */
+    /** Returns this ranking without other networks, and trials that a later run repeated with other settings. */
     public Ranking current() {
-        List<Assessment> current = products.stream().filter(one -> one.cell().earlierSettings().isEmpty()).toList();
+        List<Assessment> current = products.stream()
+                .filter(one -> one.cell().earlierSettings().isEmpty() && network(one).equals(topology)).toList();
         return current.isEmpty() ? this : new Ranking(topology, current, references);
     }
 

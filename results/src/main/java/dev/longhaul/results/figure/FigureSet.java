@@ -328,7 +328,7 @@ public final class FigureSet {
     /** Returns the write latency of each pair of client region and leader region, by rising median. */
     public List<WriteLatency> writeLatencies() {
         Stream<WriteLatency> pairs = result.writes().stream();
-        if (analysis.filter(run -> run.run().header().backendDescription().existingCluster()).isPresent()) {
+        if (analysis.filter(run -> run.run().header().existingCluster(result.cell())).isPresent()) {
             pairs = pairs.map(pair -> new WriteLatency(TEST_HOST, pair.leader(), pair.bound(), pair.latency(),
                     pair.refused(), pair.unknown(), pair.moved()));
         }

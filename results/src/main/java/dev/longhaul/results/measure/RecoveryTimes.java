@@ -85,7 +85,7 @@ public record RecoveryTimes(TrialKind kind, Sample lengths, Sample service, Samp
 
     /** Returns whether a run's links hid TCP's back-off, as a TCP proxy and the simulation do. */
     public static boolean optimistic(RunHeader run) {
-        return run.backendDescription().simulated()
+        return run.backendDescription().simulated() || run.origins().stream().anyMatch(one -> optimistic(one.view(run)))
                 || LinkKind.of(run).filter(links -> links != LinkKind.PACKETS && links != LinkKind.NONE).isPresent();
     }
 

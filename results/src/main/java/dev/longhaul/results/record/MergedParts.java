@@ -13,13 +13,13 @@ import org.apiguardian.api.API;
 
 /**
  * The runs that {@code longhaul merge} combined. Each keeps its own clock. The names of its clusters and trials get a
- * prefix such as {@code h2p5-}, for part 5 on host 2.
+ * prefix such as {@code h2p5-}, for part 5 on host 2. A further merge puts its prefix before that one.
  */
 @API(status = API.Status.INTERNAL)
 public final class MergedParts {
     /** The key in {@link RunHeader#machine()} that identifies the host of a shard. */
     public static final String HOST = "host";
-    private static final Pattern PREFIX = Pattern.compile("h(\\d+)p\\d+-");
+    private static final Pattern PREFIX = Pattern.compile("(?:h(\\d+)p\\d+-)+");
 
     private MergedParts() {
     }
@@ -42,14 +42,17 @@ public final class MergedParts {
 
     /** Returns a sentence that names the shards that a merged run lacks, or nothing if it has all. */
     public static Optional<String> missing(RunHeader run) {
-        Map<Long, List<Shard>> plans = new LinkedHashMap<>();
-        for (EarlierRun part : run.earlierRuns()) {
-            Shard.parse(part.shard()).ifPresent(shard -> plans
-                    .computeIfAbsent(part.seed(), seed -> new ArrayList<>(Shard.all(shard.count()))).remove(shard));
+        record Plan(long seed, List<String> systems) {}
+        Map<Plan, List<Shard>> plans = new LinkedHashMap<>();
+        for (Origin part : Origin.all(run)) {
+            Shard.parse(part.run().shard()).ifPresent(shard -> plans.computeIfAbsent(
+                    new Plan(part.run().seed(), part.systems()), plan -> new ArrayList<>(Shard.all(shard.count())))
+                    .remove(shard));
         }
         return plans.entrySet().stream().filter(plan -> !plan.getValue().isEmpty())
                 .map(plan -> plan.getValue().stream().map(Shard::toString).collect(Collectors.joining(", "))
-                        + (plans.size() > 1 ? " of seed " + plan.getKey() : ""))
+                        + (plans.size() > 1 ? " of seed " + plan.getKey().seed() : "")
+                        + (run.origins().isEmpty() ? "" : " for " + String.join(", ", plan.getKey().systems())))
                 .reduce((first, second) -> first + "; " + second)
                 .map(shards -> "Missing shards: " + shards + ". The results are partial.");
     }

@@ -94,12 +94,16 @@ final class OlderLines {
             }
             if (type == RunHeader.class) {
                 older.putIfAbsent("inputs", older.objectNode());
+                older.putIfAbsent("origins", older.arrayNode());
+                older.path("origins").forEach(origin -> earlierRun(origin.path("run")));
             }
             if (type == RunHeader.class && !older.has(BACKEND_DESCRIPTION)) {
                 older.set(BACKEND_DESCRIPTION, RunFormat.MAPPER.valueToTree(backend(older)));
             }
-            if (older.path(BACKEND_DESCRIPTION) instanceof ObjectNode backend) {
-                backend.putIfAbsent("packets", backend.booleanNode(false));
+            for (JsonNode description : older.findValues(BACKEND_DESCRIPTION)) {
+                if (description instanceof ObjectNode backend) {
+                    backend.putIfAbsent("packets", backend.booleanNode(false));
+                }
             }
         }
         return header;

@@ -36,6 +36,7 @@ import org.apiguardian.api.API;
  * @param backendDescription what the backend says about itself
  * @param settings the effective value of each property, by its released name; empty in older runs
  * @param inputs by input file, the digest of each of its parts; empty in older runs
+ * @param origins the runs behind a comparison; empty unless they differ in their systems
  */
 public record RunHeader(int format, String id, String startedAt, String command, long seed, String backend,
         String backendReason, Map<String, String> backendFacts,
@@ -46,7 +47,8 @@ public record RunHeader(int format, String id, String startedAt, String command,
         @JsonInclude(JsonInclude.Include.NON_EMPTY) List<HarnessFailure> harnessFailures,
         BackendDescription backendDescription,
         @JsonInclude(JsonInclude.Include.NON_EMPTY) Map<String, String> settings,
-        @JsonInclude(JsonInclude.Include.NON_EMPTY) Map<String, Map<String, String>> inputs) {
+        @JsonInclude(JsonInclude.Include.NON_EMPTY) Map<String, Map<String, String>> inputs,
+        @JsonInclude(JsonInclude.Include.NON_EMPTY) List<Origin> origins) {
     /** The format that is written. */
     public static final int FORMAT = 6;
     /** The key in {@link #machine} that describes the load of other programs, if the run started on a busy host. */
@@ -65,6 +67,19 @@ public record RunHeader(int format, String id, String startedAt, String command,
         systems = List.copyOf(systems);
         earlierRuns = List.copyOf(earlierRuns);
         harnessFailures = List.copyOf(harnessFailures);
+    }
+
+    /** Creates a header whose systems were all measured by the same runs. */
+    public RunHeader(int format, String id, String startedAt, String command, long seed, String backend,
+            String backendReason, Map<String, String> backendFacts, List<WorldRecord> worlds,
+            List<SystemRecord> systems, List<PlannedCell> cells, Map<String, Long> objectives,
+            Map<String, String> machine, Map<String, String> versions, String status, int exitCode, long wall,
+            double insideTrials, List<EarlierRun> earlierRuns, List<HarnessFailure> harnessFailures,
+            BackendDescription backendDescription, Map<String, String> settings,
+            Map<String, Map<String, String>> inputs) {
+        this(format, id, startedAt, command, seed, backend, backendReason, backendFacts, worlds, systems, cells,
+                objectives, machine, versions, status, exitCode, wall, insideTrials, earlierRuns, harnessFailures,
+                backendDescription, settings, inputs, List.of());
     }
 
     /** Creates a header without digests of its inputs. */
@@ -122,6 +137,34 @@ public record RunHeader(int format, String id, String startedAt, String command,
     /** What stood in the place of a cell's nodes, where the run says more of it than the name. */
     public Optional<SystemRecord> system(Cell cell) {
         return systems.stream().filter(one -> one.name().equals(cell.system())).findFirst();
+    }
+
+    /** Returns the header with the backend, host and settings of the run that measured a configuration. */
+    @API(status = API.Status.INTERNAL)
+    public RunHeader of(Cell cell) {
+        return origins.isEmpty() ? this : Origin.latest(this, List.of(cell.system())).orElse(this);
+    }
+
+    /** Returns whether a configuration is a cluster that Longhaul did not start. */
+    @API(status = API.Status.INTERNAL)
+    public boolean existingCluster(Cell cell) {
+        return of(cell).backendDescription.existingCluster();
+    }
+
+    /** Returns whether a configuration is an existing cluster that stands beside the systems of another network. */
+    @API(status = API.Status.INTERNAL)
+    public boolean onAnotherNetwork(Cell cell) {
+        return !origins.isEmpty() && existingCluster(cell)
+                && !(backendDescription.existingCluster() && cell.world().equals(worlds.get(0).name()));
+    }
+
+    /** Returns the names of the topologies in which systems are compared. */
+    @API(status = API.Status.INTERNAL)
+    public List<String> topologies() {
+        List<String> others = cells.stream().map(PlannedCell::cell).filter(this::onAnotherNetwork).map(Cell::world)
+                .toList();
+        return worlds.stream().filter(world -> !others.contains(world.name())).map(WorldRecord::topology).distinct()
+                .toList();
     }
 
     /** Returns the data that a configuration's clusters were loaded with. */
@@ -255,6 +298,12 @@ public record RunHeader(int format, String id, String startedAt, String command,
         public WorldRecord(String name, String title, List<String> nodes, List<String> clients, List<LinkRecord> links,
                 List<ClientLinkRecord> clientLinks, Map<String, String> sources) {
             this(name, title, nodes, clients, links, clientLinks, sources, List.of(), List.of());
+        }
+
+        /** Returns the name without that of a deployment that places its own nodes. */
+        @API(status = API.Status.INTERNAL)
+        public String topology() {
+            return name.replaceFirst("/.*", "");
         }
 
         /** Returns this topology with another exposure. */

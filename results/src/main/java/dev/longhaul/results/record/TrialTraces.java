@@ -12,6 +12,7 @@ import dev.longhaul.results.record.RunFormat.Lines;
 import dev.longhaul.results.record.RunHeader.LeftOut;
 import dev.longhaul.results.record.RunHeader.PlannedCell;
 import dev.longhaul.results.record.TrialRecord.Outcome;
+import java.util.function.Predicate;
 
 /**
  * What a trial that went as planned must have left in the other files: it has its line only when all of that is written. Of a run whose lines
@@ -44,11 +45,12 @@ final class TrialTraces {
                 answered.merge(operation.cluster(), operation.end(), Math::max);
             }
         }
+        Predicate<String> existing = Origin.existingClusters(run);
         for (FaultRecord fault : run.faults()) {
             struck.merge(fault.trial(), fault.t(), Math::min);
             // an installation is asked now and then, and may be back before it is missed
             if (fault.nature().leader() == FaultNature.Leader.ENDS && fault.healed() > 0
-                    && !run.header().backendDescription().existingCluster()) {
+                    && !existing.test(fault.cluster())) {
                 killed.merge(fault.trial(), fault.t(), Math::max);
             }
         }

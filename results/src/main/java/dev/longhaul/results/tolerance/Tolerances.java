@@ -41,7 +41,7 @@ public record Tolerances(List<Tolerance> real, List<Tolerance> simulated) {
         List<Stall> stalls = all.isEmpty()
                 ? List.of()
                 : run.events().stream().filter(Stall.class::isInstance).map(Stall.class::cast).toList();
-        BackendDescription backend = run.header().backendDescription();
+        BackendDescription backend = run.header().of(cell).backendDescription();
         boolean proxy = !backend.simulated() && !backend.packets();
         List<Injection> undistorted = all.stream()
                 .filter(one -> !isDistorted(one, stalls) && !isImprecise(one, run.faults(), proxy)).toList();

@@ -22,6 +22,7 @@ import dev.longhaul.results.record.RunHeader;
 import dev.longhaul.results.record.RunReader;
 import dev.longhaul.results.record.SystemRecord;
 import dev.longhaul.results.record.Timeouts;
+import dev.longhaul.results.record.TrialCause;
 import dev.longhaul.results.record.TrialKind;
 import dev.longhaul.results.record.TrialRecord;
 import java.io.IOException;
@@ -150,6 +151,30 @@ class DecisionScreenTest {
         assertHas(screen, "RTO: longest acceptable downtime.", "Silence: a brief network outage.", "Provisional: too");
         assertFalse(screen.contains("Heal:"), screen);
         assertFalse(firstScreen(page(deployments().objective(Goals.RTO, 500 * MS).run())).contains("Provisional:"));
+    }
+
+    @Test
+    void theLoadBalancersDelayIsACondition() {
+        assertHas(firstScreen(page(deployments().run())), "Clients find the leader at once; a load balancer’s health");
+    }
+
+    @Test
+    void machinesIncludeTheDatabase() {
+        String page = page(configured(List.of(), List.of()));
+        ReportParts cost = new ReportParts(page.substring(page.indexOf("id=\"cost\"")));
+        assertHas(cost.row("tuned"), "| 4 |");
+        assertHas(cost.row("stretched"), "| 3 |");
+    }
+
+    @Test
+    void discardedTrialsGiveNoMedianAndAreNotCalledUnmeasured() {
+        Run run = tested(tested(new Drill().system("busy", "busy"), 5000, 5200).system("idle", "idle"), 1000).run();
+        String page = page(run.withTrials(run.trials().stream()
+                .map(one -> one.cell().system().equals("busy") ? one.discarded(TrialCause.HOST_BUSY, "busy") : one)
+                .toList()));
+        assertHas(new ReportParts(page).row("busy"), "No valid trial leader kill, 2 discarded");
+        assertHas(firstScreen(page), "busy: Every leader kill trial was discarded.");
+        Stream.of("was measured", "leave it out").forEach(text -> assertFalse(firstScreen(page).contains(text), text));
     }
 
     @Test

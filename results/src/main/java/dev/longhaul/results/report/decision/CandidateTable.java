@@ -83,17 +83,32 @@ record CandidateTable(Facts facts, List<Product> products) {
             return Answer.missing(Answer.NOT_MEASURED);
         }
         TrialKind fault = assessment.rankedFault();
-        boolean valid = times.n() == product.figures().writeDowntime(fault).n();
+        int kept = product.figures().writeDowntime(fault).n();
+        if (kept == 0 && !assessment.passes()) {
+            return Answer.missing("No valid trial")
+                    .brief(Words.kind(fault, facts.header(), product.cell()) + ", " + times.n() + " discarded");
+        }
+        boolean valid = times.n() == kept;
         boolean manual = product.choice().effort().work().stream().anyMatch(work -> work.fault() == fault);
         FigureValue yearly = product.figures().get(Figures.EXPECTED_DOWNTIME);
         Answer pooled = Answer.of(Answer.typical(times))
                 .figure(valid && !Assessment.bimodal(times) ? Figures.writeDowntime(fault).key() : "")
                 .brief(Words.kind(fault, facts.header(), product.cell()) + ", n = " + times.n()
                         + (valid ? "" : " with discarded trials") + (manual ? "; operator acts at once" : "")
-                        + (yearly.measured() && yearly.note().isEmpty()
+                        + fewerFaults(product) + (yearly.measured() && yearly.note().isEmpty()
                                 ? "; expected " + FigureText.value(Figures.EXPECTED_DOWNTIME, yearly) + " a year"
                                 : ""));
         return product.byLeaderRegion(Figures.writeDowntime(fault), pooled);
+    }
+
+    /** The worst of fewer faults may look better than it is. */
+    private String fewerFaults(Product product) {
+        List<String> lacking = Assessment.FAULTS.stream()
+                .filter(fault -> product.assessment().applies(fault) && product.figures().writeDowntime(fault).isEmpty()
+                        && fault != product.assessment().rankedFault()
+                        && products.stream().anyMatch(other -> !other.figures().writeDowntime(fault).isEmpty()))
+                .map(fault -> Words.kind(fault, facts.header(), product.cell())).toList();
+        return lacking.isEmpty() ? "" : "; no figure for " + String.join(" or ", lacking);
     }
 
     private static Optional<Answer> lasting(Product product) {

@@ -6,15 +6,9 @@ import dev.longhaul.results.evaluation.Confidence;
 import dev.longhaul.results.evaluation.Criterion;
 import dev.longhaul.results.evaluation.Ranking;
 import dev.longhaul.results.measure.MissRate;
-import dev.longhaul.results.measure.Span;
-import dev.longhaul.results.measure.TrialResult;
 import dev.longhaul.results.measure.summary.ScenarioFigures;
-import dev.longhaul.results.record.Measurement.Impact;
-import dev.longhaul.results.record.Probe;
-import dev.longhaul.results.record.Run;
 import dev.longhaul.results.record.RunHeader;
 import dev.longhaul.results.record.SystemRecord;
-import dev.longhaul.results.record.TrialRecord;
 import dev.longhaul.results.report.page.Facts;
 import dev.longhaul.results.report.page.LoadText;
 import dev.longhaul.results.report.page.Prose;
@@ -38,7 +32,6 @@ final class Caveats {
     /** Nine trials without a miss reach this bound. */
     private static final double MODERATE_BOUND = 0.3;
     private static final int MOST_CAUTIONS = 2;
-    private static final double SECOND = 1e9;
 
     private final Facts facts;
     private final List<Product> products;
@@ -57,7 +50,8 @@ final class Caveats {
     Map<String, Prose> all() {
         Map<String, Prose> all = new LinkedHashMap<>();
         all.put("Condition", Prose.of(Stream.of(categories(), String.join(" ", new ToleranceText(facts).summary()),
-                timeouts(), load()).filter(text -> !text.isEmpty()).collect(Collectors.joining(" "))));
+                timeouts(), load(), loadBalancer())
+                .filter(text -> !text.isEmpty()).collect(Collectors.joining(" "))));
         all.put("Certainty", certainty());
         all.put("Caution", cautions());
         all.put("Not tested", Prose.of(Untested.of(facts, favorites.stream().map(Product::assessment).toList())));
@@ -67,10 +61,10 @@ final class Caveats {
     /** Explains why the fastest product is not recommended over all others. */
     private String categories() {
         RunHeader run = facts.header();
-        if (facts.evaluation().rankings().stream().allMatch(ranking -> ranking.byCategory(run).size() < 2)) {
+        if (facts.evaluation().rankings().stream().allMatch(ranking -> ranking.current().byCategory(run).size() < 2)) {
             return "";
         }
-        List<String> categories = facts.featured().stream()
+        List<String> categories = facts.featured().stream().filter(one -> !run.onAnotherNetwork(one.cell()))
                 .map(one -> run.system(one.cell()).map(SystemRecord::category).orElse("")).distinct().toList();
         return categories.contains("")
                 ? "For a recommendation, give alternatives the same “category” in their YAML files."
@@ -84,7 +78,9 @@ final class Caveats {
         if (tolerance.isForecast()) {
             return "The advice holds at the topology’s rates of failures and disturbances.";
         }
-        List<Product> led = products.stream().filter(one -> !one.choice().cell().leaderless()).toList();
+        List<Product> led = products.stream()
+                .filter(one -> !one.choice().cell().leaderless() && !facts.header().onAnotherNetwork(one.cell()))
+                .toList();
         if (led.stream().filter(Product::best).anyMatch(best -> led.stream().anyMatch(
                 other -> best.competesWith(other) && best.cell().timeouts().min() < other.cell().timeouts().min()))) {
             return tolerance.offeredTrades().isEmpty()
@@ -92,7 +88,7 @@ final class Caveats {
                             + "into elections."
                     : "";
         }
-        return Ranking.timeoutsDiffer(products.stream().map(Product::assessment).toList())
+        return Ranking.timeoutsDiffer(led.stream().map(Product::assessment).toList())
                 ? "Longer election timeouts mean longer downtime."
                 : "";
     }
@@ -101,39 +97,48 @@ final class Caveats {
         if (ScenarioFigures.onlySchedules(facts.analysis)) {
             return "These results apply only to the faults in this run’s schedule.";
         }
-        List<String> rates = favorites.stream().flatMapToDouble(one -> requestRate(one).stream()).sorted()
+        List<String> rates = favorites.stream()
+                .flatMapToDouble(one -> new LoadText(facts, one.cell()).requestRate().stream()).sorted()
                 .mapToObj(Numbers::rough).distinct().toList();
         return "The figures hold for " + (facts.backend().existingCluster() ? "this cluster" : "the layout below")
                 + (rates.isEmpty()
                         ? "."
                         : ", at about " + rates.get(0) + (rates.size() == 1 ? "" : " to " + rates.get(rates.size() - 1))
-                                + " requests a second." + loweredLoads());
+                                + " requests a second." + loweredLoads() + otherLoads());
+    }
+
+    /** The table has no room for the loads of other runs. */
+    private String otherLoads() {
+        List<RunHeader> stated = favorites.stream().map(one -> facts.header().of(one.cell())).toList();
+        List<String> others = products.stream().filter(one -> !stated.contains(facts.header().of(one.cell())))
+                .map(one -> new LoadText(facts, one.cell())).filter(load -> load.warning().isEmpty())
+                .flatMap(load -> load.requestRate().stream()
+                        .mapToObj(rate -> Numbers.rough(rate) + " for " + facts.name(load.cell())))
+                .toList();
+        return others.isEmpty() ? "" : " Other runs had about " + Words.list(others) + ".";
+    }
+
+    /** The clients of a Compose project or chart use its own endpoints, so their downtime includes any such delay. */
+    private String loadBalancer() {
+        List<String> behindOwn = products.stream().filter(one -> !facts.header().services(one.cell()).isEmpty())
+                .map(Product::name).toList();
+        if (behindOwn.size() == products.size()
+                || products.stream().allMatch(one -> one.assessment().rankedDowntime().isEmpty())) {
+            return "";
+        }
+        return (behindOwn.isEmpty() ? "Clients" : "Except with " + Words.list(behindOwn) + ", clients") + " find "
+                + (facts.nobodyLeads() ? "a healthy node" : "the leader")
+                + " at once; a load balancer’s health checks can add their interval times their count.";
     }
 
     /** The table would otherwise suggest that a rejected candidate had the same load. */
     private String loweredLoads() {
         List<String> lowered = products.stream()
                 .filter(one -> !favorites.contains(one) && new LoadText(facts, one.cell()).warning().isPresent())
-                .flatMap(one -> requestRate(one).stream()
+                .flatMap(one -> new LoadText(facts, one.cell()).requestRate().stream()
                         .mapToObj(rate -> Numbers.rough(rate) + " a second for " + one.name()))
                 .toList();
         return lowered.isEmpty() ? "" : " Longhaul had to lower the load to about " + Words.list(lowered) + ".";
-    }
-
-    /** Counts the requests during the faults, because a run can lower its load. An application's are not recorded. */
-    private OptionalDouble requestRate(Product product) {
-        Run run = facts.analysis.run();
-        Map<String, Span> faults = Assessment.FAULTS.stream()
-                .flatMap(kind -> facts.trials(product.cell(), kind).stream()).map(TrialResult::trial)
-                .filter(trial -> trial.phases().to() > trial.phases().from()).collect(Collectors.toMap(
-                        TrialRecord::trial, trial -> new Span(trial.phases().from(), trial.phases().to()),
-                        (first, same) -> first));
-        long requests = Stream.concat(run.operations().stream(),
-                run.probes().stream().filter(Probe::measuresService).map(Probe::request))
-                .filter(one -> faults.containsKey(one.trial()) && faults.get(one.trial()).contains(one.t())).count();
-        return requests == 0 || product.figures().application().lines(Impact.class).findAny().isPresent()
-                ? OptionalDouble.empty()
-                : OptionalDouble.of(requests * SECOND / faults.values().stream().mapToLong(Span::length).sum());
     }
 
     private Prose certainty() {
@@ -142,7 +147,9 @@ final class Caveats {
         }
         IntSummaryStatistics n = favorites.stream().flatMapToInt(one -> one.assessment().trials()).summaryStatistics();
         if (n.getCount() == 0) {
-            return new Prose().strong("No failover was measured.").text(" " + RecoveryText.caveat(facts));
+            boolean discarded = favorites.stream().anyMatch(one -> !one.assessment().rankedDowntime().isEmpty());
+            return new Prose().strong(discarded ? "No failover trial was valid." : "No failover was measured.")
+                    .text(" " + RecoveryText.caveat(facts));
         }
         OptionalDouble missRate = favorites.stream().map(Product::assessment).filter(Assessment::passes)
                 .flatMap(product -> product.confidence().claims().stream())
@@ -151,7 +158,10 @@ final class Caveats {
         // A miss is conclusive after one trial; only a pass needs many.
         Prose text = new Prose().figure((missRate.isEmpty() ? "Based on " : level(missRate.getAsDouble()))
                 + (n.getMin() == n.getMax() ? "" : n.getMin() + " to ") + Words.count(n.getMax(), "trial", "trials")
-                + " per fault.", "limits");
+                + (favorites.stream().anyMatch(one -> facts.byTarget().contains(one.choice().cell()))
+                        ? " per fault, over all targets."
+                        : " per fault."),
+                "limits");
         missRate.ifPresent(bound -> text.text(bound < INFORMATIVE_BOUND
                 ? " That cannot rule out that up to " + Numbers.percent(bound)
                         + " of failures miss the RTO (95% bound)."

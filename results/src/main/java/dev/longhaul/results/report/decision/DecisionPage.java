@@ -114,8 +114,8 @@ public final class DecisionPage {
         page.section("cost", "Latency and operations").grid(figures("cost")).note("Write latency depends on the "
                 + "regions of the client and the leader. The table gives the median write latency for the slowest "
                 + "combination of client region and leader region. “Manual steps” is the largest number of recovery "
-                + "steps that an operator had to perform after one fault. “Machines” counts the product’s own nodes, "
-                + "without a separate database or load balancer.");
+                + "steps that an operator had to perform after one fault. “Machines” counts one for each node, "
+                + "database server and proxy, although some could share a host.");
         TestRecord.limits(page.section("limits", "Limits"), facts, products.stream());
         return page;
     }

@@ -68,7 +68,17 @@ public final class DecisionTitle {
         return title.advice(rankings) + SlowRecovery.append(
                 rankings.size() == 1 ? title.of(rankings.get(0)) : title.of(rankings), facts,
                 rankings.stream().flatMap(ranking -> ranking.best().stream()).map(one -> one.choice().cell().cell()))
-                + title.singlePoints();
+                + title.singlePoints() + title.otherNetworks(rankings);
+    }
+
+    /** A cluster on another network is not ranked, so the rest of the title does not cover it. */
+    private String otherNetworks(List<Ranking> ranked) {
+        return facts.evaluation().assessments().stream()
+                .filter(one -> run.onAnotherNetwork(one.cell()) && !ranked.get(0).products().contains(one))
+                .map(one -> ". Not ranked: " + (one.passes()
+                        ? name(one) + met(List.of(one))
+                        : one.status() == Status.UNKNOWN ? name(one) + " has no verdict" : none(List.of(one))))
+                .collect(Collectors.joining());
     }
 
     /** Returns "Run OpenBao on Raft in three regions. ", if the same products beat their rivals in every topology. */

@@ -92,12 +92,13 @@ final class Differences {
     }
 
     /** Says how far a product that passes lies behind the recommended one. */
-    static Optional<String> lag(Product winner, Product other) {
+    static Optional<String> lag(Product winner, Product other, boolean withEvidence) {
         return Pair.of(new Side(winner, winner.assessment().rankedFault()),
                 new Side(other, other.assessment().rankedFault()))
                 .map(pair -> pair.shorter.product != winner || !pair.difference().clear()
                         ? "Write downtime is longer once discarded trials count."
-                        : "Write downtime is " + pair.amount() + " longer (" + pair.evidence() + ")."
+                        : "Write downtime is " + pair.amount() + " longer"
+                                + (withEvidence ? " (" + pair.evidence() + ")." : ".")
                                 + (pair.uneven() ? UNEVEN : ""));
     }
 

@@ -29,6 +29,8 @@ import java.util.Optional;
 /** The whole answer on one screen or printed page, for a reader who has never seen Longhaul. */
 record FirstScreen(Facts facts, List<Product> products) {
     private static final int MOST_QUESTIONS = 4;
+    /** With more products, only the table of differences has room for their confidence intervals. */
+    private static final int MOST_WITH_EVIDENCE = 6;
 
     /** @param more the number of products that only the sections show */
     void write(Document page, int more, List<Documented> documented) {
@@ -78,7 +80,7 @@ record FirstScreen(Facts facts, List<Product> products) {
                         ? Optional.of("Expected write downtime is "
                                 + Numbers.duration(product.assessment().yearlyDowntime()) + " a year, against "
                                 + Numbers.duration(winner.assessment().yearlyDowntime()) + ".")
-                        : Differences.lag(winner, product));
+                        : Differences.lag(winner, product, products.size() <= MOST_WITH_EVIDENCE));
     }
 
     /** Each product gets its gravest question before any gets a second. */

@@ -22,6 +22,7 @@ import dev.longhaul.results.measure.Sample;
 import dev.longhaul.results.measure.Targets;
 import dev.longhaul.results.measure.WriteLatency;
 import dev.longhaul.results.record.Cell;
+import dev.longhaul.results.record.CompanionRecord;
 import dev.longhaul.results.record.FollowerTimer;
 import dev.longhaul.results.record.SystemTrait;
 import dev.longhaul.results.record.Timeouts;
@@ -139,11 +140,12 @@ record Product(Facts facts, Assessment assessment, String name, boolean best) {
     private List<String> downtimeNotes(TrialKind fault) {
         List<String> notes = new ArrayList<>();
         // Older runs and simulated region losses recorded no recovery, but their clients tell this much.
-        if (fault == TrialKind.REGION_LOSS && !facts.backend().existingCluster()
+        if (fault == TrialKind.REGION_LOSS && !facts.header().existingCluster(cell())
                 && choice().cell().targets().faults().stream().allMatch(one -> one.recovery().isEmpty())
                 && figures().recoveries().stream().noneMatch(times -> times.kind() == fault)) {
             choice().returned(true).ifPresent(gap -> notes.add(RecoveryText.marked("Clients in the lost region could "
-                    + "write " + Answer.typical(gap.writes()) + " after the region returned", facts.header())));
+                    + "write " + Answer.typical(gap.writes()) + " after the region returned",
+                    facts.header().of(cell()))));
         }
         figures().disruptions().probed().filter(one -> one.trial().kind() == fault).findFirst()
                 .ifPresent(one -> notes.add("Resolution: " + Numbers.duration(one.interval())));
@@ -302,8 +304,13 @@ record Product(Facts facts, Assessment assessment, String name, boolean best) {
                 .detail(route(pairs.get(pairs.size() - 1)));
         if (pairs.size() > 1) {
             String fastest = Words.middle(pairs.get(0).latency());
-            answer.brief("fastest " + fastest)
-                    .detail("Fastest: " + fastest + " " + route(pairs.get(0)));
+            // Beside systems whose leader visited every region, this worst route may not be the worst.
+            boolean unmoved = facts.byTarget().contains(choice().cell()) && facts.soleByTarget().isEmpty();
+            answer.brief("fastest " + fastest + (unmoved ? "; leader not moved" : ""))
+                    .detail("Fastest: " + fastest + " " + route(pairs.get(0)))
+                    .detail(unmoved ? "The leader was not moved between regions" : "");
+        } else if (facts.header().onAnotherNetwork(cell())) {
+            answer.brief("from the test host");
         }
         return byLeaderRegion(Figures.WRITE_LATENCY, withFailedWrites(answer));
     }
@@ -343,7 +350,7 @@ record Product(Facts facts, Assessment assessment, String name, boolean best) {
         if (facts.header().leaderless(cell())) {
             return Answer.missing("Leaderless");
         }
-        if (facts.backend().existingCluster()) {
+        if (facts.header().existingCluster(cell())) {
             return Answer.missing("As configured in the cluster");
         }
         Timeouts used = cell().timeouts();
@@ -358,7 +365,11 @@ record Product(Facts facts, Assessment assessment, String name, boolean best) {
     }
 
     Answer machines() {
-        return Answer.of(Numbers.count(choice().effort().machines()));
+        // The nodes of a Compose project already include its databases and proxies.
+        int companions = facts.header().system(cell())
+                .map(system -> CompanionRecord.of(system, facts.world(cell().world()).orElseThrow()).size()).orElse(0);
+        return Answer.of(Numbers.count(choice().effort().machines() + companions))
+                .detail(facts.header().existingCluster(cell()) ? "Only the nodes in its file" : "");
     }
 
     Answer traffic() {

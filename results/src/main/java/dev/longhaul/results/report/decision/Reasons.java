@@ -106,12 +106,17 @@ final class Reasons {
     /** A busy host, or a trial that was never planned, says nothing about a product or its descriptor. */
     private static String unknown(Product product) {
         Choice choice = product.choice();
+        String kill = Words.kind(TrialKind.KILL, product.facts().header(), product.cell());
+        if (product.figures().writeDowntime(TrialKind.KILL).isEmpty()
+                && !product.figures().disruptions().discarded(TrialKind.KILL).isEmpty()) {
+            return "Every " + kill + " trial was discarded.";
+        }
         Evaluation evaluation = product.assessment().evaluation();
         if (ScenarioFigures.onlySchedules(product.facts().analysis)
                 || evaluation.deciding().filter(one -> one.criterion() == Criterion.DOWNTIME_OBSERVED).isEmpty()) {
             return Words.sentence(VerdictWords.decided(evaluation)) + ".";
         }
-        String kill = Words.kind(TrialKind.KILL, product.facts().header(), product.cell());
+
         if (!choice.outages(TrialKind.KILL).isEmpty()) {
             return "A " + kill + " trial was too short to show whether the product meets the RTO.";
         }

@@ -3,8 +3,8 @@ package dev.longhaul.results.report.decision;
 import dev.longhaul.results.chart.Numbers;
 import dev.longhaul.results.measure.summary.SiteRtts;
 import dev.longhaul.results.record.LinkKind;
+import dev.longhaul.results.record.Origin;
 import dev.longhaul.results.record.RunHeader;
-import dev.longhaul.results.record.RunHeader.EarlierRun;
 import dev.longhaul.results.record.RunHeader.WorldRecord;
 import dev.longhaul.results.record.Shard;
 import dev.longhaul.results.record.SystemRecord;
@@ -14,6 +14,7 @@ import dev.longhaul.results.report.page.ChoiceNames;
 import dev.longhaul.results.report.page.Facts;
 import dev.longhaul.results.report.page.Grid;
 import dev.longhaul.results.report.page.LinkNotes;
+import dev.longhaul.results.report.page.OriginNotes;
 import dev.longhaul.results.report.page.Prose;
 import dev.longhaul.results.report.page.RunNotes;
 import dev.longhaul.results.report.page.Section;
@@ -30,7 +31,6 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 
 /** The parts of a test record that say what was tested, when, and with which kind of evidence. */
 record RecordScope(Facts facts, RecordInputs inputs) {
@@ -50,13 +50,16 @@ record RecordScope(Facts facts, RecordInputs inputs) {
         rows.put("Includes earlier runs", run.earlierRuns().stream().filter(earlier -> earlier.shard().isEmpty())
                 .map(earlier -> started(earlier.id(), earlier.startedAt())).collect(Collectors.joining("; ")));
         rows.put("Baseline", inputs.baseline().map(before -> started(before.run(), before.startedAt())).orElse(""));
-        rows.put("Kind of evidence", Words.sentence(Subject.evidence(run)));
+        rows.put("Kind of evidence", Words.sentence(Origin.all(run).stream().map(one -> Subject.evidence(one.view(run)))
+                .distinct().collect(Collectors.joining("; "))));
         rows.put("Trials", Numbers.count(facts.analysis.trials().size())
                 + (invalid == 0 ? "" : ", of which " + invalid + " invalid"));
         rows.put("Longhaul version", run.versions().getOrDefault("longhaul", NOT_RECORDED));
-        Map<String, String> hosts = RunNotes.hosts(run);
-        rows.put("Test host", hosts.isEmpty() ? RunNotes.host(run.machine(), run.backendFacts()) : "");
-        rows.putAll(hosts);
+        if (run.origins().isEmpty()) {
+            Map<String, String> hosts = RunNotes.hosts(run);
+            rows.put("Test host", hosts.isEmpty() ? RunNotes.host(run.machine(), run.backendFacts()) : "");
+            rows.putAll(hosts);
+        }
         rows.values().removeIf(String::isEmpty);
         return rows;
     }
@@ -108,10 +111,14 @@ record RecordScope(Facts facts, RecordInputs inputs) {
         }
         Grid worlds = Grid.plain("Topology", "Nodes", "Clients", "Configured RTTs").styled("topologies");
         run.worlds().forEach(world -> worlds.row(topology(world)));
-        section.grid(worlds).text(new Prose().strong("Settings: ")
-                .text(run.settings().isEmpty() ? NOT_RECORDED : pairs(run.settings())));
+        section.grid(worlds);
+        OriginNotes.addTable(section, facts);
+        for (RunHeader own : Origin.latestOfEach(run)) {
+            section.text(new Prose().strong("Settings" + (own == run ? "" : " of run " + own.id()) + ": ")
+                    .text(own.settings().isEmpty() ? NOT_RECORDED : pairs(own.settings())));
+        }
         section.text(new Prose().strong("Command:"))
-                .code(Stream.concat(run.earlierRuns().stream().map(EarlierRun::command), Stream.of(run.command()))
+                .code(Origin.all(run).stream().map(origin -> origin.run().command())
                         .map(command -> run.earlierRuns().isEmpty() ? command : Shard.removeFrom(command)).distinct()
                         .collect(Collectors.joining("\n")));
     }
@@ -123,7 +130,8 @@ record RecordScope(Facts facts, RecordInputs inputs) {
 
     private List<Value> system(SystemRecord system) {
         RunHeader run = facts.header();
-        boolean existing = facts.backend().existingCluster();
+        boolean existing = Origin.latest(run, List.of(system.name())).orElse(run).backendDescription()
+                .existingCluster();
         Value name = existing
                 ? Value.of(system.title())
                 : Value.of(new ChoiceNames(run).of(system)).note(system.title());
@@ -172,23 +180,29 @@ record RecordScope(Facts facts, RecordInputs inputs) {
     }
 
     void evidence(Section section) {
+        Map<String, RunHeader> kinds = new LinkedHashMap<>();
+        Origin.latestOfEach(facts.header()).forEach(run -> kinds.put(Subject.evidence(run), run));
+        kinds.values().forEach(run -> evidence(section, run));
+    }
+
+    private static void evidence(Section section, RunHeader run) {
         List<String> limits = new ArrayList<>();
-        limits.add(switch (facts.backend().kind()) {
-            case EMULATED -> (RunNotes.hosts(facts.header()).size() > 1 ? "Each cluster’s" : "The")
+        limits.add(switch (run.backendDescription().kind()) {
+            case EMULATED -> (RunNotes.hosts(run).size() > 1 ? "Each cluster’s" : "The")
                     + " nodes shared one host. The results do not show how production hardware, load, DNS "
                     + "or load balancers behave.";
             case SIMULATED -> "No real process, disk or network took part. The results describe a model of the "
                     + "built-in node, and no product.";
             case EXISTING -> "All clients ran on the test host. The results do not show what clients elsewhere see.";
         });
-        if (LinkKind.of(facts.header()).filter(kind -> kind != LinkKind.PACKETS && kind != LinkKind.NONE).isPresent()) {
+        if (LinkKind.of(run).filter(kind -> kind != LinkKind.PACKETS && kind != LinkKind.NONE).isPresent()) {
             limits.add(LinkNotes.PROXY_EFFECTS);
         }
-        limits.addAll(facts.backend().limitations());
+        limits.addAll(run.backendDescription().limitations());
         limits.add("The results cover only the faults and the load of these trials. They do not cover attacks, data "
                 + "corruption or operator errors.");
-        section.text(new Prose().strong(Words.sentence(Subject.evidence(facts.header())) + ".")
-                .text(" The trials ran " + facts.backend().phrase() + ". " + facts.backend().setup()
+        section.text(new Prose().strong(Words.sentence(Subject.evidence(run)) + ".")
+                .text(" The trials ran " + run.backendDescription().phrase() + ". " + run.backendDescription().setup()
                         + " This evidence has the following limits:"))
                 .list(limits.stream().map(Prose::of).toList());
     }

@@ -7,12 +7,14 @@ import dev.longhaul.results.evaluation.Ranking;
 import dev.longhaul.results.evaluation.Status;
 import dev.longhaul.results.measure.MissRate;
 import dev.longhaul.results.record.MergedParts;
+import dev.longhaul.results.record.Origin;
 import dev.longhaul.results.record.RunHeader;
 import dev.longhaul.results.record.Shard;
 import dev.longhaul.results.record.TrialKind;
 import dev.longhaul.results.report.page.ChoiceNames;
 import dev.longhaul.results.report.page.Facts;
 import dev.longhaul.results.report.page.Grid;
+import dev.longhaul.results.report.page.OriginNotes;
 import dev.longhaul.results.report.page.Prose;
 import dev.longhaul.results.report.page.RunNotes;
 import dev.longhaul.results.report.page.Section;
@@ -34,18 +36,22 @@ final class TestRecord {
     /** Returns the line above the title. */
     static String context(RunHeader run, List<Ranking> rankings) {
         // Some deployments use only two regions of the topology.
-        RunHeader.WorldRecord widest = Collections.max(run.worlds(),
+        RunHeader.WorldRecord widest = Collections.max(
+                run.worlds().stream().filter(world -> run.topologies().contains(world.topology())).toList(),
                 Comparator.comparingLong(world -> world.nodes().stream().distinct().count()));
         String where = rankings.size() == 1
                 ? widest.nodes().stream().distinct().collect(Collectors.joining(", "))
                 : rankings.size() + " topologies";
         String rtt = rankings.size() == 1 ? RunNotes.roundTrips(widest) : "";
         String how = switch (run.backendDescription().kind()) {
-            case EMULATED -> "emulated on one host";
+            case EMULATED -> run.origins().isEmpty() ? "emulated on one host" : "emulated";
             case SIMULATED -> "simulated";
             case EXISTING -> "existing cluster";
         };
-        return Stream.of("Longhaul product comparison", where, rtt, how, RunNotes.date(run))
+        List<String> dates = OriginNotes.dates(run);
+        String when = (run.origins().isEmpty() ? "" : run.origins().size() + " runs, ") + dates.get(0)
+                + (dates.size() == 1 ? "" : " to " + dates.get(dates.size() - 1));
+        return Stream.of("Longhaul product comparison", where, rtt, how, when)
                 .filter(part -> !part.isEmpty()).collect(Collectors.joining(" · "));
     }
 
@@ -59,17 +65,23 @@ final class TestRecord {
         }
         if (!MergedParts.byHost(run).isEmpty()) {
             section.text("To add trials, run this command, and merge that run with the original parts:")
-                    .code(run.command().replaceAll(" -Dseed=\\S+", ""));
+                    .code(commands(run, ""));
             return;
         }
-        // Only the first run is sure to cover every product, because a later one may test fewer.
-        boolean pooled = run.cells().stream().allMatch(planned -> planned.cell().earlierSettings().isEmpty());
-        String command = pooled && !run.earlierRuns().isEmpty() ? run.earlierRuns().get(0).command() : run.command();
-        // The page may be shared, so it shows no path of this host. The same seed would repeat the same trials.
+        // The page may be shared, so it shows no path of this host.
         String usual = "results/runs/" + run.id();
         boolean there = facts.analysis.run().directory().toAbsolutePath().normalize().endsWith(usual);
-        section.text("To add trials, run:").code(command.replaceAll(" -D(seed|add)=.*?(?= -D|$)", "") + " -Dadd="
-                + (there ? usual : "PATH/TO/" + run.id()));
+        section.text("To add trials, run:").code(commands(run, " -Dadd=" + (there ? usual : "PATH/TO/" + run.id())));
+    }
+
+    /** Returns commands that cover every product. The same seed would repeat the same trials. */
+    private static String commands(RunHeader run, String suffix) {
+        // A product's first run is preferred, because a later one may test less.
+        boolean pooled = run.cells().stream().allMatch(planned -> planned.cell().earlierSettings().isEmpty());
+        return Origin.systems(run).stream().map(system -> Origin.measuring(run, List.of(system)))
+                .map(runs -> Shard.removeFrom(runs.get(pooled ? 0 : runs.size() - 1).run().command()))
+                .map(command -> command.replaceAll(" -D(seed|add)=.*?(?= -D|$)", "") + suffix).distinct()
+                .collect(Collectors.joining("\n"));
     }
 
     static void limits(Section section, Facts facts, Stream<Product> products) {

@@ -35,7 +35,8 @@ final class RecoveryExport {
         ArrayNode entries = configuration.putArray("recoveryAfterHeal");
         for (RecoveryTimes times : all) {
             ObjectNode entry = entries.addObject().put("kind", times.kind().name())
-                    .put("optimistic", RecoveryTimes.optimistic(facts.header())).put("caughtUp", times.caughtUp());
+                    .put("optimistic", RecoveryTimes.optimistic(facts.header().of(cell)))
+                    .put("caughtUp", times.caughtUp());
             entry.set("length", MetricsJson.sample(times.lengths()));
             for (Stage stage : Stage.values()) {
                 entry.set(RecoveryText.key(stage), MetricsJson.sample(times.times(stage)));
@@ -46,7 +47,7 @@ final class RecoveryExport {
     static List<String> row(Facts facts, Cell cell) {
         return facts.figures(cell).recovery(Stage.REDUNDANCY).map(redundancy -> {
             List<String> row = new ArrayList<>(List.of(redundancy.kind().name().toLowerCase(Locale.ROOT),
-                    Boolean.toString(RecoveryTimes.optimistic(facts.header())),
+                    Boolean.toString(RecoveryTimes.optimistic(facts.header().of(cell))),
                     Boolean.toString(redundancy.caughtUp())));
             for (Stage stage : Stage.values()) {
                 row.addAll(columns(facts.figures(cell).recovery(stage).orElseThrow(), stage));

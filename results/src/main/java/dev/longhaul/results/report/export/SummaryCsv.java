@@ -52,7 +52,7 @@ public final class SummaryCsv {
             FigureSet.LEADER_FAILURES
                     .forEach(fault -> timeToLeader(row, facts.figures(cell.cell()).timeToLeader(fault)));
             clients(row, facts, cell);
-            row.add(facts.header().backend());
+            row.add(facts.header().of(cell.cell()).backend());
             row.add(cell.clockError().isPresent() ? milliseconds(cell.clockError().getAsLong()) : "");
             row.add(Integer.toString(cell.recoveries().stream().flatMap(r -> r.cutOffClients().values().stream())
                     .mapToInt(Integer::intValue).sum()));
@@ -109,7 +109,7 @@ public final class SummaryCsv {
         row.add(worst(cell.recoveries().stream().filter(r -> FigureSet.LEADER_FAILURES.contains(r.kind()))
                 .flatMap(r -> r.firstWrite().values().stream()).toList()));
         // FigureSet pools the clients of an existing cluster; this column has always kept them apart.
-        row.add(worst(facts.backend().existingCluster()
+        row.add(worst(facts.header().existingCluster(cell.cell())
                 ? cell.writes().stream().map(WriteLatency::latency).toList()
                 : List.of(figures.writeLatency())));
         FigureSet.TwoLeaders twoLeaders = figures.twoLeaders();

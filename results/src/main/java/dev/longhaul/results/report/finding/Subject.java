@@ -74,7 +74,8 @@ public record Subject(Facts facts, Assessment assessment, String topology, Strin
     }
 
     String conditions() {
-        return Stream.of(evidence(facts.header()), facts.world(cell().world()).map(RunNotes::roundTrips).orElse(""))
+        return Stream.of(evidence(facts.header().of(cell())),
+                facts.world(cell().world()).map(RunNotes::roundTrips).orElse(""))
                 .filter(part -> !part.isEmpty()).collect(Collectors.joining(", "));
     }
 }

@@ -6,6 +6,7 @@ import dev.longhaul.results.record.FillRecord;
 import dev.longhaul.results.record.RunHeader;
 import dev.longhaul.results.record.SystemRecord;
 import java.util.Arrays;
+import java.util.Map;
 import java.util.Optional;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -22,7 +23,7 @@ public final class ChoiceNames {
 
     /** Returns "OpenBao" for default settings, and "etcd at 5000-10000 ms" for other timeouts. */
     public String of(Cell cell) {
-        boolean defaults = run.backendDescription().existingCluster() || run.leaderless(cell) || setsTimeouts(cell)
+        boolean defaults = run.existingCluster(cell) || run.leaderless(cell) || setsTimeouts(cell)
                 || !cell.own()
                         && run.system(cell).map(SystemRecord::shipped).filter(cell.timeouts()::equals).isPresent();
         return system(cell)
@@ -31,7 +32,8 @@ public final class ChoiceNames {
 
     /** A deployment's name already stands for its timeouts, unless the user chose others. */
     private boolean setsTimeouts(Cell cell) {
-        return !cell.yardstick() && run.settings().containsKey("options") && !run.settings().containsKey("timeouts")
+        Map<String, String> settings = run.of(cell).settings();
+        return !cell.yardstick() && settings.containsKey("options") && !settings.containsKey("timeouts")
                 && run.cells().stream().map(RunHeader.PlannedCell::cell)
                         .allMatch(other -> !other.system().equals(cell.system())
                                 || other.timeouts().equals(cell.timeouts()));
@@ -49,9 +51,9 @@ public final class ChoiceNames {
 
     /** Returns the name without timeouts. An existing cluster has the title that its file gives it. */
     public String system(Cell cell) {
-        if (run.backendDescription().existingCluster()) {
+        if (run.existingCluster(cell)) {
             return run.system(cell).map(SystemRecord::title).orElse(cell.system())
-                    + EarlierVariant.note(cell.system());
+                    + EarlierVariant.note(cell.system()) + (run.onAnotherNetwork(cell) ? " (on another network)" : "");
         }
         return cell.yardstick() ? builtIn(cell.system()) : run.system(cell).map(this::of).orElse(cell.system());
     }
@@ -86,7 +88,7 @@ public final class ChoiceNames {
 
     /** Returns a short description of a configuration's system. */
     public Optional<String> title(Cell cell) {
-        if (run.backendDescription().existingCluster()) {
+        if (run.existingCluster(cell)) {
             return Optional.of("existing cluster");
         }
         return cell.yardstick()

@@ -142,7 +142,7 @@ public final class Facts {
 
     /** Returns the name of a product or deployment, with its topology if the run has several. */
     public String name(Cell cell) {
-        boolean several = worlds.stream().map(world -> world.replaceFirst("/.*", "")).distinct().count() > 1;
+        boolean several = header().topologies().size() > 1 && !header().onAnotherNetwork(cell);
         return new ChoiceNames(header()).of(cell) + (several ? " in " + cell.world().replaceFirst("/.*", "") : "");
     }
 

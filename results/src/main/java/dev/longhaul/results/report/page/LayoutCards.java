@@ -43,7 +43,7 @@ public final class LayoutCards {
                 sites.stream().map(site -> new LayoutSketch.Site(site, contents(cell, topology, site))).toList(),
                 IntStream.range(0, sites.size()).boxed().flatMap(from -> IntStream.range(from + 1, sites.size())
                         .mapToObj(to -> new LayoutSketch.Link(from, to, rtts.between(sites.get(from), sites.get(to)))))
-                        .filter(link -> link.rtt() > 0 && !facts.backend().existingCluster()).toList());
+                        .filter(link -> link.rtt() > 0 && !facts.header().existingCluster(cell)).toList());
     }
 
     private List<String> contents(Cell cell, RunHeader.WorldRecord topology, String site) {

@@ -1,11 +1,21 @@
 package dev.longhaul.results.report.page;
 
 import dev.longhaul.results.chart.Numbers;
+import dev.longhaul.results.evaluation.Assessment;
+import dev.longhaul.results.measure.Span;
+import dev.longhaul.results.measure.TrialResult;
 import dev.longhaul.results.record.Cell;
+import dev.longhaul.results.record.Measurement.Impact;
 import dev.longhaul.results.record.Measurement.SustainedLoad;
 import dev.longhaul.results.record.Measurement.SustainedLoad.Attempt;
+import dev.longhaul.results.record.Probe;
+import dev.longhaul.results.record.Run;
+import dev.longhaul.results.record.TrialRecord;
 import java.util.Comparator;
+import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalDouble;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.apiguardian.api.API;
 
@@ -38,6 +48,22 @@ public record LoadText(Facts facts, Cell cell) {
     /** Returns the sentences about a lowered load. */
     public Optional<String> warning() {
         return lowest().map(LoadText::describe);
+    }
+
+    /** Counts the requests during the faults, because a run can lower its load. An application's are not recorded. */
+    public OptionalDouble requestRate() {
+        Run run = facts.analysis.run();
+        Map<String, Span> faults = Assessment.FAULTS.stream()
+                .flatMap(kind -> facts.trials(cell, kind).stream()).map(TrialResult::trial)
+                .filter(trial -> trial.phases().to() > trial.phases().from()).collect(Collectors.toMap(
+                        TrialRecord::trial, trial -> new Span(trial.phases().from(), trial.phases().to()),
+                        (first, same) -> first));
+        long requests = Stream.concat(run.operations().stream(),
+                run.probes().stream().filter(Probe::measuresService).map(Probe::request))
+                .filter(one -> faults.containsKey(one.trial()) && faults.get(one.trial()).contains(one.t())).count();
+        return requests == 0 || facts.figures(cell).application().lines(Impact.class).findAny().isPresent()
+                ? OptionalDouble.empty()
+                : OptionalDouble.of(requests * SECOND / faults.values().stream().mapToLong(Span::length).sum());
     }
 
     private static String describe(SustainedLoad load) {

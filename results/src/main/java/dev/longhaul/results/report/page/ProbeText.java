@@ -43,7 +43,9 @@ public final class ProbeText {
         // A command or a client program decides by itself when to connect, whatever a probe asks for.
         String system = Cell.withoutFill(figures.result().cell().system());
         if (Pattern.compile("(^|; )" + Pattern.quote(system) + "[:+ ]")
-                .matcher(facts.header().backendFacts().getOrDefault("added_by_client_programs", "")).find()) {
+                .matcher(facts.header().of(figures.result().cell()).backendFacts()
+                        .getOrDefault("added_by_client_programs", ""))
+                .find()) {
             return "";
         }
         return figures.disruptions().partialOutages().stream()

@@ -34,7 +34,7 @@ public record ProductTerms(Facts facts, Cell cell) {
     public String deployment() {
         String product = product();
         Optional<RunHeader.WorldRecord> topology = facts.world(cell.world());
-        if (topology.isEmpty() || facts.backend().existingCluster()) {
+        if (topology.isEmpty() || facts.header().existingCluster(cell)) {
             return product;
         }
         String place = place(topology.get());

@@ -88,6 +88,8 @@ public final class RunNotes {
         ImitatedTimers.addTo(top, facts.header());
         LinkNotes.warning(facts.header()).ifPresent(note -> top.warning(Prose.of(note)));
         addEarlierSettings(top, facts.header());
+        OriginNotes.warning(facts.header())
+                .ifPresent(note -> top.warning(Prose.of(note + " ").figure("See the runs.", OriginNotes.ID)));
         addInputWarnings(top, facts);
         SystemNotes.of(facts, RunEvent.Note.Kind.WARNING).forEach(note -> top.warning(Prose.of(note)));
         HarnessNotes.details(facts.header()).forEach(note -> top.warning(Prose.of(note)));
@@ -118,8 +120,13 @@ public final class RunNotes {
         String load = facts.header().machine().get(RunHeader.BUSY_AT_START);
         // Trials of products do not probe their links, so nothing else shows that other programs slowed them.
         if (load != null && facts.analysis.cells().stream().anyMatch(result -> !result.cell().own())) {
-            top.warning(new Prose().strong("The host was busy when the run started:").text(" " + load
-                    + ". The products may look slower than they are. Repeat the run on an idle host."));
+            List<String> affected = facts.header().origins().stream()
+                    .filter(origin -> origin.run().machine().containsKey(RunHeader.BUSY_AT_START))
+                    .flatMap(origin -> origin.view(facts.header()).cells().stream())
+                    .map(planned -> facts.name(planned.cell())).distinct().toList();
+            top.warning(new Prose().strong("The host was busy when the run"
+                    + (affected.isEmpty() ? "" : " of " + Words.list(affected)) + " started:").text(" " + load
+                            + ". The products may look slower than they are. Repeat the run on an idle host."));
         }
     }
 

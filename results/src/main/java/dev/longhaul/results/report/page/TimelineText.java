@@ -184,7 +184,7 @@ public record TimelineText(Facts facts, Cell cell) {
                 .max(Comparator.comparingLong(one -> wait.apply(one).most()))
                 .map(worst -> (worst.trial().cause().finished() ? "A discarded" : "An unfinished")
                         + " trial had a downtime of " + bounds(wait.apply(worst)) + " ("
-                        + where(worst.trial()) + "). The medians leave it out, but the RTO and the ranking do not.");
+                        + where(worst.trial()) + "). It still counts toward the RTO and the ranking.");
     }
 
     public Optional<String> degraded() {

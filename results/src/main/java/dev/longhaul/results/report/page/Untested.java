@@ -35,8 +35,12 @@ public final class Untested {
         if (ScenarioFigures.onlySchedules(facts.analysis)) {
             tested.put("faults outside the schedule", any -> false);
         } else {
-            Assessment.FAULTS.forEach(fault -> tested.put(Words.kind(fault, facts.header()),
-                    one -> !one.figures().writeDowntime(fault).isEmpty()));
+            for (TrialKind fault : Assessment.FAULTS) {
+                Predicate<Assessment> valid = one -> !one.figures().writeDowntime(fault).isEmpty();
+                Predicate<Assessment> discarded = one -> !one.figures().disruptions().discarded(fault).isEmpty();
+                tested.put(Words.kind(fault, facts.header()), valid.or(discarded));
+                tested.put(Words.kind(fault, facts.header()) + " in a valid trial", valid.or(discarded.negate()));
+            }
             tested.put("write latency", one -> facts.withLatency(one.figures()).get(Figures.WRITE_LATENCY).measured());
             tested.put("disk faults", ran(TrialKind.SCHEDULE)
                     .and(any -> !DiskFigures.of(facts.analysis).isEmpty()));
@@ -50,7 +54,8 @@ public final class Untested {
                 has(Figures.TOLERANCE).or(one -> facts.header().leaderless(one.cell())
                         && !facts.header().has(one.cell(), SystemTrait.HIDDEN_ELECTIONS)));
         tested.put("peak load", ran(TrialKind.THROUGHPUT));
-        tested.put("real data sizes", one -> facts.backend().existingCluster() || !one.cell().fillLabel().isEmpty());
+        tested.put("real data sizes",
+                one -> facts.header().existingCluster(one.cell()) || !one.cell().fillLabel().isEmpty());
         tested.put(facts.backend().existingCluster() ? "remote clients" : "production hardware", any -> false);
         List<String> gaps = new ArrayList<>();
         tested.forEach((name, test) -> {

@@ -58,6 +58,9 @@ public final class Words {
     /** Returns the name of a trial kind that fits every configuration of a run, or else the usual name. */
     public static String kind(TrialKind kind, RunHeader run) {
         List<Cell> cells = run.cells().stream().map(RunHeader.PlannedCell::cell).toList();
+        if (cells.stream().map(cell -> run.has(cell, SystemTrait.SERVICE_FAULTS)).distinct().count() > 1) {
+            return kind(kind).replace("leader ", "leader or service ");
+        }
         return !cells.isEmpty() && cells.stream().allMatch(cell -> run.has(cell, SystemTrait.SERVICE_FAULTS))
                 ? kind(kind, run, cells.get(0))
                 : kind(kind, !cells.isEmpty() && cells.stream().allMatch(run::leaderless));

@@ -15,7 +15,7 @@ public record Remedy(String text, String system, Sample without, Sample with) {
 
     /** Returns nothing for the remedy itself, or if the run names none. */
     public static Optional<Remedy> of(Facts facts, Cell cell) {
-        String[] setting = facts.header().settings().getOrDefault("remedy", "").split(": ", 2);
+        String[] setting = facts.header().of(cell).settings().getOrDefault("remedy", "").split(": ", 2);
         String name = setting[0].replaceFirst(".*/", "").replaceFirst("(?i)\\.ya?ml$", "");
         if (setting.length < 2 || cell.system().equals(name) || downtime(facts, cell).isEmpty()) {
             return Optional.empty();

@@ -92,7 +92,8 @@ public final class KernelAdvice {
 
     private Hint hint(SysctlEffect effect) {
         return effect.stage().isPresent()
-                ? new Hint(finding(effect).text(" To find out, run:"), Optional.of(repeat(effect.length())))
+                ? new Hint(finding(effect).text(" To find out, run:"),
+                        Optional.of(repeat(effect.fast(), effect.length())))
                 : new Hint(finding(effect).text(" Add trials with -Dadd."), Optional.empty());
     }
 
@@ -104,9 +105,9 @@ public final class KernelAdvice {
                 + (times.n() == 1 ? "" : "; range " + shortest + " to " + Words.longest(times)) + ")";
     }
 
-    /** Returns this run's command, changed to run only recovery trials, and enough of them to rule out chance. */
-    private String repeat(long length) {
-        return run.command().replaceAll(" -D(seed|add|budget|suites|partitions|trials)=.*?(?= -D|$)", "")
+    /** Returns a configuration's command, changed to run only recovery trials, and enough to rule out chance. */
+    private String repeat(Cell cell, long length) {
+        return run.of(cell).command().replaceAll(" -D(seed|add|budget|suites|partitions|trials)=.*?(?= -D|$)", "")
                 + " -Dsuites=Recovery -Dpartitions="
                 + BigDecimal.valueOf(length, 9).stripTrailingZeros().toPlainString()
                 + "s -Dtrials=" + ENOUGH_TRIALS;
@@ -141,7 +142,7 @@ public final class KernelAdvice {
 
     private Optional<Hint> suggestion() {
         List<Cell> slow = cells.stream()
-                .filter(cell -> run.backendDescription().packets() && !cell.yardstick()
+                .filter(cell -> run.of(cell).backendDescription().packets() && !cell.yardstick()
                         && rivals(cell).findAny().isEmpty()
                         && !sysctls(cell).containsKey(RETRIES) && BackOff.fits(facts.figures(cell).recoveries()))
                 .toList();
@@ -149,7 +150,7 @@ public final class KernelAdvice {
         Prose text = new Prose().strong("Suggestion, not tested:").text(" TCP back-off may explain the slow recovery "
                 + "of " + names + ". To test whether " + SUGGESTED + " shortens it, run:");
         return slow.stream().findFirst().flatMap(cell -> facts.figures(cell).recovery(Stage.REDUNDANCY))
-                .map(worst -> repeat(worst.length()).replaceAll(" -Dsysctls=\\S*", ""))
+                .map(worst -> repeat(slow.get(0), worst.length()).replaceAll(" -Dsysctls=\\S*", ""))
                 .map(command -> new Hint(text, Optional.of(command + " -Dsysctls=default," + SUGGESTED)));
     }
 }

@@ -78,6 +78,9 @@ public final class RecoveryText {
         if (!RecoveryTimes.optimistic(run)) {
             return "";
         }
+        if (run.origins().stream().anyMatch(one -> !RecoveryTimes.optimistic(one.view(run)))) {
+            return "optimistic if behind a TCP proxy";
+        }
         return "optimistic: " + (run.backendDescription().simulated() ? "simulated" : "TCP proxy");
     }
 
@@ -91,7 +94,8 @@ public final class RecoveryText {
         if (!RecoveryTimes.optimistic(run)) {
             return "";
         }
-        return "These recovery times are optimistic. On a real network, TCP backs off during a partition, and a "
+        return "These recovery times are " + mark(run).replaceFirst(":.*", "")
+                + ". On a real network, TCP backs off during a partition, and a "
                 + "connection can stay silent long after the heal. "
                 + Words.sentence(links(run))
                 + " has no such back-off. To measure realistic recovery times, run real nodes with -Dlinks=packets.";

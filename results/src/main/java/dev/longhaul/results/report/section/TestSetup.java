@@ -15,6 +15,7 @@ import dev.longhaul.results.report.page.Backends;
 import dev.longhaul.results.report.page.ChoiceNames;
 import dev.longhaul.results.report.page.Facts;
 import dev.longhaul.results.report.page.ImitatedTimers;
+import dev.longhaul.results.report.page.OriginNotes;
 import dev.longhaul.results.report.page.Prose;
 import dev.longhaul.results.report.page.RunNotes;
 import dev.longhaul.results.report.page.Section;
@@ -58,6 +59,7 @@ record TestSetup(Facts facts, boolean service) {
         summary.put("Status", run.status().replace('_', ' '));
         summary.put("Exit code", run.exitCode() < 0 ? "none" : Integer.toString(run.exitCode()));
         run.earlierRuns().forEach(earlier -> summary.put("Includes run " + earlier.id(), earlier.command()));
+        OriginNotes.addTable(method, facts);
         method.details("run", "Repeat this run").code(run.command()).facts(summary);
         method.details("remarks", "Data that was skipped").list(
                 Stream.concat(facts.analysis.run().remarks().stream(),

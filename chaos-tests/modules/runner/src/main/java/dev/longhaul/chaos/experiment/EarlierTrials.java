@@ -10,20 +10,20 @@ import dev.longhaul.results.record.EarlierVariant;
 import dev.longhaul.results.record.FaultRecord;
 import dev.longhaul.results.record.ManualStep;
 import dev.longhaul.results.record.Operation;
+import dev.longhaul.results.record.Origin;
 import dev.longhaul.results.record.Routing;
 import dev.longhaul.results.record.Run;
 import dev.longhaul.results.record.RunHeader;
 import dev.longhaul.results.record.RunHeader.EarlierRun;
-import dev.longhaul.results.record.RunHeader.LeftOut;
 import dev.longhaul.results.record.RunHeader.PlannedCell;
 import dev.longhaul.results.record.RunLine;
 import dev.longhaul.results.record.RunLines;
 import dev.longhaul.results.record.RunReader;
 import dev.longhaul.results.record.RunWriter;
 import dev.longhaul.results.record.SystemRecord;
-import dev.longhaul.results.record.TrialKind;
 import dev.longhaul.results.record.TrialRecord;
 import dev.longhaul.results.record.TwinRecord;
+import dev.longhaul.results.report.page.OriginNotes;
 import dev.longhaul.results.report.page.UnfinishedRun;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -31,7 +31,6 @@ import java.nio.file.LinkOption;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collection;
-import java.util.EnumMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -130,12 +129,12 @@ record EarlierTrials(Path directory, RunHeader header, long end, int clusters, i
     /**
      * Copies all lines, in the format that is written today; a line that was torn is left out.
      *
-     * @param later the header of the later run alone
+     * @param moved gives each configuration its new name
      * @param prefix for the names of clusters and trials
      * @param keepsTwin is asked once for each simulated configuration
      */
-    void copyTo(RunWriter writer, RunHeader later, String prefix, Predicate<Cell> keepsTwin) throws IOException {
-        UnaryOperator<Cell> moved = renaming(later);
+    void copyTo(RunWriter writer, UnaryOperator<Cell> moved, String prefix, Predicate<Cell> keepsTwin)
+            throws IOException {
         Set<String> dropped = twins.stream().filter(twin -> !keepsTwin.test(twin.cell())).map(TwinRecord::cluster)
                 .collect(Collectors.toSet());
         RunLines.forEach(directory, header, line -> {
@@ -164,37 +163,33 @@ record EarlierTrials(Path directory, RunHeader header, long end, int clusters, i
 
     /** The header of a run that has both. */
     RunHeader with(RunHeader later) {
-        Map<Cell, PlannedCell> cells = new LinkedHashMap<>();
+        CombinedRuns both = new CombinedRuns(List.of(header, later));
+        RunHeader main = both.main();
         UnaryOperator<Cell> moved = renaming(later);
-        Stream.concat(header.cells().stream()
+        List<PlannedCell> cells = CombinedRuns.cells(Stream.concat(header.cells().stream()
                 .map(before -> new PlannedCell(moved.apply(before.cell()), before.trials(), before.leftOut())),
-                later.cells().stream()).forEach(planned -> cells.merge(planned.cell(), planned, EarlierTrials::both));
+                later.cells().stream()));
+        List<SystemRecord> systems = CombinedRuns
+                .systems(Stream.concat(variants(later).values().stream(), CombinedRuns.withSettings(later)));
+        List<Origin> origins = CombinedRuns
+                .origins(both.runs().stream().flatMap(run -> Origin.all(run).stream()).toList());
+        Map<String, String> machine = new TreeMap<>(later.machine());
+        machine.computeIfAbsent(RunHeader.BUSY_AT_START, header.machine()::get);
         List<EarlierRun> runs = new ArrayList<>(header.earlierRuns());
         runs.add(new EarlierRun(header.id(), header.startedAt(), header.command(), header.seed()));
         double inside = later.wall() == 0
                 ? 0
                 : (header.insideTrials() * header.wall() + later.insideTrials() * (later.wall() - end)) / later.wall();
         return new RunHeader(later.format(), later.id(), later.startedAt(), later.command(), later.seed(),
-                later.backend(), later.backendReason(), later.backendFacts(), worlds(later),
-                systems(later), List.copyOf(cells.values()), later.objectives(),
-                later.machine(), later.versions(), later.status(), later.exitCode(), later.wall(), inside, runs,
-                later.harnessFailures(), later.backendDescription(), later.settings(),
-                RunInputs.of(List.of(header, later)));
+                main.backend(), main.backendReason(), main.backendFacts(), both.worlds(), systems, cells,
+                later.objectives(), machine, origins.isEmpty() ? later.versions() : both.distinct(RunHeader::versions),
+                later.status(), later.exitCode(), later.wall(), inside, runs, later.harnessFailures(),
+                main.backendDescription(), later.settings(), RunInputs.of(both.runs()), origins);
     }
 
-    /** The exposure shapes no trial, so the later one applies to all. */
-    private List<RunHeader.WorldRecord> worlds(RunHeader later) {
-        return header.worlds().stream().map(old -> later.worlds().stream().filter(now -> now.name().equals(old.name()))
-                .findFirst().map(now -> old.exposedTo(now.disturbances(), now.failures())).orElse(old)).toList();
-    }
-
-    private List<SystemRecord> systems(RunHeader later) {
-        Map<String, SystemRecord> systems = new LinkedHashMap<>();
-        Map<String, String> settings = TrialSettings.of(later).values();
-        Stream.concat(variants(later).values().stream(),
-                later.systems().stream().map(now -> now.withTrialSettings(now.name(), settings)))
-                .forEach(system -> systems.merge(system.name(), system, EarlierTrials::both));
-        return List.copyOf(systems.values());
+    /** Returns whether the later run continues a run that measured this system. */
+    private boolean isContinued(SystemRecord system, RunHeader later) {
+        return Origin.measuring(header, Origin.systems(later)).stream().anyMatch(run -> run.has(system.name()));
     }
 
     /** Returns the earlier systems by their old names, each renamed after the settings that the later run changes. */
@@ -202,7 +197,9 @@ record EarlierTrials(Path directory, RunHeader header, long end, int clusters, i
         TrialSettings now = TrialSettings.of(later);
         Map<String, SystemRecord> variants = new LinkedHashMap<>();
         // Format 5 lists no systems, and has only the built-in node.
-        for (SystemRecord system : header.systems().isEmpty() ? later.systems() : header.systems()) {
+        for (SystemRecord system : header.systems().isEmpty()
+                ? later.systems().stream().filter(one -> one.name().equals(Cell.OWN)).toList()
+                : header.systems()) {
             TrialSettings before = TrialSettings.of(header, system);
             Stream<String> routing = later.systems().stream()
                     .filter(other -> other.name().equals(EarlierVariant.base(system.name())))
@@ -212,15 +209,15 @@ record EarlierTrials(Path directory, RunHeader header, long end, int clusters, i
                     .filter(setting -> setting.startsWith(ROUTING));
             List<String> differing = Stream.concat(before.differences(now).stream().map(before::assignment),
                     Stream.concat(routing, kept).limit(1)).toList();
-            variants.put(system.name(),
-                    system.withTrialSettings(EarlierVariant.name(system.name(), differing), before.values()));
+            String name = isContinued(system, later) ? EarlierVariant.name(system.name(), differing) : system.name();
+            variants.put(system.name(), system.withTrialSettings(name, before.values()));
         }
         return variants;
     }
 
-    private UnaryOperator<Cell> renaming(RunHeader later) {
+    UnaryOperator<Cell> renaming(RunHeader later) {
         Map<String, SystemRecord> variants = variants(later);
-        return cell -> variants.isEmpty() ? cell : cell.withSystem(variants.get(cell.system()).name());
+        return cell -> variants.containsKey(cell.system()) ? cell.withSystem(variants.get(cell.system()).name()) : cell;
     }
 
     /** Says which settings of the earlier trials are assumed, and which differ from those of the later run. */
@@ -233,9 +230,7 @@ record EarlierTrials(Path directory, RunHeader header, long end, int clusters, i
             warnings.add("Warning: run " + header.id() + " recorded no settings. From its command line and the defaults"
                     + " of older releases, Longhaul assumes " + flags(assumed, assumed, assumed.names()) + ".");
         }
-        if (later.worlds().stream().anyMatch(world -> header.worlds().stream().anyMatch(old -> old.name()
-                .equals(world.name())
-                && world.links().stream().anyMatch(link -> SameKind.hadFactorSpikes(old, link))))) {
+        if (TopologyMatch.of(header, later).anyMatch(TopologyMatch::differsInSpikes)) {
             warnings.add("Warning: run " + header.id() + " had longer and larger latency spikes than this run. To keep"
                     + " their election rates apart, remove -Dadd.");
         }
@@ -243,7 +238,7 @@ record EarlierTrials(Path directory, RunHeader header, long end, int clusters, i
         for (SystemRecord system : variants(later).values()) {
             TrialSettings before = new TrialSettings(system.trialSettings());
             List<String> names = before.differences(now);
-            if (!names.isEmpty()) {
+            if (!names.isEmpty() && isContinued(system, later)) {
                 warnings.add("Warning: earlier trials used " + flags(before, before, names) + ", but this run uses "
                         + flags(now, before, names)
                         + ". This changes the figures, so those trials are reported separately."
@@ -252,6 +247,7 @@ record EarlierTrials(Path directory, RunHeader header, long end, int clusters, i
         }
         Routing.difference(header, later).ifPresent(what -> warnings.add("Warning: the earlier run and this run differ"
                 + " in " + what + ". This changes the figures, so the earlier trials are reported separately."));
+        OriginNotes.warning(with(later)).ifPresent(text -> warnings.add("Warning: " + text));
         return warnings.stream().distinct().toList();
     }
 
@@ -259,31 +255,9 @@ record EarlierTrials(Path directory, RunHeader header, long end, int clusters, i
         return names.stream().map(name -> settings.flag(name, earlier)).collect(Collectors.joining(" "));
     }
 
-    /** Keeps both values where the kernel has changed between the runs. */
-    private static SystemRecord both(SystemRecord before, SystemRecord now) {
-        Map<String, String> kernel = new TreeMap<>(before.kernel());
-        now.kernel().forEach((key, value) -> kernel.merge(key, value,
-                (known, added) -> List.of(known.split(", ")).contains(added) ? known : known + ", " + added));
-        Map<String, String> settings = new TreeMap<>(now.trialSettings());
-        settings.putAll(before.trialSettings());
-        return before.withKernel(kernel).withCategory(now.category()).withTrialSettings(before.name(), settings);
-    }
-
-    private static PlannedCell both(PlannedCell before, PlannedCell now) {
-        Map<TrialKind, Integer> trials = new EnumMap<>(TrialKind.class);
-        trials.putAll(before.trials());
-        now.trials().forEach((kind, count) -> trials.merge(kind, count, Integer::sum));
-        Map<List<Object>, LeftOut> leftOut = new LinkedHashMap<>();
-        for (LeftOut left : Stream.concat(before.leftOut().stream(), now.leftOut().stream()).toList()) {
-            leftOut.merge(List.of(left.kind(), left.why()), left,
-                    (a, b) -> new LeftOut(a.kind(), a.trials() + b.trials(), a.why(), a.cause()));
-        }
-        return new PlannedCell(before.cell(), trials, List.copyOf(leftOut.values()));
-    }
-
     /** For people. */
     String told() {
         return "Including the trials of run " + header.id() + ": "
-                + String.join(", ", header.cells().stream().map(PlannedCell::cell).map(Cell::label).toList());
+                + String.join(", ", header.cells().stream().map(PlannedCell::cell).map(header::label).toList());
     }
 }

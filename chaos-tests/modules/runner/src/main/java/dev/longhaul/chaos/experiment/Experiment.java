@@ -22,6 +22,7 @@ import dev.longhaul.regions.World;
 import dev.longhaul.results.check.CheckResult;
 import dev.longhaul.results.check.Safety;
 import dev.longhaul.results.measure.Analysis;
+import dev.longhaul.results.record.Origin;
 import dev.longhaul.results.record.RunDirectories;
 import dev.longhaul.results.record.RunEvent;
 import dev.longhaul.results.record.RunReader;
@@ -186,8 +187,9 @@ public final class Experiment {
                 Closeable lines = writer::end;
                 try (lines) {
                     if (earlier.isPresent()) {
-                        earlier.get().copyTo(writer, header.own(), "",
-                                cell -> config.get(Settings.TWIN) == 0 || fellBack(backend));
+                        earlier.get().copyTo(writer, earlier.get().renaming(header.own()), "",
+                                cell -> config.get(Settings.TWIN) == 0 || fellBack(backend)
+                                        || Origin.measuring(header.own(), List.of(cell.system())).isEmpty());
                     }
                     failed = trials(backend, host, workers, systems, writer, header,
                             earlier, stop);
@@ -319,7 +321,7 @@ public final class Experiment {
                 .filter(one -> one.packaging().has(SystemTrait.HIDDEN_ELECTIONS) && one.roles().polls().isEmpty())
                 .map(SystemDescriptor::name)
                 .toList();
-        ObjectiveText.warnings(header.running(), unpolled).stream().map(TerminalText::paragraph)
+        ObjectiveText.warnings(header.own(), unpolled).stream().map(TerminalText::paragraph)
                 .forEach(console::block);
         config.systems().forEach(system -> system.warnings().forEach(config::warn));
         config.warnings().stream().limit(Warnings.MAX).map(RunEvent.Note::input).forEach(writer::accept);

@@ -74,7 +74,6 @@ final class Header {
     /** From now on it speaks of the earlier trials, too. */
     void adding(EarlierTrials before) {
         earlier = Optional.of(before);
-        Optional.ofNullable(before.header().machine().get(RunHeader.BUSY_AT_START)).ifPresent(this::startsOnBusyHost);
     }
 
     void startsOnBusyHost(String load) {
@@ -166,6 +165,7 @@ final class Header {
             lines.add("Duration: " + seconds + " s" + (simulated ? " of simulated time" : ""));
         } else if (config.budget() != RunConfig.NO_BUDGET && !simulated) {
             lines.add(budgetLine(seconds));
+            untestedTargets().map(TerminalText::paragraph).forEach(lines::add);
         }
         int trials = plan.cells().stream().mapToInt(cell -> TrialWords.total(cell.trials())).sum();
         lines.add("Plan: " + (plan.endless() ? "fault schedules" : TrialWords.count(trials, "trial")) + " in "
@@ -197,6 +197,16 @@ final class Header {
                 ? "."
                 : ", which leaves out " + dropped + " of " + Sharding.trials(whole) + " trials. All of them need about "
                         + Progress.roughly(whole.length() / shards) + ".");
+    }
+
+    /** A Compose project or chart meets no objective until each fault has hit each of its targets. */
+    private Stream<String> untestedTargets() {
+        int shards = config.find(Settings.SHARD).map(Shard::count).orElse(1);
+        Plan whole = Plan.unlimited(config);
+        return Budget.withoutVerdict(whole, config.budget(), shards).stream()
+                .map(cell -> "Warning: the time budget is too short for a verdict on " + cell.system()
+                        + ", because each fault must hit each service and region. Use -Dbudget="
+                        + (whole.length() / shards / 60_000_000_000L + 1) + "m, or remove -Dbudget.");
     }
 
     /** The owner of an existing cluster has to delete these keys afterwards. */

@@ -10,6 +10,7 @@ import dev.longhaul.results.record.Cell;
 import dev.longhaul.results.record.EngineFacts;
 import dev.longhaul.results.record.FileFailure;
 import dev.longhaul.results.record.MergedParts;
+import dev.longhaul.results.record.Origin;
 import dev.longhaul.results.record.RunHeader;
 import dev.longhaul.results.record.RunHeader.EarlierRun;
 import dev.longhaul.results.record.RunReader;
@@ -18,6 +19,8 @@ import dev.longhaul.results.record.Shard;
 import dev.longhaul.results.report.Report;
 import dev.longhaul.results.report.finding.FindingList.Baseline;
 import dev.longhaul.results.report.finding.RecordInputs;
+import dev.longhaul.results.report.page.OriginNotes;
+import dev.longhaul.results.report.page.TerminalText;
 import java.io.IOException;
 import java.io.PrintStream;
 import java.io.UncheckedIOException;
@@ -32,12 +35,10 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
-import java.util.function.Function;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.apiguardian.api.API;
 
-/** Combines shards, or whole runs with different seeds, into one run directory. The inputs are only read. */
+/** Combines shards, or whole runs with different seeds or systems, into one run directory. */
 @API(status = API.Status.INTERNAL)
 public final class Merge {
     private static final String COMPLETE = "complete";
@@ -53,15 +54,15 @@ public final class Merge {
         for (Path directory : directories) {
             all.add(EarlierTrials.of(RunReader.read(directory)));
         }
-        MergeRules rules = new MergeRules(all.get(0));
         Map<List<Object>, List<EarlierTrials>> attempts = new LinkedHashMap<>();
         all.sort(Comparator.comparing(EarlierTrials::header, Comparator.comparingLong(RunHeader::seed)
                 .thenComparingInt(run -> Shard.of(run).map(Shard::number).orElse(0))
                 .thenComparing(run -> !run.status().equals(COMPLETE)).thenComparing(RunHeader::startedAt)));
+        MergeRules.check(all);
         for (EarlierTrials part : all) {
-            rules.check(part);
-            attempts.computeIfAbsent(List.of(part.header().seed(), Shard.of(part.header())), key -> new ArrayList<>())
-                    .add(part);
+            attempts.computeIfAbsent(
+                    List.of(part.header().seed(), Shard.of(part.header()), Origin.systems(part.header())),
+                    key -> new ArrayList<>()).add(part);
         }
         for (List<EarlierTrials> same : attempts.values()) {
             EarlierTrials kept = same.remove(same.size() == 1 ? 0 : attemptToKeep(same));
@@ -105,6 +106,10 @@ public final class Merge {
                 out.println("Warning: the hosts have different builds of the " + key + ". The record lists their IDs.");
             }
         });
+        OriginNotes.warning(running).ifPresent(text -> out.println(TerminalText.paragraph("Warning: " + text)));
+        if (headers().flatMap(run -> TopologyMatch.of(running, run)).anyMatch(TopologyMatch::differsInSpikes)) {
+            out.println("Warning: the runs of older releases had longer and larger latency spikes.");
+        }
         Analysis ended;
         try (RunWriter writer = RunWriter.hidden(directory, running)) {
             ended = StopSignal.undoing(() -> discard(writer), () -> write(writer, directory, baseline));
@@ -121,7 +126,7 @@ public final class Merge {
     private Analysis write(RunWriter writer, Path directory, Optional<Baseline> baseline) throws IOException {
         Set<Cell> simulated = new HashSet<>();
         for (int i = 0; i < parts.size(); i++) {
-            parts.get(i).copyTo(writer, writer.plan(), writer.plan().earlierRuns().get(i).prefix(), simulated::add);
+            parts.get(i).copyTo(writer, cell -> cell, writer.plan().earlierRuns().get(i).prefix(), simulated::add);
         }
         writer.end();
         keepRecordInputs(writer.directory(), baseline);
@@ -165,28 +170,40 @@ public final class Merge {
     }
 
     private RunHeader header(Path directory, String status, int exitCode) {
-        RunHeader pooled = parts.get(0).header();
-        for (EarlierTrials part : parts.subList(1, parts.size())) {
-            pooled = part.with(pooled);
-        }
-        Map<String, String> settings = distinct(RunHeader::settings);
+        CombinedRuns all = new CombinedRuns(headers().sorted(Comparator.comparing(RunHeader::startedAt)).toList());
+        RunHeader pooled = headers().filter(run -> run.backend().equals(all.main().backend())).findFirst()
+                .orElseThrow();
+        Map<String, String> settings = all.distinct(RunHeader::settings);
         settings.remove(Shard.SETTING);
         // These have equal values, however they are spelled, and must stay parsable.
         TrialSettings.of(pooled).values().forEach(settings::replace);
-        Map<String, String> machine = distinct(RunHeader::machine);
+        Map<String, String> machine = all.distinct(RunHeader::machine);
         machine.remove(MergedParts.HOST);
         long wall = headers().mapToLong(RunHeader::wall).sum();
         return new RunHeader(RunHeader.FORMAT, directory.getFileName().toString(),
                 headers().map(RunHeader::startedAt).sorted().findFirst().orElseThrow(),
                 Shard.removeFrom(pooled.command()), pooled.seed(), pooled.backend(), pooled.backendReason(),
-                distinct(RunHeader::backendFacts), pooled.worlds(), pooled.systems(), pooled.cells(),
-                pooled.objectives(), machine, distinct(RunHeader::versions), status, exitCode, wall,
-                headers().mapToDouble(run -> run.insideTrials() * run.wall()).sum() / Math.max(1, wall), origins(),
+                all.distinct(RunHeader::backendFacts), all.worlds(),
+                CombinedRuns.systems(all.runs().stream().flatMap(CombinedRuns::withSettings)),
+                CombinedRuns.cells(all.runs().stream().flatMap(run -> run.cells().stream())),
+                pooled.objectives(), machine, all.distinct(RunHeader::versions), status, exitCode, wall,
+                headers().mapToDouble(run -> run.insideTrials() * run.wall()).sum() / Math.max(1, wall), partRecords(),
                 headers().flatMap(run -> run.harnessFailures().stream()).toList(), pooled.backendDescription(),
-                settings, pooled.inputs());
+                settings, RunInputs.of(all.runs()), origins());
     }
 
-    private List<EarlierRun> origins() {
+    private List<Origin> origins() {
+        List<EarlierRun> records = partRecords();
+        List<Origin> origins = new ArrayList<>();
+        for (int i = 0; i < parts.size(); i++) {
+            RunHeader run = parts.get(i).header();
+            origins.addAll(run.earlierRuns().isEmpty() ? List.of(Origin.of(run, records.get(i))) : Origin.all(run));
+        }
+        origins.sort(Comparator.comparing(origin -> origin.run().startedAt()));
+        return CombinedRuns.origins(origins);
+    }
+
+    private List<EarlierRun> partRecords() {
         Map<String, Integer> hosts = new HashMap<>();
         List<EarlierRun> origins = new ArrayList<>();
         for (RunHeader run : headers().toList()) {
@@ -200,12 +217,6 @@ public final class Merge {
                     machine));
         }
         return origins;
-    }
-
-    /** Lists all values of each fact in which the parts differ. */
-    private Map<String, String> distinct(Function<RunHeader, Map<String, String>> facts) {
-        return headers().flatMap(run -> facts.apply(run).entrySet().stream()).distinct().collect(Collectors
-                .toMap(Map.Entry::getKey, Map.Entry::getValue, (first, next) -> first + "; " + next, TreeMap::new));
     }
 
     private Stream<RunHeader> headers() {

@@ -3,29 +3,29 @@ package dev.longhaul.chaos.experiment;
 import dev.longhaul.chaos.scenario.Setting;
 import dev.longhaul.chaos.scenario.Settings;
 import dev.longhaul.chaos.scenario.TrialSettings;
+import dev.longhaul.results.record.Cell;
 import dev.longhaul.results.record.LinkKind;
+import dev.longhaul.results.record.Origin;
 import dev.longhaul.results.record.Routing;
 import dev.longhaul.results.record.RunFormatException;
 import dev.longhaul.results.record.RunHeader;
 import dev.longhaul.results.record.RunHeader.PlannedCell;
-import dev.longhaul.results.record.RunHeader.WorldRecord;
 import dev.longhaul.results.record.Shard;
 import dev.longhaul.results.record.SystemRecord;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.TreeMap;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** What the parts of a merged run must have in common. Unlike with {@code -Dadd}, their hosts may differ. */
+/** What the parts that measured one system must have in common. Unlike with {@code -Dadd}, their hosts may differ. */
 final class MergeRules {
     /** Each host builds some images itself, and gives them its own IDs and tags. */
     private static final Pattern LOCAL_BUILD = Pattern
@@ -37,53 +37,70 @@ final class MergeRules {
 
     private final Map<String, Seen> seen = new HashMap<>();
     private final Map<String, Set<String>> digests = new HashMap<>();
-    /** One part for each set of inputs so far. */
-    private final List<EarlierTrials> checked = new ArrayList<>();
     private final EarlierTrials first;
+    private final String system;
 
     private record Seen(Object value, Path directory) {}
 
-    MergeRules(EarlierTrials first) {
+    private MergeRules(EarlierTrials first, String system) {
         this.first = first;
+        this.system = system;
     }
 
-    /** @throws RunFormatException if the part differs from one that was checked before */
-    void check(EarlierTrials part) throws RunFormatException {
+    /** @throws RunFormatException if two parts can be neither pooled nor compared */
+    static void check(List<EarlierTrials> parts) throws RunFormatException {
+        if (parts.size() == 1 && !parts.get(0).header().earlierRuns().isEmpty()) {
+            throw new RunFormatException(parts.get(0).directory() + " already combines several runs. Also name a run"
+                    + " of another system.");
+        }
+        Map<String, MergeRules> bySystem = new HashMap<>();
+        Map<List<Object>, EarlierTrials> distinct = new LinkedHashMap<>();
+        for (EarlierTrials part : parts) {
+            RunHeader run = part.header();
+            for (String system : Origin.systems(run)) {
+                bySystem.computeIfAbsent(system, name -> new MergeRules(part, name)).checkPooling(part);
+            }
+            for (EarlierTrials other : distinct.values()) {
+                Optional<String> what = difference(other.header(), run);
+                if (what.isPresent()) {
+                    throw refusal(what.get(), new Seen(other, other.directory()), new Seen(part, part.directory()));
+                }
+            }
+            distinct.putIfAbsent(List.of(Origin.systems(run), run.inputs()), part);
+        }
+    }
+
+    private static Optional<String> difference(RunHeader one, RunHeader other) {
+        return Comparability.difference(one, other)
+                .or(() -> TopologyMatch.of(one, other).flatMap(match -> match.difference().stream()
+                        .map(what -> "the topology " + match.now().name() + ": " + what)).findFirst())
+                .or(() -> Routing.difference(one, other)).or(() -> RunInputs.difference(one, other));
+    }
+
+    private void checkPooling(EarlierTrials part) throws RunFormatException {
         RunHeader run = part.header();
-        if (!run.earlierRuns().isEmpty()) {
-            throw new RunFormatException(part.directory() + " already combines several runs. Merge the original"
-                    + " runs instead, so that no trial counts twice.");
+        for (EarlierTrials one : List.of(first, part)) {
+            if (part != first && !one.header().earlierRuns().isEmpty()) {
+                throw new RunFormatException(one.directory() + " already combines several runs, and another input also"
+                        + " has " + system + ". Merge the original runs instead, so that no trial counts twice.");
+            }
         }
         same(part, "Longhaul's version", run.versions().getOrDefault("longhaul", ""));
         same(part, "the backend", run.backend());
         same(part, "the network", LinkKind.of(run).map(LinkKind::label).orElse(""));
-        same(part, "the set of objectives", new TreeMap<>(run.objectives()).toString());
-        same(part, "the list of configurations",
-                run.cells().stream().map(cell -> cell.cell().label()).collect(Collectors.joining(", ")));
-        same(part, "the timeouts", run.cells().stream().map(PlannedCell::cell).toList());
-        for (WorldRecord world : run.worlds()) {
-            same(part, "the topology " + world.name(), List.of(world.nodesWithRoles(), world.clients(), world.links(),
-                    world.clientLinks(), world.packets()));
-        }
-        checkSystems(part);
+        List<Cell> cells = run.cells().stream().map(PlannedCell::cell).filter(cell -> cell.system().equals(system))
+                .toList();
+        same(part, "the list of configurations", cells.stream().map(Cell::label).collect(Collectors.joining(", ")));
+        same(part, "the timeouts", cells);
+        checkSystem(part);
         checkSettings(part);
-        for (EarlierTrials other : checked) {
-            Optional<String> input = Routing.difference(other.header(), run)
-                    .or(() -> RunInputs.difference(other.header(), run));
-            if (input.isPresent()) {
-                throw refusal(input.get(), new Seen(other, other.directory()), new Seen(part, part.directory()));
-            }
-        }
-        if (checked.stream().noneMatch(other -> other.header().inputs().equals(run.inputs()))) {
-            checked.add(part);
-        }
     }
 
-    private void checkSystems(EarlierTrials part) throws RunFormatException {
-        for (SystemRecord system : part.header().systems()) {
+    private void checkSystem(EarlierTrials part) throws RunFormatException {
+        for (SystemRecord own : part.header().systems().stream().filter(one -> one.name().equals(system)).toList()) {
             for (var trait : SameKind.SYSTEM) {
-                same(part, system.name() + "'s " + trait.getKey(),
-                        LOCAL_BUILD.matcher(trait.getValue().apply(system).toString()).replaceAll(""));
+                same(part, system + "'s " + trait.getKey(),
+                        LOCAL_BUILD.matcher(trait.getValue().apply(own).toString()).replaceAll(""));
             }
         }
         for (var version : part.header().versions().entrySet()) {
@@ -110,6 +127,8 @@ final class MergeRules {
         }
         // Two plans with one seed would repeat each other's trials.
         String plan = " for seed " + run.seed();
+        same(part, "the list of configurations" + plan,
+                run.cells().stream().map(cell -> cell.cell().label()).collect(Collectors.joining(", ")));
         same(part, "the number of shards" + plan, Shard.of(run).map(shard -> "" + shard.count()).orElse("none"));
         for (Setting<?> setting : PLAN) {
             same(part, "-D" + setting.name() + plan,

@@ -5,12 +5,9 @@ import dev.longhaul.results.record.Cell;
 import dev.longhaul.results.record.EarlierVariant;
 import dev.longhaul.results.record.EngineFacts;
 import dev.longhaul.results.record.LinkKind;
-import dev.longhaul.results.record.MergedParts;
+import dev.longhaul.results.record.Origin;
 import dev.longhaul.results.record.RunHeader;
-import dev.longhaul.results.record.RunHeader.ClientLinkRecord;
-import dev.longhaul.results.record.RunHeader.LinkRecord;
 import dev.longhaul.results.record.RunHeader.PlannedCell;
-import dev.longhaul.results.record.RunHeader.WorldRecord;
 import dev.longhaul.results.record.SystemRecord;
 import java.util.List;
 import java.util.Map;
@@ -38,9 +35,30 @@ final class SameKind {
     private SameKind() {
     }
 
-    /** What the later run would do otherwise, and what helps; empty if nothing. It may do less than the earlier one. */
+    /** Says why a later run cannot be added, and what helps. It may have fewer systems, and further ones. */
     static Optional<String> difference(RunHeader before, RunHeader later) {
-        if (!MergedParts.byHost(before).isEmpty()) {
+        Optional<String> further = Comparability.difference(before, later)
+                .filter(any -> !Origin.systems(before).containsAll(Origin.systems(later)))
+                .map(what -> "the earlier run and this run differ in " + what
+                        + ". Match the earlier run, or remove -Dadd.");
+        Stream<String> topologies = TopologyMatch.of(before, later).flatMap(match -> match.difference().stream()
+                .map(what -> "in topology " + match.now().name() + ", " + what
+                        + " has changed since the earlier run. Restore that topology, or remove -Dadd."));
+        return further.or(topologies::findFirst)
+                .or(() -> Origin.systems(later).stream().flatMap(name -> pooling(before, later, name).stream())
+                        .findFirst())
+                .or(() -> RunInputs.difference(before, later).map(input -> "the runs differ in " + input
+                        + ". Restore that input, or remove -Dadd."));
+    }
+
+    /** Compares a system with the earlier runs that measured it, if any did. */
+    private static Optional<String> pooling(RunHeader all, RunHeader later, String name) {
+        List<Origin> origins = Origin.measuring(all, List.of(name));
+        if (origins.isEmpty()) {
+            return Optional.empty();
+        }
+        RunHeader before = origins.get(origins.size() - 1).view(all);
+        if (origins.stream().anyMatch(origin -> !origin.run().prefix().isEmpty())) {
             return Optional.of("that is a merged run. Run the new trials without -Dadd and with another seed, then"
                     + " pass all parts to 'longhaul merge'.");
         }
@@ -53,87 +71,35 @@ final class SameKind {
             return Optional.of("the earlier run used " + links.orElseThrow().label() + ", but this run uses "
                     + LinkKind.of(later).orElseThrow().label() + ". Use -Dlinks=" + links.orElseThrow().option() + ".");
         }
-        if (Stream.concat(Stream.of(before.seed()), before.earlierRuns().stream().map(RunHeader.EarlierRun::seed))
-                .anyMatch(seed -> seed == later.seed())) {
+        if (origins.stream().anyMatch(origin -> origin.run().seed() == later.seed())) {
             return Optional.of("the earlier run used the same seed " + later.seed()
                     + ", so this run would repeat its trials. Remove -Dseed.");
         }
-        boolean own = later.cells().stream().anyMatch(cell -> cell.cell().own());
+        List<Cell> cells = later.cells().stream().map(PlannedCell::cell).filter(cell -> cell.system().equals(name))
+                .toList();
+        boolean own = cells.stream().anyMatch(Cell::own);
         List<String> images = IMAGES.stream().filter(image -> own || !image.equals(NODE_IMAGE)).toList();
-        return Stream.<Optional<String>>concat(
-                later.worlds().stream().map(world -> world(before, world)),
-                Stream.concat(later.systems().stream().map(system -> system(before, system)), Stream.concat(
-                        later.cells().stream().map(cell -> cell(before, cell.cell())),
-                        Stream.of(facts(before.backendFacts(), later.backendFacts(), images),
-                                facts(before.backendFacts(), later.backendFacts(), List.of(EngineFacts.CORES)),
-                                facts(before.machine(), later.machine(), MACHINE)))))
-                .flatMap(Optional::stream).findFirst()
-                .or(() -> RunInputs.difference(before, later).map(input -> "the runs differ in " + input
-                        + ". Restore that input, or remove -Dadd."));
-    }
-
-    private static Optional<String> world(RunHeader before, WorldRecord now) {
-        Optional<WorldRecord> there = before.worlds().stream().filter(world -> world.name().equals(now.name()))
-                .findFirst();
-        if (there.isEmpty()) {
-            return Optional.of("the earlier run has no topology " + now.name() + ". Use -Dregions="
-                    + before.worlds().stream().map(WorldRecord::name).collect(Collectors.joining(",")));
-        }
-        WorldRecord old = there.get();
-        if (!old.nodesWithRoles().equals(now.nodesWithRoles()) || !old.clients().equals(now.clients())) {
-            return Optional.of("topology " + now.name() + " has changed. In the earlier run, it had nodes in "
-                    + String.join(", ", old.nodesWithRoles())
-                    + " and clients in " + String.join(", ", old.clients())
-                    + ". Restore that topology, or remove -Dadd.");
-        }
-        Stream<String> links = now.links().stream()
-                .filter(link -> !old.links().contains(link) && !hadFactorSpikes(old, link))
-                .map(link -> "the link from node " + link.from() + " to " + link.to() + delay(old, link));
-        Stream<String> clients = now.clientLinks().stream().filter(link -> !old.clientLinks().contains(link))
-                .map(ClientLinkRecord::client).map(client -> "the latency of the clients in " + client);
-        return Stream.concat(links, clients).findFirst()
-                .or(() -> Optional.of("an MTU or packet effect").filter(any -> !old.packets().equals(now.packets())))
-                .map(what -> "in topology " + now.name() + ", " + what
-                        + " has changed since the earlier run. Restore that topology, or remove -Dadd.");
-    }
-
-    /** Whether a link differs from its earlier record only by the built-in spikes of earlier releases. */
-    static boolean hadFactorSpikes(WorldRecord old, LinkRecord now) {
-        return now.episodeAdded() > 0 && old.links().contains(
-                new LinkRecord(now.from(), now.to(), now.delay(), now.jitter(), 1, 10_000_000_000L, 4, now.loss()));
-    }
-
-    private static String delay(WorldRecord old, LinkRecord now) {
-        return old.links().stream().filter(link -> link.from() == now.from() && link.to() == now.to()).findFirst()
-                .map(link -> " (" + Console.time(link.delay()) + " before, " + Console.time(now.delay()) + " now)")
-                .orElse("");
+        return later.system(cells.get(0)).flatMap(system -> system(before, system))
+                .or(() -> cells.stream().flatMap(cell -> cell(before, cell).stream()).findFirst())
+                .or(() -> facts(before.backendFacts(), later.backendFacts(), images))
+                .or(() -> facts(before.backendFacts(), later.backendFacts(), List.of(EngineFacts.CORES)))
+                .or(() -> facts(before.machine(), later.machine(), MACHINE));
     }
 
     private static Optional<String> system(RunHeader before, SystemRecord now) {
         Optional<SystemRecord> there = before.systems().stream()
                 .filter(one -> EarlierVariant.base(one.name()).equals(now.name()))
                 .findFirst();
-        if (there.isEmpty() && before.systems().isEmpty() && now.name().equals(Cell.OWN)) {
+        // Format 5 lists no systems, and has only the built-in node.
+        if (there.isEmpty()) {
             return other(now.name() + "'s version", before.versions().get(Cell.OWN), now.version())
                     .or(() -> other(now.name() + "'s kind", RunSystems.OWN_TITLE, now.title()));
-        }
-        if (there.isEmpty()) {
-            return Optional.of("the earlier run has no system " + now.name() + ". Use -Dsystems="
-                    + before.systems().stream().map(system -> EarlierVariant.base(system.name())
-                            .replaceFirst("\\+\\w+=.*", "")).distinct()
-                            .collect(Collectors.joining(","))
-                    + sysctls(before, now));
         }
         return SYSTEM.stream()
                 .flatMap(part -> other(now.name() + "'s " + part.getKey(), part.getValue().apply(there.get()),
                         part.getValue().apply(now)).stream())
-                .findFirst();
-    }
-
-    /** A system's name includes its setting of {@code -Dsysctls}. */
-    private static String sysctls(RunHeader before, SystemRecord now) {
-        return Optional.ofNullable(before.settings().get("sysctls")).map(settings -> " -Dsysctls=" + settings)
-                .orElse(now.sysctls().isEmpty() ? "" : " without -Dsysctls");
+                .findFirst().map(text -> text
+                        + (Cell.isYardstick(now.name()) ? "" : " To compare the two, give this one another 'name'."));
     }
 
     /** Earlier versions recorded the same node and the same proxies in other words. */
@@ -148,6 +114,10 @@ final class SameKind {
     private static Optional<String> cell(RunHeader before, Cell now) {
         List<Cell> cells = before.cells().stream().map(PlannedCell::cell)
                 .map(cell -> cell.withSystem(EarlierVariant.base(cell.system()))).distinct().toList();
+        if (cells.stream().noneMatch(cell -> cell.world().equals(now.world()))) {
+            return Optional.of("the earlier run has no topology " + now.world() + ". Use -Dregions="
+                    + String.join(",", before.topologies()));
+        }
         return cells.contains(now)
                 ? Optional.empty()
                 : Optional

@@ -163,9 +163,8 @@ class EarlierTrialsTest {
         String difference = "the client routing of longhaul (leader and nearest)";
         assertTrue(unrecorded.warnings(nearest.header()).toString().contains(difference));
         assertTrue(LinkNotes.difference(unrecorded.header(), nearest.header()).orElseThrow().contains(difference));
-        MergeRules rules = new MergeRules(unrecorded);
-        rules.check(unrecorded);
-        assertTrue(assertThrows(IOException.class, () -> rules.check(nearest)).getMessage().contains(difference));
+        assertTrue(assertThrows(IOException.class, () -> MergeRules.check(List.of(unrecorded, nearest)))
+                .getMessage().contains(difference));
     }
 
     @Test

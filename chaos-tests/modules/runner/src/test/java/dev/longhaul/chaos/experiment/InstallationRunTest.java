@@ -182,6 +182,22 @@ class InstallationRunTest {
         }
     }
 
+    @Tag("extended")
+    @Test
+    void itJoinsAStoredRunWithoutBeingRanked() throws IOException {
+        properties("kill: {begin: touch $LONGHAUL_NODE, end: rm $LONGHAUL_NODE}", "kill");
+        RunProperties adding = new RunProperties(Map.of("existing-cluster", folder.resolve("trial.yaml").toString(),
+                "watch", "1s", "faults", "kill", "suites", "TimeToLeader", "trials", "1", "add",
+                "../results/src/test/resources/stored-runs/compose"));
+
+        Path both = new Experiment(adding.decision(1), NOWHERE).run(folder.resolve("runs")).directory();
+
+        assertEquals(List.of("pair", "trial"),
+                RunReader.read(both).trials().stream().map(trial -> trial.cell().system()).distinct().toList());
+        assertTrue(
+                Files.readString(both.resolve("decision.html")).contains("Not ranked: A trial (on another network)"));
+    }
+
     /** Presses Enter after it has done what was asked for: the first node's region goes away, and comes back. */
     private final class Hands extends Reader {
         private boolean away;

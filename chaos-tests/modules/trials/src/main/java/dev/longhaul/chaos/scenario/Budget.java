@@ -2,8 +2,11 @@ package dev.longhaul.chaos.scenario;
 
 import dev.longhaul.chaos.scenario.Plan.CellPlan;
 import dev.longhaul.chaos.scenario.Plan.WorldPlan;
+import dev.longhaul.results.measure.Targets;
+import dev.longhaul.results.record.Cell;
 import dev.longhaul.results.record.TrialKind;
 import java.util.EnumMap;
+import java.util.List;
 import java.util.Map;
 import org.apiguardian.api.API;
 
@@ -37,6 +40,17 @@ public final class Budget {
                 .reduce(1, Math::max);
         Plan balanced = limited(plan, fits < regions ? fits : fits - fits % regions);
         return Sharding.trials(balanced) < shards ? limited(plan, shards) : balanced;
+    }
+
+    /** Returns the configurations in which the budget keeps a fault from some of the services that it must hit. */
+    public static List<Cell> withoutVerdict(Plan plan, long nanos, int shards) {
+        List<CellPlan> fitted = fit(plan, nanos, shards).cells();
+        return plan.worlds().stream().flatMap(world -> world.cells().stream()
+                .filter(cell -> cell.in(world.world()).traits().faultsServices() && Targets.KINDS.stream()
+                        .anyMatch(
+                                kind -> fitted.get(plan.cells().indexOf(cell)).count(kind) < Math.min(cell.count(kind),
+                                        ServiceFaultTrial.targets(kind, world.world()).size()))))
+                .map(CellPlan::cell).toList();
     }
 
     private static Plan limited(Plan plan, int repetitions) {

@@ -3,18 +3,20 @@ package dev.longhaul.chaos.scenario;
 import dev.longhaul.chaos.cluster.Backend;
 import dev.longhaul.chaos.runtime.NodeRuntimes;
 import dev.longhaul.results.record.LinkKind;
+import dev.longhaul.results.record.Origin;
 import dev.longhaul.results.record.RunHeader;
 import dev.longhaul.results.record.RunReader;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
  * Makes the links and images of the run in {@code -Dadd} the defaults, because only equal setups can be pooled. They
- * come from the backend's facts, which every release has recorded.
+ * come from the backend's facts, which every release has recorded. A run of further systems takes nothing.
  */
 final class EarlierSettings {
     private static final Map<String, Setting<String>> LINK_IMAGES = Map.of("toxiproxy_image", Settings.IMAGE_TOXIPROXY,
@@ -24,11 +26,16 @@ final class EarlierSettings {
     private final Optional<RunHeader> earlier;
 
     /** @throws BadChoice if {@code -Dadd} names no readable run */
-    EarlierSettings(SettingValues values) {
+    EarlierSettings(SettingValues values, List<SystemChoice> systems) {
         this.values = values;
-        earlier = values.find(Settings.ADD).map(EarlierSettings::read)
+        earlier = continued(values, systems)
                 .filter(run -> run.backend().equals(Backend.CONTAINERS)
                         && NodeRuntimes.canRunImages(values.get(Settings.CLUSTER)));
+    }
+
+    private static Optional<RunHeader> continued(SettingValues values, List<SystemChoice> systems) {
+        return values.find(Settings.ADD).map(EarlierSettings::read)
+                .flatMap(run -> Origin.latest(run, systems.stream().map(SystemChoice::name).toList()));
     }
 
     private static RunHeader read(Path directory) {
@@ -43,8 +50,8 @@ final class EarlierSettings {
      * Keeps the client settings that the earlier run had by default. These defaults depend on the systems of a run, so
      * they could change when trials are added for only some systems.
      */
-    static void takeClientDefaults(SettingValues values) {
-        values.find(Settings.ADD).map(EarlierSettings::read).ifPresent(run -> {
+    static void takeClientDefaults(SettingValues values, List<SystemChoice> systems) {
+        continued(values, systems).ifPresent(run -> {
             Map<String, String> defaults = new HashMap<>(TrialSettings.of(run).values());
             defaults.putIfAbsent(Settings.PROBE_RATE.name(), "none");
             defaults.keySet().removeAll(TrialSettings.given(run.command()).keySet());

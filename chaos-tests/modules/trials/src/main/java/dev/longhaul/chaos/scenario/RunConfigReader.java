@@ -72,7 +72,7 @@ final class RunConfigReader {
         }
         DisturbanceChoices.implySuite(values);
         values.find(Settings.INSTALLATION).ifPresentOrElse(this::readExistingCluster, this::readNewCluster);
-        EarlierSettings.takeClientDefaults(values);
+        EarlierSettings.takeClientDefaults(values, systems);
         return config(defaultSeed(freshSeed), rounds());
     }
 
@@ -103,7 +103,7 @@ final class RunConfigReader {
         if (suites.equals(Set.of(Suite.SAFETY))) {
             values.defaultTo(Settings.FAULTS, "each");
         }
-        EarlierSettings earlier = new EarlierSettings(values);
+        EarlierSettings earlier = new EarlierSettings(values, chosenSystems);
         earlier.takeLinks().ifPresent(links -> commandWithoutSeed += " -Dlinks=" + links);
         worlds = TopologyChoices.of(values);
         useSystems(chosenSystems);

@@ -306,7 +306,7 @@ public final class Settings {
     public static final Setting<Path> ADD = add(POOLED, Setting.of(OUTPUT, "add", "DIR", Parsers::path)
             .refusedIn(CHAOS, "chaos mode" + NO_EARLIER_RUN).refusedIn(SCENARIO, "a scenario" + NO_EARLIER_RUN)
             .help("[Merges the results](../guides/compare-systems.md#add-more-trials) of an earlier run into this "
-                    + "run's report."));
+                    + "run's report, to add trials or [systems](../guides/compare-systems.md#add-a-system)."));
     public static final Setting<Shard> SHARD = add(POOLED, Sharding.setting(OUTPUT, UNTIL_CONFIDENT, ADD));
     public static final Setting<List<Documented>> DOCUMENTED = add(POOLED, Setting
             .of(OUTPUT, "documented", "FILE", (name, text) -> DocumentedFile.read(Parsers.path(name, text)))

@@ -42,6 +42,14 @@ class EarlierSettingsTest {
     }
 
     @Test
+    void aFurtherSystemRunsAsItWouldAlone() {
+        Map<String, String> project = Map.of("systems", "vault");
+        RunConfig alone = new RunProperties(project).run(7);
+        assertThat(adding("products", project).images()).isEqualTo(alone.images());
+        assertThat(adding("products", project).settings()).containsAllEntriesOf(alone.settings());
+    }
+
+    @Test
     void theUsersChoicesGoFirst() {
         RunConfig run = adding("timeouts", Map.of("links", "packets", "image.node", "mine:1"));
 

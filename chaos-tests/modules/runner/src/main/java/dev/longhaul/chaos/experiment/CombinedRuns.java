@@ -1,0 +1,96 @@
+package dev.longhaul.chaos.experiment;
+
+import dev.longhaul.chaos.scenario.TrialSettings;
+import dev.longhaul.results.record.Origin;
+import dev.longhaul.results.record.RunHeader;
+import dev.longhaul.results.record.RunHeader.LeftOut;
+import dev.longhaul.results.record.RunHeader.PlannedCell;
+import dev.longhaul.results.record.RunHeader.WorldRecord;
+import dev.longhaul.results.record.SystemRecord;
+import dev.longhaul.results.record.TrialKind;
+import java.util.EnumMap;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** What {@code -Dadd} and {@code merge} both take from several runs, which are given oldest first. */
+record CombinedRuns(List<RunHeader> runs) {
+
+    /** Returns the run whose backend describes the whole. An existing cluster only stands beside other systems. */
+    RunHeader main() {
+        return runs.stream().filter(run -> !run.backendDescription().existingCluster())
+                .reduce((earlier, later) -> later).orElse(runs.get(runs.size() - 1));
+    }
+
+    /** The exposure shapes no trial, so the latest one applies to all systems of a topology. */
+    List<WorldRecord> worlds() {
+        Map<String, WorldRecord> first = new LinkedHashMap<>();
+        Map<String, WorldRecord> latest = new HashMap<>();
+        runs.stream().flatMap(run -> run.worlds().stream()).forEach(world -> {
+            first.putIfAbsent(world.name(), world);
+            latest.put(world.topology(), world);
+        });
+        return first.values().stream().map(world -> world.exposedTo(latest.get(world.topology()).disturbances(),
+                latest.get(world.topology()).failures())).toList();
+    }
+
+    /** Lists all values of each fact in which the runs differ. */
+    Map<String, String> distinct(Function<RunHeader, Map<String, String>> facts) {
+        return runs.stream().flatMap(run -> facts.apply(run).entrySet().stream())
+                .collect(Collectors.toMap(Map.Entry::getKey, Map.Entry::getValue,
+                        (known, next) -> ("; " + known + "; ").contains("; " + next + "; ")
+                                ? known
+                                : known + "; " + next,
+                        TreeMap::new));
+    }
+
+    /** Returns the origins that a header must record. */
+    static List<Origin> origins(List<Origin> all) {
+        return all.stream().map(Origin::systems).distinct().count() > 1 ? all : List.of();
+    }
+
+    /** Returns a run's systems, each with the settings of its trials. */
+    static Stream<SystemRecord> withSettings(RunHeader run) {
+        return run.systems().stream()
+                .map(one -> one.withTrialSettings(one.name(), TrialSettings.of(run, one).values()));
+    }
+
+    static List<SystemRecord> systems(Stream<SystemRecord> all) {
+        return List.copyOf(all
+                .collect(Collectors.toMap(SystemRecord::name, one -> one, CombinedRuns::both, LinkedHashMap::new))
+                .values());
+    }
+
+    static List<PlannedCell> cells(Stream<PlannedCell> all) {
+        return List.copyOf(all
+                .collect(Collectors.toMap(PlannedCell::cell, one -> one, CombinedRuns::both, LinkedHashMap::new))
+                .values());
+    }
+
+    /** Keeps both values where the kernel has changed between the runs. */
+    private static SystemRecord both(SystemRecord before, SystemRecord now) {
+        Map<String, String> kernel = new TreeMap<>(before.kernel());
+        now.kernel().forEach((key, value) -> kernel.merge(key, value,
+                (known, added) -> List.of(known.split(", ")).contains(added) ? known : known + ", " + added));
+        Map<String, String> settings = new TreeMap<>(now.trialSettings());
+        settings.putAll(before.trialSettings());
+        return before.withKernel(kernel).withCategory(now.category()).withTrialSettings(before.name(), settings);
+    }
+
+    private static PlannedCell both(PlannedCell before, PlannedCell now) {
+        Map<TrialKind, Integer> trials = new EnumMap<>(TrialKind.class);
+        trials.putAll(before.trials());
+        now.trials().forEach((kind, count) -> trials.merge(kind, count, Integer::sum));
+        Map<List<Object>, LeftOut> leftOut = new LinkedHashMap<>();
+        for (LeftOut left : Stream.concat(before.leftOut().stream(), now.leftOut().stream()).toList()) {
+            leftOut.merge(List.of(left.kind(), left.why()), left,
+                    (a, b) -> new LeftOut(a.kind(), a.trials() + b.trials(), a.why(), a.cause()));
+        }
+        return new PlannedCell(before.cell(), trials, List.copyOf(leftOut.values()));
+    }
+}
