@@ -1,7 +1,10 @@
 package dev.longhaul.regions;
 
 import java.io.Serializable;
+import java.util.Comparator;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import org.apiguardian.api.API;
 
 /**
@@ -12,16 +15,22 @@ import org.apiguardian.api.API;
  * @param failures at most one rate of each kind
  * @param recorded single disturbances from recordings, in order of time, for a replay. The series already count them.
  * @param unlisted how many shorter disturbances the recordings have besides those
+ * @param observed the elections that the user's own cluster has had; at most one entry
  */
 @API(status = API.Status.INTERNAL)
 public record Exposure(List<Series> disturbances, List<FailureRate> failures,
-        List<Event> recorded, long unlisted) implements Serializable {
+        List<Event> recorded, long unlisted, List<Observed> observed) implements Serializable {
     public static final Exposure NONE = new Exposure(List.of(), List.of());
 
     public Exposure {
         disturbances = List.copyOf(disturbances);
         failures = List.copyOf(failures);
         recorded = List.copyOf(recorded);
+        observed = List.copyOf(observed);
+    }
+
+    public Exposure(List<Series> disturbances, List<FailureRate> failures, List<Event> recorded, long unlisted) {
+        this(disturbances, failures, recorded, unlisted, List.of());
     }
 
     /** An exposure without recordings. */
@@ -56,12 +65,30 @@ public record Exposure(List<Series> disturbances, List<FailureRate> failures,
      * @param period the time in which the counts of the bins occurred
      * @param measured whether the counts were observed, and so have a sampling error; otherwise they are assumed
      * @param source where the counts come from
+     * @param resolution the source can miss shorter disturbances
+     * @param starts when the disturbances of each bin began, as far as that is known
      */
     public record Series(Kind kind, List<String> sites, List<Bin> bins, long period, boolean measured,
-            String source) implements Serializable {
+            String source, long resolution, Map<Bin, List<Long>> starts) implements Serializable {
+        /** A topology is copied to every worker, so a series keeps only the starts of its longest disturbances. */
+        private static final int MAX_STARTS = 2000;
+
         public Series {
             sites = List.copyOf(sites);
             bins = List.copyOf(bins);
+            Map<Bin, List<Long>> kept = new HashMap<>();
+            int left = MAX_STARTS;
+            for (Bin bin : bins.stream().filter(starts::containsKey)
+                    .sorted(Comparator.comparingLong(Bin::longest).reversed()).toList()) {
+                kept.put(bin, starts.get(bin).stream().limit(left).toList());
+                left -= kept.get(bin).size();
+            }
+            starts = Map.copyOf(kept);
+        }
+
+        /** Counts without times, from a source that misses nothing. */
+        public Series(Kind kind, List<String> sites, List<Bin> bins, long period, boolean measured, String source) {
+            this(kind, sites, bins, period, measured, source, 0, Map.of());
         }
     }
 
@@ -87,7 +114,17 @@ public record Exposure(List<Series> disturbances, List<FailureRate> failures,
     /** How often a failure hits whichever node is the leader. */
     public record FailureRate(Failure kind, double perYear, boolean measured, String source) implements Serializable {}
 
+    /**
+     * A count of spurious elections.
+     *
+     * @param timeouts as the user wrote them
+     * @param minimum the minimum election timeout if they are a range, and otherwise 0
+     * @param system empty if the user named none
+     */
+    public record Observed(long elections, long period, String timeouts, long minimum, String system,
+            String source) implements Serializable {}
+
     public boolean isEmpty() {
-        return disturbances.isEmpty() && failures.isEmpty();
+        return disturbances.isEmpty() && failures.isEmpty() && observed.isEmpty();
     }
 }

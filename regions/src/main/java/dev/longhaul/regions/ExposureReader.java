@@ -12,12 +12,15 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
-/** Reads a topology's {@code disturbances} and {@code failures} keys. */
+/** Reads a topology's {@code disturbances}, {@code failures} and {@code observed} keys. */
 final class ExposureReader {
     static final String DISTURBANCES = "disturbances";
     static final String FAILURES = "failures";
+    static final String OBSERVED = "observed";
 
     private static final long DAY = Duration.ofDays(1).toNanos();
     private static final long YEAR = 1461 * DAY / 4;
@@ -26,13 +29,14 @@ final class ExposureReader {
     private static final long MOST_COUNT = 1_000_000_000;
     private static final int MOST_FAILURES = 100_000;
     private static final String ASSUMED = "assumed";
+    private static final Pattern RANGE = Pattern.compile("([1-9]\\d{0,6})-(\\d{1,7})(/\\d+)?\\s*(ms)?");
     private static final Map<String, Long> RATES = Map.of("perHour", DAY / 24, "perDay", DAY, "perMonth", YEAR / 12,
             "perYear", YEAR);
     private static final List<String> AMOUNTS = List.of("perHour", "perDay", "perMonth", "perYear", "count",
             "histogram");
     private static final List<String> HISTOGRAM_KEYS = List.of("period", "metric", "labels", "unit");
     private static final List<String> KEYS = Stream.of(List.of("kind", "sites", "together", "between", "length"),
-            AMOUNTS, List.of("in"), HISTOGRAM_KEYS, List.of("source")).flatMap(List::stream).toList();
+            AMOUNTS, List.of("in"), HISTOGRAM_KEYS, List.of("resolution", "source")).flatMap(List::stream).toList();
     /** In the order of {@link Failure}. */
     private static final List<String> FAILURE_KEYS = List.of("leaderKill", "partition", "regionLoss");
 
@@ -55,7 +59,23 @@ final class ExposureReader {
             file.list(DISTURBANCES, 0, MOST_ENTRIES, KEYS).forEach(entry -> all.addAll(reader.series(entry)));
         }
         return world.withExposure(new Exposure(all, file.has(FAILURES) ? failures(file) : List.of(),
-                world.exposure().recorded(), world.exposure().unlisted()));
+                world.exposure().recorded(), world.exposure().unlisted(),
+                file.has(OBSERVED) ? List.of(observed(file)) : List.of()));
+    }
+
+    private static Exposure.Observed observed(Fields file) {
+        Fields count = file.fields(OBSERVED, "elections", "in", "timeouts", "system", "source");
+        String timeouts = count.text("timeouts").replaceAll("\\s", "");
+        Matcher range = RANGE.matcher(timeouts);
+        long minimum = range.matches() ? Long.parseLong(range.group(1)) : 0;
+        if (minimum > 0
+                ? minimum > Long.parseLong(range.group(2))
+                : !timeouts.matches("default|[\\w.-]+=\\d+(\\+[\\w.-]+=\\d+){0,9}")) {
+            throw count.error("timeouts", "invalid timeouts. Write 'default', a range in milliseconds such as"
+                    + " 1000-2000, or the product's setting, such as performance_multiplier=1.");
+        }
+        return new Exposure.Observed(count.whole("elections", 0, MOST_COUNT), period(count, "in"), timeouts,
+                minimum * MILLI, count.has("system") ? count.text("system") : "", count.text("source"));
     }
 
     private static List<FailureRate> failures(Fields file) {
@@ -87,9 +107,10 @@ final class ExposureReader {
         Kind kind = entry.has("between") ? Kind.LINK_SILENCE : named;
         List<List<String>> places = places(entry);
         Counts counts = counts(entry);
-        return places.stream()
-                .map(sites -> new Series(kind, sites, counts.bins, counts.period, counts.measured, counts.source))
-                .toList();
+        long resolution = Math.max(entry.has("resolution") ? entry.duration("resolution", MILLI, DAY) : 0,
+                entry.has("histogram") ? FsyncHistogram.STALL : 0);
+        return places.stream().map(sites -> new Series(kind, sites, counts.bins, counts.period, counts.measured,
+                counts.source, resolution, Map.of())).toList();
     }
 
     private List<List<String>> places(Fields entry) {

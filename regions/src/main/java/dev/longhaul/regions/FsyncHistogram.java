@@ -19,7 +19,7 @@ final class FsyncHistogram {
     private static final String ETCD = "etcd_disk_wal_fsync_duration_seconds";
     private static final String BUCKET = "_bucket";
     /** Buckets that end below this, in nanoseconds, hold ordinary fsyncs, which no election timeout notices. */
-    private static final long STALL = 100_000_000;
+    static final long STALL = 100_000_000;
     private static final int MOST_BUCKETS = 1000;
     private static final int MOST_LINE = 10_000;
     private static final int MOST_HINTS = 5;

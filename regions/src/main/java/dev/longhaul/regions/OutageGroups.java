@@ -14,7 +14,6 @@ final class OutageGroups {
     static final String USE = "Forecasts count them as silences, if their period is known.";
     /** What earlier releases wrote in place of {@link #USE}. Sweep directories are still named after it. */
     static final String RELEASED_USE = "'longhaul advise' simulates them; for a run, add a partition to a scenario.";
-    private static final long RESOLUTION_NANOS = 10_000_000;
 
     private final List<Log> logs = new ArrayList<>();
     private final List<Outages> groups;
@@ -26,20 +25,19 @@ final class OutageGroups {
 
     OutageGroups(Map<RegionPair, Losses> losses) {
         losses.forEach(this::add);
-        Map<List<RegionPair>, List<Long>> all = new LinkedHashMap<>();
+        Map<List<RegionPair>, List<Losses.Gap>> all = new LinkedHashMap<>();
         for (Log log : logs) {
-            Map<List<RegionPair>, List<Long>> own = new LinkedHashMap<>();
+            Map<List<RegionPair>, List<Losses.Gap>> own = new LinkedHashMap<>();
             for (Losses.Gap gap : log.losses.outages()) {
                 List<RegionPair> links = logs.stream().filter(other -> coincides(log.link, gap, other)).map(Log::link)
                         .distinct().sorted(Comparator.comparing(RegionPair::from).thenComparing(RegionPair::to))
                         .toList();
-                own.computeIfAbsent(links, key -> new ArrayList<>())
-                        .add(Math.round(gap.seconds() * 1e9 / RESOLUTION_NANOS) * RESOLUTION_NANOS);
+                own.computeIfAbsent(links, key -> new ArrayList<>()).add(gap);
             }
             // Several logs show the same outages. The one with the most downtime counts.
-            own.forEach((links, lengths) -> {
-                if (!all.containsKey(links) || sum(lengths) > sum(all.get(links))) {
-                    all.put(links, lengths);
+            own.forEach((links, gaps) -> {
+                if (!all.containsKey(links) || sum(gaps) > sum(all.get(links))) {
+                    all.put(links, gaps);
                     counted.put(links, log.losses);
                 }
             });
@@ -70,8 +68,8 @@ final class OutageGroups {
         return possible;
     }
 
-    private static long sum(List<Long> lengths) {
-        return lengths.stream().mapToLong(Long::longValue).sum();
+    private static long sum(List<Losses.Gap> gaps) {
+        return gaps.stream().mapToLong(Outages::length).sum();
     }
 
     List<Outages> groups() {

@@ -5,9 +5,11 @@ import dev.longhaul.regions.Exposure.Kind;
 import dev.longhaul.regions.Exposure.Series;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Turns the outages in ping logs into silences of sites and links. */
@@ -32,21 +34,24 @@ final class PingExposure {
 
     private void add(Outages group, Losses log, boolean assumed) {
         long step = nanos(log.step());
-        Map<Long, Integer> counts = new TreeMap<>();
-        group.lengths().forEach(length -> counts.merge(length, 1, Integer::sum));
-        List<Bin> bins = counts.entrySet().stream()
-                .map(count -> new Bin(Math.max(0, count.getKey() - step), count.getKey() + step, count.getValue()))
-                .toList();
+        Map<Bin, List<Long>> bins = new LinkedHashMap<>();
+        group.gaps().stream().collect(Collectors.groupingBy(Outages::length, TreeMap::new, Collectors.toList()))
+                .forEach((length, gaps) -> bins.put(new Bin(Math.max(0, length - step), length + step, gaps.size()),
+                        gaps.stream().map(Losses.Gap::start).filter(Double::isFinite).map(PingExposure::nanos)
+                                .toList()));
         String source = source(log)
                 + (assumed && group.links().size() > 1 ? "; the links are assumed to fail together" : "");
-        long period = nanos(log.observed());
         List<String> silent = nodeSites.stream().filter(site -> isolates(group.links(), site)).toList();
         if (!silent.isEmpty()) {
-            series.add(new Series(Kind.SILENCE, silent, bins, period, true, source));
+            add(Kind.SILENCE, silent, bins, log, source);
         }
         group.links().stream().filter(link -> silent.stream().noneMatch(site -> touches(link, site)))
-                .forEach(link -> series.add(
-                        new Series(Kind.LINK_SILENCE, List.of(link.from(), link.to()), bins, period, true, source)));
+                .forEach(link -> add(Kind.LINK_SILENCE, List.of(link.from(), link.to()), bins, log, source));
+    }
+
+    private void add(Kind kind, List<String> sites, Map<Bin, List<Long>> bins, Losses log, String source) {
+        series.add(new Series(kind, sites, List.copyOf(bins.keySet()), nanos(log.observed()), true, source,
+                nanos(log.resolution()), bins));
     }
 
     private boolean isolates(List<RegionPair> links, String site) {
@@ -62,8 +67,7 @@ final class PingExposure {
         logs.entrySet().stream().filter(log -> touches(log.getKey(), site)).map(Map.Entry::getValue)
                 .filter(log -> log.isTimed() && log.step() <= DENSE && !log.hasRuns())
                 .max(Comparator.comparingDouble(Losses::observed))
-                .ifPresent(log -> series.add(new Series(Kind.SILENCE, List.of(site), List.of(), nanos(log.observed()),
-                        true, source(log))));
+                .ifPresent(log -> add(Kind.SILENCE, List.of(site), Map.of(), log, source(log)));
     }
 
     private static String source(Losses log) {

@@ -11,7 +11,7 @@ final class ProfileReader {
     private static final List<String> KEYS = List.of("title", "nodes", NodeRoles.NON_VOTERS, NodeRoles.WITNESSES,
             "clients", "matrix", "roundTrips", "oneWay",
             "local", "jitter", "drift", "episodes", LossReader.KEY, PacketsReader.KEY, ExposureReader.DISTURBANCES,
-            ExposureReader.FAILURES, Recordings.KEY, "source");
+            ExposureReader.FAILURES, ExposureReader.OBSERVED, Recordings.KEY, "source");
     private static final long SECOND = 1_000_000_000L;
     private static final long HOUR = 3600 * SECOND;
     private static final String OFF = "off: not in the profile";

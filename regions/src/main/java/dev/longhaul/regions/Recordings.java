@@ -18,6 +18,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -33,6 +34,9 @@ final class Recordings {
     private static final double MOST_OF_THE_TIME = 0.9;
     /** The milliseconds that a recorder may need to open its long-lived connection. */
     private static final long CONNECTING = 5000;
+    /** The milliseconds from which a recorder detects every disturbance. */
+    private static final Map<Kind, Integer> RESOLUTIONS = Map.of(Kind.SILENCE, 110, Kind.LINK_SILENCE, 110, Kind.PAUSE,
+            100, Kind.DISK_STALL, 175);
 
     private final Fields fields;
     private final List<String> nodeSites;
@@ -156,17 +160,19 @@ final class Recordings {
         if (observed.length() > LONGEST_SPAN) {
             throw fields.error(KEY, source + ": the recording is damaged, because it covers over 100 years.");
         }
-        Map<Gap, Integer> counts = new TreeMap<>(
+        Map<Gap, List<Long>> byLength = new TreeMap<>(
                 Comparator.comparingLong(Gap::longest).thenComparingLong(Gap::shortest));
         gaps.stream().filter(gap -> observed.contains(gap.middle())).forEach(gap -> {
             found.add(new Found(place, gap));
             long step = gap.longest() < 2000 ? 10 : gap.longest() < 20_000 ? 100 : 1000;
-            counts.merge(new Gap(0, gap.shortest() / step * step, (gap.longest() + step - 1) / step * step), 1,
-                    Integer::sum);
+            byLength.computeIfAbsent(new Gap(0, gap.shortest() / step * step, (gap.longest() + step - 1) / step * step),
+                    any -> new ArrayList<>()).add(TimeUnit.MILLISECONDS.toNanos(gap.start()));
         });
-        series.add(new Series(place.kind(), place.sites(), counts.entrySet().stream()
-                .map(bin -> new Bin(bin.getKey().shortest() * MILLI, bin.getKey().longest() * MILLI, bin.getValue()))
-                .toList(), observed.length() * MILLI, true, source));
+        Map<Bin, List<Long>> bins = new LinkedHashMap<>();
+        byLength.forEach((length, starts) -> bins
+                .put(new Bin(length.shortest() * MILLI, length.longest() * MILLI, starts.size()), starts));
+        series.add(new Series(place.kind(), place.sites(), List.copyOf(bins.keySet()), observed.length() * MILLI, true,
+                source, RESOLUTIONS.get(place.kind()) * MILLI, bins));
     }
 
     private void warn(String text) {

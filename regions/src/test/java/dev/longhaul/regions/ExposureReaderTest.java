@@ -174,6 +174,16 @@ class ExposureReaderTest {
         assertHas(files.refused(NODES, "rtt\n" + HISTOGRAM.formatted("")), expected);
     }
 
+    @Test
+    void aCountOfElectionsNamesItsTimeouts() {
+        String observed = "rtt\nobserved: {elections: 14, in: 90d, timeouts: %s, source: logs}";
+
+        assertEquals(List.of(new Exposure.Observed(14, 90 * DAY, "1000-2000", SECOND, "", "logs")),
+                files.load(NODES, observed.formatted("1000-2000")).exposure().observed());
+        List.of("fast", "2000-1000", "0-5").forEach(
+                wrong -> assertHas(files.refused(NODES, observed.formatted(wrong)), "timeouts", "Write 'default'"));
+    }
+
     private List<Series> pinged(double interval, IntPredicate ab, IntPredicate ac, IntPredicate bc) {
         Map.of("ab", ab, "ac", ac, "bc", bc).forEach((name, lost) -> files.with(name,
                 IntStream.range(0, 1800).filter(lost.negate()).mapToObj(i -> String.format(Locale.ROOT,
@@ -191,7 +201,9 @@ class ExposureReaderTest {
     void outagesInPingLogsAreSilencesOfSitesOrLinks() {
         List<Series> site = pinged(1, THRICE, THRICE, NEVER);
         assertEquals(List.of(new Series(Kind.SILENCE, List.of("a"), List.of(new Bin(3 * SECOND, 5 * SECOND, 3)),
-                1800 * SECOND, true, site.get(0).source())), site);
+                1800 * SECOND, true, site.get(0).source(), 2 * SECOND, site.get(0).starts())), site);
+        List<Long> starts = site.get(0).starts().get(site.get(0).bins().get(0));
+        assertEquals(600 * SECOND, starts.get(1) - starts.get(0));
         assertHas(site.get(0).source(), "every 1 s", "miss silences under 2 s");
         assertEquals(List.of("SILENCE [a, b, c]"), places(pinged(1, THRICE, THRICE, THRICE)));
         assertEquals(List.of("LINK_SILENCE [b, c]"), places(pinged(1, NEVER, NEVER, THRICE)));

@@ -4,6 +4,7 @@ import dev.longhaul.chaos.scenario.RunProperties;
 import dev.longhaul.chaos.scenario.Settings;
 import dev.longhaul.chaos.system.ConfigurationFile;
 import dev.longhaul.chaos.tuning.Terms;
+import dev.longhaul.results.evaluation.Baseline;
 import dev.longhaul.results.report.page.TerminalText;
 import dev.longhaul.text.BadFile;
 import dev.longhaul.text.WordList;
@@ -61,7 +62,7 @@ final class ConfigurationRun {
 
     /** Returns what the reader of the report, who has not seen the console, must know about the file. */
     static List<String> notes(ConfigurationFile file) {
-        return Stream.concat(file.warnings().stream(), Stream.of("Only the timing settings of "
+        return Stream.concat(file.warnings().stream(), Stream.of(Baseline.FILE_NOTE
                 + file.file().getFileName() + " were tested. " + file.unused())).toList();
     }
 }

@@ -4,12 +4,15 @@ import static dev.longhaul.chaos.recorder.RecordedCluster.MILLI;
 import static dev.longhaul.chaos.recorder.RecordedCluster.SECOND;
 import static dev.longhaul.chaos.recorder.RecordedCluster.SITES;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.within;
+import static org.junit.jupiter.api.Assertions.assertAll;
 
 import dev.longhaul.chaos.cluster.place.RunFolder;
 import dev.longhaul.chaos.experiment.Experiment;
 import dev.longhaul.chaos.random.Streams;
 import dev.longhaul.chaos.scenario.RunConfig;
 import dev.longhaul.chaos.scenario.RunProperties;
+import dev.longhaul.chaos.scenario.WorldRecords;
 import dev.longhaul.regions.Exposure.Event;
 import dev.longhaul.regions.Exposure.Kind;
 import dev.longhaul.regions.RegionPair;
@@ -17,44 +20,55 @@ import dev.longhaul.regions.World;
 import dev.longhaul.results.figure.FigureSet;
 import dev.longhaul.results.measure.Analysis;
 import dev.longhaul.results.measure.Interval;
+import dev.longhaul.results.measure.Sample;
+import dev.longhaul.results.measure.summary.Estimate;
 import dev.longhaul.results.record.DisturbanceKind;
+import dev.longhaul.results.record.ExposureRecord.Bin;
+import dev.longhaul.results.record.ExposureRecord.Series;
+import dev.longhaul.results.record.RunHeader.WorldRecord;
 import dev.longhaul.results.record.Timeouts;
 import dev.longhaul.results.tolerance.Forecast;
-import java.io.IOException;
+import dev.longhaul.results.tolerance.Tolerance;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.concurrent.Callable;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
+import java.util.function.UnaryOperator;
 import java.util.random.RandomGenerator;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.assertj.core.api.SoftAssertions;
-import org.junit.jupiter.api.MethodOrderer;
-import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.TestMethodOrder;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.jupiter.api.function.Executable;
 
 /**
- * Records a seeded series of silences and pauses beside a real product, and forecasts the second half's elections from
- * the first half. Run it with {@code .ci/full recording}. The recordings stay in {@code target/recordings}.
+ * Records bursts of silences and pauses beside real products, mostly at one site, and forecasts the second half's
+ * elections from the first half. Run it with {@code .ci/full recording}. The recordings stay in
+ * {@code target/recordings}. {@code -Drecording.seconds} sets the length of a half, and scales the searches with it.
  */
 @Tag("acceptance")
 @Timeout(1500)
-@TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 class RecordingAcceptance {
-    private static final long HALF = 240 * SECOND;
+    private static final long HALF = Long.getLong("recording.seconds", 220) * SECOND;
     private static final long SEED = Long.getLong("recording.seed", 1);
-    private static final String SECOND_HALF = "second-half.txt";
+    private static final Path FOLDER = Path.of("target", "recordings");
+    /** The sites of the episodes, by index. The first site has three in five. */
+    private static final int[] PLACES = {0, 0, 0, 1, 2};
+    private static final int[] BURSTS = {1, 1, 1, 2, 4};
+    private static final long CALM = 3600 * SECOND;
 
     /** The lengths lie on both sides of each product's tolerance. */
     enum Product {
-        ETCD("became leader at term", 200, 3500, 3000),
-        OPENBAO("entering leader state", 100, 2000, 4000);
+        ETCD("became leader at term", 800, 3500, 3000),
+        OPENBAO("entering leader state", 200, 2000, 4000);
 
         private final String election;
         private final long shortest;
@@ -72,79 +86,109 @@ class RecordingAcceptance {
             return name().toLowerCase(Locale.ROOT);
         }
 
-        RunConfig run(String topology) {
-            return new RunProperties(Map.of("systems", system(), "timeouts", this == ETCD ? "default" : "1000-2000",
-                    "regions", topology, "suites", "ElectionFrequency", "budget", "10m")).run(SEED);
-        }
-
         Timeouts timeouts() {
-            return run("us-eu-ap").systems().get(0).timeouts().get(0);
-        }
-
-        Path directory() {
-            return Path.of("target", "recordings", system());
+            return searches("us-eu-ap").systems().get(ordinal()).timeouts().get(0);
         }
     }
 
-    static Stream<Product> products() {
-        return Stream.of(Product.values())
-                .filter(product -> System.getProperty("recording.systems", "etcd,openbao").contains(product.system()));
+    /**
+     * @param episodes when each began, in nanoseconds since 1970
+     * @param elections as the product logged them
+     */
+    private record Half(List<Event> injected, List<Long> episodes, long length, long elections) {}
+
+    private record Recorded(Product product, Half first, Half second, Path firstTopology, Path wholeTopology) {}
+
+    /** etcd keeps its default timeouts. */
+    private static RunConfig searches(String topology) {
+        return new RunProperties(Map.of("systems", "etcd,openbao", "timeouts", "performance_multiplier=1", "regions",
+                topology, "suites", "ElectionFrequency", "disturbances", "silence,pause,follower-silence",
+                "concurrency", "2", "client.rate", "2", "budget", Math.max(300, 5 * HALF / 2 / SECOND) + "s"))
+                .run(SEED);
     }
 
-    @Order(1)
-    @ParameterizedTest
-    @MethodSource("products")
-    void theRecordingHasEachInjectedDisturbanceWithItsLength(Product product) throws Exception {
-        Path directory = product.directory();
-        RunFolder.remove(directory);
-        Files.createDirectories(directory);
+    @Test
+    void theForecastOfTheFirstHalfContainsTheElectionsOfTheSecond() throws Exception {
+        RunFolder.remove(FOLDER);
+        List<Recorded> all = new ArrayList<>();
+        ExecutorService threads = Executors.newCachedThreadPool();
+        try {
+            for (Future<Recorded> one : threads.invokeAll(
+                    Stream.of(Product.values()).<Callable<Recorded>>map(product -> () -> record(product)).toList())) {
+                all.add(one.get());
+            }
+        } finally {
+            threads.shutdownNow();
+        }
+        // Tolerances depend only on the RTTs, which both recordings share.
+        Analysis searched = new Experiment(searches(all.get(0).firstTopology.toString()), System.out)
+                .run(FOLDER.resolve("runs")).analysis();
+
+        assertAll(all.stream().flatMap(one -> Stream.<Executable>of(() -> check(one, searched), () -> compare(
+                Stream.concat(one.first.injected.stream(), one.second.injected.stream()).toList(),
+                World.load(one.wholeTopology.toString())))));
+    }
+
+    private static Recorded record(Product product) throws Exception {
+        Path directory = Files.createDirectories(FOLDER.resolve(product.system()));
         RandomGenerator random = new Streams(SEED).named(product.system()).generator();
-        List<Event> injected = new ArrayList<>();
         try (RecordedCluster cluster = new RecordedCluster(product.system(), product.timeouts(), directory)) {
             cluster.start();
-            long atStart = cluster.logged(product.election);
-            assertThat(atStart).as("the logs show the first election").isPositive();
-            disturb(cluster, product, random, injected);
-            cluster.topology("first-half");
-            long middle = cluster.now();
-            long atMiddle = cluster.logged(product.election);
-            disturb(cluster, product, random, injected);
-            long length = cluster.now() - middle;
-            long elections = cluster.logged(product.election) - atMiddle;
-            Files.writeString(directory.resolve(SECOND_HALF), elections + " " + length);
-            System.out.printf("%s: %d elections in the first half, and %d in the second half of %d s%n",
-                    product.system(), atMiddle - atStart, elections, length / SECOND);
+            assertThat(cluster.logged(product.election)).as("the logs show the first election").isPositive();
+            Half first = disturb(cluster, product, random);
+            Path firstTopology = cluster.topology("first-half");
+            Half second = disturb(cluster, product, random);
             cluster.stopRecorders();
-            Files.write(directory.resolve("injected.txt"), injected.stream().map(Event::toString).toList());
-            compare(injected, World.load(cluster.topology("whole").toString()));
+            return new Recorded(product, first, second, firstTopology, cluster.topology("whole"));
         }
     }
 
-    @Order(2)
-    @ParameterizedTest
-    @MethodSource("products")
-    void theForecastOfTheFirstHalfContainsTheElectionsOfTheSecond(Product product) throws IOException {
-        Path directory = product.directory();
-        String[] second = Files.readString(directory.resolve(SECOND_HALF)).split(" ");
-        double elections = Double.parseDouble(second[0]);
-        long length = Long.parseLong(second[1]);
-        Analysis analysis = new Experiment(product.run(directory.resolve("first-half/first-half.yaml").toString()),
-                System.out).run(directory.resolve("runs")).analysis();
-        Forecast forecast = FigureSet.of(analysis).values().iterator().next().forecast().orElseThrow();
-        Interval predicted = forecast.count(length);
-        System.out.printf("%s: %s elections expected, count in %s, %.0f logged; tolerances missing: %s%n",
-                product.system(), forecast.elections(length), predicted, elections, forecast.missingTolerances());
-        assertThat(forecast.missingTolerances()).doesNotContain(DisturbanceKind.SILENCE, DisturbanceKind.PAUSE);
-        assertThat(elections).isBetween(predicted.low(), predicted.high());
+    private static Half disturb(RecordedCluster cluster, Product product, RandomGenerator random) throws Exception {
+        List<Event> injected = new ArrayList<>();
+        List<Long> episodes = new ArrayList<>();
+        long before = cluster.logged(product.election);
+        long begun = cluster.now();
+        while (cluster.now() < begun + HALF) {
+            episodes.add(System.currentTimeMillis() * MILLI - SECOND);
+            Kind kind = random.nextBoolean() ? Kind.SILENCE : Kind.PAUSE;
+            List<String> site = List.of(SITES.get(PLACES[random.nextInt(PLACES.length)]));
+            for (int left = BURSTS[random.nextInt(BURSTS.length)]; left > 0; left--) {
+                injected.add(cluster.inject(kind, site, random.nextLong(product.shortest, product.longest)));
+                cluster.idle(product.rest + random.nextLong(SECOND / 2));
+            }
+        }
+        Half half = new Half(injected, episodes, cluster.now() - begun, cluster.logged(product.election) - before);
+        System.out.printf("%s: %d disturbances in %d episodes caused %d elections in %d s%n", product.system(),
+                injected.size(), episodes.size(), half.elections, half.length / SECOND);
+        return half;
     }
 
-    private static void disturb(RecordedCluster cluster, Product product, RandomGenerator random, List<Event> log) {
-        for (long end = cluster.now() + HALF; cluster.now() < end;) {
-            log.add(cluster.inject(random.nextBoolean() ? Kind.SILENCE : Kind.PAUSE,
-                    List.of(SITES.get(random.nextInt(SITES.size()))),
-                    random.nextLong(product.shortest, product.longest)));
-            cluster.idle(product.rest + Math.round(random.nextExponential() * SECOND));
-        }
+    private static void check(Recorded one, Analysis searched) {
+        List<Tolerance> tolerances = FigureSet.of(searched).values().stream()
+                .filter(figures -> figures.result().cell().system().equals(one.product.system()))
+                .flatMap(figures -> figures.tolerances().reported().stream()).toList();
+        Forecast forecast = new Forecast(withCalmPeriods(one), tolerances, any -> Sample.EMPTY);
+        Estimate expected = forecast.elections(one.second.length);
+        Interval predicted = forecast.count(one.second.length);
+        System.out.printf("Forecast for %s: %.1f elections expected, 95%% predictive interval %.0f to %.0f, %d logged"
+                + " in %d s; blind spots: %s%n", one.product.system(), expected.value(), predicted.low(),
+                predicted.high(), one.second.elections, one.second.length / SECOND, forecast.blindSpots());
+
+        assertThat(tolerances).map(Tolerance::kind).contains(DisturbanceKind.SILENCE, DisturbanceKind.PAUSE);
+        assertThat((double) one.second.elections).as(one.product.system()).isBetween(predicted.low(), predicted.high());
+    }
+
+    /** The test skips the calm between episodes. Without it, the forecast would take them all for one. */
+    private static WorldRecord withCalmPeriods(Recorded one) {
+        WorldRecord topology = WorldRecords.of(World.load(one.firstTopology.toString()));
+        UnaryOperator<Long> delayed = start -> {
+            assertThat(start).as("the recorders' clock").isCloseTo(one.first.episodes.get(0), within(CALM));
+            return start + CALM * one.first.episodes.stream().filter(begun -> begun <= start).count();
+        };
+        return topology.exposedTo(topology.disturbances().stream().map(series -> new Series(series.kind(),
+                series.sites(), series.bins().stream().map(bin -> new Bin(bin.shortest(), bin.longest(), bin.count(),
+                        bin.starts().stream().map(delayed).toList())).toList(),
+                series.period(), true, series.source(), series.resolution())).toList(), List.of());
     }
 
     private static void compare(List<Event> injected, World world) {
@@ -153,6 +197,7 @@ class RecordingAcceptance {
         SoftAssertions.assertSoftly(softly -> Stream.of(Kind.SILENCE, Kind.PAUSE).forEach(kind -> {
             long count = injected.stream().filter(truth -> truth.kind() == kind).count();
             List<Event> found = pairs.keySet().stream().filter(truth -> truth.kind() == kind).toList();
+            assertThat(found).as("recorded " + kind).isNotEmpty();
             long contained = found.stream().filter(truth -> {
                 long extra = inFlight(truth);
                 return pairs.get(truth).shortest() <= truth.longest() + extra

@@ -24,7 +24,8 @@ import org.apiguardian.api.API;
 
 /** A configuration with its evaluation and the evidence behind it. */
 @API(status = API.Status.INTERNAL)
-public record Assessment(Choice choice, FigureSet figures, Goals goals, Confidence confidence, Evaluation evaluation) {
+public record Assessment(Choice choice, FigureSet figures, Goals goals, Confidence confidence, Evaluation evaluation,
+        Baseline baseline) {
     /** The main faults, by which products are compared. */
     public static final List<TrialKind> FAULTS = List.of(TrialKind.KILL, TrialKind.REGION_LOSS, TrialKind.CUT_OFF);
     /** After this many trials without a miss, a {@link Confidence.Claim} is met. */
@@ -72,6 +73,29 @@ public record Assessment(Choice choice, FigureSet figures, Goals goals, Confiden
     /** Returns whether the expected yearly downtime can rank these configurations. */
     public static boolean haveForecasts(List<Assessment> all) {
         return all.size() > 1 && Forecast.comparable(all.stream().map(one -> one.figures.forecast()).toList());
+    }
+
+    long timeout() {
+        return cell().timeouts().least();
+    }
+
+    /** Returns the setting with longer timeouts that is recommended before this one, for lack of deciding evidence. */
+    public Optional<Assessment> yieldsTo(List<Assessment> all) {
+        return baseline.safeChoice(all).filter(safe -> timeout() < safe.timeout()
+                && figures.forecast().flatMap(own -> safe.figures.forecast().filter(own::beats)).isEmpty());
+    }
+
+    /** Returns whether all passing settings lie below a baseline without a verdict. Nobody runs the built-in one. */
+    public boolean isBelowUntestedBaseline(List<Assessment> all) {
+        return (baseline.current() || !Cell.isYardstick(cell().system()))
+                && baseline.safeChoice(all).filter(longest -> longest.timeout() < baseline.timeout()).isPresent();
+    }
+
+    /** Returns whether this setting yields to another, although no forecast shows that it is worse. */
+    public boolean isUnproven(List<Assessment> all) {
+        return passes() && yieldsTo(all)
+                .filter(safe -> !haveForecasts(List.of(this, safe)) || yearlyDowntime() < safe.yearlyDowntime())
+                .isPresent();
     }
 
     /** Returns the expected nanoseconds of downtime a year, which needs a forecast. */

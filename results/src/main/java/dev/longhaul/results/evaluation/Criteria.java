@@ -25,6 +25,7 @@ import dev.longhaul.results.record.TrialKind;
 import dev.longhaul.results.record.TrialRecord;
 import dev.longhaul.results.timeline.Cause;
 import dev.longhaul.results.tolerance.Forecast;
+import dev.longhaul.results.tolerance.ObservedRate;
 import dev.longhaul.results.tolerance.Tolerance;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -105,9 +106,16 @@ final class Criteria {
     }
 
     /** Without a forecast, zero elections show only that nothing in the steady state could cause one. */
-    private static CriterionResult withExposure(CriterionResult result, FigureSet figures) {
-        if (figures.forecast().isPresent()) {
-            return withForecast(result, figures.forecast().get());
+    private CriterionResult withExposure(CriterionResult result, FigureSet figures) {
+        Optional<CriterionResult> expected = figures.forecast().map(forecast -> withRate(result,
+                forecast.elections(Forecast.DAY), forecast.simulated(), "expected from the exposure"));
+        // A count that decides the limit is better evidence than a model.
+        Optional<CriterionResult> judged = ObservedRate.of(run, figures.result().cell()).flatMap(count -> Optional
+                .of(withRate(result, count.daily(), false, "observed in your cluster"
+                        + (count.order() == 0 ? "" : " with " + count.count().timeouts() + " timeouts")))
+                .filter(seen -> !seen.open() || count.order() == 0 && expected.isEmpty())).or(() -> expected);
+        if (judged.isPresent()) {
+            return judged.get();
         }
         if (result.finding().filter(steady -> steady.value() == 0).isEmpty()) {
             return result;
@@ -121,9 +129,8 @@ final class Criteria {
      * Adds the elections of the topology's disturbances to those of the steady state. A few real minutes without an
      * election bound nothing, so the exposure replaces them.
      */
-    private static CriterionResult withForecast(CriterionResult result, Forecast forecast) {
+    private static CriterionResult withRate(CriterionResult result, Estimate daily, boolean modeled, String source) {
         Optional<Finding> steady = result.finding().filter(one -> one.value() > 0 || one.simulated());
-        Estimate daily = forecast.elections(Forecast.DAY);
         Interval base = steady.map(Finding::interval).orElse(new Interval(0, 0));
         // Two upper bounds are rarely reached at once, so their margins add as independent errors do.
         double value = daily.value() + steady.map(Finding::value).orElse(0.0);
@@ -132,14 +139,10 @@ final class Criteria {
         double limit = result.limit().value();
         Verdict.Status status = sum.low() > limit
                 ? Verdict.Status.MISSED
-                : sum.high() <= limit && forecast.missingTolerances().isEmpty()
-                        ? Verdict.Status.MET
-                        : Verdict.Status.NOT_MEASURED;
-        boolean simulated = daily.low() > limit
-                ? forecast.simulated()
-                : forecast.simulated() || steady.filter(Finding::simulated).isPresent();
-        return CriterionResult.of(new Finding(Verdict.Metric.SPURIOUS_PER_DAY, status, value, false, sum, limit,
-                daily.n(), "expected from the exposure" + (simulated ? ", " + Finding.SIMULATED : "")))
+                : sum.high() <= limit ? Verdict.Status.MET : Verdict.Status.NOT_MEASURED;
+        boolean simulated = modeled || daily.low() <= limit && steady.filter(Finding::simulated).isPresent();
+        return CriterionResult.of(new Finding(Verdict.Metric.SPURIOUS_PER_DAY, status, value, daily.beyond(), sum,
+                limit, daily.n(), source + (simulated ? ", " + Finding.SIMULATED : "")))
                 .with(result.limit());
     }
 

@@ -20,7 +20,7 @@ import org.apiguardian.api.API;
  * The products of one topology, including deployments that place their own nodes.
  *
  * @param products those that pass come first, by rising write downtime, which is the yearly total if the topology has
- *            an exposure; each fill is ranked by itself
+ *            an exposure; each fill is ranked by itself, and unproven timeouts follow the others
  * @param references the built-in node, which is shown for comparison and not ranked
  */
 @API(status = API.Status.INTERNAL)
@@ -51,11 +51,13 @@ public record Ranking(String topology, List<Assessment> products, List<Assessmen
         List<String> groups = unranked.stream().map(Ranking::conditions).toList();
         Predicate<Assessment> candidate = one -> one.passes() && !one.cell().yardstick()
                 && network(one).equals(topology);
-        boolean yearly = Assessment.haveForecasts(unranked.stream().filter(candidate).toList());
+        Predicate<Assessment> proven = candidate.and(one -> !one.isUnproven(unranked));
+        boolean yearly = Assessment.haveForecasts(unranked.stream().filter(proven).toList());
         List<Assessment> all = unranked.stream()
                 .sorted(Comparator.comparing((Assessment one) -> groups.indexOf(conditions(one)))
                         .thenComparing(one -> NOT_PASSING.indexOf(one.status()))
-                        .thenComparingDouble(one -> yearly && candidate.test(one)
+                        .thenComparing(one -> candidate.test(one) && !proven.test(one))
+                        .thenComparingDouble(one -> yearly && proven.test(one)
                                 ? one.yearlyDowntime()
                                 : one.rankedDowntime().median().map(Quantile::value).orElse(Long.MAX_VALUE)))
                 .toList();
@@ -91,12 +93,17 @@ public record Ranking(String topology, List<Assessment> products, List<Assessmen
 
     /** Returns whether the topology's exposure decides the order of the passing products. */
     public boolean byYearlyDowntime() {
-        return Assessment.haveForecasts(passing());
+        return Assessment.haveForecasts(proven());
+    }
+
+    /** Returns the passing products, without those whose short timeouts lack evidence. */
+    public List<Assessment> proven() {
+        return passing().stream().filter(one -> !one.isUnproven(products)).toList();
     }
 
     /** Returns the fastest product that passes with each fill, and those that the trials cannot tell from it. */
     public List<Assessment> best() {
-        List<Assessment> passing = passing();
+        List<Assessment> passing = passing().stream().filter(one -> one.yieldsTo(products).isEmpty()).toList();
         if (byYearlyDowntime()) {
             return passing.stream().filter(one -> one == fastest(passing, conditions(one))).toList();
         }
@@ -119,7 +126,8 @@ public record Ranking(String topology, List<Assessment> products, List<Assessmen
     /** Returns the best products of each category that offers a choice. */
     public List<Assessment> recommended(RunHeader run) {
         return current().byCategory(run).values().stream().filter(rivals -> rivals.products.size() > 1)
-                .flatMap(rivals -> rivals.best().stream()).toList();
+                .flatMap(rivals -> rivals.best().stream()).filter(best -> !best.isBelowUntestedBaseline(products))
+                .toList();
     }
 
     /** Returns whether election timeouts, and not only the products, may explain a difference in downtime. */

@@ -49,7 +49,8 @@ public final class RunEvaluation {
             FigureSet figures = FigureSet.of(analysis, choice);
             Confidence confidence = Confidence.of(choice, goals, topology, figures.disruptions(), revocations, skipped);
             assessments.put(cell,
-                    new Assessment(choice, figures, goals, confidence, criteria.evaluate(choice, figures, confidence)));
+                    new Assessment(choice, figures, goals, confidence, criteria.evaluate(choice, figures, confidence),
+                            Baseline.of(analysis.run(), cell)));
         }
     }
 
@@ -73,8 +74,10 @@ public final class RunEvaluation {
     }
 
     /** Returns the best timeouts among some configurations of a topology. Those that miss no objective come first. */
-    public Optional<Cell> best(String topology, Predicate<Cell> candidate) {
-        List<Assessment> passing = assessments().stream().filter(one -> one.cell().world().equals(topology)
+    public Optional<Cell> best(String topology, Predicate<Cell> among) {
+        List<Assessment> all = assessments();
+        Predicate<Cell> candidate = among.and(cell -> assessment(cell).yieldsTo(all).isEmpty());
+        List<Assessment> passing = all.stream().filter(one -> one.cell().world().equals(topology)
                 && one.passes() && candidate.test(one.cell())).toList();
         if (Assessment.haveForecasts(passing)) {
             return passing.stream().min(Comparator.comparingDouble(Assessment::yearlyDowntime)).map(Assessment::cell);

@@ -30,6 +30,7 @@ import dev.longhaul.results.record.SystemTrait;
 import dev.longhaul.results.record.TrialKind;
 import dev.longhaul.results.record.TrialRecord;
 import dev.longhaul.results.tolerance.Forecast;
+import dev.longhaul.results.tolerance.ObservedRate;
 import dev.longhaul.results.tolerance.Tolerances;
 import java.util.Comparator;
 import java.util.EnumMap;
@@ -171,7 +172,8 @@ public final class FigureSet {
     /** Returns what the configuration can expect from its topology's exposure. */
     public Optional<Forecast> forecast() {
         if (forecast == null) {
-            forecast = topology().flatMap(found -> Forecast.of(found, tolerances().reported(), this::writeDowntime));
+            forecast = topology().flatMap(found -> Forecast.of(found, tolerances().reported(), this::writeDowntime,
+                    ObservedRate.refutes(analysis.orElseThrow().run(), result.cell())));
         }
         return forecast;
     }

@@ -13,7 +13,9 @@ public enum DisturbanceKind {
     /** No packet passes any link of one follower. */
     FOLLOWER_SILENCE("follower silence"),
     /** The leader's links lose packets in each direction. */
-    LOSS("packet loss");
+    LOSS("packet loss"),
+    /** No packet passes between the leader's site and one other site, whose clients still count. */
+    LINK_SILENCE("link silence");
 
     /** The size of a total loss. Sizes are whole numbers, so a share is stored in parts per million. */
     public static final long ALL_PACKETS = 1_000_000;
@@ -22,6 +24,11 @@ public enum DisturbanceKind {
 
     DisturbanceKind(String label) {
         this.label = label;
+    }
+
+    /** Returns whether this leaves the leader running, and connected to a quorum. */
+    public boolean sparesLeader() {
+        return this == FOLLOWER_SILENCE || this == LINK_SILENCE;
     }
 
     public String label() {

@@ -142,9 +142,22 @@ public sealed interface Measurement extends RunLine {
      * @param size how long the disturbance was in effect, or the loss in parts per million
      * @param inferred whether the leader was not visible, so that only the downtime can show an election
      * @param downtime the longest write downtime of a connected region; -1 without probes
+     * @param winner which node was leader afterwards
      */
     record Injection(long t, String cluster, String trial, long length, DisturbanceKind disturbance, long size,
-            boolean election, boolean inferred, long downtime) implements Measurement {}
+            boolean election, boolean inferred, long downtime, Winner winner) implements Measurement {
+        /** Compares the leader after a disturbance with the one before it. */
+        public enum Winner {
+            SAME,
+            OTHER,
+            UNKNOWN
+        }
+
+        public Injection(long t, String cluster, String trial, long length, DisturbanceKind disturbance, long size,
+                boolean election, boolean inferred, long downtime) {
+            this(t, cluster, trial, length, disturbance, size, election, inferred, downtime, Winner.UNKNOWN);
+        }
+    }
 
     /**
      * The load that a configuration's trials used, as found before them.

@@ -5,6 +5,8 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 
 /** Adds to what older formats wrote the fields that they did not have, with what was true then. */
 final class OlderLines {
@@ -23,6 +25,8 @@ final class OlderLines {
     private static final String LEADERLESS = "leaderless";
     private static final String ADAPTIVE = "adaptive";
     private static final String IMITATION_TITLE = "Built-in Raft node, simulated with the election timers of ";
+    private static final Pattern PING_RESOLUTION = Pattern.compile("miss silences under (\\d+\\.?\\d*) (s|min|h)");
+    private static final Map<String, Double> NANOS = Map.of("s", 1e9, "min", 60e9, "h", 3600e9);
 
     private OlderLines() {
     }
@@ -59,6 +63,8 @@ final class OlderLines {
             } else if (type == Measurement.class) {
                 if (List.of("load_step", "impact").contains(older.path("type").asText())) {
                     older.putIfAbsent("statuses", older.objectNode());
+                } else if (older.path("type").asText().equals("injection")) {
+                    older.putIfAbsent("winner", older.textNode("unknown"));
                 }
             } else if (!older.has(LostRegion.FIELD)) {
                 older.putArray(LostRegion.FIELD);
@@ -81,6 +87,7 @@ final class OlderLines {
             for (JsonNode world : older.path("worlds")) {
                 world.path("links").forEach(link -> noLoss(link, "loss", "episode_added"));
                 world.path("client_links").forEach(link -> noLoss(link, "loss_there", "loss_back"));
+                world.path("disturbances").forEach(OlderLines::series);
             }
             older.path("worlds").forEach(OlderLines::optionalLists);
             if (type == RunHeader.class && !older.has(EARLIER_RUNS)) {
@@ -107,6 +114,20 @@ final class OlderLines {
             }
         }
         return header;
+    }
+
+    /** Only the text of its source gave the resolution of a ping log. */
+    private static void series(JsonNode series) {
+        if (series instanceof ObjectNode older) {
+            Matcher text = PING_RESOLUTION.matcher(older.path("source").asText());
+            older.putIfAbsent("resolution", older.numberNode(
+                    text.find() ? Math.round(Double.parseDouble(text.group(1)) * NANOS.get(text.group(2))) : 0));
+        }
+        for (JsonNode bin : series.path("bins")) {
+            if (bin instanceof ObjectNode older) {
+                older.putIfAbsent("starts", older.arrayNode());
+            }
+        }
     }
 
     private static void earlierRun(JsonNode run) {
@@ -140,7 +161,7 @@ final class OlderLines {
 
     /** A topology's roles, packet effects and exposure are written only where it has some. */
     private static void optionalLists(JsonNode world) {
-        for (String key : List.of("non_voters", "witnesses", "packets", "disturbances", "failures")) {
+        for (String key : List.of("non_voters", "witnesses", "packets", "disturbances", "failures", "observed")) {
             if (world instanceof ObjectNode older && !older.has(key)) {
                 older.putArray(key);
             }

@@ -173,6 +173,15 @@ public record RunHeader(int format, String id, String startedAt, String command,
         return system(cell).flatMap(SystemRecord::fill);
     }
 
+    /** Returns whether two configurations run the same software. A deployment gives it another name. */
+    @API(status = API.Status.INTERNAL)
+    public boolean sameProduct(Cell a, Cell b) {
+        return Cell.withoutFill(a.system()).equals(Cell.withoutFill(b.system()))
+                || system(a).filter(one -> !one.image().isEmpty()).flatMap(one -> system(b)
+                        .filter(other -> other.image().equals(one.image()) && other.shipped().equals(one.shipped())))
+                        .isPresent();
+    }
+
     /** Returns whether two configurations have different sysctls, and are otherwise the same. */
     public boolean differOnlyInSysctls(Cell a, Cell b) {
         return withoutSysctls(a).filter(rest -> withoutSysctls(b).equals(Optional.of(rest))).isPresent()
@@ -270,6 +279,7 @@ public record RunHeader(int format, String id, String startedAt, String command,
      * @param packets the pairs of sites whose links have burst loss, duplication, reordering or an MTU
      * @param disturbances how often the sites are disturbed
      * @param failures how often the leader fails
+     * @param observed the elections of the user's own cluster; at most one entry
      */
     public record WorldRecord(String name, String title, List<String> nodes, List<String> clients,
             List<LinkRecord> links,
@@ -278,7 +288,17 @@ public record RunHeader(int format, String id, String startedAt, String command,
             @JsonInclude(JsonInclude.Include.NON_EMPTY) List<Integer> witnesses,
             @JsonInclude(JsonInclude.Include.NON_EMPTY) List<PacketRecord> packets,
             @JsonInclude(JsonInclude.Include.NON_EMPTY) List<ExposureRecord.Series> disturbances,
-            @JsonInclude(JsonInclude.Include.NON_EMPTY) List<ExposureRecord.FailureRate> failures) {
+            @JsonInclude(JsonInclude.Include.NON_EMPTY) List<ExposureRecord.FailureRate> failures,
+            @JsonInclude(JsonInclude.Include.NON_EMPTY) List<ExposureRecord.Observed> observed) {
+        /** A topology without a count of elections. */
+        public WorldRecord(String name, String title, List<String> nodes, List<String> clients, List<LinkRecord> links,
+                List<ClientLinkRecord> clientLinks, Map<String, String> sources, List<Integer> nonVoters,
+                List<Integer> witnesses, List<PacketRecord> packets, List<ExposureRecord.Series> disturbances,
+                List<ExposureRecord.FailureRate> failures) {
+            this(name, title, nodes, clients, links, clientLinks, sources, nonVoters, witnesses, packets, disturbances,
+                    failures, List.of());
+        }
+
         /** A topology without exposure. */
         public WorldRecord(String name, String title, List<String> nodes, List<String> clients, List<LinkRecord> links,
                 List<ClientLinkRecord> clientLinks, Map<String, String> sources, List<Integer> nonVoters,
@@ -311,6 +331,13 @@ public record RunHeader(int format, String id, String startedAt, String command,
         public WorldRecord exposedTo(List<ExposureRecord.Series> series, List<ExposureRecord.FailureRate> rates) {
             return new WorldRecord(name, title, nodes, clients, links, clientLinks, sources, nonVoters, witnesses,
                     packets, series, rates);
+        }
+
+        /** Returns this topology with the whole exposure of another. */
+        @API(status = API.Status.INTERNAL)
+        public WorldRecord exposedAs(WorldRecord other) {
+            return new WorldRecord(name, title, nodes, clients, links, clientLinks, sources, nonVoters, witnesses,
+                    packets, other.disturbances, other.failures, other.observed);
         }
 
         /** Whether a node counts toward a quorum. */

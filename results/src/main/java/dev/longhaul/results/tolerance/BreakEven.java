@@ -1,8 +1,9 @@
 package dev.longhaul.results.tolerance;
 
+import dev.longhaul.results.measure.Interval;
 import dev.longhaul.results.measure.Sample;
 import java.util.Optional;
-import java.util.function.DoubleUnaryOperator;
+import java.util.function.IntToDoubleFunction;
 import java.util.stream.IntStream;
 import org.apiguardian.api.API;
 
@@ -12,29 +13,27 @@ import org.apiguardian.api.API;
  * @param from the shortest silence that causes elections only in the faster configuration, in nanoseconds
  * @param to the longest such silence
  * @param saved the downtime that the faster configuration saves in each leader failure
- * @param added the downtime that it adds to each such silence, if their lengths are spread evenly
+ * @param ratio how many such silences that saving pays for. It holds for any lengths, because it charges a whole
+ *            election for each, and nothing for the slower configuration's wait.
+ * @param interval the 95% confidence interval of the ratio
  */
 @API(status = API.Status.INTERNAL)
-public record BreakEven(long from, long to, double saved, double added) {
-    private static final int STEPS = 32;
-
+public record BreakEven(long from, long to, double saved, double ratio, Interval interval) {
     /** Returns the trade, unless one configuration is better in both respects. */
     public static Optional<BreakEven> of(Tolerance faster, Sample fasterDowntime, Tolerance slower,
             Sample slowerDowntime) {
-        double saved = Cost.mean(slowerDowntime).value() - Cost.mean(fasterDowntime).value();
-        if (fasterDowntime.isEmpty() || saved <= 0 || !slower.exceeds(faster) || faster.downtime(true).isEmpty()) {
+        if (fasterDowntime.isEmpty() || !slower.exceeds(faster) || faster.downtime(true).isEmpty()) {
             return Optional.empty();
         }
+        Uncertain fast = Uncertain.mean(fasterDowntime);
+        Uncertain slow = Uncertain.mean(slowerDowntime);
+        Uncertain election = Uncertain.mean(faster.downtime(true));
         long from = faster.threshold();
-        long to = slower.threshold();
-        DoubleUnaryOperator tolerated = slower.toleratedDowntime();
-        double waited = IntStream.range(0, STEPS)
-                .mapToDouble(step -> tolerated.applyAsDouble(from + (to - from) * (step + 0.5) / STEPS)).sum() / STEPS;
-        return Optional.of(new BreakEven(from, to, saved, faster.downtime(true).mean() - waited));
-    }
-
-    /** Returns how many such silences may occur for each leader failure; infinite if they cost nothing more. */
-    public double ratio() {
-        return added > 0 ? saved / added : Double.POSITIVE_INFINITY;
+        // Probes can miss a brief election, but writes have waited at least until it began.
+        IntToDoubleFunction ratio = at -> Math.max(0, slow.get(at) - fast.get(at)) / Math.max(from, election.get(at));
+        return Optional.of(new BreakEven(from, slower.threshold(), slow.get(Uncertain.BEST) - fast.get(Uncertain.BEST),
+                ratio.applyAsDouble(Uncertain.BEST),
+                Uncertain.interval(IntStream.range(0, Uncertain.VARIANTS).mapToDouble(ratio))))
+                .filter(even -> even.saved > 0);
     }
 }

@@ -1,110 +1,109 @@
 package dev.longhaul.results.tolerance;
 
-import java.util.function.DoubleUnaryOperator;
 import dev.longhaul.results.measure.Sample;
-import dev.longhaul.results.measure.summary.Estimate;
-import dev.longhaul.results.record.ExposureRecord.Bin;
-import java.util.stream.DoubleStream;
-import java.util.stream.LongStream;
-import org.apache.commons.statistics.distribution.TDistribution;
+import dev.longhaul.results.record.Measurement.Injection;
+import dev.longhaul.results.record.Measurement.Injection.Winner;
+import java.util.List;
+import java.util.Map;
+import java.util.function.DoubleUnaryOperator;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.apache.commons.statistics.distribution.BetaDistribution;
 
-/** What one disturbance costs a configuration on average, and the least and the most that its tolerance allows. */
+/**
+ * What one disturbance of a kind does to a configuration. Just above the tolerance, the old leader may win the election
+ * again. After a long disturbance it cannot, so results are interpolated between the two.
+ */
 final class Cost {
-    /** Lengths at which a bin is evaluated. */
-    private static final int STEPS = 32;
+    /** An injection is long from this multiple of the tolerance's upper end. */
+    private static final double LONG = 1.5;
+    /** Without a long injection, a disturbance of this multiple is taken to outlast the election. */
+    private static final double OUTLASTS = 8;
+    /** Below this share of the tolerance's lower end, no injection supports a ramp. */
+    private static final double SAFE = 0.8;
 
-    private final long low;
-    private final long high;
-    private final DoubleUnaryOperator chance;
+    private final double safe;
+    private final List<DoubleUnaryOperator> chances;
+    private final Uncertain ramp;
     private final DoubleUnaryOperator tolerated;
-    private final Estimate election;
+    private final Uncertain wait;
+    private final Election near;
+    private final Election far;
+
+    /** @param moves the chance that another node wins */
+    private record Election(double length, Uncertain moves, Uncertain downtime) {}
 
     /**
      * The expected result of one disturbance. Downtimes are in nanoseconds.
      *
+     * @param moves the chance that it moves the leader
      * @param falseAlarm the downtime of its election, times the chance of one
      * @param tolerated its downtime without an election, times the chance of none
      */
-    record Expected(double elections, double falseAlarm, double tolerated) {
-        static final Expected ZERO = new Expected(0, 0, 0);
-
-        double downtime() {
-            return falseAlarm + tolerated;
-        }
-
-        Expected plus(Expected other, double weight) {
-            return new Expected(elections + weight * other.elections, falseAlarm + weight * other.falseAlarm,
-                    tolerated + weight * other.tolerated);
-        }
-    }
-
-    /** Which end of each uncertainty to take. */
-    enum Bound {
-        LOW,
-        BEST,
-        HIGH
-    }
+    record Expected(double elections, double moves, double falseAlarm, double tolerated) {}
 
     Cost(Tolerance tolerance) {
-        low = tolerance.low();
-        high = tolerance.high();
-        chance = tolerance.chance();
+        long high = tolerance.high();
+        long seed = tolerance.sizes(true).sum() + tolerance.kind().ordinal();
+        safe = high == Tolerance.UNKNOWN ? high : SAFE * tolerance.low();
+        chances = Stream.concat(tolerance.chances(Uncertain.VARIANTS).stream(), Stream.of(tolerance.chance())).toList();
+        ramp = new Uncertain(Uncertain.BEST, share -> share * Uncertain.VARIANTS, seed);
         tolerated = tolerance.toleratedDowntime();
-        election = mean(tolerance.downtime(true));
+        wait = Uncertain.mean(tolerance.waitsPerSecond());
+
+        double limit = LONG * Math.max(high, tolerance.sizes(true).min().orElse(0));
+        Map<Boolean, List<Injection>> elections = tolerance.injections().stream().filter(Injection::election)
+                .collect(Collectors.partitioningBy(one -> one.size() > limit));
+        List<Injection> brief = elections.get(false);
+        List<Injection> lasting = elections.get(true);
+        // The long injections are few, so they get a downtime of their own only if it is longer.
+        boolean slower = !downtimes(lasting).isEmpty() && downtimes(lasting).mean() > tolerance.downtime(true).mean();
+        near = new Election(high, moves(brief, ~seed), slower
+                ? Uncertain.mean(downtimes(brief), downtimes(lasting))
+                : Uncertain.mean(tolerance.downtime(true)));
+        double moves = lasting.stream().filter(one -> one.winner() != Winner.UNKNOWN)
+                .mapToInt(one -> one.winner() == Winner.OTHER ? 1 : 0).average().orElse(1);
+        // Once a disturbance outlasts the failover, its length no longer matters.
+        double failover = lasting.stream()
+                .mapToLong(one -> one.downtime() > 0 ? Math.min(one.size(), one.downtime()) : one.size()).average()
+                .orElse(OUTLASTS * high);
+        far = new Election(Math.max(limit, failover),
+                lacksWinners(tolerance) ? near.moves : new Uncertain(moves, any -> moves, 0),
+                slower ? Uncertain.mean(downtimes(lasting), downtimes(brief)) : near.downtime);
     }
 
-    /** Returns the mean with about a 95% CI. Censored values count as they are, and leave no upper bound. */
-    static Estimate mean(Sample sample) {
-        double[] all = LongStream.concat(sample.observed(), sample.censored()).asDoubleStream().toArray();
-        double mean = DoubleStream.of(all).average().orElse(0);
-        double margin = all.length < 2
-                ? mean
-                : TDistribution.of(all.length - 1).inverseSurvivalProbability(0.025) * Math.sqrt(
-                        DoubleStream.of(all).map(x -> (x - mean) * (x - mean)).sum() / (all.length - 1) / all.length);
-        boolean beyond = sample.censoredCount() > 0;
-        return new Estimate(mean, beyond, Math.max(0, mean - margin), beyond ? Double.POSITIVE_INFINITY : mean + margin,
-                all.length);
+    /** Returns whether a search had elections, but did not see who won them. */
+    static boolean lacksWinners(Tolerance tolerance) {
+        return tolerance.injections().stream().filter(Injection::election).map(Injection::winner).distinct().toList()
+                .equals(List.of(Winner.UNKNOWN));
     }
 
-    /** Returns the downtime of one election. */
-    double election(Bound bound) {
-        return bound == Bound.LOW ? election.low() : bound == Bound.HIGH ? election.high() : election.value();
+    /** Without winners, the estimate keeps the leader in place, which gives the most elections. */
+    private static Uncertain moves(List<Injection> elections, long seed) {
+        double moved = elections.stream().filter(one -> one.winner() == Winner.OTHER).count();
+        double stayed = elections.stream().filter(one -> one.winner() == Winner.SAME).count();
+        return moved + stayed == 0
+                ? new Uncertain(0, Math::rint, seed)
+                : new Uncertain(moved / (moved + stayed),
+                        BetaDistribution.of(moved + 0.5, stayed + 0.5)::inverseCumulativeProbability, seed);
     }
 
-    /**
-     * Returns the result of one disturbance of a bin. Its lengths are spread evenly, except that the bounds take the
-     * ends of a measured bin.
-     *
-     * @param blocking whether writes stop until the disturbance ends, even after an election
-     */
-    Expected of(Bin bin, boolean measured, boolean blocking, Bound bound) {
-        boolean open = bin.longest() == Long.MAX_VALUE;
-        double longest = open ? 2.0 * bin.shortest() : bin.longest();
-        if (measured && bound != Bound.BEST || bin.shortest() == bin.longest()) {
-            return bound == Bound.HIGH
-                    ? at(longest, open, blocking, bound)
-                    : at(bin.shortest(), false, blocking, bound);
-        }
-        Expected sum = Expected.ZERO;
-        for (int step = 0; step < STEPS; step++) {
-            sum = sum.plus(at(bin.shortest() + (longest - bin.shortest()) * (step + 0.5) / STEPS, open, blocking,
-                    bound), 1.0 / STEPS);
-        }
-        return sum;
+    private static Sample downtimes(List<Injection> injections) {
+        return Sample.of(injections.stream().mapToLong(Injection::downtime).filter(time -> time >= 0));
     }
 
-    private Expected at(double length, boolean open, boolean blocking, Bound bound) {
-        double elects = switch (bound) {
-            case LOW -> length >= high ? 1 : 0;
-            case BEST -> chance.applyAsDouble(length);
-            case HIGH -> length > low || open ? 1 : 0;
-        };
-        double without = tolerated.applyAsDouble(length);
-        double with = election.n() == 0 ? without : Math.max(election(bound), blocking ? length : 0);
-        // An election can also shorten the downtime, so each bound takes the outcome that suits it.
-        if (bound != Bound.BEST && length > low && length < high) {
-            return new Expected(elects, 0, bound == Bound.LOW ? Math.min(with, without) : Math.max(with, without));
-        }
-        return new Expected(elects, elects * with, (1 - elects) * without);
+    /** Returns whether a disturbance of this length can cause neither an election nor downtime. */
+    boolean isHarmless(double length) {
+        return length <= safe && tolerated.applyAsDouble(length) == 0;
+    }
+
+    /** @param blocking whether writes stop until the disturbance ends, even after an election */
+    Expected of(double length, boolean blocking, int variant) {
+        double elects = length <= safe ? 0 : chances.get((int) ramp.get(variant)).applyAsDouble(length);
+        double share = Math.max(0, Math.min(1, (length - near.length) / (far.length - near.length)));
+        double moves = (1 - share) * near.moves.get(variant) + share * far.moves.get(variant);
+        double downtime = (1 - share) * near.downtime.get(variant) + share * far.downtime.get(variant);
+        return new Expected(elects, elects * moves, elects * Math.max(downtime, blocking ? length : 0),
+                (1 - elects) * tolerated.applyAsDouble(length) * wait.relative(variant));
     }
 }

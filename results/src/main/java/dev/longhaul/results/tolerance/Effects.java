@@ -11,6 +11,7 @@ import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.apiguardian.api.API;
 
 /** Tells what a disturbance of some sites means for a leader, which depends on where the leader and its quorum are. */
@@ -30,6 +31,18 @@ public record Effects(WorldRecord topology) {
                 .collect(Collectors.toCollection(() -> EnumSet.noneOf(DisturbanceKind.class)));
     }
 
+    /** Returns the sites to which a leader's site can lose its link, and keep its quorum. */
+    public List<String> spareSites(String leader) {
+        return Stream.concat(topology.nodes().stream(), topology.clients().stream()).distinct()
+                .filter(site -> !site.equals(leader) && keepsQuorum(site::equals)).toList();
+    }
+
+    /** Returns whether such a disturbance can make clients wait without an election. */
+    boolean stallsClients(Series series, String leader) {
+        return of(series, leader).filter(DisturbanceKind.LINK_SILENCE::equals).isEmpty() || topology.clients().isEmpty()
+                || series.sites().stream().anyMatch(site -> !site.equals(leader) && topology.clients().contains(site));
+    }
+
     /** Returns the disturbance that a leader in one site experiences. A paused follower counts as a silent one. */
     Optional<DisturbanceKind> of(Series series, String leader) {
         boolean hit = series.sites().contains(leader);
@@ -37,7 +50,9 @@ public record Effects(WorldRecord topology) {
         return switch (series.kind()) {
             case DISK_STALL -> Optional.of(DisturbanceKind.DISK_STALL).filter(any -> hit);
             case PAUSE -> hit ? Optional.of(DisturbanceKind.PAUSE) : losing(others);
-            case LINK_SILENCE -> hit ? losing(others) : Optional.empty();
+            case LINK_SILENCE -> Optional
+                    .of(keepsQuorum(others) ? DisturbanceKind.LINK_SILENCE : DisturbanceKind.SILENCE)
+                    .filter(any -> hit && (voters(others) > 0 || topology.clients().stream().anyMatch(others)));
             // With all nodes in one site, a silence can only mean the links between them.
             case SILENCE -> hit
                     ? losing(site -> !site.equals(leader)).or(() -> Optional.of(DisturbanceKind.SILENCE))
@@ -45,17 +60,26 @@ public record Effects(WorldRecord topology) {
         };
     }
 
+    /** Returns the sites that cannot win an election that such a disturbance causes. */
+    List<String> excluded(Series series, String leader) {
+        if (series.kind() == ExposureRecord.Kind.LINK_SILENCE) {
+            return List.of(leader);
+        }
+        return blocksQuorum(series) || !series.sites().contains(leader) ? List.of() : series.sites();
+    }
+
     /** Returns whether no quorum can form until such a disturbance ends, so that an election does not help. */
     boolean blocksQuorum(Series series) {
-        long hit = voters(series.sites()::contains);
-        return series.kind() != ExposureRecord.Kind.LINK_SILENCE && voters(site -> true) - hit < topology.quorum();
+        return series.kind() != ExposureRecord.Kind.LINK_SILENCE && !keepsQuorum(series.sites()::contains);
     }
 
     private Optional<DisturbanceKind> losing(Predicate<String> sites) {
-        long lost = voters(sites);
-        return Optional.of(voters(site -> true) - lost < topology.quorum()
-                ? DisturbanceKind.SILENCE
-                : DisturbanceKind.FOLLOWER_SILENCE).filter(any -> lost > 0);
+        return Optional.of(keepsQuorum(sites) ? DisturbanceKind.FOLLOWER_SILENCE : DisturbanceKind.SILENCE)
+                .filter(any -> voters(sites) > 0);
+    }
+
+    private boolean keepsQuorum(Predicate<String> lost) {
+        return voters(lost.negate()) >= topology.quorum();
     }
 
     private long voters(Predicate<String> sites) {

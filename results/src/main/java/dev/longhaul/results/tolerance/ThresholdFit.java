@@ -1,7 +1,10 @@
 package dev.longhaul.results.tolerance;
 
 import dev.longhaul.results.record.Measurement.Injection;
+import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
+import java.util.function.DoubleUnaryOperator;
 import java.util.stream.DoubleStream;
 
 /**
@@ -24,6 +27,9 @@ final class ThresholdFit {
     private final double first;
     /** The chance at each step of the grid. */
     private final double[] chances;
+    private final List<Ramp> ramps = new ArrayList<>();
+
+    private record Ramp(double center, double halfWidth, double weight) {}
 
     ThresholdFit(List<Injection> injections) {
         double[] sizes = injections.stream().mapToDouble(one -> Math.log(Math.max(1, one.size()))).toArray();
@@ -47,6 +53,7 @@ final class ThresholdFit {
                 double weight = Math.exp(logWeights[width][center] - best);
                 if (weight > NEGLIGIBLE) {
                     total += weight;
+                    ramps.add(new Ramp(first + center * STEP, HALF_WIDTHS[width], weight));
                     add(center, HALF_WIDTHS[width], weight);
                 }
             }
@@ -70,6 +77,20 @@ final class ThresholdFit {
         for (int at = center - steps + 1; at <= center + steps; at++) {
             chances[at] += weight / (2 * steps);
         }
+    }
+
+    /** Returns equally likely ramps, by rising center. */
+    List<DoubleUnaryOperator> ramps(int count) {
+        double total = ramps.stream().mapToDouble(Ramp::weight).sum();
+        List<DoubleUnaryOperator> chosen = new ArrayList<>();
+        double sum = 0;
+        for (Ramp one : ramps.stream().sorted(Comparator.comparingDouble(Ramp::center)).toList()) {
+            sum += one.weight;
+            while (chosen.size() + 0.5 < count * sum / total) {
+                chosen.add(size -> ramp(Math.log(size) - one.center, one.halfWidth));
+            }
+        }
+        return chosen;
     }
 
     double chance(double size) {

@@ -8,6 +8,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.DoubleUnaryOperator;
+import java.util.stream.IntStream;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
 import org.apiguardian.api.API;
@@ -126,9 +127,21 @@ public final class Tolerance {
                 : size >= high ? 1 : fit.map(curve -> curve.chance(size)).orElse(size / high);
     }
 
+    /** Returns equally likely alternatives to {@link #chance()}. */
+    List<DoubleUnaryOperator> chances(int count) {
+        long high = high();
+        return fit.map(curve -> curve.ramps(count)).orElseGet(() -> IntStream.range(0, count)
+                .<DoubleUnaryOperator>mapToObj(at -> size -> size > (at + 0.5) / count * high ? 1 : 0).toList());
+    }
+
     /** Returns the write downtimes of the injections with or without an election. */
     public Sample downtime(boolean election) {
         return Sample.of(with(election).mapToLong(Injection::downtime).filter(time -> time >= 0));
+    }
+
+    /** Returns the downtime of each tolerated injection, for one second of its length. */
+    Sample waitsPerSecond() {
+        return Sample.of(tolerated.stream().mapToLong(one -> Math.round(1e9 * one.downtime() / one.size())));
     }
 
     /** Returns the downtime of a tolerated disturbance for each length. TCP's backoff makes it grow in proportion. */

@@ -70,10 +70,13 @@ class DecisionScreenTest {
         RunHeader h = run.header();
         List<SystemRecord> systems = new ArrayList<>(h.systems());
         SystemRecord first = systems.get(0);
-        systems.set(0, new SystemRecord(first.name(), first.title(), "", "", "", "", SLOW, false, first.timer(),
+        systems.set(0, new SystemRecord(first.name(), first.title(), "", "", "bao", "", SLOW, false, first.timer(),
                 Map.of(first.shipped().label(), "performance_multiplier = 1"), false).withCategory(first.category())
                 .withCompanions(List.of(new CompanionRecord("wide", "postgres", "eu"),
                         new CompanionRecord("other", "postgres", "us"))));
+        SystemRecord second = systems.get(1);
+        systems.set(1, new SystemRecord(second.name(), second.title(), "", "", "bao", "", SLOW)
+                .withCategory(second.category()));
         return run.withHeader(new RunHeader(h.format(), h.id(), h.startedAt(), "longhaul decision -Doptions=stretched",
                 1, h.backend(), "", Map.of(), List.of(h.worlds().get(0).exposedTo(silences, failures)), systems,
                 h.cells(), h.objectives(), Map.of(), Map.of(), "complete", 0, 1, 1,
@@ -88,7 +91,12 @@ class DecisionScreenTest {
                     long size = trial.cell().timeouts().min() * tenths / 10;
                     return new Measurement.Injection(trial.t(), trial.cluster(), trial.trial(), size,
                             DisturbanceKind.SILENCE, size, tenths > 5, false, tenths > 5 ? 4000 * MS : size);
-                })).toList());
+                })).flatMap(DecisionScreenTest::withFollower).toList());
+    }
+
+    private static Stream<Measurement> withFollower(Measurement silence) {
+        return Stream.of(silence, new Measurement.Injection(silence.t(), silence.cluster(), silence.trial(), 0,
+                DisturbanceKind.FOLLOWER_SILENCE, 20_000 * MS, false, false, 0));
     }
 
     @Test
@@ -114,10 +122,11 @@ class DecisionScreenTest {
     void theAdviceIsInTheProductsTermsWithItsConditionAndItsGaps() {
         String page = page(configured(List.of(), List.of()));
 
-        assertHas(page, "<h1>Run OpenBao on Raft in three regions, with <code>performance_multiplier = 1</code>.",
-                "on &lt;PostgreSQL&gt;", "<desc id=\"layout-0-d\">us: 1 node; eu: 1 node, postgres; ap: 1 node",
+        assertHas(page, "<h1>Run OpenBao on Raft in three regions, with default timeouts.",
+                "on &lt;PostgreSQL&gt;", "<desc id=\"layout-1-d\">us: 1 node; eu: 1 node, postgres; ap: 1 node",
                 "<pre>longhaul decision -Doptions=all -Dadd=");
-        assertHas(firstScreen(page), "Condition Brief network silences must be rare", "Low confidence: 3 trials",
+        assertHas(firstScreen(page), "Undecided: tuned would save 4 s per failover", "Condition To decide, measure",
+                "tuned: Saves 4 s per failover, but its short timeouts are unproven", "Low confidence: 3 trials",
                 "Not tested Region loss, leader partition,", "tolerance of network silences");
         Stream.of("-D", "far-copy", "1000-2000", "timeouts differ")
                 .forEach(jargon -> assertFalse(firstScreen(page).contains(jargon), jargon));
@@ -140,7 +149,7 @@ class DecisionScreenTest {
 
         assertEquals(7, new ReportParts(page).row("tuned").split(" \\| ").length);
         assertHas(firstScreen(page), "until an election",
-                "Condition tuned is better than stretched unless silences of");
+                "Condition tuned is better than stretched if silences of");
         assertFalse(firstScreen(page).contains("network silences"), firstScreen(page));
     }
 
@@ -207,6 +216,26 @@ class DecisionScreenTest {
 
         assertHas(firstScreen(page(searched(noisy))), "Run OpenBao on Raft in three regions, with default timeouts.",
                 "Expected elections", "tuned: Expected write downtime is");
+    }
+
+    @Test
+    void rareSilencesDecideForShortTimeouts() {
+        Run calm = configured(List.of(new ExposureRecord.Series(ExposureRecord.Kind.SILENCE, List.of("us"), List.of(),
+                86_400_000 * MS, false, "assumed")),
+                List.of(new ExposureRecord.FailureRate(TrialKind.KILL, 2, false, "assumed")));
+
+        assertHas(page(searched(calm)),
+                "<h1>Run OpenBao on Raft in three regions, with <code>performance_multiplier = 1</code>.");
+    }
+
+    @Test
+    void anUntestedDefaultIsKept() {
+        Run run = configured(List.of(), List.of());
+        String screen = firstScreen(page(run.withTrials(
+                run.trials().stream().filter(trial -> !trial.cell().system().equals("stretched")).toList())));
+
+        assertHas(screen, "Keep the default timeouts until a run compares them with tuned");
+        assertFalse(screen.contains("Recommended"), screen);
     }
 
     @Test

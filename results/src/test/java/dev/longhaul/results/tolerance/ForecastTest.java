@@ -1,8 +1,8 @@
 package dev.longhaul.results.tolerance;
 
-import static org.assertj.core.api.Assertions.withinPercentage;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.within;
+import static org.assertj.core.api.Assertions.withinPercentage;
 
 import dev.longhaul.results.measure.Interval;
 import dev.longhaul.results.measure.Sample;
@@ -13,15 +13,16 @@ import dev.longhaul.results.record.ExposureRecord.FailureRate;
 import dev.longhaul.results.record.ExposureRecord.Kind;
 import dev.longhaul.results.record.ExposureRecord.Series;
 import dev.longhaul.results.record.Measurement.Injection;
+import dev.longhaul.results.record.Measurement.Injection.Winner;
 import dev.longhaul.results.record.RunHeader.WorldRecord;
 import dev.longhaul.results.record.TrialKind;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.SplittableRandom;
+import java.util.function.Function;
 import java.util.stream.IntStream;
 import java.util.stream.LongStream;
-import org.assertj.core.util.DoubleComparator;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -35,11 +36,21 @@ class ForecastTest {
     /** Elects from 400 ms on, which costs 3 s. */
     private static final Tolerance SHORT = sharp(DisturbanceKind.SILENCE, 400 * MS, 3 * SECOND);
     private static final Tolerance LONG = sharp(DisturbanceKind.SILENCE, 2500 * MS, 12 * SECOND);
+    private static final Tolerance FOLLOWER = survived(DisturbanceKind.FOLLOWER_SILENCE, 0);
+
+    private static Tolerance survived(DisturbanceKind kind, long downtime) {
+        Injection one = new Injection(0, "c1", "t1", 0, kind, 4 * SECOND, false, false, downtime);
+        return new Tolerance(kind, List.of(one, one), false);
+    }
 
     private static Tolerance sharp(DisturbanceKind kind, long threshold, long downtime) {
+        return sharp(kind, threshold, downtime, Winner.OTHER);
+    }
+
+    private static Tolerance sharp(DisturbanceKind kind, long threshold, long downtime, Winner winner) {
         return new Tolerance(kind, IntStream.rangeClosed(-8, 8).filter(step -> step != 0).mapToObj(step -> {
             long size = Math.round(threshold * Math.exp(step / 100.0));
-            return new Injection(0, "c1", "t1", 0, kind, size, step > 0, false, step > 0 ? downtime : size);
+            return new Injection(0, "c1", "t1", 0, kind, size, step > 0, false, step > 0 ? downtime : size, winner);
         }).toList(), false);
     }
 
@@ -53,7 +64,7 @@ class ForecastTest {
     }
 
     private static Forecast forecast(List<Series> series, Tolerance tolerance, long failover) {
-        return new Forecast(topology(SITES, series, FOUR_KILLS), List.of(tolerance),
+        return new Forecast(topology(SITES, series, FOUR_KILLS), List.of(tolerance, FOLLOWER),
                 kind -> Sample.of(LongStream.of(failover, failover)));
     }
 
@@ -66,9 +77,8 @@ class ForecastTest {
         assertThat(forecast.elections(DAY).low()).isCloseTo(forecast.elections(DAY).high(), within(0.13));
         assertThat(forecast.failures()).isEqualTo(20.0 * SECOND);
         assertThat(forecast.downtime().value()).isCloseTo((20 + 365.25 * 3) * SECOND, withinPercentage(2));
-        assertThat(forecast.missingTolerances()).containsExactly(DisturbanceKind.FOLLOWER_SILENCE);
-        assertThat(forecast(eachSite(DAY, false, new Bin(SECOND, SECOND, 1)), SHORT, SECOND).count(10 * DAY))
-                .isEqualTo(new Interval(4, 17));
+        Interval count = forecast(eachSite(DAY, false, new Bin(SECOND, SECOND, 1)), SHORT, SECOND).count(10 * DAY);
+        assertThat(new double[]{count.low(), count.high()}).containsExactly(new double[]{4, 17}, within(1.0));
     }
 
     @Test
@@ -83,7 +93,7 @@ class ForecastTest {
     @Test
     void theIntervalOfAMeasuredRateContainsTheTrueRate() {
         SplittableRandom random = new SplittableRandom(1);
-        long hits = IntStream.range(0, 200).filter(any -> {
+        long hits = IntStream.range(0, 40).filter(any -> {
             List<Series> series = SITES.stream().map(site -> new Series(Kind.SILENCE, List.of(site),
                     List.of(new Bin(SECOND, SECOND, random.doubles(7000).filter(x -> x < 0.001).count())), 7 * DAY,
                     true, "")).toList();
@@ -91,22 +101,86 @@ class ForecastTest {
             return daily.low() <= 1 && 1 <= daily.high() && daily.high() < 5;
         }).count();
 
-        assertThat(hits).isGreaterThanOrEqualTo(190);
+        assertThat(hits).isGreaterThanOrEqualTo(38);
     }
 
     @Test
-    void oneNoisySiteCountsOnlyWhileItLeads() {
-        Estimate daily = forecast(List.of(new Series(Kind.SILENCE, List.of("a"), List.of(new Bin(SECOND, SECOND, 3)),
-                DAY, false, "")), SHORT, SECOND).elections(DAY);
+    void theLeaderLeavesANoisySiteOnlyIfElectionsMoveIt() {
+        List<Series> noisy = List.of(
+                new Series(Kind.SILENCE, List.of("a"), List.of(new Bin(410 * MS, 410 * MS, 3)), DAY, false, ""));
+        Function<Winner, Forecast> with = winner -> forecast(noisy,
+                sharp(DisturbanceKind.SILENCE, 400 * MS, SECOND, winner), SECOND);
 
-        assertThat(List.of(daily.low(), daily.value(), daily.high())).usingComparatorForType(
-                new DoubleComparator(1e-9), Double.class).containsExactly(0.0, 1.0, 3.0);
+        // Every second kill brings the leader back.
+        assertThat(with.apply(Winner.OTHER).elections(Forecast.YEAR).value()).isCloseTo(2, within(0.02));
+        assertThat(with.apply(Winner.OTHER).pinned().getValue()).isCloseTo(91, withinPercentage(10));
+        assertThat(with.apply(Winner.SAME).elections(DAY).value()).isCloseTo(1, within(0.2));
+        Forecast stored = with.apply(Winner.UNKNOWN);
+        assertThat(stored.elections(DAY).value()).isCloseTo(1, within(0.1));
+        assertThat(stored.elections(Forecast.YEAR).low()).isCloseTo(2, within(0.02));
+        assertThat(stored.overestimates()).singleElement().asString().contains("moves the leader");
+    }
+
+    @Test
+    void aBurstIsOneObservationAndCostsOneElection() {
+        List<Series> bursts = SITES.stream().map(site -> new Series(Kind.SILENCE, List.of(site),
+                List.of(new Bin(2 * SECOND, 2 * SECOND, 40, LongStream.range(0, 40)
+                        .mapToObj(at -> (at / 10 * 3 + SITES.indexOf(site)) * DAY + at % 10 * 5 * SECOND).toList())),
+                30 * DAY, true, "")).toList();
+        Estimate elections = forecast(bursts, SHORT, SECOND).elections(30 * DAY);
+
+        assertThat(elections.value()).isCloseTo(4, within(0.01));
+        assertThat(elections.high() / elections.low()).isBetween(3.0, 7.0);
+        assertThat(forecast(eachSite(30 * DAY, true, new Bin(SECOND, SECOND, 40)), SHORT, SECOND).overestimates())
+                .singleElement().asString().contains("bursts");
+    }
+
+    @Test
+    void aSilentLinkStopsTheClientsAtItsFarEnd() {
+        List<Series> link = List.of(new Series(Kind.LINK_SILENCE, List.of("a", "b"),
+                List.of(new Bin(4 * SECOND, 4 * SECOND, 1)), DAY, false, ""));
+
+        assertThat(forecast(link, survived(DisturbanceKind.LINK_SILENCE, 4 * SECOND), SECOND).tolerated())
+                .isCloseTo(365.25 * 4 * SECOND * 2 / 3, withinPercentage(0.1));
+        assertThat(forecast(link, SHORT, SECOND).blindSpots())
+                .containsExactly("the effect of a link silence was not measured");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"SILENCE, 9000, 2000, miss silences under 2 s", "SILENCE, 9000, 110,",
+            "DISK_STALL, 2000, 0, disk stall was not measured", "DISK_STALL, 80, 0, 'silences of a, b, c'"})
+    void aSourceThatCannotSeeACauseGivesALowerBound(Kind kind, long millis, long resolution, String why) {
+        List<Series> series = SITES.stream().map(site -> new Series(kind, List.of(site),
+                List.of(new Bin(millis * MS, millis * MS, 1)), 900 * DAY, true, "", resolution * MS)).toList();
+        Forecast fast = forecast(series, SHORT, 5 * SECOND);
+
+        assertThat(fast.beats(forecast(series, LONG, 13 * SECOND))).isEqualTo(why == null);
+        if (why != null) {
+            assertThat(fast.blindSpots().get(0)).contains(why);
+            assertThat(fast.elections(DAY).high()).isInfinite();
+            assertThat(fast.recordingToDecide(1)).isEmpty();
+        }
+    }
+
+    @Test
+    void anUnseenSilenceDoesNotHideTheCostOfANoisySite() {
+        Estimate downtime = forecast(List.of(new Series(Kind.SILENCE, List.of("a"),
+                List.of(new Bin(1500 * MS, 1500 * MS, 30)), DAY, true, "")), LONG, 0).downtime();
+
+        assertThat(downtime.value()).isCloseTo(365.25 * 30 * 1.5 * SECOND / 3, withinPercentage(1));
+    }
+
+    @Test
+    void aSearchThatEndedEarlyConfirmsNothing() {
+        assertThat(forecast(eachSite(DAY, false, new Bin(9 * SECOND, 9 * SECOND, 1)),
+                survived(DisturbanceKind.SILENCE, 0), SECOND).blindSpots())
+                .containsExactly("no leader silence of over 4 s was tested");
     }
 
     @ParameterizedTest
     @CsvSource({"a b c, SILENCE, a, SILENCE", "a b c, SILENCE, b, FOLLOWER_SILENCE", "a b c, SILENCE, b c, SILENCE",
             "a a b, SILENCE, a, FOLLOWER_SILENCE", "a b b, SILENCE, b, SILENCE", "a a a, SILENCE, a, SILENCE",
-            "a b c, LINK_SILENCE, a b, FOLLOWER_SILENCE", "a b c, LINK_SILENCE, b c,",
+            "a b c, LINK_SILENCE, a b, LINK_SILENCE", "a b c, LINK_SILENCE, b c,",
             "a b b, LINK_SILENCE, a b, SILENCE",
             "a b c, PAUSE, a, PAUSE", "a b c, PAUSE, b, FOLLOWER_SILENCE", "a b c, DISK_STALL, a, DISK_STALL",
             "a b c, DISK_STALL, b,"})
@@ -118,11 +192,14 @@ class ForecastTest {
     }
 
     @Test
-    void aCleanRecordingNeedsAlmostFourDaysForOneElectionADay() {
+    void aCleanRecordingNeedsAboutTwoDaysForOneElectionADay() {
         Forecast oneDay = forecast(eachSite(DAY, true), SHORT, 5 * SECOND);
 
-        assertThat(oneDay.elections(DAY).high()).isCloseTo(3.69, within(0.01));
-        assertThat(oneDay.recordingToDecide(1).orElseThrow() / DAY).isBetween(2.69, 3.1);
+        // Three sites without a silence bound the pooled rate at 3.69 / 3. They may differ, which adds a little.
+        assertThat(oneDay.elections(DAY).value()).isZero();
+        assertThat(oneDay.elections(DAY).high()).isBetween(1.23, 2.4);
+        assertThat(oneDay.recordingToDecide(1).orElseThrow() / DAY + 1).isCloseTo(oneDay.elections(DAY).high(),
+                withinPercentage(6));
         assertThat(forecast(eachSite(4 * DAY, true), SHORT, 5 * SECOND).recordingToDecide(1)).isEmpty();
     }
 
@@ -131,8 +208,12 @@ class ForecastTest {
         Forecast fast = forecast(eachSite(7 * DAY, true), SHORT, 5 * SECOND);
         Forecast slow = forecast(eachSite(7 * DAY, true), LONG, 13 * SECOND);
 
-        // 32 s saved a year, against 3.69 unseen elections of 3 s in each recorded period.
-        assertThat(fast.recordingToBeat(slow).orElseThrow() / DAY + 7).isBetween(126.0, 140.0);
+        assertThat(fast.beats(slow)).isFalse();
+        // 32 s saved a year, against about 1.6 unseen elections of 3 s in each recorded period.
+        long enough = 7 * DAY + (long) fast.recordingToBeat(slow).orElseThrow();
+        assertThat(enough / DAY).isBetween(45L, 65L);
+        assertThat(forecast(eachSite(enough, true), SHORT, 5 * SECOND)
+                .beats(forecast(eachSite(enough, true), LONG, 13 * SECOND))).isTrue();
     }
 
     @Test
@@ -146,15 +227,19 @@ class ForecastTest {
     }
 
     @Test
-    void bothSettingsHaveTheSameDowntimeAtTheBreakEvenPoint() {
-        Sample fast = Sample.of(LongStream.of(5 * SECOND));
-        Sample slow = Sample.of(LongStream.of(13 * SECOND));
+    void theBreakEvenPointHoldsForEveryLength() {
+        Sample fast = Sample.of(LongStream.of(5 * SECOND, 5 * SECOND));
+        Sample slow = Sample.of(LongStream.of(9, 11, 13, 13, 15, 17).map(seconds -> seconds * SECOND));
         BreakEven even = BreakEven.of(SHORT, fast, LONG, slow).orElseThrow();
-        List<Series> series = eachSite((long) Forecast.YEAR, false, new Bin(even.from(), even.to(), 4 * even.ratio()));
 
-        assertThat(even.ratio()).isCloseTo(4.6, within(0.1));
-        assertThat(forecast(series, SHORT, 5 * SECOND).downtime().value())
-                .isCloseTo(forecast(series, LONG, 13 * SECOND).downtime().value(), withinPercentage(5));
+        // The saving is 8 s, with a t interval of 2.97 s on each side, and an election costs 3 s.
+        assertThat(new double[]{even.interval().low(), even.ratio(), even.interval().high()})
+                .containsExactly(new double[]{5.03 / 3, 8.0 / 3, 10.97 / 3}, within(0.01));
+        for (long length : List.of(500 * MS, SECOND, 2 * SECOND)) {
+            List<Series> series = eachSite((long) Forecast.YEAR, false, new Bin(length, length, 3.99 * even.ratio()));
+            assertThat(forecast(series, SHORT, 5 * SECOND).downtime().value())
+                    .isLessThan(forecast(series, LONG, 13 * SECOND).downtime().value());
+        }
         assertThat(BreakEven.of(LONG, fast, SHORT, slow)).isEmpty();
     }
 

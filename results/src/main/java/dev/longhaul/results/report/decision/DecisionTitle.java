@@ -91,7 +91,8 @@ public final class DecisionTitle {
         List<Assessment> best = rankings.get(0).best();
         List<String> terms = best.stream().map(one -> new ProductTerms(facts, one.cell()))
                 .map(one -> rankings.size() == 1 ? one.deployment() : one.anywhere()).distinct().toList();
-        return terms.size() > 2 ? "" : "Run " + String.join(", or ", terms) + ". ";
+        return tolerance.untestedBaseline().map(keep -> keep + ". ")
+                .orElse(terms.size() > 2 ? "" : "Run " + String.join(", or ", terms) + ". ");
     }
 
     private boolean agree(List<Ranking> rankings) {
@@ -121,9 +122,14 @@ public final class DecisionTitle {
         }
         String passed = names(passing) + met(passing);
         Assessment first = best.get(0);
+        Optional<String> undecided = tolerance.undecided();
+        if (undecided.isPresent()) {
+            return undecided.get() + ". " + passed
+                    + (ranking.byCategory(run).size() > 1 ? bestByCategory(ranking) : "");
+        }
         if (ranking.byYearlyDowntime()) {
             return "For " + tolerance.name(first) + ", "
-                    + tolerance.yearly(passing) + ". " + (passing.size() > 2 ? passed : "Both" + met(passing));
+                    + tolerance.yearly(ranking.proven()) + ". " + (passing.size() > 2 ? passed : "Both" + met(passing));
         }
         if (passing.size() > 1 && (best.size() == 1 || ranking.byCategory(run).size() > 1)) {
             return "Write downtime is " + downtimes(first, " and ", passing.get(1))
@@ -165,6 +171,10 @@ public final class DecisionTitle {
             return none(rankings.stream().flatMap(ranking -> ranking.products().stream()).toList());
         }
         String timeouts = timeouts(rankings.stream().flatMap(ranking -> ranking.passing().stream()).toList());
+        Optional<String> undecided = tolerance.undecided();
+        if (agree(rankings) && undecided.isPresent()) {
+            return undecided.get();
+        }
         if (agree(rankings)) {
             List<Assessment> same = rankings.get(0).best();
             boolean rivals = rankings.stream().anyMatch(ranking -> ranking.passing().size() > same.size());
@@ -173,7 +183,8 @@ public final class DecisionTitle {
                     + (rankings.size() == 2 ? "both" : "all " + rankings.size()) + " topologies"
                     + (rivals ? timeouts : "");
         }
-        return "The product with the least write downtime depends on the topology: "
+        return (undecided.isPresent() ? "The best choice" : "The product with the least write downtime")
+                + " depends on the topology: "
                 + rankings.stream().map(ranking -> {
                     String none = unknown(ranking.products()) > 0 ? "not enough data" : "none";
                     return (ranking.best().isEmpty() ? none : names(ranking.best())) + " in " + ranking.topology();

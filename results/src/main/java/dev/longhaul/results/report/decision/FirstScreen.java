@@ -20,6 +20,7 @@ import dev.longhaul.results.report.page.TimelineText;
 import dev.longhaul.results.report.page.Words;
 import dev.longhaul.results.report.procedure.ProcedureText;
 import dev.longhaul.results.report.recovery.KernelAdvice;
+import dev.longhaul.results.report.tolerance.ToleranceText;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -74,6 +75,10 @@ record FirstScreen(Facts facts, List<Product> products) {
         if (ScenarioFigures.onlySchedules(facts.analysis)) {
             return product.assessment().evaluation().result(Criterion.RTO).filter(CriterionResult::met).map(
                     rto -> "Reads and writes: " + ObjectiveText.evidence(facts.header(), product.cell(), rto) + ".");
+        }
+        Optional<String> unproven = new ToleranceText(facts).whyUnproven(product.assessment());
+        if (unproven.isPresent()) {
+            return unproven;
         }
         return products.stream().filter(winner -> winner.best() && !product.best() && winner.competesWith(product))
                 .findFirst().flatMap(winner -> product.rivals().orElseThrow().byYearlyDowntime()

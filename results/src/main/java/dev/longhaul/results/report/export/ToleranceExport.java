@@ -25,6 +25,7 @@ final class ToleranceExport {
             ArrayNode missing = one.putArray("missing");
             forecast.missingTolerances().forEach(kind -> missing.add(name(kind)));
             forecast.missingFailures().forEach(kind -> missing.add(name(kind)));
+            forecast.blindSpots().forEach(one.putArray("blind_spots")::add);
         });
     }
 

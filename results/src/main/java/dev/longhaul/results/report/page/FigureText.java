@@ -55,7 +55,7 @@ public final class FigureText {
             return threshold(estimate, Numbers::duration);
         }
         if (figure.statistic() == Figure.Statistic.EXPECTED_COUNT) {
-            return expected(estimate.value());
+            return (estimate.beyond() ? "over " : "") + expected(estimate.value());
         }
         return switch (figure.unit()) {
             case NANOSECONDS -> figure.statistic() == Figure.Statistic.MAXIMUM && estimate.value() == 0
@@ -94,8 +94,10 @@ public final class FigureText {
     /** Returns what a value rests on: "n = 9", "of 1,200" or "in 4 d, simulated". */
     public static String basis(Figure figure, FigureValue value) {
         return switch (figure.statistic()) {
-            case EXPECTED_COUNT -> "range " + range(value.derived(), FigureText::expected);
-            case EXPECTED_TIME -> "range " + range(value.derived(), Numbers::duration);
+            case EXPECTED_COUNT, EXPECTED_TIME -> value.derived().beyond()
+                    ? "lower bound"
+                    : "range " + range(value.derived(),
+                            figure.unit() == Figure.Unit.NANOSECONDS ? Numbers::duration : FigureText::expected);
             case MEDIAN, RATE, THRESHOLD -> "n = " + Numbers.count(value.total());
             case MAXIMUM -> value.times().longest() == 0 ? "" : "longest";
             case TOTAL, PROPORTION -> "of " + Numbers.count(value.total());

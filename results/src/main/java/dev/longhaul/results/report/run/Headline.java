@@ -1,5 +1,6 @@
 package dev.longhaul.results.report.run;
 
+import dev.longhaul.results.evaluation.Assessment;
 import dev.longhaul.results.evaluation.Status;
 import dev.longhaul.results.measure.CellResult;
 import dev.longhaul.results.measure.summary.ScenarioFigures;
@@ -95,7 +96,10 @@ public final class Headline {
         String text = answers.entrySet().stream()
                 .map(answer -> answer.getKey().formatted(everywhere ? "" : " in " + Words.list(answer.getValue())))
                 .collect(Collectors.joining("; "));
-        return Stream.of(tooBusy(facts) ? BUSY : "", Words.sentence(text)).filter(part -> !part.isEmpty())
+        ToleranceText timeouts = new ToleranceText(facts);
+        Optional<String> keep = timeouts.untestedBaseline().filter(any -> facts.settings().size() > 1);
+        return Stream.of(tooBusy(facts) ? BUSY : "", keep.orElse(Words.sentence(text)),
+                timeouts.undecided().filter(any -> keep.isEmpty()).orElse("")).filter(part -> !part.isEmpty())
                 .collect(Collectors.joining(". "));
     }
 
@@ -136,6 +140,10 @@ public final class Headline {
         if (best.size() < facts.worlds().size()
                 || best.stream().map(result -> Setting.of(result.cell())).distinct().count() != 1) {
             return "";
+        }
+        List<Assessment> all = facts.evaluation().assessments();
+        if (all.stream().anyMatch(one -> one.isUnproven(all))) {
+            return "Longhaul recommends shorter timeouts only if evidence from your sites decides for them.";
         }
         if (new ToleranceText(facts).isForecast()) {
             return "Of the settings that meet the objectives, this one has the least expected downtime a year.";

@@ -120,7 +120,8 @@ final class Summary {
 
     private Value tile(CellResult result, boolean crowded) {
         Status status = facts.status(result);
-        boolean recommended = facts.settings().size() > 1 && facts.isRecommended(result.cell());
+        boolean recommended = facts.settings().size() > 1 && facts.isRecommended(result.cell())
+                && new ToleranceText(facts).untestedBaseline().isEmpty();
         return Value.of(status.label() + VerdictWords.simulated(facts.evaluation(result))).status(status)
                 .highlight(recommended)
                 .link("verdicts")

@@ -62,14 +62,15 @@ record ElectionCharts(Configurations run) {
         return new Picture(id, title, description, ElectionChart.draw(id, title, description, curves), true, data);
     }
 
-    /** Without both outcomes there is no fit, and the line is flat over the lengths that were tested. */
+    /** Without both outcomes there is no fit, and the line is flat. It extends to the side that is certain. */
     private static List<ElectionChart.Point> points(Tolerance tolerance) {
         LongSummaryStatistics tested = tolerance.injections().stream().mapToLong(one -> one.size())
                 .summaryStatistics();
         List<ElectionChart.Point> points = new ArrayList<>();
         boolean fitted = tolerance.size(0.5).isPresent();
-        points.add(point(fitted ? Math.min(tested.getMin(), tolerance.low()) : tested.getMin(),
-                tolerance.sizes(false).findAny().isPresent() ? 0 : 100));
+        boolean tolerated = tolerance.sizes(false).findAny().isPresent();
+        points.add(point(fitted ? Math.min(tested.getMin(), tolerance.low()) : tested.getMin() / (tolerated ? 2 : 1),
+                tolerated ? 0 : 100));
         if (fitted) {
             points.add(point(tolerance.low(), 0));
             for (int elections = STEP; elections < 100; elections += STEP) {
@@ -77,7 +78,7 @@ record ElectionCharts(Configurations run) {
             }
             points.add(point(tolerance.high(), 100));
         }
-        points.add(point(fitted ? Math.max(tested.getMax(), tolerance.high()) : tested.getMax(),
+        points.add(point(fitted ? Math.max(tested.getMax(), tolerance.high()) : tested.getMax() * (tolerated ? 1 : 2),
                 tolerance.sizes(true).findAny().isPresent() ? 100 : 0));
         return points;
     }

@@ -28,7 +28,6 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
@@ -82,9 +81,9 @@ public final class ToleranceSection {
                     .text(" there, or list the rates in the topology."));
             return;
         }
-        section.note("The forecast takes every node as equally likely to lead. Its intervals cover the sampling error"
-                + " of measured rates, the tolerances, the mean downtimes, and the best and worst site for the leader."
-                + " They do not cover an error in an assumed rate.");
+        section.note("The forecast follows the leader from site to site, and takes every other node as equally likely"
+                + " to win. Its 95% intervals cover measured rates, tolerances and downtimes, but no assumed rate.");
+        measured.forEach(one -> ForecastText.pinned(text.name(one), one).ifPresent(section::note));
         text.doubts().forEach(section::note);
         section.details("Exposure", exposure());
     }
@@ -202,7 +201,7 @@ public final class ToleranceSection {
     }
 
     private Table exposure() {
-        Table table = new Table("Topology", "Event", "Sites", "Lengths", "Rate", "Source");
+        Table table = new Table("Topology", "Event", "Sites", "Lengths", "Rate", "Resolution", "Source");
         // Deployments that place their own nodes share the exposure of their topology.
         Map<String, RunHeader.WorldRecord> topologies = new LinkedHashMap<>();
         facts.header().worlds().forEach(world -> topologies.putIfAbsent(world.name().replaceFirst("/.*", ""), world));
@@ -217,13 +216,14 @@ public final class ToleranceSection {
             Estimate lengths = new Estimate(0, false,
                     series.bins().stream().mapToLong(ExposureRecord.Bin::shortest).min().orElse(0),
                     longest == Long.MAX_VALUE ? Double.NaN : longest, 0);
-            table.row(topology, series.kind().name().toLowerCase(Locale.ROOT).replace('_', ' '),
+            table.row(topology, series.kind().label(),
                     Words.list(series.sites()), count == 0 ? "–" : FigureText.range(lengths, Numbers::duration),
                     Numbers.significant(count) + " in " + Numbers.duration(series.period()),
+                    series.resolution() == 0 ? "–" : Numbers.duration(series.resolution()),
                     source(series.measured(), series.source()));
         }
         world.failures().forEach(rate -> table.row(topology, rate.kind().label(), "–", "–",
-                Numbers.significant(rate.perYear()) + " a year", source(rate.measured(), rate.source())));
+                Numbers.significant(rate.perYear()) + " a year", "–", source(rate.measured(), rate.source())));
     }
 
     private static String source(boolean measured, String source) {

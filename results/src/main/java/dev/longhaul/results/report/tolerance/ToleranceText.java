@@ -61,7 +61,8 @@ public final class ToleranceText {
         // A cluster that did not recover has a warning of its own.
         return Stream.of(troubles(trial -> trial.valid() && featured.contains(trial.cell())
                 && !facts.figures(trial.cell()).disruptions().unrecovered().contains(trial)),
-                trades.subList(Math.max(0, trades.size() - 1), trades.size()), doubts()).flatMap(List::stream).toList();
+                trades.subList(Math.max(0, trades.size() - 1), trades.size()), doubts(),
+                new ForecastText(facts, this::name).observed().toList()).flatMap(List::stream).toList();
     }
 
     /** Returns what went wrong in any search, such as a cluster that did not recover. */
@@ -107,15 +108,64 @@ public final class ToleranceText {
 
     /** Returns the sentence that states a break-even point. */
     public static String trade(String faster, String slower, BreakEven even) {
-        return faster + " is better than " + slower + (even.added() > 0 ? "" : " in downtime") + condition(even);
+        return faster + " is better than " + slower + condition(even);
     }
 
+    /** States the cautious end of the interval. */
     private static String condition(BreakEven even) {
-        return even.added() > 0
-                ? " unless silences of " + Numbers.rough(even.from() / SECOND) + " to "
-                        + Numbers.rough(even.to() / SECOND) + " seconds are over " + Numbers.rough(even.ratio())
-                        + " times as frequent as leader failures."
-                : ": its extra elections take no longer than waiting out a silence.";
+        String silences = " if silences of " + Numbers.rough(even.from() / SECOND) + " to "
+                + Numbers.rough(even.to() / SECOND) + " seconds are ";
+        String low = Numbers.rough(even.interval().low());
+        return even.interval().low() > 0
+                ? silences + "under " + low + " times as frequent as leader failures (break-even 95% CI " + low + " to "
+                        + Numbers.rough(even.interval().high()) + ")."
+                : " only" + silences + "rare; the trials are too few to say how rare.";
+    }
+
+    /** Returns what the fastest unproven setting would save, as a clause for a title. */
+    public Optional<String> undecided() {
+        return contests().stream().flatMap(contest -> unproven(contest).flatMap(rival -> saving(rival)
+                .map(saved -> "Undecided: " + name(rival) + " would save " + saved
+                        + (facts.evaluation().rankings().size() > 1 ? " in " + contest.topology : "")
+                        + ", but risks more spurious elections"))
+                .stream()).reduce((nearer, farther) -> farther);
+    }
+
+    private Optional<Assessment> unproven(Contest contest) {
+        List<Assessment> all = facts.evaluation().assessments();
+        return contest.rivals.stream().filter(one -> one.isUnproven(all) && saving(one).isPresent())
+                .filter(one -> !Assessment.haveForecasts(List.of(one, contest.winner))
+                        || one.yearlyDowntime() < contest.winner.yearlyDowntime())
+                .min(Comparator.comparingDouble(one -> one.rankedDowntime().mean()));
+    }
+
+    private Assessment safeChoice(Assessment unproven) {
+        return unproven.yieldsTo(facts.evaluation().assessments()).orElseThrow();
+    }
+
+    private Optional<String> saving(Assessment unproven) {
+        Assessment safe = safeChoice(unproven);
+        if (Assessment.haveForecasts(List.of(unproven, safe))) {
+            return Optional.of(Numbers.duration(safe.yearlyDowntime() - unproven.yearlyDowntime()) + " a year");
+        }
+        return safe.rankedDowntime().median()
+                .flatMap(slow -> unproven.rankedDowntime().median().map(fast -> slow.value() - fast.value()))
+                .filter(saved -> saved > 0).map(saved -> Numbers.duration(saved) + " per failover");
+    }
+
+    /** Returns why a configuration that passes is not recommended, if its short timeouts lack evidence. */
+    public Optional<String> whyUnproven(Assessment one) {
+        return Optional.of(one).filter(any -> one.isUnproven(facts.evaluation().assessments()))
+                .map(any -> saving(one).map(saved -> "Saves " + saved + ", but its").orElse("Its")
+                        + " short timeouts are unproven at your sites.");
+    }
+
+    /** Returns the advice if the best setting is shorter than a baseline that was not tested. */
+    public Optional<String> untestedBaseline() {
+        return contests().stream().map(Contest::winner)
+                .filter(best -> best.isBelowUntestedBaseline(facts.evaluation().assessments()))
+                .findFirst().map(best -> "Keep " + (best.baseline().current() ? "your current" : "the default")
+                        + " timeouts until a run compares them with " + name(best));
     }
 
     private static Optional<Tolerance> silence(Assessment one) {
@@ -124,24 +174,10 @@ public final class ToleranceText {
 
     /** Returns what the forecasts leave out, and how much longer to record. */
     public List<String> doubts() {
-        Stream<String> missing = facts.featured().stream().map(one -> facts.figures(one.cell()).forecast())
-                .flatMap(Optional::stream).flatMap(ToleranceText::missing).distinct();
+        Stream<String> missing = new ForecastText(facts, this::name).limits();
         Stream<String> objectives = facts.featured().stream().flatMap(one -> objective(one.cell()).stream());
-        Stream<String> choices = contests().stream().filter(ToleranceText::isForecast)
-                .flatMap(contest -> choice(contest).stream());
+        Stream<String> choices = contests().stream().flatMap(contest -> choice(contest).stream()).distinct();
         return Stream.of(missing, objectives, choices).flatMap(Function.identity()).toList();
-    }
-
-    private static Stream<String> missing(Forecast forecast) {
-        List<String> causes = Stream.concat(forecast.missingTolerances().stream().map(DisturbanceKind::label),
-                forecast.missingFailures().stream().map(TrialKind::label)).toList();
-        return Stream.of(causes.isEmpty()
-                ? ""
-                : "The forecast leaves out " + Words.list(causes) + ", which this run did not measure.",
-                forecast.hasFailureRates()
-                        ? ""
-                        : "The topology has no 'failures' key, so the forecast does not decide the recommendation.")
-                .filter(text -> !text.isEmpty());
     }
 
     private Optional<String> objective(Cell cell) {
@@ -151,13 +187,30 @@ public final class ToleranceText {
                         "decide the limit on spurious elections for " + name(facts.evaluation().assessment(cell)))));
     }
 
+    /** Says how certain the recommendation is, or how to decide it. */
     private Optional<String> choice(Contest contest) {
-        Forecast own = contest.winner.figures().forecast().orElseThrow();
-        Function<Assessment, OptionalDouble> needed = rival -> own
-                .recordingToBeat(rival.figures().forecast().orElseThrow());
-        return contest.rivals.stream().filter(Assessment::passes)
-                .max(Comparator.comparingDouble(rival -> needed.apply(rival).orElse(0))).flatMap(rival -> longer(own,
-                        needed.apply(rival), "confirm that " + name(contest.winner) + " beats " + name(rival)));
+        Optional<Assessment> unproven = unproven(contest);
+        if (unproven.isEmpty()) {
+            return contest.rivals.stream().filter(rival -> rival.passes() && isForecast(contest))
+                    .min(Comparator.comparingDouble(Assessment::yearlyDowntime))
+                    .map(rival -> place(contest, odds(contest.winner, rival)));
+        }
+        Assessment shorter = unproven.get();
+        if (shorter.figures().forecast().isEmpty()) {
+            return Optional.of("To decide, measure your sites with 'longhaul record'.");
+        }
+        return Optional.of(safeChoice(shorter)).filter(safe -> Assessment.haveForecasts(List.of(shorter, safe)))
+                .map(safe -> place(contest, odds(shorter, safe)));
+    }
+
+    private String odds(Assessment better, Assessment worse) {
+        Forecast own = better.figures().forecast().orElseThrow();
+        Forecast rival = worse.figures().forecast().orElseThrow();
+        OptionalDouble more = own.recordingToBeat(rival).stream().filter(Double::isFinite).findFirst();
+        return longer(own, more, "confirm that " + name(better) + " beats " + name(worse))
+                .orElse(name(better) + " has less downtime than " + name(worse) + " in "
+                        + (int) (100 * own.winShare(rival)) + "% of the forecast's draws."
+                        + (own.beats(rival) ? "" : " That does not decide; more trials would narrow the forecast."));
     }
 
     /** Returns how much longer to record for a goal, unless {@code more} is empty. */

@@ -35,8 +35,7 @@ record CombinedRuns(List<RunHeader> runs) {
             first.putIfAbsent(world.name(), world);
             latest.put(world.topology(), world);
         });
-        return first.values().stream().map(world -> world.exposedTo(latest.get(world.topology()).disturbances(),
-                latest.get(world.topology()).failures())).toList();
+        return first.values().stream().map(world -> world.exposedAs(latest.get(world.topology()))).toList();
     }
 
     /** Lists all values of each fact in which the runs differ. */

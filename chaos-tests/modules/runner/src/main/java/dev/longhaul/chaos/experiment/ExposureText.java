@@ -39,6 +39,9 @@ final class ExposureText {
         });
         exposure.failures().forEach(rate -> lines.add(kind(rate) + ": " + digits(rate.perYear()) + " per year"
                 + basis(rate.measured(), rate.source())));
+        exposure.observed().forEach(count -> lines.add("Elections: " + count.elections() + " in "
+                + Numbers.duration(count.period()) + ", with " + count.timeouts() + " timeouts"
+                + basis(true, count.source())));
         return lines;
     }
 

@@ -131,7 +131,7 @@ final class Twins {
                 link.from().index(), link.to().index(), delay, DelayChange.MEASURED)));
         measured.tolerances().stream().flatMap(tolerance -> tolerance.injections().stream())
                 .forEach(one -> writer.accept(new Measurement.Injection(now, twin.cluster(), "", one.length(),
-                        one.disturbance(), one.size(), one.election(), one.inferred(), one.downtime())));
+                        one.disturbance(), one.size(), one.election(), one.inferred(), one.downtime(), one.winner())));
         writer.accept(twin);
         console.detail(told(twin));
         measured.cell().violations()

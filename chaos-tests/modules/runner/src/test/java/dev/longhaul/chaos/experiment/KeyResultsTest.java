@@ -130,7 +130,7 @@ class KeyResultsTest {
     @Test
     void onlyTheToleranceSectionHasABreakEvenPointForARejectedSetting() throws IOException {
         report(any -> true, 0);
-        assertThat(text("report.md") + console).doesNotContain("unless silences");
+        assertThat(text("report.md") + console).doesNotContain("if silences");
         assertThat(text(Report.PAGE)).contains("In three-az, 150-300 ms is fragile, but has less downtime");
     }
 

@@ -10,12 +10,16 @@ import dev.longhaul.chaos.experiment.Experiment.Finished;
 import dev.longhaul.chaos.scenario.BadChoice;
 import dev.longhaul.chaos.scenario.Plan;
 import dev.longhaul.chaos.scenario.RunProperties;
+import dev.longhaul.results.evaluation.Baseline;
+import dev.longhaul.results.figure.FigureSet;
 import dev.longhaul.results.measure.Analysis;
 import dev.longhaul.results.record.DisturbanceKind;
 import dev.longhaul.results.record.Run;
+import dev.longhaul.results.record.RunEvent;
 import dev.longhaul.results.record.RunReader;
 import dev.longhaul.results.record.TrialKind;
 import dev.longhaul.results.record.TrialRecord;
+import dev.longhaul.results.tolerance.Forecast;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.PrintStream;
@@ -69,11 +73,27 @@ class ToleranceRunTest {
     void withoutExposureTheReportHasABreakEvenPointAndNoRate() throws IOException {
         Finished finished = run("");
 
-        String sentence = "400-600/50 ms is better than 1500-2000/100 ms unless silences of 0.[34]\\d* to 1.[45]"
-                + " seconds are over [\\d.]+ times as frequent as leader failures";
-        assertThat(ending(finished)).containsPattern(sentence).doesNotContain("Expected");
+        String sentence = "400-600/50 ms is better than 1500-2000/100 ms if silences of 0.[34]\\d* to 1.[45]"
+                + " seconds are under [\\d.]+ times as frequent as leader failures";
+        assertThat(ending(finished)).containsPattern(sentence).doesNotContain("Expected")
+                .contains("Result: Use 1500-2000/100 ms", "Undecided: 400-600/50 ms would save", "To decide");
         assertThat(Files.readString(finished.directory().resolve("report.md"))).containsPattern(sentence)
                 .contains("Tolerance").doesNotContain("Expected");
+
+        Run run = RunReader.read(finished.directory());
+        Run fromFile = run.withEvents(Stream.concat(Stream.of(RunEvent.Note.input(Baseline.FILE_NOTE + "ours.env")),
+                run.events().stream()).toList());
+        assertThat(Summary.ending(Analysis.of(fromFile), finished.report())).as("the user's own timeouts")
+                .contains("Result: Use 400-600/50 ms").doesNotContain("Undecided");
+    }
+
+    @Tag("extended")
+    @Test
+    void timeoutsStayWithoutEvidence() throws IOException {
+        assertThat(ending(run("disturbances: [{kind: silence, length: 2min, count: 1, in: 900d, resolution: 60s,"
+                + " source: probes}]\n" + FAILURES))).contains("Result: Use 1500-2000/100 ms", "only a lower bound");
+        assertThat(ending(run("observed: {elections: 1, in: 90d, timeouts: 5000-10000, source: logs}\n")))
+                .contains("Result: Keep your current timeouts", "Your cluster had 1 election in 90 d");
     }
 
     @Test
@@ -90,7 +110,7 @@ class ToleranceRunTest {
 
         Finished noisy = run(silences("perMonth: 20") + FAILURES);
 
-        assertThat(ending(noisy)).contains("Result: Use 1500-2000/100 ms").doesNotContain("unless silences");
+        assertThat(ending(noisy)).contains("Result: Use 1500-2000/100 ms").doesNotContain("if silences");
         JsonNode fast = new ObjectMapper().readTree(noisy.directory().resolve("metrics.json").toFile()).at("/cells/0");
         assertThat(fast.at("/figures/expected-elections/value").asDouble()).isCloseTo(20, within(0.1));
         assertThat(fast.at("/forecast/missing")).isEmpty();
@@ -117,7 +137,21 @@ class ToleranceRunTest {
                 + FAILURES);
 
         assertThat(ending(finished)).contains("The recording (24 h) is too short to decide the limit",
-                "record for another 3 days", "too short to confirm that 400-600/50 ms beats 1500-2000/100 ms");
+                "Result: Use 1500-2000/100 ms", "Undecided: 400-600/50 ms would save", "s a year, but risks",
+                "record for another", "too short to confirm that 400-600/50 ms beats 1500-2000/100 ms");
+    }
+
+    @Tag("long")
+    @Test
+    void theSearchMeasuresWinnersAndSilentLinks() throws IOException {
+        Finished finished = run("disturbances: [{kind: pause, sites: [c], length: 900ms, perDay: 2},"
+                + " {kind: silence, between: [a, b], length: 4s, perDay: 1}]\n" + FAILURES, "timeouts=400-600/50");
+        Forecast forecast = FigureSet.of(finished.analysis()).values().iterator().next().forecast().orElseThrow();
+
+        // The leader leaves c at once, and every second kill brings it back.
+        assertThat(forecast.elections(Forecast.YEAR).value()).isCloseTo(6, within(0.2));
+        assertThat(forecast.tolerated() / 1e9).isCloseTo(365 * 4, within(100.0));
+        assertThat(Files.readString(finished.report())).contains("If you keep moving the leader back to c");
     }
 
     @Test

@@ -76,6 +76,11 @@ class OutageAdviceTest {
         assertThat(text(silent("count: 0, source: ours, " + source), new HashicorpRules())).contains(answer, detail);
     }
 
+    /** The leader would soon leave a single noisy site. */
+    private World everywhere(String length) {
+        return Topologies.load(folder, SITES + "disturbances: [{kind: silence, length: " + length + ", perDay: 48}]");
+    }
+
     /** The site a loses its links to these sites for some seconds, three times in half an hour. */
     private World pinged(int seconds, String... sites) throws IOException {
         String pings = IntStream.range(0, 1800).mapToObj(i -> (i + 300) % 600 < seconds ? " -" : " 21.0")
@@ -87,7 +92,7 @@ class OutageAdviceTest {
     @Tag("extended")
     @Test
     void theRecommendedSettingSurvivesRecurringShortOutages() throws IOException {
-        assertThat(text(pinged(3, "b", "c"), new EtcdRules())).contains("disturbances would cause 48 elections per day",
+        assertThat(text(everywhere("3.5s"), new EtcdRules())).contains("disturbances would cause 48 elections per day",
                 "--election-timeout=5000 until the disturbances are fixed", "from disturbances alone")
                 .doesNotContain("outlast every setting");
     }
@@ -95,7 +100,7 @@ class OutageAdviceTest {
     @Tag("extended")
     @Test
     void outagesThatNoSettingSurvivesGetAWarning() throws IOException {
-        assertThat(text(pinged(60, "b", "c"), new EtcdRules())).contains("etcd: keep the default",
+        assertThat(text(everywhere("60s"), new EtcdRules())).contains("etcd: keep the default",
                 "Expect 48 failovers per day");
     }
 

@@ -32,8 +32,9 @@ public final class DisturbanceChoices {
                 .refusedIn(Mode.EXISTING_CLUSTER, "a tolerance search causes many elections, so it never runs on an"
                         + " existing cluster. Test a copy with -Dsystems.")
                 .help("The disturbances whose [tolerance](../explanation/tolerance.md) to measure: `silence`, `pause`,"
-                        + " `disk-stall`, `follower-silence`, `loss`, `all` or `none`. The default also includes those"
-                        + " that the topology's exposure needs. Selects the ElectionFrequency suite.");
+                        + " `disk-stall`, `follower-silence`, `loss`, `link-silence`, `all` or `none`. The default"
+                        + " also includes those that the topology's exposure needs. Selects the ElectionFrequency"
+                        + " suite.");
     }
 
     private static List<String> words() {
@@ -103,6 +104,11 @@ public final class DisturbanceChoices {
         }
         if (configuration.world().votingNodes().size() < 2) {
             return Optional.of("the topology has only one voter");
+        }
+        Effects effects = new Effects(WorldRecords.of(configuration.world()));
+        if (kind == DisturbanceKind.LINK_SILENCE
+                && configuration.world().nodes().stream().map(effects::spareSites).allMatch(List::isEmpty)) {
+            return Optional.of("the topology has no link between sites that the quorum can spare");
         }
         if (fault.kind().nature().onLinks() && DirectLinks.chosen(config.values())) {
             return Optional.of("-Dlinks=none allows no network fault");

@@ -14,9 +14,12 @@ import dev.longhaul.chaos.workload.Probes;
 import dev.longhaul.regions.World;
 import dev.longhaul.results.record.DisturbanceKind;
 import dev.longhaul.results.record.Measurement.Injection;
+import dev.longhaul.results.record.Measurement.Injection.Winner;
 import dev.longhaul.results.record.Probe;
 import dev.longhaul.results.timeline.LiveProbes;
 import dev.longhaul.results.timeline.Timeline;
+import dev.longhaul.results.tolerance.Effects;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
@@ -77,8 +80,8 @@ final class Disturber {
         if (leader(cluster.view()).isPresent() || !cluster.view().isLeaderless()) {
             return injectOnce(kind, size, Optional.empty());
         }
-        if (kind == DisturbanceKind.FOLLOWER_SILENCE) {
-            steps.outcome().reason("no follower was silenced, because the leader is not known");
+        if (kind.sparesLeader()) {
+            steps.outcome().reason("no " + kind.label() + " was injected, because the leader is not known");
             healthy = false;
         }
         Optional<Injection> worst = Optional.empty();
@@ -107,7 +110,9 @@ final class Disturber {
             healthy = false;
             return Optional.empty();
         }
-        return observe(kind, size, number, before, blind.isPresent());
+        // A link that the quorum needs makes a leader silence. That moves the leader to a site with a link to spare.
+        return observe(kind, size, number, before, blind.isPresent()).filter(
+                any -> kind != DisturbanceKind.LINK_SILENCE || !spareSites(leader(before).orElseThrow()).isEmpty());
     }
 
     /** Holds a fault that has just taken effect, heals it, and waits until the cluster has settled. */
@@ -133,7 +138,8 @@ final class Disturber {
         long downtime = downtime(effect);
         boolean prolonged = before.isLeaderless() && downtime > length + backoff + USUAL_EXCESS + 2 * interval();
         Injection seen = new Injection(begun, cluster.id(), trial, cluster.now() - begun, kind,
-                kind == DisturbanceKind.LOSS ? size : length, replaced.get() || prolonged, blind, downtime);
+                kind == DisturbanceKind.LOSS ? size : length, replaced.get() || prolonged, blind, downtime,
+                winner(before));
         if (healthy && seen.election()) {
             cluster.advanceTo(cluster.now() + trials.rest());
         }
@@ -142,9 +148,21 @@ final class Disturber {
         return Optional.of(seen).filter(one -> effect.tookEffect() && (healthy || one.election()));
     }
 
+    private Winner winner(ClusterView before) {
+        OptionalInt now = leader(cluster.view());
+        if (now.isEmpty() || leader(before).isEmpty()) {
+            return Winner.UNKNOWN;
+        }
+        return now.equals(leader(before)) ? Winner.SAME : Winner.OTHER;
+    }
+
+    private List<String> spareSites(int leader) {
+        return new Effects(WorldRecords.of(cluster.world())).spareSites(cluster.world().nodes().get(leader));
+    }
+
     /** The router also drops the packets in flight, so a silence is longer than its partition by a one-way delay. */
     private long inFlight(Effect effect) {
-        return cluster.dropsPackets() && effect.fault() instanceof Fault.CutOff
+        return cluster.dropsPackets() && effect.fault() instanceof Fault.CutOff && !effect.nodes().isEmpty()
                 ? cluster.world().commitBound(effect.nodes().get(0)) / 2
                 : 0;
     }
@@ -163,6 +181,13 @@ final class Disturber {
             List<Integer> followers = cluster.world().votingNodes().stream().filter(node -> node != leader).toList();
             return Target.node(followers.get(random.nextInt(followers.size())));
         }
+        if (kind == DisturbanceKind.LINK_SILENCE) {
+            String own = cluster.world().nodes().get(leader);
+            // Only clients at the far end can show what the silence costs.
+            return Target.between(own, Stream.concat(spareSites(leader).stream()
+                    .sorted(Comparator.comparing(site -> !cluster.world().clients().contains(site))),
+                    cluster.world().sites().stream().filter(site -> !site.equals(own))).findFirst().orElseThrow());
+        }
         return kind == DisturbanceKind.SILENCE && trials.traits().isCutByRegion()
                 ? new Target.Region(cluster.world().nodes().get(leader))
                 : Target.node(leader);
@@ -170,7 +195,7 @@ final class Disturber {
 
     static Fault fault(DisturbanceKind kind, long size, Target target) {
         return switch (kind) {
-            case SILENCE, FOLLOWER_SILENCE -> new Fault.CutOff(target);
+            case SILENCE, FOLLOWER_SILENCE, LINK_SILENCE -> new Fault.CutOff(target);
             case PAUSE -> new Fault.Pause(target);
             case DISK_STALL -> new Fault.Disk(target, new DiskTrouble.Stall());
             case LOSS -> new Fault.OnLinks(Which.AROUND, target,

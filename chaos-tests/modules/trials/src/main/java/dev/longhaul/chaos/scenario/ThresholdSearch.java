@@ -29,7 +29,7 @@ record ThresholdSearch(long smallest, long first, long largest) {
             return within(first);
         }
         if (seen.high() == Tolerance.UNKNOWN) {
-            return seen.sizes(false).filter(size -> SLACK * size >= largest).count() >= REPEATS_AT_LIMIT
+            return seen.sizes(false).filter(this::isLargest).count() >= REPEATS_AT_LIMIT
                     ? OptionalLong.empty()
                     : within(2 * seen.low());
         }
@@ -41,6 +41,10 @@ record ThresholdSearch(long smallest, long first, long largest) {
         return count >= ENOUGH && seen.high() < SHARP * seen.low()
                 ? OptionalLong.empty()
                 : within(seen.size(CHANCES[count < BISECTIONS ? 0 : count % CHANCES.length]).orElseThrow());
+    }
+
+    boolean isLargest(long size) {
+        return SLACK * size >= largest;
     }
 
     private OptionalLong within(long size) {

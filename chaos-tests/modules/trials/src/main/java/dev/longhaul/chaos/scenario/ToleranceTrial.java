@@ -13,6 +13,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
+import java.util.function.Consumer;
 import java.util.random.RandomGenerator;
 import org.apiguardian.api.API;
 
@@ -33,6 +34,10 @@ public record ToleranceTrial(Trials trials, String name, DisturbanceKind kind, i
     public static final int MAX_INJECTIONS = 24;
     /** Enough to bracket a threshold, and to confirm a simulation. */
     private static final int MIN_INJECTIONS = 4;
+    /** These follow the search. They show a forecast what a long disturbance costs, and whether it moves the leader. */
+    private static final int LONG_INJECTIONS = 2;
+    /** The probes would take a shorter wait for latency. */
+    private static final long MIN_LINK_SILENCE = 3 * Trials.SECOND;
 
     private static final long MAX_TIME = 180 * Trials.SECOND;
     /** One search gets at most this part of a time budget. */
@@ -86,10 +91,12 @@ public record ToleranceTrial(Trials trials, String name, DisturbanceKind kind, i
                 ? traits.failover() / 4
                 : traits.timersRunOn() ? trials.timeouts().min() / 2 : trials.timeouts().least();
         long longest = Math.min(MAX_LENGTH, traits.faultsServices() ? traits.failover() : 2 * trials.timeouts().max());
+        long link = Math.max(MIN_LINK_SILENCE, longest);
         return switch (kind) {
             case SILENCE, PAUSE -> new ThresholdSearch(MIN_LENGTH, usual, longest);
             case DISK_STALL -> new ThresholdSearch(Math.min(MIN_DISK_STALL, usual), longest, longest);
             case FOLLOWER_SILENCE -> new ThresholdSearch(MIN_LENGTH, longest, longest);
+            case LINK_SILENCE -> new ThresholdSearch(MIN_LENGTH, link, link);
             case LOSS -> new ThresholdSearch(PERCENT / 2, 20 * PERCENT, 80 * PERCENT);
         };
     }
@@ -122,16 +129,22 @@ public record ToleranceTrial(Trials trials, String name, DisturbanceKind kind, i
         Disturber disturber = new Disturber(cluster, trials, steps, name, random);
         ThresholdSearch search = search(kind, trials);
         List<Injection> seen = new ArrayList<>();
+        Consumer<Injection> keep = one -> {
+            seen.add(one);
+            sink.accept(one);
+        };
         for (int tries = 0; seen.size() < injections && tries < 2 * injections && disturber.canContinue(); tries++) {
             OptionalLong size = search.next(new Tolerance(kind, seen, false));
             long end = cluster.now() + (cluster.now() - begun) / Math.max(1, tries);
             if (size.isEmpty() || tries >= MIN_INJECTIONS && end - begun > limit) {
-                return;
+                break;
             }
-            disturber.inject(kind, size.getAsLong()).ifPresent(one -> {
-                seen.add(one);
-                sink.accept(one);
-            });
+            disturber.inject(kind, size.getAsLong()).ifPresent(keep);
+        }
+        boolean forecast = kind != DisturbanceKind.LOSS && !cluster.world().exposure().disturbances().isEmpty();
+        for (long made = seen.stream().filter(one -> search.isLargest(one.size())).count(); forecast
+                && made < LONG_INJECTIONS && disturber.canContinue(); made++) {
+            disturber.inject(kind, search.largest()).ifPresent(keep);
         }
     }
 }

@@ -29,14 +29,16 @@ public final class WorldRecords {
         return new WorldRecord(world.name(), world.title(), world.nodes(), world.clients(), links, clients,
                 world.sources(), world.nodesWith(NodeRole.NON_VOTER), world.nodesWith(NodeRole.WITNESS),
                 packets(world), world.exposure().disturbances().stream().map(WorldRecords::series).toList(),
-                world.exposure().failures().stream().map(WorldRecords::rate).toList());
+                world.exposure().failures().stream().map(WorldRecords::rate).toList(),
+                world.exposure().observed().stream().map(count -> new ExposureRecord.Observed(count.elections(),
+                        count.period(), count.timeouts(), count.minimum(), count.system(), count.source())).toList());
     }
 
     private static ExposureRecord.Series series(Exposure.Series series) {
         return new ExposureRecord.Series(ExposureRecord.Kind.valueOf(series.kind().name()), series.sites(),
-                series.bins().stream().map(bin -> new ExposureRecord.Bin(bin.shortest(), bin.longest(), bin.count()))
-                        .toList(),
-                series.period(), series.measured(), series.source());
+                series.bins().stream().map(bin -> new ExposureRecord.Bin(bin.shortest(), bin.longest(), bin.count(),
+                        series.starts().getOrDefault(bin, List.of()))).toList(),
+                series.period(), series.measured(), series.source(), series.resolution());
     }
 
     private static ExposureRecord.FailureRate rate(Exposure.FailureRate rate) {

@@ -1,0 +1,59 @@
+package dev.longhaul.results.evaluation;
+
+import dev.longhaul.results.record.Cell;
+import dev.longhaul.results.record.Run;
+import dev.longhaul.results.record.RunEvent;
+import dev.longhaul.results.record.RunHeader;
+import dev.longhaul.results.tolerance.ObservedRate;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import org.apiguardian.api.API;
+
+/**
+ * The timeouts below which a recommendation needs evidence: the user's current ones, or else the product's default.
+ * Failover trials alone always favor short timeouts, whose price depends on the user's sites.
+ *
+ * @param timeout the minimum election timeout; 0 if there is none
+ * @param current whether it is the user's own
+ * @param settings the configurations that differ only in their timeouts
+ */
+@API(status = API.Status.INTERNAL)
+public record Baseline(long timeout, boolean current, List<Cell> settings) {
+    /** Begins the note of a run whose first timeouts come from the user's configuration file. */
+    public static final String FILE_NOTE = "Only the timing settings of ";
+
+    static Baseline of(Run run, Cell cell) {
+        RunHeader header = run.header();
+        List<Cell> settings = header.cells().stream().map(RunHeader.PlannedCell::cell)
+                .filter(other -> conditions(other).equals(conditions(cell)) && header.sameProduct(cell, other)
+                        && !header.leaderless(other))
+                .toList();
+        Optional<Long> own = settings.stream().findFirst().map(first -> first.timeouts().least())
+                .filter(any -> run.events().stream()
+                        .anyMatch(event -> event instanceof RunEvent.Note note && note.text().startsWith(FILE_NOTE)))
+                .or(() -> ObservedRate.of(header, cell).map(ObservedRate::timeout));
+        return new Baseline(own.or(() -> header.system(cell).map(system -> system.shipped().least())).orElse(0L),
+                own.isPresent(), settings);
+    }
+
+    private static List<String> conditions(Cell cell) {
+        return List.of(cell.world(), cell.protection(), cell.fillLabel(), cell.earlierSettings());
+    }
+
+    /**
+     * Returns the setting that shorter ones must beat; none if the baseline misses an objective. If it was not tested,
+     * the next longer setting stands in. With forecasts, the user is asking which setting is safe, so the longest does.
+     */
+    Optional<Assessment> safeChoice(List<Assessment> all) {
+        List<Assessment> judged = all.stream()
+                .filter(one -> settings.contains(one.cell()) && one.status() != Status.UNKNOWN)
+                .sorted(Comparator.comparingLong(Assessment::timeout)).toList();
+        if (judged.stream().anyMatch(one -> one.timeout() == timeout)) {
+            return judged.stream().filter(one -> one.timeout() == timeout && one.passes()).findFirst();
+        }
+        List<Assessment> passing = judged.stream().filter(Assessment::passes).toList();
+        return passing.stream().filter(one -> one.timeout() > timeout && one.figures().forecast().isEmpty()).findFirst()
+                .or(() -> passing.stream().reduce((shorter, longer) -> longer));
+    }
+}

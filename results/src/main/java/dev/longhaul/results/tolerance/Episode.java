@@ -1,0 +1,65 @@
+package dev.longhaul.results.tolerance;
+
+import dev.longhaul.results.record.ExposureRecord.Bin;
+import dev.longhaul.results.record.ExposureRecord.Series;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.SplittableRandom;
+import java.util.function.Predicate;
+import java.util.stream.LongStream;
+
+/**
+ * Disturbances that follow each other closely. The first may move the leader away from the others, and together they
+ * are only one observation.
+ *
+ * @param count how often this sequence occurred
+ */
+record Episode(List<Hit> hits, double count) {
+    private static final double GAP = 60e9;
+    /** Trouble that never ends would otherwise be a single observation. */
+    private static final double MAX_LENGTH = 3600e9;
+
+    /** One disturbance, by the index of its series and the bounds of its length. */
+    record Hit(int series, long shortest, long longest) {}
+
+    private record Timed(long start, Hit hit) {}
+
+    /** Joins the relevant disturbances. One without a time is an episode by itself. */
+    static List<Episode> of(List<Series> all, Predicate<Hit> relevant) {
+        Map<List<Hit>, Double> counts = new LinkedHashMap<>();
+        List<Timed> timed = new ArrayList<>();
+        for (int series = 0; series < all.size(); series++) {
+            for (Bin bin : all.get(series).bins()) {
+                Hit hit = new Hit(series, bin.shortest(), bin.longest());
+                if (relevant.test(hit)) {
+                    bin.starts().forEach(start -> timed.add(new Timed(start, hit)));
+                    counts.merge(List.of(hit), bin.count() - bin.starts().size(), Double::sum);
+                }
+            }
+        }
+        timed.sort(Comparator.comparingLong(Timed::start));
+        int next = 0;
+        while (next < timed.size()) {
+            List<Hit> hits = new ArrayList<>();
+            double begun = timed.get(next).start;
+            double end = begun;
+            while (next < timed.size() && timed.get(next).start < Math.min(end + GAP, begun + MAX_LENGTH)) {
+                Timed one = timed.get(next++);
+                hits.add(one.hit);
+                end = Math.max(end, (double) one.start + one.hit.longest);
+            }
+            counts.merge(hits, 1.0, Double::sum);
+        }
+        return counts.entrySet().stream().filter(one -> one.getValue() > 0)
+                .map(one -> new Episode(one.getKey(), one.getValue())).toList();
+    }
+
+    /** Returns the same number for the same episode in every configuration. */
+    long seed() {
+        return hits.stream().flatMapToLong(hit -> LongStream.of(hit.series, hit.shortest, hit.longest)).reduce(0,
+                (hash, part) -> new SplittableRandom(hash + part).nextLong());
+    }
+}
