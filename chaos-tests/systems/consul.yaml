@@ -71,6 +71,8 @@ roles:
       - {text: '^entering follower state$', role: Follower}
       - {text: '^entering candidate state$', role: Candidate, term: /term, leader: none}
       - {text: '^entering leader state$', role: Leader}
+      # Current releases enter the candidate state for a pre-vote, and log a term that may never begin.
+      - {text: '^(?<prevote>pre-vote) successful, starting election$', role: Candidate, term: /term}
   # The logs do not say which leader a follower follows.
   polls:
     - {ask: GET /v1/status/leader, every: 25 ms, leader: body}

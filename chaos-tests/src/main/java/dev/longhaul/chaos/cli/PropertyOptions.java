@@ -15,7 +15,7 @@ final class PropertyOptions {
     final Map<String, String> given = new LinkedHashMap<>();
 
     RunProperties parsed() {
-        return new RunProperties(given);
+        return RunProperties.ofCommandLine(given);
     }
 
     void printWarnings() {
@@ -36,6 +36,6 @@ final class PropertyOptions {
         all.putAll(given);
         all.keySet().removeIf(name -> fixed.containsKey(Settings.releasedName(name)));
         all.putAll(fixed);
-        return new RunProperties(all).run(freshSeed);
+        return RunProperties.ofCommandLine(all).run(freshSeed);
     }
 }

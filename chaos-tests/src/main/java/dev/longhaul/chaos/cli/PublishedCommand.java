@@ -141,7 +141,7 @@ final class PublishedCommand implements Callable<Integer> {
     }
 
     private String command() {
-        return "java -jar chaos-tests/target/longhaul.jar published --trials " + trials + " --seed " + seed
+        return "longhaul published --trials " + trials + " --seed " + seed
                 + rows.stream().map(file -> " --rows " + file).collect(Collectors.joining())
                 + (setUps == null ? "" : " --set-ups " + setUps)
                 + (noTheory ? " --no-theory" : "");

@@ -93,7 +93,7 @@ final class SparkRun {
     private RunConfig readInputs() throws IOException {
         List<Path> paths = new ArrayList<>(options.send);
         RunConfig config = TextFile.tracking(paths::add,
-                () -> command.config(new RunProperties(given), System.nanoTime()));
+                () -> command.config(RunProperties.ofCommandLine(given), System.nanoTime()));
         for (Path path : paths) {
             inputs.add(path);
         }
@@ -115,7 +115,7 @@ final class SparkRun {
         Map<String, String> first = new TreeMap<>(given);
         first.put(Shard.SETTING, new Shard(1, count).toString());
         try {
-            Plan.of(command.config(new RunProperties(first), config.seed()));
+            Plan.of(command.config(RunProperties.ofCommandLine(first), config.seed()));
         } catch (BadChoice refused) {
             throw new BadOption("--shards", "" + count, refused.cure());
         }

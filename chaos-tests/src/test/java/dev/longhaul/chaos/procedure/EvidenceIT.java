@@ -135,6 +135,7 @@ class EvidenceIT {
     @ValueSource(strings = {"{do: request, target: leader, " + READ + ", headers: {X-Token: Qx9PlantedInAHeader}}",
             "{do: wait, target: leader, " + READ + ", within: 1s}",
             "{do: run, target: leader, run: [etcd, --password=Qx9PlantedInACommand, 'Qx9${secret.fromHost|url}']}",
+            "{do: run, target: leader, run: [etcd, Qx9Planted2]}",
             "{do: clean_restart, target: follower, arguments: [--log-level=Qx9PlantedInAVariable],"
                     + " environment: {MY_TOKEN: Qx9PlantedInAVariable}}"})
     void aFailedStepShowsNoSecret(String step) throws IOException, InterruptedException {

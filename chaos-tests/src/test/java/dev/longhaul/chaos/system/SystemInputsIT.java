@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.longhaul.chaos.cli.Main;
 import dev.longhaul.chaos.cluster.Containers;
+import dev.longhaul.chaos.compose.Digest;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -31,7 +32,7 @@ class SystemInputsIT {
         return folder.resolve(host).resolve("longhaul.yaml");
     }
 
-    private static Map<String, Map<String, String>> digests(Path file) {
+    private static Map<String, Map<String, Digest>> digests(Path file) {
         return SystemInputs.digests(SystemFiles.load(file.toString()));
     }
 
@@ -39,14 +40,14 @@ class SystemInputsIT {
     void aComposeProjectCountsByItsContent() throws IOException {
         Containers.requireCompose();
         String project = "compose/patroni";
-        Map<String, Map<String, String>> first = digests(copy(project, "first", text -> text));
+        Map<String, Map<String, Digest>> first = digests(copy(project, "first", text -> text));
 
         assertThat(first).hasSize(2).isEqualTo(digests(copy(project, "second", text -> "# Ours\n\n" + text)))
                 .isNotEqualTo(digests(copy(project, "third", text -> text.replace("ttl: 20",
                         "ttl: 30"))));
     }
 
-    private Map<String, Map<String, String>> chart(String host, UnaryOperator<String> edit) throws IOException {
+    private Map<String, Map<String, Digest>> chart(String host, UnaryOperator<String> edit) throws IOException {
         Path file = copy("src/test/resources/kubernetes/etcd", host + "/chart", edit).getParent()
                 .resolveSibling("longhaul.yaml");
         assertThat(Main.line().execute("init", "--chart", file.resolveSibling("chart").toString(), "--output",
@@ -57,7 +58,7 @@ class SystemInputsIT {
     @Test
     void aChartCountsByItsContent() throws IOException {
         Containers.requireHelm();
-        Map<String, Map<String, String>> first = chart("first", text -> text);
+        Map<String, Map<String, Digest>> first = chart("first", text -> text);
 
         assertThat(first).hasSize(2).isEqualTo(chart("second", text -> "# Ours\n" + text))
                 .isNotEqualTo(chart("third", text -> text.replace("Addresses: false", "Addresses: true")));

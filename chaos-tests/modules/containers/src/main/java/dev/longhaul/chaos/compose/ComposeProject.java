@@ -76,7 +76,9 @@ public final class ComposeProject {
         });
         variables.forEach(secrets::addVariable);
         secrets.search(model);
-        model.path("configs").forEach(config -> secrets.search(Secrets.read(config.path("file"))));
+        secrets.addUnlabeled(model.path("services"));
+        model.path("configs").findValues("file").stream().filter(JsonNode::isTextual)
+                .forEach(file -> secrets.searchFiles(Path.of(ComposeService.text(file))));
     }
 
     /**

@@ -1,164 +1,100 @@
 package dev.longhaul.chaos.compose;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import dev.longhaul.regions.ProfileException;
 import dev.longhaul.regions.Yaml;
-import java.io.IOException;
-import java.nio.charset.CharacterCodingException;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
-import java.nio.file.LinkOption;
 import java.nio.file.Path;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
-import java.util.Comparator;
+import java.util.Collection;
 import java.util.HexFormat;
 import java.util.List;
-import java.util.Map;
-import java.util.Optional;
-import java.util.TreeMap;
-import java.util.regex.Pattern;
-import java.util.stream.Collectors;
-import java.util.stream.Stream;
+import java.util.function.Function;
 import org.apiguardian.api.API;
 
 /**
- * Digests of inputs, which ignore comments, layout and the order of keys. They also ignore passwords, which shape no
- * trial, may differ between hosts, and could be guessed from a digest.
+ * The hashes of an input in each {@link InputView}. Only the outline may be stored as it is, because the other two
+ * could confirm a guess of a password.
+ *
+ * @param released what earlier releases stored for the input: any of several hashes with commas between them, or empty
+ *            if that is unknown
  */
 @API(status = API.Status.INTERNAL)
-public final class Digest {
-    private static final int DIGITS = 16;
-    /** A larger file counts only by its size. */
-    private static final int MAX_BYTES = 32 << 20;
-    private static final int MAX_FILES = 10_000;
-    private static final Pattern PASSWORD = Pattern
-            .compile("(?i)(pass(word|wd|phrase)?|pwd|secret|token|authorization|(api|access|secret)[_-]?key)$");
-    private static final Pattern COMMENT = Pattern.compile("\\s*(#(?!!|include\\b|define\\b|if)|//|;|-- ).*|\\s*");
-    private static final Pattern TRAILING_COMMENT = Pattern.compile("(?m)^([^\"'#\\n]*\\S)[ \\t]+#\\s.*$");
-    private static final Pattern FREE_LAYOUT = Pattern.compile(".*\\.(conf|cfg|cnf|hcl|ini|toml|properties|sql|sh)");
-    private static final Pattern DOCUMENT_SEPARATOR = Pattern.compile("(?m)^---[ \\t]*(#.*)?$");
+public record Digest(String outline, String content, String released) {
+    private static final int BYTES = 8;
 
-    private int files;
-
-    private Digest() {
+    /** For a text that cannot hold a secret. */
+    public static Digest of(String text) {
+        return each(view -> hash(text));
     }
 
-    public static String of(String text) {
-        return of(text.getBytes(StandardCharsets.UTF_8));
+    /** For a text that starts with a URL, which may have credentials. */
+    public static Digest ofAddress(String text) {
+        return each(view -> hash(view == InputView.RELEASED ? text : text.replaceAll("//[^/]*@|\\?[^\\[{]*", "")));
     }
 
-    private static String of(byte[] bytes) {
+    public static Digest of(Yaml document) {
+        return of(json(document));
+    }
+
+    public static Digest of(JsonNode document) {
+        return each(view -> hash(view.document("", document)));
+    }
+
+    /** Returns the digest of a file or directory, without the results of runs that lie in it. */
+    public static Digest of(Path path) {
+        return new FileDigest().of(path).orElse(of(""));
+    }
+
+    public static Digest of(List<Digest> parts) {
+        return of(parts, view -> parts.stream().map(part -> part.in(view)).toList().toString());
+    }
+
+    /** Hashes a text that is made of the parts' hashes. */
+    static Digest of(Collection<Digest> parts, Function<InputView, String> text) {
+        return each(view -> parts.stream().anyMatch(part -> part.in(view).isEmpty()) ? "" : hash(text.apply(view)));
+    }
+
+    static Digest each(Function<InputView, String> hash) {
+        return new Digest(hash.apply(InputView.OUTLINE), hash.apply(InputView.CONTENT), hash.apply(InputView.RELEASED));
+    }
+
+    String in(InputView view) {
+        return List.of(outline, content, released).get(view.ordinal());
+    }
+
+    public Digest concat(Digest next) {
+        return each(view -> in(view).isEmpty() || next.in(view).isEmpty() ? "" : in(view) + next.in(view));
+    }
+
+    /** Returns a digest that also matches what earlier releases stored for another input. */
+    public Digest orReleased(Digest other) {
+        return released.equals(other.released) ? this : new Digest(outline, content, released + "," + other.released);
+    }
+
+    static String hash(String text) {
+        return hash(text.getBytes(StandardCharsets.UTF_8));
+    }
+
+    static String hash(byte[] bytes) {
         try {
-            return HexFormat.of().formatHex(MessageDigest.getInstance("SHA-256").digest(bytes)).substring(0, DIGITS);
+            return HexFormat.of().formatHex(MessageDigest.getInstance("SHA-256").digest(bytes), 0, BYTES);
         } catch (NoSuchAlgorithmException impossible) {
             throw new AssertionError(impossible);
         }
     }
 
-    public static String of(Yaml document) {
-        return of(json(document));
-    }
-
-    public static String of(JsonNode document) {
-        return of(canonical("", document));
-    }
-
-    /** Returns the digest of a file or directory, without the results of runs that lie in it. */
-    public static String of(Path path) {
-        return of(new Digest().content(path));
-    }
-
-    private static JsonNode json(Yaml value) {
+    public static JsonNode json(Yaml value) {
         if (value instanceof Yaml.Mapping mapping) {
             ObjectNode object = JsonNodeFactory.instance.objectNode();
             mapping.fields().forEach((key, field) -> object.set(key, json(field)));
             return object;
         }
         if (value instanceof Yaml.Sequence list) {
-            ArrayNode array = JsonNodeFactory.instance.arrayNode();
-            list.items().forEach(item -> array.add(json(item)));
-            return array;
+            return JsonNodeFactory.instance.arrayNode().addAll(list.items().stream().map(Digest::json).toList());
         }
         return JsonNodeFactory.instance.textNode(((Yaml.Scalar) value).text());
-    }
-
-    private static String canonical(String key, JsonNode value) {
-        if (value.isObject()) {
-            Map<String, String> fields = new TreeMap<>();
-            ComposeService.fields(value).forEach((name, field) -> fields.put(name, canonical(name, field)));
-            return fields.toString();
-        }
-        if (value.isArray()) {
-            return ComposeService.items(value).stream().map(item -> canonical("", item)).toList().toString();
-        }
-        String text = value.asText().strip();
-        // A number such as that of max_token is a setting, and a path or variable is no password itself.
-        return PASSWORD.matcher(key).find() && !text.matches("\\d{1,6}[a-z]{0,2}|(?i:true|false)|[$/].*")
-                ? ""
-                : of(text.contains("\n") ? text(key, text) : Secrets.withoutEmbedded(text));
-    }
-
-    private static String text(String name, String text) {
-        boolean free = FREE_LAYOUT.matcher(name).matches();
-        return Secrets.withoutEmbedded((free ? TRAILING_COMMENT.matcher(text).replaceAll("$1") : text).lines()
-                .filter(line -> !COMMENT.matcher(line).matches())
-                .map(line -> free ? line.strip().replaceAll("\\s+", " ") : line.stripTrailing())
-                .collect(Collectors.joining("\n")));
-    }
-
-    private String content(Path path) {
-        try {
-            if (Files.isDirectory(path)) {
-                try (Stream<Path> entries = Files.list(path)) {
-                    return entries.sorted(Comparator.comparing(entry -> entry.getFileName().toString()))
-                            .filter(entry -> isInput(entry) && files++ < MAX_FILES).map(this::entry)
-                            .collect(Collectors.joining());
-                }
-            }
-            return Files.isRegularFile(path) ? file(path) : "";
-        } catch (IOException unreadable) {
-            // The engine may be able to read what this user cannot.
-            return "unreadable";
-        }
-    }
-
-    private String entry(Path path) {
-        String content = content(path);
-        return content.isEmpty() ? "" : path.getFileName() + "=" + of(content) + "\n";
-    }
-
-    private static boolean isInput(Path entry) {
-        return Files.isRegularFile(entry) || Files.isDirectory(entry, LinkOption.NOFOLLOW_LINKS)
-                && !entry.getFileName().toString().matches("\\.git|__pycache__|spark-\\p{XDigit}{8}")
-                && Files.notExists(entry.resolve("trials.ndjson"));
-    }
-
-    private static String file(Path path) throws IOException {
-        if (Files.size(path) > MAX_BYTES) {
-            return Files.size(path) + " bytes";
-        }
-        String name = path.getFileName().toString();
-        try {
-            String text = Files.readString(path);
-            return (name.matches(".*\\.(ya?ml|json)") ? documents(text) : Optional.<String>empty())
-                    .orElseGet(() -> text(name, text));
-        } catch (CharacterCodingException binary) {
-            return of(Files.readAllBytes(path));
-        }
-    }
-
-    /** Returns nothing for a template, or for YAML with aliases. Those count as text. */
-    private static Optional<String> documents(String text) {
-        try {
-            List<String> documents = DOCUMENT_SEPARATOR.splitAsStream(text).filter(one -> !text("", one).isEmpty())
-                    .map(one -> of(Yaml.parse("", one))).toList();
-            return Optional.of(documents.toString()).filter(any -> !text.contains("{{"));
-        } catch (ProfileException other) {
-            return Optional.empty();
-        }
     }
 }

@@ -17,7 +17,7 @@ public interface Platform {
     String summary();
 
     /** Returns a digest of each input of the workload, by a name for messages. */
-    Map<String, String> digests();
+    Map<String, Digest> digests();
 
     /** The names of the releases that a step can upgrade. */
     List<String> charts();

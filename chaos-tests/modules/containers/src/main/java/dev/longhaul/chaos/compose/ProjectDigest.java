@@ -8,6 +8,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.PathMatcher;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -25,7 +26,9 @@ public final class ProjectDigest {
             "mode=ingress", "protocol=tcp", "dockerfile=Dockerfile");
     private static final Pattern COPY = Pattern.compile("(?im)^\\s*(?:COPY|ADD)\\s+(?!.*--from=)(.*)$");
 
-    private final Map<String, String> parts = new LinkedHashMap<>();
+    private final Map<String, Digest> parts = new LinkedHashMap<>();
+    /** Several services often mount or copy the same directory. */
+    private final Map<Path, Digest> files = new HashMap<>();
     private final ComposeProject project;
 
     private ProjectDigest(ComposeProject project) {
@@ -33,7 +36,7 @@ public final class ProjectDigest {
     }
 
     /** Returns a digest for each service, mount and other definition. */
-    public static Map<String, String> of(ComposeProject project) {
+    public static Map<String, Digest> of(ComposeProject project) {
         ProjectDigest digest = new ProjectDigest(project);
         JsonNode model = project.model().deepCopy();
         new TreeMap<>(ComposeService.fields(model.path("services"))).forEach(digest::service);
@@ -51,7 +54,7 @@ public final class ProjectDigest {
         for (JsonNode mount : service.path("volumes")) {
             if (Mounts.isBind(mount) && !Hazards.reachesHost(mount)) {
                 parts.put("the mount " + mount.path("target").asText() + " of " + name,
-                        Digest.of(Mounts.source(mount)));
+                        file(Mounts.source(mount)));
                 ((ObjectNode) mount).remove("source");
             }
         }
@@ -61,10 +64,14 @@ public final class ProjectDigest {
         parts.put("service " + name, Digest.of(pruned(service)));
     }
 
+    private Digest file(Path path) {
+        return files.computeIfAbsent(path.normalize(), Digest::of);
+    }
+
     /** The context is often the whole project, so only the files that the Dockerfile copies count. */
-    private static String build(Path context, JsonNode build) {
+    private Digest build(Path context, JsonNode build) {
         Path dockerfile = context.resolve(build.path("dockerfile").asText("Dockerfile"));
-        List<String> digests = new ArrayList<>(List.of(Digest.of(dockerfile)));
+        List<Digest> digests = new ArrayList<>(List.of(Digest.of(dockerfile)));
         try {
             String text = build.has("dockerfile_inline")
                     ? build.get("dockerfile_inline").asText()
@@ -74,13 +81,13 @@ public final class ProjectDigest {
                         .filter(word -> !word.isEmpty() && !word.startsWith("--")).toList();
                 for (String source : words.subList(0, Math.max(0, words.size() - 1))) {
                     matching(context.resolve(source.replaceFirst("^/+", ""))).forEach(
-                            path -> digests.add(Digest.of(path)));
+                            path -> digests.add(file(path)));
                 }
             }
         } catch (IOException | IllegalArgumentException unreadable) {
-            digests.add(Digest.of(context));
+            digests.add(file(context));
         }
-        return Digest.of(digests.toString());
+        return Digest.of(digests);
     }
 
     private static List<Path> matching(Path pattern) throws IOException {
@@ -98,9 +105,13 @@ public final class ProjectDigest {
             // Compose derives the name from the project's directory.
             object.remove("name");
             if (object.has("file")) {
-                object.put("file", Digest.of(Path.of(ComposeService.text(object.get("file")))));
+                Digest file = file(Path.of(ComposeService.text(object.remove("file"))));
+                parts.put(name, Digest.of(List.of(file), view -> view == InputView.RELEASED
+                        ? view.document("", pruned(object.deepCopy().put("file", file.released())))
+                        : view.document("", pruned(object)) + file.in(view)));
+            } else {
+                parts.put(name, Digest.of(pruned(object)));
             }
-            parts.put(name, Digest.of(pruned(object)));
         }
     }
 

@@ -1,6 +1,7 @@
 package dev.longhaul.chaos.compose;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.TextNode;
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.URLDecoder;
@@ -18,11 +19,24 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.apiguardian.api.API;
 
-/** Collects the values of a project that no output may show. */
+/** Recognizes secrets, for masking and for digests, and collects those of a project. */
 @API(status = API.Status.INTERNAL)
 public final class Secrets {
+    public static final Pattern CURL_CREDENTIAL = Pattern.compile("\\s(?:(?:-[a-zA-Z]*u|--user)[ =]*['\"]?[^\\s:]*:"
+            + "|--oauth2-bearer[ =]+['\"]?|(?:-b|--cookie|['\"]Cookie:) +['\"]?[^\\s=]+=)(?![$/])([^\\s'\";]+)");
+
     private static final Pattern NAME = Pattern.compile("(?i)pass|secret|token|key|cred|licen[cs]e"
             + "|(?<=.)(?<!^old)pwd|(?:auth|authorization|_pw|_pin|salt|pepper|cookie|jwt|psk)$");
+    /** The names whose value is a secret even if it is an ordinary word. */
+    private static final Pattern PASSWORD = Pattern
+            .compile("(?i)(pass(word|wd|phrase)?|pwd|secret|token|authorization|(api|access|secret)[_-]?key)$");
+    private static final Pattern SETTING = Pattern.compile("\\d{1,3}0*[a-z]{0,2}|(?i:true|false)|[$/].*");
+    private static final Pattern WORDS = Pattern
+            .compile("(?s)[A-Z]?[a-z]{0,11}|\\d{1,5}|[a-z.-]+[/:][a-z\\d/.:-]+|-.*|.*(\\s|\\$\\{).*");
+    private static final Pattern ASSIGNMENT = Pattern
+            .compile(
+                    "(?<![\\w.-])([\\w.-]++)[\"']?(?: *= *|: +|:(?=\"))[\"']?([^\\s\"';&]++)"
+                            + "(?!(?<=(?i:bearer|basic|token)) )");
     /** Stricter than {@link #NAME}, because free text has options such as {@code --key-prefix}. */
     private static final String LABEL = "(?:pass(?:word|wd|phrase)?(?<!proxy_pass)|pwd|secret|token(?:-id)?|masterauth"
             + "|(?:api|access|account|secret|private|master)[_-]?key)";
@@ -43,6 +57,7 @@ public final class Secrets {
             "[:=] *[\"']([^\"'\\n]+)[\"']", "^[ \\t]*(\\S+)$").map(form -> Pattern.compile("(?m)" + form)).toList();
     /** Hiding shorter values would make logs unreadable. */
     private static final int SHORTEST = 4;
+    private static final int MAX_FILES = 100;
     private static final int LONGEST = 64 << 10;
 
     private final Set<String> values = new HashSet<>();
@@ -76,6 +91,19 @@ public final class Secrets {
         }
     }
 
+    /** Adds the words of a configured value that look like passwords. */
+    public void addUnlabeled(String value) {
+        values.addAll(unlabeled(value));
+    }
+
+    /** Does the same for variables and commands. Reports need the services' names, whatever they look like. */
+    void addUnlabeled(JsonNode services) {
+        Stream.of("environment", "args", "command", "entrypoint", "test")
+                .flatMap(key -> services.findValues(key).stream())
+                .forEach(part -> part.forEach(value -> unlabeled(ComposeService.text(value)).stream()
+                        .filter(word -> !services.has(word)).forEach(values::add)));
+    }
+
     /** Adds a Compose secret, and the parts that a service may take from it. */
     public void addWithParts(String secret) {
         add(secret);
@@ -91,9 +119,25 @@ public final class Secrets {
         Stream.of("environment", "args").forEach(key -> ComposeService.fields(part.path(key))
                 .forEach((name, value) -> addVariable(name, ComposeService.text(value))));
         if (Mounts.isBind(part) && !Hazards.reachesHost(part)) {
-            search(read(part.path("source")));
+            searchFiles(Mounts.source(part));
         }
         part.forEach(this::search);
+    }
+
+    /** Searches a file, or the first files of a directory. */
+    void searchFiles(Path path) {
+        try (Stream<Path> files = Files.isDirectory(path) ? Files.list(path) : Stream.of(path)) {
+            files.sorted().limit(MAX_FILES).forEach(file -> {
+                String text = read(TextNode.valueOf(file.toString()));
+                if (isSecretFile(file, text)) {
+                    addWithParts(text);
+                } else if (file.equals(path) || file.toString().matches(".*\\.(conf|cfg|cnf|hcl|ini|env|properties)")) {
+                    search(text);
+                }
+            });
+        } catch (IOException unreadable) {
+            // The engine may be able to read what this user cannot.
+        }
     }
 
     public void search(String text) {
@@ -110,14 +154,44 @@ public final class Secrets {
                 StandardCharsets.UTF_8);
     }
 
-    /** Returns a text without the passwords in it. Short numbers stay, because they are more likely settings. */
+    /** Whether a value with this label is a secret. Names such as TOKEN_TTL and topologyKey label settings. */
+    static boolean isSecret(String name, String value) {
+        return PASSWORD.matcher(name).find()
+                ? !SETTING.matcher(value).matches()
+                : isName(name) && !SETTING.matcher(value).matches() && !WORDS.matcher(value).matches();
+    }
+
+    /** Whether a file holds only secrets, as a password file or a .pgpass does. */
+    static boolean isSecretFile(Path file, String text) {
+        return (isName(file.getFileName().toString().replaceAll("valkey|keycloak", ""))
+                || file.toString().matches(".*/\\.?(secrets|credentials)/[^/]+"))
+                && text.lines().allMatch(line -> line.matches("#.*|[^\\s=]*=*"));
+    }
+
+    /** Returns a text without the labeled secrets in it. */
+    static String without(String text) {
+        String rest = ASSIGNMENT.matcher(text)
+                .replaceAll(found -> isSecret(found.group(1), found.group(2)) ? "$1" : "$0");
+        return without(CURL_CREDENTIAL.matcher(rest).replaceAll(""), SETTING);
+    }
+
+    /** The rule of {@link InputView#RELEASED} for labeled values. */
+    static boolean wasPassword(String name, String value) {
+        return PASSWORD.matcher(name).find() && !value.matches("\\d{1,6}[a-z]{0,2}|(?i:true|false)|[$/].*");
+    }
+
+    /** The rule of {@link InputView#RELEASED} for text. */
     static String withoutEmbedded(String text) {
+        return without(text, Pattern.compile("[$/].*|\\d{1,6}[a-z]{0,2}|true|false"));
+    }
+
+    private static String without(String text, Pattern kept) {
         String rest = text;
         for (Pattern form : EMBEDDED) {
             rest = form.matcher(rest).replaceAll(match -> {
                 int group = IntStream.rangeClosed(1, match.groupCount()).filter(one -> match.group(one) != null)
                         .findFirst().orElseThrow();
-                return Matcher.quoteReplacement(match.group(group).matches("[$/].*|\\d{1,6}[a-z]{0,2}|true|false")
+                return Matcher.quoteReplacement(kept.matcher(match.group(group)).matches()
                         ? match.group()
                         : match.group().substring(0, match.start(group) - match.start()));
             });

@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.longhaul.chaos.compose.ComposeProject;
 import dev.longhaul.chaos.compose.ComposeService;
 import dev.longhaul.chaos.compose.ComposeStack;
+import dev.longhaul.chaos.compose.Digest;
 import dev.longhaul.chaos.compose.Platform;
 import dev.longhaul.chaos.compose.RunningPlatform;
 import dev.longhaul.chaos.engine.Host;
@@ -137,7 +138,7 @@ public record Kubernetes(Releases releases, Map<String, Integer> regions, Entrie
     }
 
     @Override
-    public Map<String, String> digests() {
+    public Map<String, Digest> digests() {
         return releases.digests();
     }
 

@@ -84,6 +84,8 @@ public record Release(String name, String namespace, Optional<String> chart, Opt
     /** An error of Helm may quote a value. */
     private static void collect(String path, JsonNode value, Secrets secrets) {
         secrets.addVariable(path, value.isNull() ? "" : value.asText());
+        secrets.addVariable(value.path("name").asText(), value.path("value").asText(""));
+        secrets.addUnlabeled(value.asText());
         value.fieldNames().forEachRemaining(key -> collect(path + "_" + key, value.get(key), secrets));
         if (value.isArray()) {
             value.forEach(item -> collect(path, item, secrets));

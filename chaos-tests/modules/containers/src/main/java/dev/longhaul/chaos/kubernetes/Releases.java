@@ -86,14 +86,16 @@ public record Releases(List<Release> all, Manifests predicted, List<String> unre
     }
 
     /** The sources count, because a chart renders new random passwords and certificates each time. */
-    Map<String, String> digests() {
-        Map<String, String> parts = new LinkedHashMap<>();
+    Map<String, Digest> digests() {
+        Map<String, Digest> parts = new LinkedHashMap<>();
         for (Release release : all) {
             String of = release.equals(product()) ? "" : " of release " + (all.indexOf(release) + 1);
             release.chart().ifPresent(chart -> parts.put("the chart" + of,
-                    chart.startsWith("/") ? Digest.of(Path.of(chart)) : Digest.of(chart + predicted.chartVersions())));
-            parts.put("values" + of, Digest.of(release.values().stream().map(Digest::of).toList().toString()));
-            parts.put("manifests" + of, Digest.of(release.manifests().stream().map(Digest::of).toList().toString()));
+                    chart.startsWith("/")
+                            ? Digest.of(Path.of(chart))
+                            : Digest.ofAddress(chart + predicted.chartVersions())));
+            parts.put("values" + of, Digest.of(release.values().stream().map(Digest::of).toList()));
+            parts.put("manifests" + of, Digest.of(release.manifests().stream().map(Digest::of).toList()));
         }
         return parts;
     }

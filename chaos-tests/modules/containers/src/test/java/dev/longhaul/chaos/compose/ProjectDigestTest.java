@@ -29,7 +29,7 @@ class ProjectDigestTest {
     @TempDir
     private Path folder;
 
-    private Map<String, String> digests(String host, UnaryOperator<String> edit) throws IOException {
+    private Map<String, Digest> digests(String host, UnaryOperator<String> edit) throws IOException {
         Path directory = Files.createDirectories(folder.resolve(host).resolve("conf")).getParent();
         for (Map.Entry<String, String> file : FILES.entrySet()) {
             Files.writeString(directory.resolve(file.getKey()), edit.apply(file.getValue()));
@@ -47,8 +47,8 @@ class ProjectDigestTest {
             "x, y | y, x | the mount /etc/db of db", "exec db | exec db -v | the build of db",
             "scratch | debian | the build of db"})
     void aChangeShowsInItsPart(String from, String to, String part) throws IOException {
-        Map<String, String> before = digests("alpha", text -> text);
-        Map<String, String> after = digests("beta", text -> text.replace(from, to));
+        Map<String, Digest> before = digests("alpha", text -> text);
+        Map<String, Digest> after = digests("beta", text -> text.replace(from, to));
 
         assertThat(before.keySet().stream().filter(name -> !before.get(name).equals(after.get(name))))
                 .containsExactly(part);
@@ -65,11 +65,28 @@ class ProjectDigestTest {
     @Test
     void resultsInsideAnInputDirectoryDoNotCount() throws IOException {
         Files.writeString(folder.resolve("Chart.yaml"), "version: 1");
-        String before = Digest.of(folder);
+        Digest before = Digest.of(folder);
         Files.writeString(Files.createDirectories(folder.resolve("results/runs/1")).resolve("trials.ndjson"), "{}");
         assertThat(Digest.of(folder)).isEqualTo(before);
 
         Files.writeString(Files.createDirectory(folder.resolve("templates")).resolve("a.yaml"), "n: {{ .Values.n }}");
         assertThat(Digest.of(folder)).isNotEqualTo(before);
+    }
+
+    @Test
+    void passwordFilesAndUnlabeledPasswordsAreMasked() throws IOException {
+        Files.writeString(folder.resolve(".pgpass"), "db:5432:*:app:in-a-file");
+        JsonNode model = Projects.tree("""
+                services:
+                  Store01Paris:
+                    command: [store, -a, InACommand1, --name=Store01Paris]
+                    environment: {SEAL: Winter-2026, LANG: en_US.UTF-8}
+                    volumes: [{type: bind, source: %s, target: /home/db}]
+                """.formatted(folder));
+
+        assertThat(new ComposeProject(
+                new ComposeProject.Source(List.of(folder.resolve("compose.yaml")), Map.of(), List.of()),
+                model, model, Map.of()).secrets()).contains("in-a-file", "InACommand1", "Winter-2026")
+                .doesNotContain("Store01Paris", "en_US.UTF-8");
     }
 }

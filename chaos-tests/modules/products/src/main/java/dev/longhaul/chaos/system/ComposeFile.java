@@ -1,6 +1,7 @@
 package dev.longhaul.chaos.system;
 
 import dev.longhaul.chaos.compose.ComposeStack;
+import dev.longhaul.chaos.compose.Digest;
 import dev.longhaul.chaos.compose.Platform;
 import dev.longhaul.chaos.compose.ProjectDigest;
 import dev.longhaul.chaos.compose.RunningPlatform;
@@ -168,7 +169,7 @@ public record ComposeFile(ComposeStack stack, String topology, long failover, Ma
     }
 
     @Override
-    public Map<String, Map<String, String>> digests() {
+    public Map<String, Map<String, Digest>> digests() {
         return stack.platform().map(platform -> Map.of("the release", platform.digests()))
                 .orElseGet(() -> Map.of("the Compose project", ProjectDigest.of(stack.project())));
     }

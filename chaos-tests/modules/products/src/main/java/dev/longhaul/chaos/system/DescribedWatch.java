@@ -60,7 +60,8 @@ final class DescribedWatch implements Watch {
         try {
             compareClocks(told);
             log = cluster.system().roles().log()
-                    .map(form -> new LogReader(form, node, cluster.leaderships().ids(), this::awaitNode));
+                    .map(form -> new LogReader(form, node, cluster.leaderships().ids(), this::awaitNode)
+                            .sharing(cluster.leaderships().preVotes));
             LongAdder printed = new LongAdder();
             AtomicBoolean flooded = new AtomicBoolean();
             Thread following = Thread.currentThread();

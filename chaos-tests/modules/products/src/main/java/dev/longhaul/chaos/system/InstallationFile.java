@@ -95,7 +95,7 @@ public final class InstallationFile {
                 List.of());
         return new InstalledSystem(installed, secrets(descriptor), nodes(), runbooks(), trust(descriptor),
                 Stream.of("nodes", "faults").filter(fields::has).collect(Collectors.toMap(key -> key,
-                        key -> Digest.of(fields.value(key)), String::concat, TreeMap::new)));
+                        key -> Digest.of(fields.value(key)), Digest::concat, TreeMap::new)));
     }
 
     /** Empty where nodes are asked without TLS. */

@@ -6,6 +6,7 @@ import dev.longhaul.chaos.cluster.Ground;
 import dev.longhaul.chaos.cluster.Installation;
 import dev.longhaul.chaos.cluster.NodeOptions;
 import dev.longhaul.chaos.cluster.Runbook;
+import dev.longhaul.chaos.compose.Digest;
 import dev.longhaul.chaos.fault.FaultKind;
 import dev.longhaul.chaos.random.Streams;
 import dev.longhaul.regions.World;
@@ -20,7 +21,7 @@ public final class InstalledSystem implements ForeignSystem {
     private final DescribedSystem described;
     private final Map<String, String> secrets;
     private final Installation installation;
-    private final Map<String, String> digests;
+    private final Map<String, Digest> digests;
 
     private final Optional<SSLContext> trust;
 
@@ -29,7 +30,7 @@ public final class InstalledSystem implements ForeignSystem {
      * @param trust of its nodes; empty: they are asked without TLS
      */
     InstalledSystem(DescribedSystem described, Map<String, String> secrets, List<Installation.Place> nodes,
-            Map<FaultKind, Runbook> runbooks, Optional<SSLContext> trust, Map<String, String> digests) {
+            Map<FaultKind, Runbook> runbooks, Optional<SSLContext> trust, Map<String, Digest> digests) {
         this.digests = digests;
         this.described = described;
         this.secrets = Map.copyOf(secrets);
@@ -43,7 +44,7 @@ public final class InstalledSystem implements ForeignSystem {
         return described;
     }
 
-    Map<String, String> digests() {
+    Map<String, Digest> digests() {
         return digests;
     }
 

@@ -1,12 +1,15 @@
 package dev.longhaul.chaos.system;
 
-import java.util.Set;
 import java.util.Map;
 import java.util.OptionalLong;
+import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicBoolean;
 
 /** What the logs of a cluster have told: the ids that nodes have there, their terms, and the latest in which each became leader. */
 final class Leaderships {
+    final AtomicBoolean preVotes = new AtomicBoolean();
+
     private final Map<String, Integer> ids = new ConcurrentHashMap<>();
     private final Map<Integer, Long> terms = new ConcurrentHashMap<>();
     private final Map<Integer, Long> own = new ConcurrentHashMap<>();

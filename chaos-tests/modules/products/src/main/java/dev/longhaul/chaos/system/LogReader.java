@@ -10,6 +10,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.ToIntFunction;
 import java.util.regex.Matcher;
 
@@ -24,6 +25,8 @@ public final class LogReader {
     private final ToIntFunction<String> named;
     private final Set<LogRule> prepared = new HashSet<>();
     private final LogDiary diary = new LogDiary();
+    private AtomicBoolean preVotes = new AtomicBoolean();
+    private OptionalLong proposed = OptionalLong.empty();
 
     /**
      * A reader at the log's beginning.
@@ -36,6 +39,12 @@ public final class LogReader {
         this.node = node;
         this.ids = ids;
         this.named = named;
+    }
+
+    /** Shares with the cluster's other readers whether any node has won a pre-vote. */
+    LogReader sharing(AtomicBoolean clusterPreVotes) {
+        preVotes = clusterPreVotes;
+        return this;
     }
 
     /** How well its form fits. */
@@ -106,7 +115,19 @@ public final class LogReader {
                 ? Optional.of(Sign.NOBODY)
                 : rule.role().filter(Role.Leader::equals).map(leads -> node)
                         .or(() -> group(found, "leader").map(this::nodeOf));
-        return Optional.of(new Sign(stamp.get().nanos(), stamp.get().error(), rule.role(), term,
+        Optional<Role> role = rule.role();
+        if (group(found, "prevote").isPresent()) {
+            preVotes.set(true);
+            proposed = term;
+        } else if (role.equals(Optional.of(Role.Candidate)) && preVotes.get()) {
+            role = Optional.of(Role.PreCandidate);
+            proposed = term;
+            term = OptionalLong.empty();
+        } else if (role.equals(Optional.of(Role.Leader)) && term.isEmpty()) {
+            // A leadership transfer skips the pre-vote.
+            term = proposed;
+        }
+        return Optional.of(new Sign(stamp.get().nanos(), stamp.get().error(), role, term,
                 leader, rule.active(), rule.committed(), rule.steady()));
     }
 

@@ -1,5 +1,6 @@
 package dev.longhaul.chaos.system;
 
+import dev.longhaul.chaos.compose.Digest;
 import dev.longhaul.regions.Fields;
 import dev.longhaul.regions.World;
 import dev.longhaul.results.record.SystemTrait;
@@ -85,7 +86,7 @@ public interface Packaging {
     }
 
     /** The digests of the parts of those files, under a name such as "the Compose project". */
-    default Map<String, Map<String, String>> digests() {
+    default Map<String, Map<String, Digest>> digests() {
         return Map.of();
     }
 

@@ -6,6 +6,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.fasterxml.jackson.databind.node.TextNode;
 import dev.longhaul.chaos.cluster.ClusterFailure;
 import dev.longhaul.chaos.cluster.RunNotes;
+import dev.longhaul.chaos.compose.Digest;
 import dev.longhaul.regions.ProfileException;
 import dev.longhaul.regions.Yaml;
 import dev.longhaul.text.Warnings;
@@ -42,7 +43,7 @@ public final class RequestSession implements AutoCloseable {
     private final CountDownLatch started = new CountDownLatch(1);
     private volatile DescribedNodes cluster;
     private volatile Function<ClusterNames, DescribedNodes> deployments;
-    private volatile Map<String, Map<String, String>> digests;
+    private volatile Map<String, Map<String, Digest>> digests;
     private volatile Optional<String> failure = Optional.empty();
 
     private RequestSession(Optional<Consumer<String>> shown) {

@@ -27,7 +27,7 @@ final class RoleForms {
     /** Of a line of text. */
     private static final List<String> PARTS = List.of("time", "message");
     /** Of a message. */
-    private static final List<String> GROUPS = List.of("term", "self", "leader");
+    private static final List<String> GROUPS = List.of("term", "self", "leader", "prevote");
     /** Of {@code term}: one more than any before. */
     private static final String NEXT = "next";
 

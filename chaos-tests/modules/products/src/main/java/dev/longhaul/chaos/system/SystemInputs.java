@@ -1,5 +1,8 @@
 package dev.longhaul.chaos.system;
 
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ArrayNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.longhaul.chaos.compose.Digest;
 import dev.longhaul.regions.Yaml;
 import java.nio.file.Files;
@@ -24,19 +27,20 @@ public final class SystemInputs {
     }
 
     /** Returns the digests of the parts of each input, by the input's name. */
-    public static Map<String, Map<String, String>> digests(SystemDescriptor system) {
-        Map<String, Map<String, String>> inputs = new LinkedHashMap<>();
-        Map<String, String> keys = new LinkedHashMap<>();
+    public static Map<String, Map<String, Digest>> digests(SystemDescriptor system) {
+        Map<String, Map<String, Digest>> inputs = new LinkedHashMap<>();
+        Map<String, Digest> keys = new LinkedHashMap<>();
         ((Yaml.Mapping) system.spots().document()).fields().forEach((key, value) -> {
             if (!NEUTRAL.contains(key)) {
-                keys.put(key, Digest.of(key.equals(KubernetesPlacement.KEY) ? withoutFiles(value) : value));
+                Yaml part = key.equals(KubernetesPlacement.KEY) ? withoutFiles(value) : value;
+                keys.put(key, Digest.of(part).orReleased(Digest.of(asReleased(Digest.json(part)))));
             }
         });
         inputs.put("the descriptor of " + system.name(), keys);
         system.packaging().digests().forEach((kind, parts) -> inputs.put(kind + " of " + system.name(), parts));
-        Map<String, String> files = new TreeMap<>();
+        Map<String, Digest> files = new TreeMap<>();
         clientFiles(system)
-                .forEach(file -> files.merge(file.getFileName().toString(), Digest.of(file), String::concat));
+                .forEach(file -> files.merge(file.getFileName().toString(), Digest.of(file), Digest::concat));
         if (!files.isEmpty()) {
             inputs.put("the client of " + system.name(), files);
         }
@@ -44,10 +48,28 @@ public final class SystemInputs {
     }
 
     /** Returns the digests of an existing cluster's descriptor, addresses and fault commands. */
-    public static Map<String, Map<String, String>> digests(InstalledSystem cluster) {
-        Map<String, Map<String, String>> inputs = digests(cluster.described().descriptor());
+    public static Map<String, Map<String, Digest>> digests(InstalledSystem cluster) {
+        Map<String, Map<String, Digest>> inputs = digests(cluster.described().descriptor());
         inputs.put("the cluster file of " + cluster.name(), cluster.digests());
         return inputs;
+    }
+
+    /** Undoes what shipped descriptors, and those derived from them, have gained since runs first stored digests. */
+    private static JsonNode asReleased(JsonNode part) {
+        if (part.at("/operations/delete/ask").asText().matches("DELETE /v1/.+/data/.+")) {
+            ((ObjectNode) part.get("operations")).remove("delete");
+        }
+        if (part.at("/log/lines") instanceof ArrayNode lines && lines.at("/3/text").asText().contains("<prevote>")) {
+            lines.remove(3);
+        }
+        return part;
+    }
+
+    /** Whether a system is a shipped one, or a copy of one, whose inputs are therefore public. */
+    public static boolean isShipped(SystemDescriptor system, Map<String, Map<String, Digest>> inputs) {
+        List<Map<String, Digest>> own = List.copyOf(inputs.values());
+        return SystemFiles.names().stream().filter(system.name()::startsWith)
+                .anyMatch(name -> List.copyOf(digests(SystemFiles.load(name)).values()).equals(own));
     }
 
     private static Yaml withoutFiles(Yaml release) {

@@ -14,8 +14,6 @@ import org.apiguardian.api.API;
 @API(status = API.Status.INTERNAL)
 public final class WrittenSecrets {
     private static final Set<String> NAMED_VALUES = Set.of("environment", "headers", "variables");
-    private static final Pattern CURL_CREDENTIAL = Pattern.compile("\\s(?:(?:-[a-zA-Z]*u|--user)[ =]*['\"]?[^\\s:]*:"
-            + "|--oauth2-bearer[ =]+['\"]?|(?:-b|--cookie|['\"]Cookie:) +['\"]?[^\\s=]+=)(?![$/])([^\\s'\";]+)");
     /** The values of JSON, of a query, form or cookie, and of a header or {@code user:password}. */
     private static final List<Pattern> VALUES = Stream.of("\"((?:[^\"\\\\]++|\\\\.)*+)\"(\\s*:)?", ":\\s*(\\d+)",
             "[?&=]([^&;=\\s]+=*+)(?![^&;\\s])", "^[\\w.@-]+: *(?:\\w+ )?(.+)").map(Pattern::compile).toList();
@@ -98,7 +96,7 @@ public final class WrittenSecrets {
             list.items().forEach(item -> search(key, item, found));
         } else if (value instanceof Yaml.Scalar command && CurlCommand.is(command)) {
             found.search(command.text().replace("\\\"", "\""));
-            CURL_CREDENTIAL.matcher(command.text()).results()
+            Secrets.CURL_CREDENTIAL.matcher(command.text()).results()
                     .forEach(match -> found.addVariable("password", match.group(1)));
         } else {
             found.search(((Yaml.Scalar) value).text());

@@ -9,6 +9,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -53,5 +54,26 @@ class ConsulTest {
         Dialect dialect = new Dialect(consul.operations(), Map.of(), names::named);
 
         assertEquals(outcome, dialect.answer(new Call.PutIf("k", 7, "v", 1), 0, status, body).kind());
+    }
+
+    /** Current releases log the next term before a pre-vote, which a leadership transfer skips. */
+    @Test
+    void aFailedPreVoteBeginsNoTerm() {
+        AtomicBoolean preVotes = new AtomicBoolean();
+        LogReader winner = new LogReader(consul.roles().log().orElseThrow(), 0, Map.of(), names::named)
+                .sharing(preVotes);
+        LogReader other = new LogReader(consul.roles().log().orElseThrow(), 1, Map.of(), names::named)
+                .sharing(preVotes);
+
+        List<String> read = Stream
+                .of(winner.read(LINE.formatted("pre-vote successful, starting election", "\"term\":2")),
+                        other.read(LINE.formatted("entering candidate state", "\"term\":3")),
+                        other.read(LINE.formatted("entering follower state", "\"follower\":{}")),
+                        other.read(LINE.formatted("entering candidate state", "\"term\":3")),
+                        other.read(LINE.formatted("entering leader state", "\"leader\":{}")))
+                .flatMap(List::stream)
+                .map(sign -> sign.role().orElseThrow() + " " + sign.term().orElse(0)).toList();
+
+        assertEquals(List.of("Candidate 2", "PreCandidate 0", "Follower 0", "PreCandidate 0", "Leader 3"), read);
     }
 }

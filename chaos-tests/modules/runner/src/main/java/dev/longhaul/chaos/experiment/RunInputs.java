@@ -1,6 +1,7 @@
 package dev.longhaul.chaos.experiment;
 
 import dev.longhaul.chaos.compose.Digest;
+import dev.longhaul.chaos.experiment.DigestKey.Match;
 import dev.longhaul.chaos.scenario.Plan;
 import dev.longhaul.chaos.scenario.RunConfig;
 import dev.longhaul.chaos.schedule.Schedule;
@@ -8,10 +9,10 @@ import dev.longhaul.chaos.schedule.ScheduleChoice;
 import dev.longhaul.chaos.schedule.ScheduleWriter;
 import dev.longhaul.chaos.system.SystemInputs;
 import dev.longhaul.results.record.RunHeader;
+import dev.longhaul.text.Warnings;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.Stream;
@@ -26,28 +27,43 @@ final class RunInputs {
 
     static Map<String, Map<String, String>> digests(RunConfig config, Plan plan) {
         Map<String, Map<String, String>> inputs = new TreeMap<>();
-        config.systems().stream().filter(system -> !system.timersOnly()).forEach(system -> system.described()
-                .ifPresent(product -> inputs.putAll(SystemInputs.digests(product.descriptor()))));
-        config.installation().ifPresent(cluster -> inputs.putAll(SystemInputs.digests(cluster)));
+        config.systems().stream().filter(system -> !system.timersOnly()).flatMap(system -> system.described().stream())
+                .forEach(product -> {
+                    Map<String, Map<String, Digest>> digests = SystemInputs.digests(product.descriptor());
+                    boolean shipped = SystemInputs.isShipped(product.descriptor(), digests);
+                    digests.forEach((name, parts) -> inputs.put(name, stored(parts, shipped)));
+                });
+        config.installation().ifPresent(
+                cluster -> SystemInputs.digests(cluster)
+                        .forEach((name, parts) -> inputs.put(name, stored(parts, false))));
         for (Plan.CellPlan cell : plan.cells()) {
             List<ScheduleChoice> choices = cell.rounds().choices();
             for (int i = 0; i < choices.size(); i++) {
                 if (choices.get(i) instanceof ScheduleChoice.Given given) {
-                    inputs.put("the schedule " + given.schedule().name(), parts(given.schedule()));
+                    inputs.put("the schedule " + given.schedule().name(),
+                            stored(parts(given.schedule()), given.schedule().procedure().isEmpty()));
                 } else if (choices.get(i) instanceof ScheduleChoice.Recorded) {
                     inputs.put("the recordings of " + cell.cell().world(), Map.of("disturbances",
-                            Digest.of(String.join("", ScheduleWriter.steps(cell.rounds().round(0).get(i))))));
+                            DigestKey.plain(
+                                    Digest.of(String.join("", ScheduleWriter.steps(cell.rounds().round(0).get(i)))))));
                 }
             }
         }
         return inputs;
     }
 
-    private static Map<String, String> parts(Schedule schedule) {
-        List<String> steps = schedule.procedure().isEmpty()
+    private static Map<String, String> stored(Map<String, Digest> parts, boolean isPublic) {
+        Map<String, String> stored = new LinkedHashMap<>();
+        parts.forEach((name, digest) -> stored.put(name,
+                isPublic ? DigestKey.plain(digest) : DigestKey.ofUser().keyed(DigestKey.plain(digest))));
+        return stored;
+    }
+
+    private static Map<String, Digest> parts(Schedule schedule) {
+        List<Digest> steps = schedule.procedure().isEmpty()
                 ? ScheduleWriter.steps(schedule).stream().map(Digest::of).toList()
                 : schedule.procedure().actions().stream().map(action -> Digest.of(action.fields().document())).toList();
-        Map<String, String> parts = new LinkedHashMap<>();
+        Map<String, Digest> parts = new LinkedHashMap<>();
         for (int i = 0; i < steps.size(); i++) {
             parts.put("step " + (i + 1), steps.get(i));
         }
@@ -59,17 +75,31 @@ final class RunInputs {
     /** Returns the inputs of several runs that have no {@link #difference}. */
     static Map<String, Map<String, String>> of(List<RunHeader> runs) {
         Map<String, Map<String, String>> inputs = new TreeMap<>();
-        runs.forEach(run -> inputs.putAll(run.inputs()));
+        runs.forEach(run -> run.inputs().forEach((name, parts) -> inputs.put(name, new LinkedHashMap<>(parts))));
+        // The plain digests of earlier releases must not reach a new run directory.
+        inputs.values().forEach(parts -> parts
+                .replaceAll((part, digest) -> digest.contains(":") ? digest : DigestKey.ofUser().keyed(digest)));
         return inputs;
     }
 
     /** Names the first part that differs, such as "the schedule drill (step 1)", among the inputs of both runs. */
     static Optional<String> difference(RunHeader first, RunHeader second) {
+        Optional<String> difference = find(Match.DIFFERENT, first, second);
+        find(Match.UNVERIFIED, first, second).filter(any -> difference.isEmpty()).ifPresent(part -> Warnings.add(part
+                + " could not be compared in full, so check that the runs had the same files. A full comparison needs"
+                + " runs of this version, and the same ~/.cache/longhaul/digest-key on every host."));
+        return difference;
+    }
+
+    private static Optional<String> find(Match wanted, RunHeader first, RunHeader second) {
+        DigestKey key = DigestKey.ofUser();
         return first.inputs().entrySet().stream().filter(input -> second.inputs().containsKey(input.getKey()))
                 .flatMap(input -> {
                     Map<String, String> other = second.inputs().get(input.getKey());
                     return Stream.concat(input.getValue().keySet().stream(), other.keySet().stream())
-                            .filter(part -> !Objects.equals(input.getValue().get(part), other.get(part)))
+                            .filter(part -> wanted == (input.getValue().containsKey(part) && other.containsKey(part)
+                                    ? key.compare(input.getValue().get(part), other.get(part))
+                                    : Match.DIFFERENT))
                             .map(part -> input.getKey() + " (" + part + ")");
                 }).findFirst();
     }

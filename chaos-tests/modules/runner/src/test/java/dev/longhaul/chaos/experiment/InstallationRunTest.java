@@ -18,6 +18,7 @@ import dev.longhaul.chaos.scenario.RunProperties;
 import dev.longhaul.chaos.system.InstallationFile;
 import dev.longhaul.chaos.system.InstalledSystem;
 import dev.longhaul.chaos.system.SystemFailure;
+import dev.longhaul.chaos.system.UserCache;
 import dev.longhaul.chaos.workload.Load;
 import dev.longhaul.chaos.workload.Workload;
 import dev.longhaul.results.decision.Choice;
@@ -31,6 +32,7 @@ import dev.longhaul.results.record.RunReader;
 import dev.longhaul.results.record.TrialKind;
 import dev.longhaul.results.record.TrialRecord;
 import java.io.BufferedReader;
+import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.io.PrintStream;
@@ -43,11 +45,13 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
+import java.util.Random;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -160,6 +164,32 @@ class InstallationRunTest {
         assertEquals(outcome, trial.outcome());
         assertTrue(trial.reason().contains(reason), trial.reason());
         assertEquals(reason.isEmpty(), trial.recovery().orElseThrow().redundant() > 0);
+    }
+
+    /** Either the initial read fails, or the command that begins the fault. */
+    @Tag("extended")
+    @ParameterizedTest
+    @CsvSource({"value: /value, code=(secret)", "value: body, denied (secret)"})
+    void noOutputOfAFailedRunHasAPlantedSecret(String read, String shown) throws IOException {
+        String secret = "Zq" + new Random(read.hashCode()).nextInt(1 << 24, 1 << 30);
+        String query = read.contains("/") ? "$0?code=" + secret : "$0";
+        Path like = Files.writeString(folder.resolve("planted.yaml"),
+                Files.readString(LIKE).replace("value: body", read).replaceFirst("GET /\\S+\\$\\{key[^}]*}", query));
+        ByteArrayOutputStream output = new ByteArrayOutputStream();
+        PrintStream console = new PrintStream(output);
+        RunProperties properties = properties(like, "kill: {begin: echo denied " + secret + "; false, end: echo}",
+                "kill");
+
+        Finished finished = new Experiment(properties.run(1), console, new Operator(Optional.empty(), console))
+                .run(folder.resolve("runs"));
+
+        try (Stream<Path> files = Files.walk(finished.directory())) {
+            for (Path file : files.filter(Files::isRegularFile).toList()) {
+                Files.copy(file, output);
+            }
+        }
+        assertTrue(output.toString().contains(shown));
+        assertFalse(output.toString().contains(secret) || output.toString().contains(UserCache.digest(secret)));
     }
 
     /** Also with one seed: what the first run has left would else pass for what the second one has lost, or never wrote. */

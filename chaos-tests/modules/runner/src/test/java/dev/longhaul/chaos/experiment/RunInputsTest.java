@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.longhaul.chaos.compose.Digest;
 import dev.longhaul.chaos.scenario.BadChoice;
 import dev.longhaul.chaos.scenario.Plan;
 import dev.longhaul.chaos.scenario.RunConfig;
@@ -104,5 +105,17 @@ class RunInputsTest {
                 step.formatted("version", "first-pass"));
         assertThat(first.keySet()).containsExactly("the descriptor of mine", "the schedule steps")
                 .allSatisfy(input -> assertThat(changed.get(input)).isNotEqualTo(first.get(input)));
+    }
+
+    @Test
+    void aReleasedRunIsComparedButItsPlainDigestsAreNotCopied() throws IOException {
+        Path old = run(DRILL);
+        String password = Digest.of("Winter-2026").released();
+        Files.writeString(old.resolve("run.json"), Files.readString(old.resolve("run.json"))
+                .replaceAll("\":\\w{16}:\\w{16}:", "\"")
+                .replace("\"the schedule drill\"", "\"other\": {\"a\": \"" + password + "\"}, \"the schedule drill\""));
+
+        assertThatThrownBy(() -> merge(old, run(DRILL.replace("4s", "5s")))).hasMessageContaining("drill (length)");
+        assertThat(RunReader.header(run(DRILL, "add=" + old)).inputs().get("other").get("a")).doesNotContain(password);
     }
 }

@@ -199,7 +199,7 @@ public record DistancePlan(List<Long> distances, List<Long> measured, List<Syste
             run.merge(CLUSTER, Backend.CONTAINERS,
                     (chosen, containers) -> chosen.strip().equals(Backend.AUTO) ? containers : chosen);
         }
-        return new RunProperties(run).run(seed);
+        return RunProperties.ofCommandLine(run).run(seed);
     }
 
     /** As it was given: a path stays one. */

@@ -299,7 +299,7 @@ public record Plan(List<WorldPlan> worlds) {
             counts.put(ScheduleTrial.TYPE.kind(), rounds.planned());
         }
         Cell cell = new Cell(configuration.world().name(), system.name(), timeouts,
-                system.own() ? config.protection() : "all", system.timersOf());
+                system.running().isEmpty() ? config.protection() : "all", system.timersOf());
         return new CellPlan(cell, system, counts, rounds, config.get(Settings.LOAD), config.workload(), never,
                 ApplicationChoices.of(system.fill().map(fill -> config.values().with(Settings.FILL, List.of(fill)))
                         .orElse(config.values()), system)

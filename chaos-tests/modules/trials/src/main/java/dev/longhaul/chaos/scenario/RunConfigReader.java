@@ -110,7 +110,7 @@ final class RunConfigReader {
         if (systems.stream().anyMatch(SystemChoice::isOwnNode)) {
             earlier.takeNodeImage();
         }
-        if (systems.stream().noneMatch(SystemChoice::own)) {
+        if (systems.stream().allMatch(system -> system.running().isPresent())) {
             values.refuse(Settings.PROTECTION, Settings.BUILT_IN_ONLY);
         }
         FaultChoices chosen = new FaultChoices(values, worlds, systems);
@@ -193,11 +193,13 @@ final class RunConfigReader {
         if (testsOnlyBuiltInNode() && !values.has(Settings.TIMEOUTS)) {
             scenario.timeouts().ifPresent(timeouts -> values.set(Settings.TIMEOUTS, timeouts.label()));
         }
-        scenario.protection().ifPresent(protection -> values.defaultTo(Settings.PROTECTION, protection));
+        scenario.protection().filter(any -> !values.has(Settings.PROTECTION))
+                .ifPresent(protection -> values.set(Settings.PROTECTION, protection));
         Map<String, Scenario.Given> taken = new HashMap<>(scenario.properties());
         taken.keySet().removeIf(name -> values.has(Settings.named(name).orElseThrow()));
-        if (!testsOnlyBuiltInNode()) {
-            taken.remove(Settings.TIMEOUTS.name());
+        if (!testsOnlyBuiltInNode() && !values.has(Settings.TIMEOUTS)
+                && (taken.remove(Settings.TIMEOUTS.name()) != null || scenario.timeouts().isPresent())) {
+            Warnings.add("the scenario's key 'timeouts' has no effect with -Dsystems. Pass -Dtimeouts too.");
         }
         taken.forEach((name, source) -> values.set(Settings.named(name).orElseThrow(), source.value()));
         return taken;
@@ -267,6 +269,10 @@ final class RunConfigReader {
         boolean supported = needsPackets.isEmpty() && !values.has(Settings.FILL)
                 && tuning.parameters().stream().allMatch(NodeParameter.Timer.class::isInstance);
         if (values.get(Settings.TWIN) > 0 && (backend().equals(Backend.SIMULATED) || !supported)) {
+            if (values.has(Settings.TWIN)) {
+                Warnings.add("-Dsimulation has no effect on a simulated run, or with -Dfill, node settings or"
+                        + " packet effects.");
+            }
             values.set(Settings.TWIN, "off");
         }
     }
@@ -286,6 +292,7 @@ final class RunConfigReader {
     private RunConfig config(long defaultSeed, int rounds) {
         values.defaultTo(Settings.SEED, Long.toString(defaultSeed));
         values.validate();
+        UnappliedSettings.warn(values, systems, schedules);
         systems = ApplicationChoices.apply(values, Maintenance.apply(values, systems));
         Maintenance.check(values, systems, worlds, schedules);
         Optional<Scenario.Given> remedy = Optional.ofNullable(fromFile.get(Maintenance.REMEDY.name()));

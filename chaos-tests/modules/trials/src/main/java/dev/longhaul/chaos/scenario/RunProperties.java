@@ -32,12 +32,19 @@ public final class RunProperties {
     /** The name that the user typed for each released name. */
     private final Map<String, String> spellings = new TreeMap<>();
     private final List<String> unknown = new ArrayList<>();
+    /** Whether the command that repeats a run is Maven's. A release archive has only the launcher. */
+    private final boolean maven;
 
     /**
      * @param all properties of any origin; those of other programs are ignored
      * @throws BadChoice if a name is a misspelling of a setting
      */
     public RunProperties(Map<String, String> all) {
+        this(all, true);
+    }
+
+    private RunProperties(Map<String, String> all, boolean maven) {
+        this.maven = maven;
         all.keySet().forEach(name -> spellings.put(Settings.releasedName(name), name));
         withReleasedNames(all).forEach((name, value) -> {
             if (Settings.named(name).isPresent() || PropertyHints.asksForObjectives(name, value)) {
@@ -47,6 +54,10 @@ public final class RunProperties {
                 unknown.add(name);
             }
         });
+    }
+
+    public static RunProperties ofCommandLine(Map<String, String> all) {
+        return new RunProperties(all, false);
     }
 
     /**
@@ -96,19 +107,19 @@ public final class RunProperties {
 
     /** The configuration of {@code longhaul run}. */
     public RunConfig run(long freshSeed) {
-        return read("mvn verify -Pcross-region", reader -> reader.suites(Mode.RUN, freshSeed));
+        return read(maven ? "mvn verify -Pcross-region" : "longhaul run", reader -> reader.suites(Mode.RUN, freshSeed));
     }
 
     /** The configuration of {@code longhaul decision}. */
     public RunConfig decision(long freshSeed) {
-        return read(given.containsKey(Settings.INSTALLATION.name())
-                ? "java -jar chaos-tests/target/longhaul.jar decision"
+        return read(!maven || given.containsKey(Settings.INSTALLATION.name())
+                ? "longhaul decision"
                 : "mvn verify -Pdecision", reader -> reader.suites(Mode.DECISION, freshSeed).withRealProducts());
     }
 
     /** The configuration of {@code longhaul chaos}. */
     public RunConfig chaos(long freshSeed) {
-        return read("mvn verify -Pchaos", reader -> reader.chaos(freshSeed));
+        return read(maven ? "mvn verify -Pchaos" : "longhaul chaos", reader -> reader.chaos(freshSeed));
     }
 
     /**
@@ -124,7 +135,7 @@ public final class RunProperties {
                     (others, own) -> own + "," + others);
             return new RunProperties(all).read("longhaul run", reader -> reader.suites(Mode.RUN, freshSeed));
         }
-        return read("longhaul run " + file, reader -> reader.scenario(file, freshSeed));
+        return read("longhaul run " + quoted(file.toString()), reader -> reader.scenario(file, freshSeed));
     }
 
     /** An error names the property as the user typed it. */

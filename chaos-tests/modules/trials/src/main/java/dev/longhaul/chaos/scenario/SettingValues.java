@@ -1,6 +1,7 @@
 package dev.longhaul.chaos.scenario;
 
 import dev.longhaul.chaos.scenario.Setting.Rule;
+import dev.longhaul.text.Warnings;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashSet;
@@ -115,8 +116,11 @@ public final class SettingValues {
         return copy;
     }
 
-    /** Marks a setting as without effect in this run, and drops the user's value. */
+    /** Marks a setting as without effect in this run, and drops the user's value with a warning. */
     void ignore(Setting<?> setting) {
+        if (has(setting)) {
+            Warnings.add("-D" + setting.spellings().get(0) + " has no effect on this kind of run. Remove it.");
+        }
         unused.add(setting.name());
         given.remove(setting.name());
         parsed.remove(setting.name());

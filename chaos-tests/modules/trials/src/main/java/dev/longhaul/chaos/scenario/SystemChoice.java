@@ -195,7 +195,11 @@ public record SystemChoice(Optional<DescribedSystem> described, List<Timeouts> t
     public List<String> warnings() {
         Stream<String> timers = described.flatMap(system -> system.descriptor().timing()).stream()
                 .flatMap(timing -> timeouts.stream().flatMap(chosen -> timing.warning(name(), chosen).stream()));
-        return Stream.of(timers, TermChoices.warning(name(), timeouts).stream(),
+        Stream<String> age = running().map(DescribedSystem::descriptor).stream()
+                .filter(system -> system.version().equals("1.7.3") && system.nodes().images().contains("consul:1.7.3"))
+                .map(system -> "the results of " + name() + " describe Consul 1.7.3, from 2020, which has no pre-vote."
+                        + " Releases since late 2024 have it, and can fail over faster.");
+        return Stream.of(age, timers, TermChoices.warning(name(), timeouts).stream(),
                 described.stream().flatMap(system -> system.descriptor().warnings().stream()))
                 .flatMap(lines -> lines).toList();
     }
