@@ -18,7 +18,7 @@ record AdviceConsole(Consumer<String> out) {
         line(0, text.headline() + ".");
         layout.changes().stream().limit(1).forEach(change -> line(0, change));
         timeouts.answers().forEach(answer -> line(0, answer));
-        Stream.concat(text.warnings().stream(), network.warning().stream())
+        Stream.concat(text.warnings().stream(), Stream.concat(network.warning().stream(), timeouts.warning().stream()))
                 .forEach(warning -> line(0, "Warning: " + warning));
         heading(survival.world().name() + ": " + layout.summary() + ".");
         table(text.sites());

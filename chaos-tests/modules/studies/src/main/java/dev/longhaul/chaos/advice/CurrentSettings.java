@@ -54,6 +54,11 @@ public record CurrentSettings(Tuning tuning, String system, Optional<Configurati
         }
     }
 
+    /** @throws IllegalArgumentException if the word is no setting of this system */
+    static CurrentSettings of(String system, String word) {
+        return new CurrentSettings(tuning(system), system, Optional.empty(), parse(tuning(system), system, word));
+    }
+
     private static Timing timing(String system) {
         return SystemFiles.load(system).timing().orElseThrow();
     }

@@ -35,6 +35,11 @@ final class EtcdRules implements ProductFamily {
     }
 
     @Override
+    public List<String> systems() {
+        return List.of("etcd");
+    }
+
+    @Override
     public Choice choice(Timeouts range) {
         return Choice.of(timing, range);
     }

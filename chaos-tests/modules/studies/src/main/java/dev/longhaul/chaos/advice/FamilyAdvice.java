@@ -22,7 +22,7 @@ import java.util.Optional;
  */
 record FamilyAdvice(ProductFamily family, long rtt, Result byDefault, Result vendor, Optional<Result> recommended,
         Optional<Result> withoutLoss, List<Outlook> outlooks, boolean byDowntime, Optional<Result> own,
-        Optional<Result> shorter) {
+        Optional<Result> shorter, Optional<ObservedElections> observed) {
     /** The default of {@code -Dobjective.spuriousPerDay}. */
     static final double MOST_PER_DAY = 1;
 

@@ -101,7 +101,8 @@ final class FamilyText {
                 + " leader of " + median(result) + ". Latency spikes and packet loss alone cause 0 to "
                 + Numbers.significant(result.figures().elections().dailyInterval().high())
                 + " elections a day (95% CI).");
-        return Stream.of(change, failover, Optional.of(String.join(" ", outlooks.forecast())), outlooks.shorter())
+        return Stream.of(change, advice.observed().map(count -> count.text(family)), failover,
+                Optional.of(String.join(" ", outlooks.forecast())), outlooks.shorter())
                 .flatMap(Optional::stream).filter(text -> !text.isEmpty()).toList();
     }
 

@@ -28,6 +28,11 @@ final class HashicorpRules implements ProductFamily {
     }
 
     @Override
+    public List<String> systems() {
+        return List.of("openbao", "vault", "consul");
+    }
+
+    @Override
     public Choice choice(Timeouts range) {
         return Choice.of(timing, range);
     }

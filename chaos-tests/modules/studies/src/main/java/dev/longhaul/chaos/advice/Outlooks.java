@@ -38,6 +38,7 @@ final class Outlooks {
     private final WorldRecord topology;
     private final long seed;
     private final int failovers;
+    private final boolean refuted;
     private final List<DisturbanceKind> disturbances;
     private final List<TrialKind> failures;
     private final Map<Choice, Outlook> known = new ConcurrentHashMap<>();
@@ -66,10 +67,15 @@ final class Outlooks {
 
     /** @param failovers how many real failures of each kind to simulate */
     Outlooks(World world, long seed, int failovers) {
+        this(world, WorldRecords.of(world), seed, failovers, false);
+    }
+
+    private Outlooks(World world, WorldRecord topology, long seed, int failovers, boolean refuted) {
+        this.refuted = refuted;
         this.world = world.clients().isEmpty() ? withClients(world) : world;
         this.seed = seed;
         this.failovers = failovers;
-        topology = WorldRecords.of(world);
+        this.topology = topology;
         // Whether a stalled disk causes an election depends on the product, and not on its timers.
         disturbances = DisturbanceChoices.usual(world).stream().filter(kind -> kind != DisturbanceKind.DISK_STALL)
                 .toList();
@@ -86,7 +92,16 @@ final class Outlooks {
         Map<RegionPair, Long> delays = new LinkedHashMap<>(world.oneWay());
         sites.forEach(site -> delays.putIfAbsent(new RegionPair(site, site), 0L));
         return new World(world.name(), world.title(), world.nodes(), sites, delays, world.jitterShare(), world.drift(),
-                world.episodes(), world.sources(), world.roles(), world.loss());
+                world.episodes(), world.sources(), world.roles(), world.loss()).withExposure(world.exposure());
+    }
+
+    Optional<ExposureRecord.Observed> observed() {
+        return topology.observed().stream().findFirst();
+    }
+
+    /** The same, with forecasts that are known to miss a cause of elections. */
+    Outlooks refuted() {
+        return new Outlooks(world, topology, seed, failovers, true);
     }
 
     boolean hasDisturbances() {
@@ -121,7 +136,7 @@ final class Outlooks {
         boolean searched = tolerances.stream().noneMatch(one -> one.injections().isEmpty());
         return new Outlook(choice, tolerances.get(disturbances.indexOf(DisturbanceKind.SILENCE)),
                 downtime(failed, TrialKind.KILL),
-                Forecast.of(topology, searched ? tolerances : List.of(), kind -> downtime(failed, kind)),
+                Forecast.of(topology, searched ? tolerances : List.of(), kind -> downtime(failed, kind), refuted),
                 stallsPerDay(choice));
     }
 

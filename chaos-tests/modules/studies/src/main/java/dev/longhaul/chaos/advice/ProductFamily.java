@@ -24,6 +24,9 @@ interface ProductFamily {
     /** The names of the products. */
     String name();
 
+    /** Their shipped systems. */
+    List<String> systems();
+
     /** The setting of a product that nobody has tuned. */
     Choice defaultChoice();
 

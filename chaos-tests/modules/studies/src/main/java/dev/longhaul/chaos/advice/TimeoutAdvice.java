@@ -126,8 +126,17 @@ record TimeoutAdvice(World world, List<FamilyAdvice> families, boolean withSnipp
                 : families.stream().map(family -> new FamilyText(family).recommendation()).toList();
     }
 
+    /** Warns of a count of elections that fits no product family. */
+    Optional<String> warning() {
+        return Optional.of("The topology's 'observed' count is not used. Name your product in 'observed.system', and"
+                + " give timeouts that it supports.")
+                .filter(any -> !world.exposure().observed().isEmpty() && !families.isEmpty()
+                        && families.stream().allMatch(family -> family.observed().isEmpty()));
+    }
+
     /** Writes the whole advice into a section of the page. */
     void addTo(Section section) {
+        warning().ifPresent(text -> section.warning(Prose.of(text)));
         for (FamilyAdvice family : families) {
             FamilyText text = new FamilyText(family);
             section.heading(text.heading()).text(new Prose().strong(text.recommendation()));

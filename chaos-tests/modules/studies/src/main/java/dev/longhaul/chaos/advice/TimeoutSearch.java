@@ -25,6 +25,7 @@ final class TimeoutSearch {
     private final long rtt;
     private final boolean aggressive;
     private final Optional<Choice> own;
+    private final Optional<ObservedElections> observed;
     private final Choice current;
     private final Choice vendor;
     private final List<Choice> candidates;
@@ -35,15 +36,17 @@ final class TimeoutSearch {
         this.screening = screening;
         this.rtt = rtt;
         this.aggressive = aggressive;
-        this.own = own;
-        outlooks = screening.outlooks();
+        Outlooks listed = screening.outlooks();
+        observed = listed.observed().flatMap(count -> ObservedElections.of(count, family, own.isPresent()));
+        this.own = own.or(() -> observed.map(ObservedElections::choice));
+        outlooks = observed.filter(count -> count.refutes(listed)).isPresent() ? listed.refuted() : listed;
         current = this.own.orElse(family.defaultChoice());
         vendor = family.vendorChoice(rtt);
         List<Choice> offered = new ArrayList<>();
         long shortest = 0;
         for (Choice choice : family.candidates(rtt, aggressive)) {
             if (!outlooks.hasDisturbances() || family.electionTimeout(choice) > shortest || choice.equals(vendor)
-                    || isShorter(choice, family.defaultChoice())) {
+                    || !isShorter(family.defaultChoice(), choice)) {
                 offered.add(choice);
                 shortest = (long) (SPACING * family.electionTimeout(choice));
             }
@@ -79,7 +82,8 @@ final class TimeoutSearch {
                 shorter.map(Result::choice).stream()).flatMap(Function.identity()));
         return new FamilyAdvice(family, rtt, result(family.defaultChoice()), result(vendor), recommended, withoutLoss,
                 shown.stream().map(outlooks::of).toList(),
-                recommended.map(Result::choice).filter(ranked::contains).isPresent(), own.map(this::result), shorter);
+                recommended.map(Result::choice).filter(ranked::contains).isPresent(), own.map(this::result), shorter,
+                observed);
     }
 
     /** A longer heartbeat interval also lets a follower time out sooner. */
@@ -103,6 +107,11 @@ final class TimeoutSearch {
 
     /** Elections that even the most tolerant setting has, such as those of long outages, count against none. */
     private Optional<String> excess(Choice choice) {
+        if (observed.filter(count -> count.rate().dailyInterval().low() > FamilyAdvice.MOST_PER_DAY
+                && family.electionTimeout(choice) <= family.electionTimeout(count.choice())).isPresent()) {
+            return Optional.of("Your cluster's count shows over one election a day at such a timeout. It cannot show"
+                    + " how much longer is enough, so count again after a change.");
+        }
         if (!outlooks.hasDisturbances()) {
             return Optional.empty();
         }

@@ -71,7 +71,8 @@ class OutageAdviceTest {
     @Tag("extended")
     @ParameterizedTest
     @CsvSource(delimiter = '|', value = {"in: 7d | keep the default | record for another",
-            "in: 3000d | use multiplier 1 | performance { raft_multiplier = 1 }"})
+            "in: 3000d | use multiplier 1 | performance { raft_multiplier = 1 }",
+            "in: 3000d, resolution: 30s | keep the default | miss silences under 30 s"})
     void onlyALongAndFineRecordingJustifiesShorterTimeouts(String source, String answer, String detail) {
         assertThat(text(silent("count: 0, source: ours, " + source), new HashicorpRules())).contains(answer, detail);
     }
@@ -79,6 +80,28 @@ class OutageAdviceTest {
     /** The leader would soon leave a single noisy site. */
     private World everywhere(String length) {
         return Topologies.load(folder, SITES + "disturbances: [{kind: silence, length: " + length + ", perDay: 48}]");
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', value = {
+            "14, timeouts: raft_multiplier=2 | keep your setting (multiplier 2) | 4.73 a month (95% CI 2.59 to 7.94)",
+            "900, timeouts: 1000-2000, system: vault | use the default | over one election a day",
+            "900, timeouts: default | keep the default | count is not used"})
+    void theUsersOwnElectionsCount(String count, String answer, String detail) {
+        World world = Topologies.load(folder, SITES + "observed: {in: 90d, source: logs, elections: " + count + "}");
+
+        assertThat(text(world, new HashicorpRules())).contains(answer, detail);
+    }
+
+    @Tag("extended")
+    @Test
+    void aForecastThatTheUsersCountRefutesJustifiesNothing() {
+        World world = Topologies.load(folder, SITES + FAILURES + """
+                disturbances: [{kind: silence, length: 800ms, perYear: 0.1}]
+                observed: {elections: 14, in: 90d, timeouts: default, system: openbao, source: logs}
+                """);
+
+        assertThat(text(world, new HashicorpRules())).contains("keep your setting", "than the disturbances explain");
     }
 
     /** The site a loses its links to these sites for some seconds, three times in half an hour. */
