@@ -63,7 +63,9 @@ final class ConnectionPool {
 
     FullHttpRequest request(Call call) {
         FullHttpRequest request = stack.dialect().request(call, node);
-        request.headers().set(HttpHeaderNames.HOST, address.getHostString() + ":" + address.getPort());
+        if (!request.headers().contains(HttpHeaderNames.HOST)) {
+            request.headers().set(HttpHeaderNames.HOST, address.getHostString() + ":" + address.getPort());
+        }
         return request;
     }
 

@@ -9,7 +9,7 @@ import io.netty.handler.codec.http.FullHttpResponse;
  * may keep what it learns from answers.
  */
 public interface HttpDialect {
-    /** The request that asks this of a node; its {@code Host} is set by whoever sends it. */
+    /** The request that asks this of a node; the sender adds {@code Host} if it is missing. */
     FullHttpRequest request(Call call, int node);
 
     /** What the node's response to that says. The response is released afterwards. */

@@ -103,6 +103,10 @@ public interface Transport {
             }
         }
 
+        /** The next request of an operation that has several. Only the dialect that made it can read it. */
+        @API(status = API.Status.INTERNAL)
+        non-sealed interface Step extends Call {}
+
         /** Changes a key, or asks to. */
         sealed interface Write extends Call {
             /** What is changed. */

@@ -31,16 +31,12 @@ final class ApplicationForms {
     private static final String[] KEYS = {"operations", "mix", "renewal", "watch", "client", "quietLogs"};
     private static final String[] OPERATION = Filling.requestWith("answers", "keep", "setup", "teardown", "revoke");
     private static final List<String> STEP = SystemReader.STEP.stream()
-            .filter(key -> !List.of("at", "restart", "restored", "every").contains(key)).toList();
+            .filter(key -> !List.of("at", "restart", "restored", "every", "if").contains(key)).toList();
     private static final List<String> OF_REQUEST = List.of("key", "value", "ttl");
     private static final Pattern NAME = Pattern.compile("[a-z][A-Za-z0-9_-]{0,39}");
     private static final int MAX = 50;
     private static final long MILLISECOND = 1_000_000;
     private static final long HOUR = 3_600_000 * MILLISECOND;
-    private static final Meaning SUCCESS = new Meaning(
-            new Condition(SystemReader.GOOD, Optional.empty(), List.of(), Map.of(), List.of(), Map.of()),
-            Answer.Kind.DONE, Optional.empty(), Meaning.Coded.PLAIN, Optional.empty(), Optional.empty(), false,
-            Optional.empty());
 
     private final Fields fields;
     private final Fields clients;
@@ -140,7 +136,7 @@ final class ApplicationForms {
     private List<Meaning> answers(Fields own, Set<String> known) {
         List<Meaning> answers = new ArrayList<>(own.has("answers") || !protocol.answers().isEmpty()
                 ? SystemReader.meanings(own, known)
-                : List.of(SUCCESS));
+                : List.of(Meaning.SUCCESS));
         if (clients.has("answers")) {
             answers.addAll(SystemReader.meanings(clients, secrets));
         }

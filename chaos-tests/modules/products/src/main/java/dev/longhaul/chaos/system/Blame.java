@@ -2,7 +2,6 @@ package dev.longhaul.chaos.system;
 
 import com.fasterxml.jackson.core.JsonPointer;
 import dev.longhaul.chaos.system.Operation.Kind;
-import dev.longhaul.chaos.workload.Answer;
 import dev.longhaul.chaos.workload.Belief;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -117,16 +116,18 @@ record Blame(SystemDescriptor system, Function<HttpAnswer, String> shown, ToIntF
 
     /** @param key of the answer that held */
     private SystemFailure wrong(Heard heard, String key, String what) {
-        return new DescriptorFailure(system.spots().at(path(Dialect.kind(heard.call()), heard.meaning(), key)) + ": "
+        return new DescriptorFailure(system.spots().at(path(heard, key)) + ": "
                 + what);
     }
 
     /** Of an answer in the list of its operation, or of those for all. */
-    private String path(Kind kind, int meaning, String key) {
+    private String path(Heard heard, String key) {
+        int meaning = heard.meaning();
+        String request = "clients.operations." + Dialect.kind(heard.call()).text() + heard.step();
         Spots spots = system.spots();
-        String answers = "clients.operations." + kind.text() + ".answers";
+        String answers = request + ".answers";
         if (!spots.has(answers) && !spots.has("clients.answers")) {
-            return "clients.operations." + kind.text();
+            return request;
         }
         if (meaning < 0) {
             return answers;

@@ -37,6 +37,7 @@ final class ClusterNames {
 
     private final SystemDescriptor system;
     private final Ground ground;
+    private final SetupBranches branches;
     private final String run;
     private final Optional<Timeouts> timeouts;
     private final Map<String, String> secrets = new ConcurrentHashMap<>();
@@ -55,6 +56,7 @@ final class ClusterNames {
         this.ground = ground;
         this.run = run;
         this.timeouts = timeouts;
+        branches = new SetupBranches(system.setUp());
         SecureRandom random = new SecureRandom();
         system.secrets().forEach((name, length) -> keep(name, DrawnSecret.of(length, random)));
         system.requirements().secrets(variable -> Optional.ofNullable(System.getenv(variable))).forEach(this::keep);
@@ -70,6 +72,10 @@ final class ClusterNames {
         other.replacements.putAll(replacements);
         other.everKept.addAll(everKept);
         return other;
+    }
+
+    SetupBranches branches() {
+        return branches;
     }
 
     /** Present while a user follows the setup and the initial checks. */
@@ -177,7 +183,8 @@ final class ClusterNames {
     void keep(String name, String secret) {
         hide(secret);
         secrets.put(SECRET + name, secret);
-        if (system.setUp().stream().anyMatch(step -> step.every() > 0 && step.captures().containsKey(name))) {
+        if (Logins.of(system.setUp()).stream().flatMap(List::stream)
+                .anyMatch(step -> step.captures().containsKey(name))) {
             renewed.put(SECRET + name, secret);
         }
     }

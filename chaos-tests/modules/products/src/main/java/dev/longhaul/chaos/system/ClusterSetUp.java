@@ -153,6 +153,11 @@ final class ClusterSetUp {
 
     void ask(SetUpStep step, List<Integer> candidates, IntFunction<Map<String, String>> variables,
             String trouble, BooleanSupplier goesOn) throws InterruptedException {
+        if (names.branches().skips(step)) {
+            step.captures().keySet().stream().filter(name -> !names.secrets().containsKey(ClusterNames.SECRET + name))
+                    .forEach(name -> names.keep(name, ""));
+            return;
+        }
         if (names.trace().filter(trace -> candidates.stream()
                 .anyMatch(one -> trace.replays(step, labels.apply(one), () -> variables.apply(one)))).isPresent()) {
             return;

@@ -1,7 +1,6 @@
 package dev.longhaul.chaos.system;
 
 import dev.longhaul.chaos.compose.RunningProject;
-import dev.longhaul.chaos.system.Ask.HttpAsked;
 import dev.longhaul.chaos.system.ComposeFile.Endpoint;
 import dev.longhaul.chaos.workload.Answer;
 import dev.longhaul.chaos.workload.Belief;
@@ -54,6 +53,7 @@ final class ComposeProof {
         });
         // Earlier releases measured such a file.
         failedOverwrite().ifPresent(why -> Warnings.add(place("write") + why));
+        requireChanges();
     }
 
     /** Checks as much of a draft as its user has written. */
@@ -65,6 +65,22 @@ final class ComposeProof {
         failedOverwrite().ifPresent(why -> {
             throw wrong("write", why);
         });
+        requireChanges();
+    }
+
+    /** A list takes another path for a key that exists. A mistake there would look like a lost write. */
+    private void requireChanges() throws InterruptedException {
+        String name = key + "-" + (writes - 1);
+        if (!cluster.system.operations().values().stream().allMatch(Operation::isPlain)
+                && !eventually(CONVERGENCE, () -> read(name).equals(Optional.of(value(writes))))) {
+            throw wrong("write", "a second write of a key did not replace its value. " + last
+                    + ". Update the key, and create it only after 'if: 404'.");
+        }
+        Call delete = new Call.Delete(name, REQUEST_TIMEOUT.toNanos());
+        if (cluster.canDelete() && !(eventually(CONVERGENCE, () -> write(delete))
+                && eventually(CONVERGENCE, () -> read(name).equals(Optional.of(""))))) {
+            throw wrong("delete", "a deleted key did not become absent. " + last + ". Correct or remove 'delete'.");
+        }
     }
 
     static void require(SystemDescriptor draft, String request) {
@@ -78,7 +94,7 @@ final class ComposeProof {
         return eventually(CONVERGENCE, () -> write(put))
                 ? Optional.empty()
                 : Optional.of("a second write of the same key failed, so clients' writes will fail too. " + last
-                        + ". Use a request that both creates and overwrites a key.");
+                        + ". Use a request that both creates and overwrites a key, or a list of requests.");
     }
 
     private void requireWrites() throws InterruptedException {
@@ -195,22 +211,25 @@ final class ComposeProof {
     }
 
     private Answer send(int node, Call call) throws InterruptedException {
-        Dialect dialect = cluster.dialect();
-        HttpAsked asked = dialect.request(call);
+        DirectCall direct = new DirectCall(cluster, node, call, REQUEST_TIMEOUT);
         String service = cluster.names.label(node);
         try {
-            lastAnswer = SetupTrace.check(cluster.names, title(call) + " at " + service, asked,
-                    () -> cluster.send(node, asked, REQUEST_TIMEOUT));
-            last = service + " answered " + cluster.shown(asked) + " with " + cluster.setUp.shown(lastAnswer);
-            return dialect.answer(call, node, lastAnswer.status(), lastAnswer.body());
+            Heard heard = direct.check(title(call));
+            lastAnswer = heard.answer();
+            last = service + " answered " + heard.asked() + " with " + cluster.setUp.shown(lastAnswer)
+                    + (direct.problem().isEmpty() ? "" : ", but " + direct.problem());
+            return heard.said();
         } catch (IOException silent) {
-            last = service + " did not answer " + cluster.shown(asked) + " ("
+            last = service + " did not answer " + direct.request() + " ("
                     + cluster.shown(Objects.requireNonNullElse(silent.getMessage(), "no connection")) + ")";
             return new Answer(Answer.Kind.UNKNOWN, 0, Belief.NOBODY, 0, "");
         }
     }
 
     private static String title(Call call) {
+        if (call instanceof Call.Delete) {
+            return "delete";
+        }
         return call instanceof Call.Get get ? get.key().endsWith("-unwritten") ? "read.absent" : "read" : "write";
     }
 

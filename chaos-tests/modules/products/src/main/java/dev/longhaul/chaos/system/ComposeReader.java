@@ -37,7 +37,8 @@ import java.util.stream.Stream;
 final class ComposeReader {
     static final List<String> KEYS = List.of(ComposeFile.KEY, "name", "title", "variables", "profiles", "images",
             "topology", "regions", "jobs", "without", "shared", "failover", "clients", "setup", "write", "read",
-            "leader", "category", "directory", ApplicationForms.KEY, NamedProcedures.KEY, KubernetesPlacement.KEY);
+            "delete", "leader", "category", "directory", ApplicationForms.KEY, NamedProcedures.KEY,
+            KubernetesPlacement.KEY);
     static final String[] CLIENTS = {"connect", "tls", "headers", "jdbc", "libraries", "vendored", "program", "image",
             "environment", "copy"};
     private static final String DEFAULT_TOPOLOGY = "us-eu-ap";
@@ -115,15 +116,14 @@ final class ComposeReader {
         Map<Integer, List<Integer>> endpoints = placement.connect(clients);
         ComposeRequests requests = new ComposeRequests(file, clients, placement, secrets,
                 endpoints.values().stream().flatMap(List::stream).distinct().toList());
-        Operation write = requests.write();
-        Operation read = requests.read();
-        if (Protocols.of(write.ask().method()) != Protocols.of(read.ask().method())) {
-            throw file.error("read", "the write and the read must use the same protocol");
-        }
+        Map<Kind, Operation> operations = requests.operations();
+        Operation write = operations.get(Kind.PUT);
+        Operation read = operations.get(Kind.GET);
         List<Endpoint> leaderAt = requests.leaderTargets();
         ComposeStack stack = placement.stack(service -> images(service).get(0));
         long failover = failover();
-        Stream<Ask> asks = Stream.of(Stream.of(write.ask()), requests.steps().stream().map(SetUpStep::ask),
+        Stream<Ask> asks = Stream.of(operations.values().stream().flatMap(Operation::asks),
+                requests.steps().stream().map(SetUpStep::ask),
                 requests.leader().stream().map(Poll::ask)).flatMap(each -> each);
         Set<String> methods = asks.map(Ask::method).collect(Collectors.toSet());
         String name = name();
@@ -133,7 +133,7 @@ final class ComposeReader {
                 new SetUpStep(SetUpStep.At.ANY, false, false, read.ask(), read.answers().get(0).when(), failover,
                         Map.of()),
                 requests.steps(), new RoleSources(Optional.empty(), requests.leader().stream().toList(), false, true),
-                Map.of(Kind.PUT, write, Kind.GET, read), Optional.empty(), jdbc(methods), program(methods),
+                operations, Optional.empty(), jdbc(methods), program(methods),
                 new Requirements(new Libraries(ComposePlacement.oneOrMore(clients, "libraries"), Optional.empty(),
                         spots.at("clients.libraries"), Forms.optional(clients, "vendored", clients::text)), Map.of(),
                         Forms.yes(clients, "tls")),

@@ -9,16 +9,18 @@ import dev.longhaul.chaos.system.program.Command;
 import dev.longhaul.chaos.workload.Answer;
 import dev.longhaul.regions.Fields;
 import java.util.ArrayList;
+import java.util.EnumMap;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Function;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** Reads the write, the read, the setup steps and the leader request of a Compose project's file. */
+/** Reads the clients' operations, the setup steps and the leader request of a Compose project's file. */
 final class ComposeRequests {
     /** In setup steps and the leader request: the name of the service that receives the request. */
     static final String SERVICE = "service";
@@ -26,17 +28,16 @@ final class ComposeRequests {
     private static final String ANY = "any";
     private static final String[] WRITE = keys("version");
     private static final String[] READ = keys("value", "coded", "version", "absent", "consistency");
-    private static final String[] STEP = keys(AT, ANY, "restart", "restored", "within", "keep", "every");
+    private static final String[] DELETE = keys("absent");
+    private static final String[] STEP = keys(AT, ANY, "restart", "restored", "within", "keep", "every", "if");
     private static final String[] LEADER = keys(AT);
     private static final long POLL_INTERVAL = 100_000_000;
     private static final long STEP_TIMEOUT = 120_000_000_000L;
     private static final int MAX_STEPS = 100;
-    private static final List<Statuses> NOT_FOUND = List.of(new Statuses(404, 404));
+    private static final Condition NOT_FOUND = Condition.of(List.of(new Statuses(404, 404)));
     private static final Operation UNWRITTEN = new Operation(Kind.GET, false,
             new Ask("GET", Template.of("/", List.of()), Map.of(), Template.of("", List.of())),
-            List.of(new Meaning(new Condition(NOT_FOUND, Optional.empty(), List.of(), Map.of(), List.of(), Map.of()),
-                    Answer.Kind.UNKNOWN, Optional.empty(), Meaning.Coded.PLAIN, Optional.empty(), Optional.empty(),
-                    false, Optional.empty())));
+            List.of(Meaning.of(NOT_FOUND, Answer.Kind.UNKNOWN)));
 
     private final Fields file;
     private final Fields clients;
@@ -84,7 +85,8 @@ final class ComposeRequests {
         Set<String> known = known(SERVICE);
         steps.add(new SetUpStep(step.has(AT) ? SetUpStep.At.EACH : SetUpStep.At.ANY, Forms.yes(step, "restart"),
                 Forms.yes(step, "restored"), RequestForms.step(step, known), success(step, known),
-                step.has("within") ? Forms.within(step) : STEP_TIMEOUT, keep, SetUpStep.interval(step)));
+                step.has("within") ? Forms.within(step) : STEP_TIMEOUT, keep, SetUpStep.interval(step),
+                RequestForms.when(step, steps.isEmpty(), List.of())));
         keep.keySet().forEach(name -> secrets.add(ClusterNames.SECRET + name));
     }
 
@@ -126,10 +128,22 @@ final class ComposeRequests {
         if (isTodo("write")) {
             return isTodo("read") ? UNWRITTEN : read();
         }
-        Fields write = file.fields("write", WRITE);
         Set<String> known = known("key", "value");
-        return operation(Kind.PUT, false, write, known,
-                List.of(meaning(success(write, known), Answer.Kind.DONE, write, Optional.empty())));
+        return operation(Kind.PUT, false, entries("write", WRITE), known,
+                write -> List.of(meaning(success(write, known), Answer.Kind.DONE, write, Optional.empty())));
+    }
+
+    /** Returns the write, the read, and the delete if the file has one. */
+    Map<Kind, Operation> operations() {
+        Map<Kind, Operation> all = new EnumMap<>(Map.of(Kind.PUT, write(), Kind.GET, read()));
+        if (file.has("delete")) {
+            all.put(Kind.DELETE, operation(Kind.DELETE, false, entries("delete", DELETE), known("key"), this::lookup));
+        }
+        return all;
+    }
+
+    private List<Fields> entries(String key, String[] keys) {
+        return RequestStep.entries(file, key, List.of(keys));
     }
 
     /** A draft's missing request gets a stand-in, which {@link ComposeProof} never sends. */
@@ -141,24 +155,36 @@ final class ComposeRequests {
         if (isTodo("read")) {
             return write();
         }
-        Fields read = file.fields("read", READ);
-        Set<String> known = known("key");
+        List<Fields> entries = entries("read", READ);
+        boolean strict = entries.stream().allMatch(read -> !read.has("consistency")
+                || read.word("consistency", List.of("linearizable", "local")).equals("linearizable"));
+        // A request returns the value unless it keeps something, or another one is certain to follow it.
+        return operation(Kind.GET, strict, entries, known("key"), read -> read.has("keep")
+                || entries.stream().skip(entries.indexOf(read) + 1L).anyMatch(later -> !later.has(RequestForms.IF))
+                        ? lookup(read)
+                        : value(read));
+    }
+
+    private List<Meaning> lookup(Fields request) {
+        return List.of(absent(request), Meaning.of(success(request, known("key")), Answer.Kind.DONE));
+    }
+
+    private Meaning absent(Fields request) {
+        return meaning(request.has("absent")
+                ? RequestForms.condition(request.fields("absent", RequestForms.CONDITION.toArray(String[]::new)),
+                        List.of(), known("key"))
+                : NOT_FOUND, Answer.Kind.ABSENT, request, Optional.empty());
+    }
+
+    private List<Meaning> value(Fields read) {
         JsonPointer place = RequestForms.placeOrBody(read, "value").orElse(JsonPointer.empty());
-        Condition found = success(read, known);
-        Condition absent = read.has("absent")
-                ? RequestForms.condition(read.fields("absent", RequestForms.CONDITION.toArray(String[]::new)),
-                        List.of(), known)
-                : new Condition(NOT_FOUND, Optional.empty(), List.of(), Map.of(), List.of(), Map.of());
+        Condition found = success(read, known("key"));
         Condition empty = new Condition(found.statuses(), place.matches()
                 ? Optional.of(Pattern.compile("\\A\\s*\\z"))
                 : found.text(), found.has(), place.matches() ? found.where() : withEmpty(found.where(), place),
                 found.same(), found.sizes());
-        boolean strict = !read.has("consistency")
-                || read.word("consistency", List.of("linearizable", "local")).equals("linearizable");
-        return operation(Kind.GET, strict, read, known,
-                List.of(meaning(absent, Answer.Kind.ABSENT, read, Optional.empty()),
-                        meaning(empty, Answer.Kind.ABSENT, read, Optional.empty()),
-                        meaning(found, Answer.Kind.DONE, read, Optional.of(place))));
+        return List.of(absent(read), meaning(empty, Answer.Kind.ABSENT, read, Optional.empty()),
+                meaning(found, Answer.Kind.DONE, read, Optional.of(place)));
     }
 
     private static Map<JsonPointer, Template> withEmpty(Map<JsonPointer, Template> where, JsonPointer place) {
@@ -176,18 +202,25 @@ final class ComposeRequests {
                 Optional.empty());
     }
 
-    private Operation operation(Kind kind, boolean strict, Fields request, Set<String> known, List<Meaning> meanings) {
-        if (runsInService(request)) {
+    private Operation operation(Kind kind, boolean strict, List<Fields> entries, Set<String> known,
+            Function<Fields, List<Meaning>> meanings) {
+        entries.stream().filter(ComposeRequests::runsInService).findFirst().ifPresent(request -> {
             throw request.error("ask", "EXEC runs inside a service, so no link would delay it. Use RUN, which runs the"
                     + " command in each client's region.");
-        }
-        Ask ask = RequestForms.ask(request, Forms.templatesByName(clients, "headers", secrets), known);
-        List<String> used = ask.names().toList();
+        });
+        Set<String> remembered = isTodo("write") ? Set.of() : RequestStep.rememberedBy(entries("write", WRITE));
+        List<RequestStep> requests = RequestStep.read(kind, entries, Forms.templatesByName(clients, "headers", secrets),
+                known, remembered, request -> Optional.of(RequestForms.protocol(request).answers())
+                        .filter(own -> !own.isEmpty()).orElseGet(() -> meanings.apply(request)));
+        // A remembered ID stands for its key.
+        List<String> used = requests.stream()
+                .flatMap(step -> Stream.concat(step.ask().names(), step.remembered().stream()))
+                .map(name -> remembered.contains(name) ? "key" : name).toList();
         Stream.of("key", "value").filter(known::contains).filter(name -> !used.contains(name)).findFirst()
                 .ifPresent(name -> {
-                    throw request.error("ask", "the request does not use ${" + name + "}. Add it.");
+                    throw entries.get(entries.size() - 1).error("ask",
+                            "the request does not use ${" + name + "}. Add it.");
                 });
-        List<Meaning> own = RequestForms.protocol(request).answers();
-        return new Operation(kind, strict, ask, own.isEmpty() ? meanings : own);
+        return new Operation(kind, strict, requests);
     }
 }

@@ -22,6 +22,10 @@ public record Condition(List<Statuses> statuses, Optional<Pattern> text, List<Js
     /** A range of HTTP statuses, both ends in it. */
     public record Statuses(int from, int to) {}
 
+    static Condition of(List<Statuses> statuses) {
+        return new Condition(statuses, Optional.empty(), List.of(), Map.of(), List.of(), Map.of());
+    }
+
     /** Whether it holds of the answer; the values are those of the names in it. */
     public boolean holds(HttpAnswer answer, Map<String, String> values) {
         boolean status = statuses.isEmpty();

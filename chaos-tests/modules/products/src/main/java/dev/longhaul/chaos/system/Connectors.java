@@ -13,15 +13,15 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
 
-/** Those of all protocols of a system: each request goes by its own, and clients by that in which they write. */
+/** Those of all protocols of a system: each request goes by its own. */
 final class Connectors implements Connector {
     private final Map<Protocol, Connector> all;
-    private final Connector clients;
+    private final SystemDescriptor system;
 
     Connectors(Contact cluster) {
         all = cluster.system().protocols().stream()
                 .collect(Collectors.toMap(protocol -> protocol, protocol -> protocol.connector(cluster)));
-        clients = all.get(cluster.system().protocol());
+        system = cluster.system();
     }
 
     @Override
@@ -55,12 +55,19 @@ final class Connectors implements Connector {
 
     @Override
     public Transport.Maker clients(Wires wires, Dialect dialect) {
-        return clients.clients(wires, dialect);
+        Map<Protocol, Transport.Maker> makers = system.clientProtocols()
+                .collect(Collectors.toMap(protocol -> protocol, protocol -> all.get(protocol).clients(wires, dialect)));
+        if (makers.size() == 1 && system.operations().values().stream().allMatch(Operation::isPlain)) {
+            return makers.get(system.protocol());
+        }
+        return (client, idleLost) -> new StepTransport(wires, dialect, makers.keySet().stream()
+                .collect(Collectors.toMap(protocol -> protocol, protocol -> makers.get(protocol).of(client, idleLost))),
+                system.protocol());
     }
 
     @Override
     public Optional<String> refusal(InetSocketAddress node) {
-        return clients.refusal(node);
+        return all.get(system.protocol()).refusal(node);
     }
 
     @Override

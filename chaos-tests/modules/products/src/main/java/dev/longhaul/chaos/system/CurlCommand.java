@@ -36,7 +36,7 @@ final class CurlCommand {
             .compile("(?s)(?:(\\w+|\\$\\{\\w+})://)?(?:([^/?#]*)@)?(?:\\$\\{[^}]*}|[^/?#])*+([^#]*).*");
     private static final Pattern HEADER = Pattern.compile("([\\w!#%&'*+.^`|~-]+)(?::[ \\t]*([ -~]*)|;)");
     private static final Pattern VARIABLE = Pattern.compile("\\$\\{(\\w+)(?=[|}])");
-    private static final Pattern OWN_HEADER = Pattern.compile("(?i)(?:host|content-length|connection|expect|upgrade"
+    private static final Pattern OWN_HEADER = Pattern.compile("(?i)(?:content-length|connection|expect|upgrade"
             + "|transfer-encoding)(?:;|: *\\S.*)|accept-encoding:.*\\b(?:gzip|deflate|br|zstd)\\b.*");
 
     private final Fields fields;

@@ -6,6 +6,7 @@ import dev.longhaul.chaos.cluster.Ground;
 import dev.longhaul.chaos.cluster.RunNotes;
 import dev.longhaul.chaos.cluster.StoredSecret;
 import dev.longhaul.chaos.cluster.Withdrawable;
+import dev.longhaul.chaos.simulation.Observer;
 import dev.longhaul.chaos.system.Ask.HttpAsked;
 import dev.longhaul.chaos.workload.Answer;
 import dev.longhaul.chaos.workload.Transport;
@@ -38,6 +39,7 @@ abstract class DescribedNodes implements Deployment {
     final DescribedStore store;
     final Logins logins = new Logins();
     private final ApplicationSetup application = new ApplicationSetup(this);
+    private final RememberedValues remembered = new RememberedValues();
     private final Leaderships leaderships = new Leaderships();
     private volatile Optional<RunNotes> notes = Optional.empty();
 
@@ -166,10 +168,8 @@ abstract class DescribedNodes implements Deployment {
 
     /** Sends a client's call directly to a node. The result is empty if the node does not respond. */
     Optional<Answer> call(int node, Call call, Duration timeout) throws InterruptedException {
-        Dialect dialect = dialect();
         try {
-            HttpAnswer answer = send(node, dialect.request(call), timeout);
-            return Optional.of(dialect.answer(call, node, answer.status(), answer.body()));
+            return Optional.of(new DirectCall(this, node, call, timeout).send().said());
         } catch (IOException silent) {
             return Optional.empty();
         }
@@ -207,7 +207,8 @@ abstract class DescribedNodes implements Deployment {
     }
 
     Dialect dialect() {
-        return new Dialect(system.operations(), application.variables(), this::named, Optional.of(application));
+        return new Dialect(system.operations(), application.variables(), this::named, Optional.of(application),
+                remembered);
     }
 
     @Override

@@ -106,11 +106,10 @@ final class DescribedStore implements DataStore {
     }
 
     private Answer call(int node, Call call, Duration timeout) throws IOException, InterruptedException {
-        Dialect dialect = cluster.dialect();
-        HttpAnswer response = cluster.send(node, dialect.request(call), timeout);
-        Answer answer = dialect.answer(call, node, response.status(), response.body());
+        Heard heard = new DirectCall(cluster, node, call, timeout).send();
+        Answer answer = heard.said();
         if (answer.kind() != Answer.Kind.DONE && !(call instanceof Call.Get && answer.kind() == Answer.Kind.ABSENT)) {
-            throw refusal(node, "a " + Dialect.kind(call).text(), response);
+            throw refusal(node, "a " + Dialect.kind(call).text(), heard.answer());
         }
         return answer;
     }

@@ -1,6 +1,5 @@
 package dev.longhaul.chaos.system;
 
-import dev.longhaul.chaos.system.Ask.HttpAsked;
 import dev.longhaul.chaos.system.Preflight.Needed;
 import dev.longhaul.chaos.workload.Transport.Call;
 import java.io.IOException;
@@ -39,13 +38,7 @@ final class DescriptorProof {
     }
 
     private Heard hear(int node, Call call, Duration within) throws IOException, InterruptedException {
-        Dialect dialect = cluster.dialect();
-        HttpAsked asked = dialect.request(call);
-        HttpAnswer answer = SetupTrace.check(cluster.names,
-                Dialect.kind(call).text() + " at " + cluster.names.label(node),
-                asked, () -> cluster.send(node, asked, within));
-        return new Heard(node, call, cluster.shown(asked), answer,
-                dialect.answer(call, node, answer.status(), answer.body()), dialect.meaning(call, answer));
+        return new DirectCall(cluster, node, call, within).check(Dialect.kind(call).text());
     }
 
     /** Before anything is measured. */

@@ -11,7 +11,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.ToIntFunction;
-import java.util.stream.IntStream;
 import org.apiguardian.api.API;
 
 /**
@@ -23,17 +22,19 @@ public final class Dialect {
     private final Map<String, String> values;
     private final ToIntFunction<String> nodes;
     private final Optional<ApplicationSetup> named;
+    private final RememberedValues memory;
 
     /**
      * @param values what the set-up has left, by name
      * @param nodes the node that a text names, -1 for none
      */
     Dialect(Map<Kind, Operation> operations, Map<String, String> values, ToIntFunction<String> nodes) {
-        this(operations, values, nodes, Optional.empty());
+        this(operations, values, nodes, Optional.empty(), new RememberedValues());
     }
 
     Dialect(Map<Kind, Operation> operations, Map<String, String> values, ToIntFunction<String> nodes,
-            Optional<ApplicationSetup> named) {
+            Optional<ApplicationSetup> named, RememberedValues memory) {
+        this.memory = memory;
         this.named = named;
         this.operations = operations;
         this.values = Map.copyOf(values);
@@ -56,6 +57,9 @@ public final class Dialect {
      * @throws IllegalArgumentException if the system has no such operation
      */
     public HttpAsked request(Call call) {
+        if (call instanceof RequestRun run) {
+            return run.request();
+        }
         return (call instanceof Call.Named one ? declared(one).ask() : operation(call).ask()).with(values(call));
     }
 
@@ -67,12 +71,15 @@ public final class Dialect {
     /** Whether the call keeps a part of its response, which may be a header. */
     @API(status = API.Status.INTERNAL)
     public boolean keepsFrom(Call call) {
-        return call instanceof Call.Named one && !declared(one).keep().isEmpty();
+        return call instanceof RequestRun || call instanceof Call.Named one && !declared(one).keep().isEmpty();
     }
 
     /** Returns the outcome of a call, given its whole response. */
     @API(status = API.Status.INTERNAL)
     public Answer answer(Call call, int node, HttpAnswer said) {
+        if (call instanceof RequestRun run) {
+            return run.accept(node, said);
+        }
         if (!(call instanceof Call.Named one)) {
             return firstMatch(operation(call).answers(), said, values(call), node);
         }
@@ -88,7 +95,7 @@ public final class Dialect {
         return named.orElseThrow().operation(call.operation());
     }
 
-    private Answer firstMatch(List<Meaning> meanings, HttpAnswer said, Map<String, String> known, int node) {
+    Answer firstMatch(List<Meaning> meanings, HttpAnswer said, Map<String, String> known, int node) {
         for (Meaning meaning : meanings) {
             if (meaning.when().holds(said, known)) {
                 return told(meaning, said, node);
@@ -97,11 +104,8 @@ public final class Dialect {
         return Answer.NONE;
     }
 
-    /** Which of the answers to the call holds, from 0; -1 for none. */
-    int meaning(Call call, HttpAnswer said) {
-        List<Meaning> answers = operation(call).answers();
-        return IntStream.range(0, answers.size()).filter(i -> answers.get(i).when().holds(said, values(call)))
-                .findFirst().orElse(-1);
+    RequestRun start(Call call) {
+        return new RequestRun(this, operation(call), values(call), memory);
     }
 
     private Answer told(Meaning meaning, HttpAnswer answer, int node) {

@@ -2,6 +2,7 @@ package dev.longhaul.chaos.system;
 
 import dev.longhaul.chaos.cluster.ClusterFailure;
 import dev.longhaul.text.Warnings;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.TimeUnit;
@@ -11,20 +12,36 @@ final class Logins {
     private final List<Thread> threads = new CopyOnWriteArrayList<>();
 
     void start(DescribedNodes cluster) {
-        cluster.system.setUp().stream().filter(step -> step.every() > 0).forEach(step -> {
-            Thread thread = new Thread(() -> repeat(cluster, step), "longhaul-login");
+        of(cluster.system.setUp()).forEach(login -> {
+            Thread thread = new Thread(() -> repeat(cluster, login), "longhaul-login");
             thread.setDaemon(true);
             threads.add(thread);
             thread.start();
         });
     }
 
-    private static void repeat(DescribedNodes cluster, SetUpStep step) {
+    /** Adjacent steps with one interval are one login if the later ones depend on the earlier ones. */
+    static List<List<SetUpStep>> of(List<SetUpStep> steps) {
+        List<List<SetUpStep>> all = new ArrayList<>();
+        for (SetUpStep step : steps) {
+            List<SetUpStep> last = all.isEmpty() ? List.of() : all.get(all.size() - 1);
+            if (step.when().isPresent() && (step.every() == 0 || last.get(0).every() > 0)
+                    || last.stream().anyMatch(earlier -> earlier.every() == step.every()
+                            && step.ask().secrets().anyMatch(earlier.captures()::containsKey))) {
+                last.add(step);
+            } else {
+                all.add(new ArrayList<>(List.of(step)));
+            }
+        }
+        return all.stream().filter(login -> login.get(0).every() > 0).toList();
+    }
+
+    private static void repeat(DescribedNodes cluster, List<SetUpStep> login) {
         try {
-            long pause = step.every();
+            long pause = login.get(0).every();
             while (true) {
                 TimeUnit.NANOSECONDS.sleep(pause);
-                pause = renew(cluster, step) ? step.every() : TimeUnit.SECONDS.toNanos(1);
+                pause = renew(cluster, login) ? login.get(0).every() : TimeUnit.SECONDS.toNanos(1);
             }
         } catch (InterruptedException ended) {
             // The cluster has ended.
@@ -32,6 +49,15 @@ final class Logins {
     }
 
     /** Returns false if the login has failed. The first login is left to the setup. */
+    static boolean renew(DescribedNodes cluster, List<SetUpStep> login) throws InterruptedException {
+        for (SetUpStep step : login) {
+            if (!renew(cluster, step)) {
+                return false;
+            }
+        }
+        return true;
+    }
+
     static boolean renew(DescribedNodes cluster, SetUpStep step) throws InterruptedException {
         long begun = System.nanoTime();
         try {

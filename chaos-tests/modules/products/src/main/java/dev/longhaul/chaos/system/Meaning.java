@@ -4,6 +4,7 @@ import com.fasterxml.jackson.core.JsonPointer;
 import dev.longhaul.chaos.workload.Answer;
 import java.nio.charset.StandardCharsets;
 import java.util.Base64;
+import java.util.List;
 import java.util.Optional;
 import java.util.regex.Pattern;
 
@@ -20,6 +21,7 @@ import java.util.regex.Pattern;
  */
 public record Meaning(Condition when, Answer.Kind is, Optional<JsonPointer> value, Coded coded,
         Optional<JsonPointer> version, Optional<JsonPointer> term, boolean leads, Optional<JsonPointer> leader) {
+    static final Meaning SUCCESS = of(Condition.of(List.of(new Condition.Statuses(200, 299))), Answer.Kind.DONE);
     private static final Pattern LINE_END = Pattern.compile("\\r?\\n\\z");
 
     /** How a value is spelt in an answer. */
@@ -35,6 +37,11 @@ public record Meaning(Condition when, Answer.Kind is, Optional<JsonPointer> valu
     public Meaning(Condition when, Answer.Kind is, Optional<JsonPointer> value, boolean base64,
             Optional<JsonPointer> version, Optional<JsonPointer> term, boolean leads, Optional<JsonPointer> leader) {
         this(when, is, value, base64 ? Coded.BASE64 : Coded.PLAIN, version, term, leads, leader);
+    }
+
+    static Meaning of(Condition when, Answer.Kind is) {
+        return new Meaning(when, is, Optional.empty(), Coded.PLAIN, Optional.empty(), Optional.empty(), false,
+                Optional.empty());
     }
 
     /** @deprecated there are other spellings, too: {@link #coded()} */

@@ -1,14 +1,40 @@
 package dev.longhaul.chaos.system;
 
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Stream;
+import org.apiguardian.api.API;
 
 /**
  * How one operation is asked for, and what answers to it mean.
  *
  * @param strict of a read: whether the system claims that it is linearizable
  * @param answers the first that holds counts; where none does nothing is known
+ * @param steps all of its requests; {@code ask} and {@code answers} are those of the last
  */
-public record Operation(Kind kind, boolean strict, Ask ask, List<Meaning> answers) {
+public record Operation(Kind kind, boolean strict, Ask ask, List<Meaning> answers, List<RequestStep> steps) {
+    /** An operation of one request. */
+    public Operation(Kind kind, boolean strict, Ask ask, List<Meaning> answers) {
+        this(kind, strict, List.of(new RequestStep(Optional.empty(), ask, answers, Map.of(), Set.of())));
+    }
+
+    Operation(Kind kind, boolean strict, List<RequestStep> steps) {
+        this(kind, strict, steps.get(steps.size() - 1).ask(), steps.get(steps.size() - 1).answers(), steps);
+    }
+
+    /** Returns its requests, in order. */
+    @API(status = API.Status.INTERNAL)
+    public Stream<Ask> asks() {
+        return steps.stream().map(RequestStep::ask);
+    }
+
+    /** Whether it is one request that keeps nothing. */
+    boolean isPlain() {
+        return steps.size() == 1 && steps.get(0).captures().isEmpty();
+    }
+
     /** What clients do. */
     public enum Kind {
         /** Asks what the node knows of itself and its leader. */

@@ -22,6 +22,7 @@ import java.util.stream.Stream;
 
 /** Reads requests, and which answers mean what. */
 final class RequestForms {
+    static final String IF = "if";
     /** Keys of a request. */
     static final List<String> ASK = List.of("ask", "headers", "body");
     /** Keys that say which answers are meant. */
@@ -123,20 +124,30 @@ final class RequestForms {
 
     /** Which answers are meant; where no status is given, all of these. */
     static Condition condition(Fields fields, List<Statuses> otherwise, Collection<String> known) {
-        return new Condition(fields.has("status") ? statuses(fields) : otherwise,
+        return new Condition(fields.has("status") ? statuses(fields, "status") : otherwise,
                 Forms.optional(fields, "text", key -> Forms.pattern(fields, key)), Forms.pointers(fields, "has"),
                 places(fields, "where", known), Forms.pointers(fields, "same"), places(fields, "sizes", known));
     }
 
-    private static List<Statuses> statuses(Fields fields) {
-        List<String> texts = fields.value("status") instanceof Yaml.Sequence
-                ? fields.texts("status", 1, 20)
-                : List.of(fields.text("status"));
+    /** Reads the key {@code if}: a status, a list of them, or conditions. */
+    static Optional<Condition> when(Fields request, boolean first, Collection<String> known) {
+        if (first && request.has(IF)) {
+            throw request.error(IF, "this key tests an earlier response, but this is the first request. Remove it.");
+        }
+        return Forms.optional(request, IF, key -> request.value(key) instanceof Yaml.Mapping
+                ? condition(request.fields(key, CONDITION.toArray(String[]::new)), List.of(), known)
+                : Condition.of(statuses(request, key)));
+    }
+
+    private static List<Statuses> statuses(Fields fields, String key) {
+        List<String> texts = fields.value(key) instanceof Yaml.Sequence
+                ? fields.texts(key, 1, 20)
+                : List.of(fields.text(key));
         List<Statuses> statuses = new ArrayList<>();
         for (String text : texts) {
             Matcher status = STATUS.matcher(text);
             if (!status.matches()) {
-                throw fields.errorAt("status", text, "invalid HTTP status '" + text + "'. Use a code such as 200, or a"
+                throw fields.errorAt(key, text, "invalid HTTP status '" + text + "'. Use a code such as 200, or a"
                         + " class such as 5xx.");
             }
             UnaryOperator<String> end = digits -> status.group(2).equals("xx") ? digits : status.group(2);

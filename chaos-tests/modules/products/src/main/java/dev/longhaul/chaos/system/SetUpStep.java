@@ -5,6 +5,7 @@ import dev.longhaul.regions.Fields;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
@@ -18,9 +19,16 @@ import java.util.stream.IntStream;
  * @param within nanoseconds until the set-up has failed
  * @param captures what of the answer later texts have as {@code ${secret.NAME}}, by name
  * @param every nanoseconds after which a login is repeated; 0 for never
+ * @param when the key {@code if}
  */
 public record SetUpStep(At at, boolean restart, boolean restored, Ask ask, Condition until, long within,
-        Map<String, Capture> captures, long every) {
+        Map<String, Capture> captures, long every, Optional<Condition> when) {
+    /** A step that is always sent. */
+    public SetUpStep(At at, boolean restart, boolean restored, Ask ask, Condition until, long within,
+            Map<String, Capture> captures, long every) {
+        this(at, restart, restored, ask, until, within, captures, every, Optional.empty());
+    }
+
     /** A step that keeps only JSON fields, and has no interval. */
     public SetUpStep(At at, boolean restart, boolean restored, Ask ask, Condition until, long within,
             Map<String, JsonPointer> keep) {
@@ -50,7 +58,7 @@ public record SetUpStep(At at, boolean restart, boolean restored, Ask ask, Condi
         if (matches) {
             captures.forEach((name, capture) -> names.keep(name, capture.from(answer)));
         }
-        return matches;
+        return names.branches().accept(this, answer, matches, values);
     }
 
     /** Describes a response without its body, which may have a secret that Longhaul does not know yet. */
@@ -81,13 +89,16 @@ public record SetUpStep(At at, boolean restart, boolean restored, Ask ask, Condi
 
     /** Whether the request is known to change nothing. */
     boolean onlyWaits() {
-        return (ask.method() + " " + ask.path().text())
-                .matches("(?is)(GET|HEAD|SQL SHOW|SQL SELECT|PROGRAM status)\\b.*");
+        return ask.onlyReads();
     }
 
     /** Returns this step with at least so many nanoseconds. */
     SetUpStep withinAtLeast(long nanos) {
-        return new SetUpStep(at, restart, restored, ask, until, Math.max(within, nanos), captures, every);
+        return new SetUpStep(at, restart, restored, ask, until, Math.max(within, nanos), captures, every, when);
+    }
+
+    SetUpStep onlyIf(Optional<Condition> condition) {
+        return new SetUpStep(at, restart, restored, ask, until, within, captures, every, condition);
     }
 
     /** Returns the position of this very step, or -1. Equal steps may have different targets. */

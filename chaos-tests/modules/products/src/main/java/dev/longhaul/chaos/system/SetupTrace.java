@@ -3,6 +3,7 @@ package dev.longhaul.chaos.system;
 import dev.longhaul.chaos.system.Ask.HttpAsked;
 import dev.longhaul.chaos.system.Transcript.Exchange;
 import java.io.IOException;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
@@ -26,6 +27,7 @@ final class SetupTrace {
     private final Map<String, HttpAnswer> responses;
     private volatile boolean hurried;
     private volatile boolean begun;
+    private volatile boolean explainedHost;
 
     /** @param responses those of earlier passes, to which this one adds */
     SetupTrace(ClusterNames names, Consumer<String> out, Map<String, HttpAnswer> responses) {
@@ -100,6 +102,19 @@ final class SetupTrace {
         }
         transcript.show(new Exchange(title(step, recipient), asked, Optional.of(answer), !step.captures().isEmpty(),
                 accepted ? kept(step, answer) : "not the expected response"), names);
+        if (!accepted) {
+            rejected(asked, answer);
+        }
+    }
+
+    /** These are the statuses with which a virtual host turns away a request for another name. */
+    void rejected(HttpAsked asked, HttpAnswer answer) {
+        if (!explainedHost && List.of(400, 404, 421).contains(answer.status()) && !asked.setsHost()
+                && Protocols.of(asked.method()).overTls()) {
+            explainedHost = true;
+            transcript.note("  Longhaul does not send a URL's host. If the server needs it, add -H 'Host: NAME' or"
+                    + " 'headers: {Host: NAME}'.");
+        }
     }
 
     void unanswered(SetUpStep step, String recipient, HttpAsked asked, IOException why) {

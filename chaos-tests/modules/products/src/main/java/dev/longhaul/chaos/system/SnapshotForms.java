@@ -14,7 +14,7 @@ final class SnapshotForms {
 
     private static final int MAX_STEPS = 100;
     private static final List<String> STEP = SystemReader.STEP.stream()
-            .filter(key -> !List.of("restart", "restored", "every").contains(key)).toList();
+            .filter(key -> !List.of("restart", "restored", "every", "if").contains(key)).toList();
     /** These steps have a fixed recipient. */
     private static final List<String> DIRECTED_STEP = STEP.stream().filter(key -> !key.equals("at")).toList();
 

@@ -16,6 +16,9 @@ record Spots(String file, Map<String, Yaml.Place> places, Yaml document, Set<Str
     static Spots of(String file, Yaml document) {
         Map<String, Yaml.Place> places = new HashMap<>();
         walk("", document, document.place(), places);
+        // These keys describe a whole read, whichever of its requests has them.
+        Map.copyOf(places).forEach((path, place) -> places
+                .putIfAbsent(path.replaceFirst("\\[\\d+](?=\\.(reads|shipped|absent)$)", ""), place));
         likenesses(document, places);
         WrittenSecrets.in(document).forEach(Redaction::register);
         return new Spots(file, Map.copyOf(places), document, WrittenSecrets.possible(document));

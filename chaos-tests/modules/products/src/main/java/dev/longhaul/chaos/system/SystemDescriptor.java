@@ -209,6 +209,11 @@ public record SystemDescriptor(String name, String title, String version, String
         return Protocols.of(operations.get(Kind.PUT).ask().method());
     }
 
+    /** Those of all requests that clients send. */
+    Stream<Protocol> clientProtocols() {
+        return operations.values().stream().flatMap(Operation::asks).map(Ask::protocol).distinct();
+    }
+
     /** All in which it is asked. */
     Set<Protocol> protocols() {
         return Stream.of(Stream.concat(Stream.of(ready), setUp.stream()).map(SetUpStep::ask),
@@ -222,7 +227,7 @@ public record SystemDescriptor(String name, String title, String version, String
 
     /** What is asked of it when it can be used. */
     private Stream<Ask> asks() {
-        return Stream.concat(operations.values().stream().map(Operation::ask), tokens.stream()
+        return Stream.concat(operations.values().stream().flatMap(Operation::asks), tokens.stream()
                 .flatMap(of -> Stream.of(of.grant().ask(), of.use().ask(), of.revoke().ask())));
     }
 
@@ -294,13 +299,13 @@ public record SystemDescriptor(String name, String title, String version, String
 
     /** Whether each request of a client starts a process. */
     public boolean usesCommands() {
-        return protocol().startsProcesses();
+        return clientProtocols().anyMatch(Protocol::startsProcesses);
     }
 
     /** Whether a new connection starts a process, in the client or in the server. */
     @API(status = API.Status.INTERNAL)
     public boolean connectsSlowly() {
-        return protocol().connectsSlowly();
+        return clientProtocols().anyMatch(Protocol::connectsSlowly);
     }
 
     /** Whether a TCP proxy cannot carry its traffic, because it uses UDP or advertises its IP address. */

@@ -28,7 +28,7 @@ final class SystemReader {
             "secrets", "timeouts", "ready", "setup", NodeRoleSetup.KEY, "roles", "clients", "tokens", "steps",
             "transfer", "placement", Filling.KEY, Snapshots.KEY, "category", ApplicationForms.KEY, NamedProcedures.KEY);
     static final List<String> STEP = Stream.of(RequestForms.ASK, RequestForms.CONDITION,
-            List.of("at", "restart", "restored", "within", "keep", "every")).flatMap(List::stream).toList();
+            List.of("at", "restart", "restored", "within", "keep", "every", "if")).flatMap(List::stream).toList();
     private static final List<String> OPERATION = Stream.concat(RequestForms.ASK.stream(),
             Stream.of("reads", "shipped", "answers", "like")).toList();
     private static final List<String> KINDS = Stream.of(Kind.values()).map(Kind::text).toList();
@@ -85,7 +85,8 @@ final class SystemReader {
         Map<NodeRole, NodeRoleSetup> nodeRoles = NodeRoleSetup.read(fields, ofNodes, STEP, step -> step(step, ofNodes));
         List<SetUpStep> setUp = new ArrayList<>();
         if (fields.has("setup")) {
-            fields.list("setup", 1, 100, STEP).forEach(step -> setUp.add(kept(step(step))));
+            fields.list("setup", 1, 100, STEP).forEach(step -> setUp
+                    .add(kept(step(step).onlyIf(RequestForms.when(step, setUp.isEmpty(), List.of())))));
         }
         Set<String> agreed = Set.copyOf(secrets);
         ManualForms manual = new ManualForms(processes.stream().map(ProcessKind::name).toList(),
@@ -130,8 +131,9 @@ final class SystemReader {
 
     private void refuseIntervals() {
         spots.places().keySet().stream().filter(path -> path.matches("(ready|(tokens|transfer)\\.\\w+"
-                + "|nodeRoles\\.\\w+\\.(ready|join\\[\\d+]))\\.every")).findFirst().ifPresent(path -> {
-                    throw new ProfileException(spots.at(path) + ": only steps under 'setup' repeat. Remove this key.");
+                + "|nodeRoles\\.\\w+\\.(ready|join\\[\\d+]))\\.(every|if)")).findFirst().ifPresent(path -> {
+                    throw new ProfileException(spots.at(path) + ": only steps under 'setup' "
+                            + (path.endsWith("if") ? "can be skipped" : "repeat") + ". Remove this key.");
                 });
     }
 
@@ -267,27 +269,38 @@ final class SystemReader {
     }
 
     private Operation operation(Kind kind, Fields named, Map<String, Template> headers, List<Meaning> always) {
-        Fields own = named.fields(kind.text(), OPERATION.toArray(String[]::new));
+        List<Fields> entries = kind == Kind.STATUS
+                ? List.of(named.fields(kind.text(), OPERATION.toArray(String[]::new)))
+                : RequestStep.entries(named, kind.text(), OPERATION);
         Set<String> known = new LinkedHashSet<>(secrets);
         known.addAll(names(kind));
-        boolean strict = own.has("reads") && own.word("reads", List.of("linearizable", "local")).equals("linearizable");
-        if (own.has("shipped")) {
-            own.word("shipped", List.of("local"));
-        }
+        boolean strict = entries.stream().anyMatch(
+                own -> own.has("reads") && own.word("reads", List.of("linearizable", "local")).equals("linearizable"));
+        entries.stream().filter(own -> own.has("shipped")).forEach(own -> own.word("shipped", List.of("local")));
+        Set<String> remembered = kind == Kind.STATUS
+                ? Set.of()
+                : RequestStep.rememberedBy(RequestStep.entries(named, Kind.PUT.text(), OPERATION));
+        return new Operation(kind, strict, RequestStep.read(kind, entries, headers, known, remembered, own -> {
+            boolean optional = entries.size() > 1 && (kind.writes() || own != entries.get(entries.size() - 1));
+            return Stream.concat(answers(own, named, known, optional).stream(), always.stream())
+                    .map(meaning -> stay().isPresent() && kind.writes() ? meaning.afterPassingOn() : meaning).toList();
+        }));
+    }
+
+    /** @param optional whether any 2xx status is a success, unless the request says otherwise */
+    private static List<Meaning> answers(Fields own, Fields named, Set<String> known, boolean optional) {
         Fields answers = own;
         if (own.has("like")) {
-            answers = named.fields(own.word("like", named.keys()), OPERATION.toArray(String[]::new));
+            List<Fields> other = RequestStep.entries(named, own.word("like", named.keys()), OPERATION);
+            answers = other.get(other.size() - 1);
             if (own.has("answers")) {
                 Warnings.add(own.error("answers", "these rules are ignored, because the operation has 'like: "
                         + own.text("like") + "'. Remove one of the two keys.").getMessage());
             }
         }
-        List<Meaning> meanings = new ArrayList<>(meanings(answers, known));
-        meanings.addAll(always);
-        if (stay().isPresent() && kind.writes()) {
-            meanings.replaceAll(Meaning::afterPassingOn);
-        }
-        return new Operation(kind, strict, RequestForms.ask(own, headers, known), List.copyOf(meanings));
+        return optional && !answers.has("answers") && RequestForms.protocol(own).answers().isEmpty()
+                ? List.of(Meaning.SUCCESS)
+                : meanings(answers, known);
     }
 
     private static List<String> names(Kind kind) {

@@ -118,7 +118,7 @@ class CurlCommandTest {
             -u admin => NAME:${secret.NAME}
             -X LIST => ?list=true
             -X EXEC => one of GET
-            -H 'Host: a' => Host. Remove it
+            -H 'Upgrade: a' => Upgrade. Remove it
             -H hunter2 => Name: value
             -H a:1 -H A:2 => given twice
             -H => needs a value

@@ -21,6 +21,8 @@ import java.net.http.HttpResponse.BodyHandlers;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -41,6 +43,8 @@ final class HttpConnector implements Connector {
     private final HttpClient client;
     private final String scheme;
 
+    record Response(int statusCode, Map<String, List<String>> headers, InputStream body) {}
+
     /** @param trust of nodes; empty: they are asked without TLS */
     HttpConnector(Optional<SSLContext> trust) {
         this.trust = trust;
@@ -54,14 +58,14 @@ final class HttpConnector implements Connector {
     @Override
     public HttpAnswer ask(InetSocketAddress node, HttpAsked asked, Duration within)
             throws IOException, InterruptedException {
-        return read(send(node, asked, text(asked), within));
+        return read(send(node, asked, Optional.empty(), within));
     }
 
     /** {@link HttpClient} passes each request between three threads, which takes several times as much CPU time. */
     @Override
     public HttpAnswer poll(InetSocketAddress node, HttpAsked asked, Duration within)
             throws IOException, InterruptedException {
-        if (trust.isPresent() || !asked.method().equals("GET") || !asked.body().isEmpty()) {
+        if (trust.isPresent() || asked.setsHost() || !asked.method().equals("GET") || !asked.body().isEmpty()) {
             return ask(node, asked, within);
         }
         HttpURLConnection connection = (HttpURLConnection) address(node, asked).toURL().openConnection();
@@ -79,13 +83,13 @@ final class HttpConnector implements Connector {
     @Override
     public HttpAnswer upload(InetSocketAddress node, HttpAsked asked, Path body, Duration within)
             throws IOException, InterruptedException {
-        return read(send(node, asked, BodyPublishers.ofFile(body), within));
+        return read(send(node, asked, Optional.of(body), within));
     }
 
     @Override
     public InputStream download(InetSocketAddress node, HttpAsked asked, Duration within)
             throws IOException, InterruptedException {
-        HttpResponse<InputStream> response = send(node, asked, text(asked), within);
+        Response response = send(node, asked, Optional.empty(), within);
         if (response.statusCode() / 100 != 2) {
             response.body().close();
             throw new IOException("the request for the backup got status " + response.statusCode());
@@ -105,26 +109,31 @@ final class HttpConnector implements Connector {
         return asked.body().isEmpty() ? BodyPublishers.noBody() : BodyPublishers.ofString(asked.body());
     }
 
-    private HttpResponse<InputStream> send(InetSocketAddress node, HttpAsked asked, BodyPublisher body, Duration within)
+    private Response send(InetSocketAddress node, HttpAsked asked, Optional<Path> file, Duration within)
             throws IOException, InterruptedException {
+        BodyPublisher body = file.isPresent() ? BodyPublishers.ofFile(file.get()) : text(asked);
         HttpRequest.Builder request = HttpRequest.newBuilder().timeout(within).method(asked.method(), body);
         try {
             request.uri(address(node, asked));
+            if (asked.setsHost()) {
+                return VirtualHostRequest.send(node, trust, asked, file, within);
+            }
             asked.headers().forEach(request::header);
         } catch (IllegalArgumentException invalid) {
             // Its message quotes the value, which may be a secret.
             throw new IOException("the path or a header cannot be sent. Encode its variables, as in ${NAME|url} or"
-                    + " ${NAME|base64}, and remove headers such as Host");
+                    + " ${NAME|base64}, and remove headers such as Connection");
         }
-        return client.send(request.build(), BodyHandlers.ofInputStream());
+        HttpResponse<InputStream> response = client.send(request.build(), BodyHandlers.ofInputStream());
+        return new Response(response.statusCode(), response.headers().map(), response.body());
     }
 
     private URI address(InetSocketAddress node, HttpAsked asked) {
         return URI.create(scheme + node.getHostString() + ":" + node.getPort() + asked.path());
     }
 
-    private static HttpAnswer read(HttpResponse<InputStream> response) throws IOException {
-        return read(response.statusCode(), response.body()).withHeaders(response.headers().map());
+    private static HttpAnswer read(Response response) throws IOException {
+        return read(response.statusCode(), response.body()).withHeaders(response.headers());
     }
 
     private static HttpAnswer read(int status, InputStream body) throws IOException {
@@ -147,18 +156,23 @@ final class HttpConnector implements Connector {
         return trust.flatMap(believed -> doubt(believed, node));
     }
 
+    /** Performs the TLS handshake on a connected socket. */
+    static Socket secure(SSLContext trust, Socket plain, InetSocketAddress node) throws IOException {
+        SSLSocket socket = (SSLSocket) trust.getSocketFactory().createSocket(plain, node.getHostString(),
+                node.getPort(), true);
+        SSLParameters parameters = socket.getSSLParameters();
+        parameters.setEndpointIdentificationAlgorithm("HTTPS");
+        socket.setSSLParameters(parameters);
+        socket.startHandshake();
+        return socket;
+    }
+
     private static Optional<String> doubt(SSLContext trust, InetSocketAddress node) {
         String name = node.getHostString();
         try (Socket plain = new Socket()) {
             plain.connect(node, GREET_MILLIS);
-            try (SSLSocket socket = (SSLSocket) trust.getSocketFactory().createSocket(plain, name, node.getPort(),
-                    true)) {
-                socket.setSoTimeout(GREET_MILLIS);
-                SSLParameters parameters = socket.getSSLParameters();
-                parameters.setEndpointIdentificationAlgorithm("HTTPS");
-                socket.setSSLParameters(parameters);
-                socket.startHandshake();
-            }
+            plain.setSoTimeout(GREET_MILLIS);
+            secure(trust, plain, node).close();
         } catch (SSLException refused) {
             return Optional.of("the TLS handshake with " + name + ":" + node.getPort() + " failed: "
                     + refused.getMessage() + ". Specify the CA certificate (certificate: ca.pem), and use the host name"

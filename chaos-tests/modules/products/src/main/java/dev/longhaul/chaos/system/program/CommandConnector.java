@@ -3,6 +3,7 @@ package dev.longhaul.chaos.system.program;
 import dev.longhaul.chaos.cluster.ClusterFailure;
 import dev.longhaul.chaos.cluster.RunNotes;
 import dev.longhaul.chaos.engine.Ran;
+import dev.longhaul.chaos.system.Ask;
 import dev.longhaul.chaos.system.Ask.HttpAsked;
 import dev.longhaul.chaos.system.ClientProgram;
 import dev.longhaul.chaos.system.Connector;
@@ -10,6 +11,7 @@ import dev.longhaul.chaos.system.Contact;
 import dev.longhaul.chaos.system.DescriptorFailure;
 import dev.longhaul.chaos.system.Dialect;
 import dev.longhaul.chaos.system.HttpAnswer;
+import dev.longhaul.chaos.system.Operation;
 import dev.longhaul.chaos.workload.EventLoopTransport;
 import dev.longhaul.chaos.workload.Transport;
 import dev.longhaul.chaos.workload.Transport.Call;
@@ -18,6 +20,7 @@ import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.time.Duration;
 import java.util.Arrays;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -106,22 +109,27 @@ final class CommandConnector implements Connector {
 
     @Override
     public Transport.Maker clients(Wires wires, Dialect dialect) {
-        if (dialect.request(new Call.Put("key", "value", 0)).method().equals(Command.IN_SERVICE)) {
+        // The write's command is the typical one.
+        Ask first = cluster.system().operations().values().stream()
+                .sorted(Comparator.comparing(operation -> operation.kind() != Operation.Kind.PUT))
+                .flatMap(Operation::asks).filter(ask -> new Command().methods().contains(ask.method())).findFirst()
+                .orElseThrow();
+        if (first.method().equals(Command.IN_SERVICE)) {
             throw new DescriptorFailure(cluster.system().file() + ": clients cannot use EXEC, because no link would"
                     + " delay it. Use RUN.");
         }
         List<CommandShell> regions = wires.regions().stream().map(this::shell).toList();
         if (!measured) {
             measured = true;
-            ClusterFailure.whileDoing("timing the start of a command", () -> recordOverhead(dialect));
+            ClusterFailure.whileDoing("timing the start of a command", () -> recordOverhead(first));
         }
         List<String> addresses = host().addresses(cluster.nodes());
         return (client, idleLost) -> new ShellTransport(wires, dialect, regions.get(client), addresses);
     }
 
     /** A program that only prints its version does all the work of a request, except for the request itself. */
-    private boolean recordOverhead(Dialect dialect) throws InterruptedException {
-        Matcher program = PROGRAM.matcher(dialect.request(new Call.Put("key", "value", 0)).path());
+    private boolean recordOverhead(Ask request) throws InterruptedException {
+        Matcher program = PROGRAM.matcher(request.path().text());
         String command = program.matches() ? program.group(1) + " --version" : "true";
         long[] times = new long[OVERHEAD_SAMPLES];
         for (int sample = 0; sample < times.length; sample++) {
