@@ -337,3 +337,87 @@ servers in two data centers:
       c2: {image: consul, command: [agent, -server, -datacenter=b, -retry-join-wan=c1]}
   has: {}
   asks: [differ in datacenter]
+
+an unknown product on patroni:
+  project:
+    name: p
+    services:
+      keysafe: {image: keysafe, scale: 3, ports: [{target: 8080}], environment: {DATABASE_URL: "postgresql://postgres:hunter2@db-1:5432,db-2:5432/x"}}
+      db: {image: spilo-16, scale: 3, environment: {ETCD3_HOSTS: "etcd:2379", PGPASSWORD_SUPERUSER: hunter2}}
+      etcd: {image: etcd}
+  has: {/failover: 45 s, /leader/at: "db-3:5432", /setup/0/any: "db-1:5432", /setup/0/restored: "", /setup/1: null, /category: null}
+  asks: [name the product's category]
+  refused: "write: required key is missing"
+
+one proxy for a product and its database:
+  project:
+    name: p
+    services:
+      proxy: {image: haproxy, ports: [{target: 8080, published: "8080"}, {target: 5432, published: "5432"}], configs: [{source: lb}]}
+      keysafe: {image: keysafe, scale: 3, environment: {DATABASE_URL: "postgresql://postgres:hunter2@proxy:5432/x"}}
+      db: {image: spilo-16, scale: 3, environment: {PGPASSWORD_SUPERUSER: hunter2}}
+    configs:
+      lb: {content: "listen api\n bind :8080\n server a keysafe:8080\nlisten primary\n bind :5432\n server b db-1:5432"}
+  has: {/clients/connect: "proxy:8080", /failover: 45 s, /leader/at: "db-3:5432"}
+  plan: ["Service under test: keysafe"]
+  refused: "write: required key is missing"
+
+one proxy for a single server and its database, without a port:
+  project:
+    name: p
+    services:
+      proxy: {image: haproxy, ports: [{target: 8080, published: "8080"}, {target: 5432, published: "5432"}], configs: [{source: lb}]}
+      keysafe: {image: keysafe, scale: 1, environment: {DB_HOST: proxy, SITE_URL: "http://proxy:8080"}}
+      db: {image: spilo-16, scale: 3, environment: {PGPASSWORD_SUPERUSER: hunter2}}
+    configs:
+      lb: {content: "listen api\n bind :8080\n server a keysafe:8080\nlisten primary\n bind :5432\n server b db-1:5432"}
+  has: {/clients/connect: "proxy:8080", /failover: 45 s, /leader/at: "db-3:5432"}
+  plan: ["Service under test: keysafe"]
+  refused: "write: required key is missing"
+
+infisical on patroni and a slower sentinel:
+  project:
+    name: p
+    services:
+      app: {image: infisical/infisical, scale: 3, environment: {DB_CONNECTION_URI: "postgres://pool:6432/x", REDIS_SENTINEL_HOSTS: "watch:26379"}}
+      pool: {image: pgbouncer, environment: {DB_HOST: db}}
+      db: {image: spilo-16, scale: 3, environment: {PGPASSWORD_SUPERUSER: hunter2}}
+      cache: {image: redis, scale: 3}
+      watch: {image: redis-sentinel, scale: 3, configs: [{source: watch}]}
+    configs:
+      watch: {content: "sentinel monitor m cache-1 6379 2\nsentinel down-after-milliseconds m 120000"}
+  has:
+    /category: secrets manager
+    /clients/connect: app-1:8080
+    /failover: 130 s
+    /leader/at: db-1:5432
+    /setup/0/ask: pg_stat_replication
+    /setup/1/ask: EXEC redis-cli -e -p 6379 info replication
+    /setup/3/ask: EXEC redis-cli -e -p 26379 info sentinel
+
+openbao on patroni keeps its own leader:
+  project:
+    name: p
+    services:
+      bao: {image: openbao, scale: 3, environment: {BAO_PG_CONNECTION_URL: "postgres://db:5432/x"}}
+      db: {image: spilo-16, scale: 3, environment: {PGPASSWORD_SUPERUSER: hunter2, SPILO_CONFIGURATION: "bootstrap:\n  dcs: {ttl: 90}"}}
+  has: {/category: secrets manager, /failover: 105 s, /leader/at: "bao-1:8200", /setup: pg_stat_replication}
+
+barbican on galera, and on a store that cannot be checked:
+  project:
+    name: p
+    services:
+      api: {image: barbican, scale: 3, environment: {DB: "mysql://db:3306/x", LOCKS: "https://etcd:2379"}}
+      db: {image: mariadb-galera, scale: 3, environment: {MARIADB_ROOT_PASSWORD: hunter2}}
+      etcd: {image: etcd, scale: 3, environment: {ETCD_LISTEN_CLIENT_URLS: "https://0.0.0.0:2379"}}
+  has: {/failover: 20 s, /leader: null, /setup/0/ask: wsrep_cluster_size, /clients/libraries: mariadb}
+  asks: [only when etcd]
+
+barbican with keystone:
+  project:
+    name: p
+    services:
+      api: {image: barbican, scale: 3, environment: {OS_KEYSTONE_AUTHTOKEN__AUTH_URL: "http://keystone:5000"}}
+      keystone: {image: keystone}
+  has: {/clients/headers: X-Auth-Token, /setup/0/keep: X-Subject-Token}
+  refused: secret.TODO

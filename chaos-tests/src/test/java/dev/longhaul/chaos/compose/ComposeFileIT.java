@@ -77,6 +77,13 @@ class ComposeFileIT {
     }
 
     @Test
+    void aWriteAndAReadCanUseDifferentProtocols() throws IOException {
+        String text = FILE.replace("GET /", "RUN cli get ").replace("{connect", "{image: db-1, connect");
+
+        assertThat(read(text, Map.of()).others().get(0).descriptor().usesCommands()).isTrue();
+    }
+
+    @Test
     void theCategoryIsOptional() throws IOException {
         assertThat(read(FILE, Map.of()).others().get(0).descriptor().category()).isEmpty();
         assertThat(read(FILE + "category: shop", Map.of()).others().get(0).descriptor().category()).isEqualTo("shop");
@@ -109,7 +116,7 @@ class ComposeFileIT {
             "proxy:80|proxy|'proxy' is not SERVICE:PORT",
             "${value}|x|the request does not use ${value}",
             "GET /|EXEC cat |EXEC runs inside a service",
-            "GET /|SQL select |must use the same protocol",
+            "GET /|SQL select |the key 'jdbc' is missing",
             "without:|`profiles: [debug]\njobs: [tap]\nwithout:`|service tap: it has 'network_mode: host'",
             "without:|`variables: {DOCKER_HOST: x}\nwithout:`|cannot set that variable"})
     void aMistakeIsNamedWithItsPlace(String right, String wrong, String message) {

@@ -48,8 +48,7 @@ class ComposeSchemaTest {
         ComposePlacement placement = new ComposePlacement(file, project, World.load(file.text("topology")));
         ComposeRequests requests = new ComposeRequests(file, clients, placement, secrets,
                 placement.connect(clients).get(ComposeFile.ANY_REGION));
-        requests.write();
-        requests.read();
+        requests.operations();
         requests.leaderTargets();
         requests.leader();
         Forms.templatesByName(clients, "environment", secrets);

@@ -36,6 +36,26 @@ record Balancer(Group group, List<Integer> ports, boolean proven) {
                         .map(group -> new Balancer(group, ports(layout, group, product), false)));
     }
 
+    /**
+     * Whether one group reaches another through a load balancer that also serves the first. References then go both
+     * ways, so the port decides.
+     */
+    static boolean isShared(Layout layout, Group front, Group back) {
+        return layout.groups(Role.BALANCER).stream().filter(proxy -> proxy.refersTo(front) && proxy.refersTo(back))
+                .anyMatch(proxy -> leads(layout, front, proxy, back) && !leads(layout, back, proxy, front));
+    }
+
+    private static boolean leads(Layout layout, Group front, Group proxy, Group back) {
+        Evidence client = front.first();
+        List<Integer> named = Evidence.ports(proxy.services().stream().flatMap(one -> one.portsIn(client.text())));
+        // A database's port may have a setting of its own, or be left out.
+        boolean bareHost = client.allSettings().values().stream().anyMatch(value -> !value.startsWith("http")
+                && proxy.services().stream()
+                        .anyMatch(one -> one.isNamedIn(value) && one.portsIn(value).findAny().isEmpty()));
+        return proxy.services().stream().anyMatch(client::addresses) && (bareHost && back.isKnown()
+                || ports(layout, proxy, back).stream().anyMatch(named::contains));
+    }
+
     private static boolean names(String text, Group group) {
         return group.services().stream().anyMatch(service -> service.isNamedIn(text));
     }

@@ -57,7 +57,7 @@ public final class ChartDraft {
                 .toList();
         inference = new Inference(model, new Layout(model, names, Map.of()), names, productName);
         product = inference.product();
-        doubts = Prerequisites.of(model, product, release.namespace());
+        doubts = Prerequisites.of(model, inference.layout(), product, release.namespace());
         // The inference passes over workloads without a Service, and the chart may be all about one of them.
         if (chosen.isEmpty() && !product.isEponymous()) {
             Roles roles = inference.layout().roles();

@@ -16,6 +16,11 @@ record Group(Recipe recipe, List<Evidence> services) {
                 .distinct().toList();
     }
 
+    /** The product, and its workloads. */
+    String title() {
+        return isKnown() ? recipe.name() + " (" + this + ")" : toString();
+    }
+
     boolean isEponymous() {
         return first().workload().image().eponymous();
     }

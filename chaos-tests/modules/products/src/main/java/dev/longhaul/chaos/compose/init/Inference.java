@@ -22,6 +22,7 @@ final class Inference {
                 names.stream().collect(Collectors.toMap(name -> name, name -> recipe)))).orElse(inferred);
         subject = new Subject(subject(layout, names.subList(0, 1)).group(), found.rivals());
         requests = new Requests(model, layout, product(), productName);
+        requests.addStores();
     }
 
     private static Subject subject(Layout layout, List<String> chosen) {
@@ -39,7 +40,7 @@ final class Inference {
 
     /** The product, and its workloads. */
     String title() {
-        return product().isKnown() ? product().recipe().name() + " (" + product() + ")" : product().toString();
+        return product().title();
     }
 
     List<String> endpoints() {

@@ -18,11 +18,11 @@ import java.util.stream.Stream;
 /** An entry of {@code recipes.yaml}, which explains the keys. A pattern that the entry lacks is null. */
 record Recipe(String name, Role role, Pattern names, String command, Pattern images, Pattern variables, String locates,
         Pattern when, Pattern members, Pattern needs, int port, Pattern listen, Pattern sections,
-        Map<String, Fact> facts, String template, String settings, List<String> products) {
+        Map<String, Fact> facts, String template, String settings, List<String> products, String category) {
     static final Recipe UNKNOWN = new Recipe("an unknown product", Role.PRODUCT, null, null, null, null, null, null,
-            null, null, 0, null, null, Map.of(), "unknown.txt", null, null);
+            null, null, 0, null, null, Map.of(), "unknown.txt", null, null, null);
     static final Recipe PROXY = new Recipe("a load balancer", Role.BALANCER, null, null, null, null, null, null, null,
-            null, 0, null, null, Map.of(), null, null, null);
+            null, 0, null, null, Map.of(), null, null, null, null);
     static final List<Recipe> ALL = load();
     /** Where a shell or an entry point script expects a program, so that a host name in an argument does not count. */
     private static final String PROGRAM = "(?m)(?:^|[;&|]|\\s-[a-z]*[cm]\\s|\\b(?:exec|until|do|then|gosu \\S+)\\s"

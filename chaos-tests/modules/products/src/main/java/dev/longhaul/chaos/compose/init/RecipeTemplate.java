@@ -4,6 +4,7 @@ import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.function.Predicate;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -19,6 +20,12 @@ final class RecipeTemplate {
     }
 
     static String fill(String template, Map<String, String> given) {
+        return fill(template, given, any -> true);
+    }
+
+    /** Returns only the lines of the chosen sections. */
+    static String fill(String template, Map<String, String> given, Predicate<String> sections) {
+        String section = "";
         Map<String, String> values = new HashMap<>(given);
         Deque<Boolean> conditions = new ArrayDeque<>();
         StringBuilder text = new StringBuilder();
@@ -37,7 +44,9 @@ final class RecipeTemplate {
             } else if (!conditions.contains(false)) {
                 if (words[0].equals("@set")) {
                     values.put(words[1], expand(words[2].substring(1, words[2].length() - 1), values));
-                } else if (line.isEmpty() || !expand(line, values).isBlank()) {
+                } else if (words[0].equals("@section")) {
+                    section = words.length > 1 ? words[1] : "";
+                } else if (sections.test(section) && (line.isEmpty() || !expand(line, values).isBlank())) {
                     text.append(expand(line, values)).append('\n');
                 }
             }

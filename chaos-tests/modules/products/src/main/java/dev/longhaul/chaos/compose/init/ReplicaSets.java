@@ -76,7 +76,13 @@ record ReplicaSets(List<List<Evidence>> sets, Optional<String> doubt) {
     /** Whether each member has to do with another, or all of them with one service, such as a lock store. */
     private static boolean areLinked(List<Evidence> members, List<Evidence> all) {
         return members.stream().allMatch(one -> members.stream().anyMatch(to -> one.addresses(to) || to.addresses(one)))
-                || all.stream().anyMatch(hub -> members.stream().allMatch(one -> one.refersTo(hub)));
+                || all.stream().anyMatch(hub -> members.stream().allMatch(one -> reaches(one, hub, all)));
+    }
+
+    /** Each server may have a proxy of its own in front of the database. */
+    private static boolean reaches(Evidence one, Evidence hub, List<Evidence> all) {
+        return one.refersTo(hub) || all.stream().anyMatch(
+                via -> one.addresses(via) && via.refersTo(hub) && Recipe.of(via).role() == Recipe.Role.BALANCER);
     }
 
     static boolean hasSeveralSets(List<List<Evidence>> parts) {

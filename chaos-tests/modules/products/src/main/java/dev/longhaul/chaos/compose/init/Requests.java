@@ -6,6 +6,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -29,13 +31,45 @@ final class Requests {
         describeClients();
     }
 
+    /** Makes this the product under test, which inherits from the stores beneath it. */
+    void addStores() {
+        List<Group> used = Stores.of(layout, product);
+        List<Requests> stores = used.stream().filter(Group::isReplicated)
+                .map(store -> new Requests(model, layout, store, Optional.empty())).toList();
+        for (Requests store : stores) {
+            store.values.put("store", "");
+            if (values.containsKey("https") || values.containsKey("tls")) {
+                store.values.put("frontTls", "");
+            }
+        }
+        values.putAll(Stores.templateValues(this, stores));
+        if (!used.isEmpty()) {
+            values.put("stores", "");
+        }
+    }
+
+    Group group() {
+        return product;
+    }
+
+    /** Returns a section of the template, without its last line break. */
+    String section(String name) {
+        return RecipeTemplate.fill(template(), values, name::equals).stripTrailing();
+    }
+
+    private String template() {
+        return Pattern.compile("@include (.*)\\n").matcher(Recipe.resource(product.recipe().template()))
+                .replaceAll(line -> Matcher.quoteReplacement(Recipe.resource(line.group(1))));
+    }
+
     /** Where clients connect, with PORT for an unknown port. */
     List<String> endpoints() {
         return connect.stream().map(endpoint -> endpoint.replaceAll(":0$", ":PORT")).toList();
     }
 
     String text() {
-        String text = RecipeTemplate.fill(Recipe.resource(product.recipe().template()), values);
+        String text = (product.isKnown() ? "category: " + product.recipe().category() + "\n" : "")
+                + RecipeTemplate.fill(template(), values);
         return (text.replace("|sh}", "}").contains(Fact.MISSING)
                 ? YamlText.comment("", "TODO: replace " + Fact.MISSING + " below. " + (values.containsKey("pods")
                         ? "Write ${secret.NAME.KEY} for a Secret that has the value, or add one under 'manifests'."

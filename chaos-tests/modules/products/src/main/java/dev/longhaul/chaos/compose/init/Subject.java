@@ -67,6 +67,9 @@ record Subject(Group group, List<Group> rivals) {
     }
 
     private static boolean fronts(Layout layout, Group front, Group back) {
+        if (Balancer.isShared(layout, front, back)) {
+            return true;
+        }
         if (!front.uses(back) && balancers(layout, back).noneMatch(front::uses)) {
             return false;
         }

@@ -5,7 +5,7 @@
 #   images     matches the last part of the image's repository, or of a FROM line's.
 #   variables  matches the name of an environment variable. Use only variables that clients do not have.
 #   settings   names a file in systems/settings, which recognizes a mounted configuration and gives 'failover'.
-# 'products' lists the values of --product that select the recipe.
+# 'products' lists the values of --product that select the recipe. The draft gets its 'category'.
 # The other patterns search the service's text: the lines name=... and image=..., the command, the environment as
 # NAME=VALUE, and the files that the service mounts or that its Dockerfile copies.
 #   role       PRODUCT, BALANCER, JOB, DASHBOARD, or LOCATOR for a service that tells clients where the primary is
@@ -22,10 +22,13 @@
 #              @end and @set NAME "TEXT". Requests.java adds values about the nodes and the load balancer.
 #              Each Model adds its own, such as 'pods' on Kubernetes.
 #              The lines between @each NAME and @done are repeated for each word of the value, which is {{each}}.
+#              @include FILE inserts another template. @section NAME marks the lines up to the next @section: a product
+#              inherits the sections failover, clients, checks and leader of its stores (Stores.java).
 
 - name: OpenBao or Vault
   role: PRODUCT
   products: [openbao, vault]
+  category: secrets manager
   settings: openbao
   command: (bao|vault) server
   images: (openbao|vault)(-(enterprise|ubi|hsm|fips))*
@@ -50,9 +53,46 @@
     standbyReads: {find: '(?m)^image=.*(?:openbao(?!\S*:2\.[0-4]\b)|vault-enterprise)'}
     activeReads: {find: '(?i)disable_(?:standby_reads|performance_standby)\W+true'}
 
+- name: Barbican
+  role: PRODUCT
+  products: [barbican]
+  category: secrets manager
+  command: barbican-(wsgi-)?api
+  images: (.*-)?barbican(-api)?
+  variables: OS_SIMPLE_CRYPTO_PLUGIN__KEK
+  members: \Aname=(?!\S*(worker|listener|retry))
+  port: 9311
+  listen: (?:--bind|socket)[ =]+[\d.]*:(\d+)
+  template: barbican.txt
+  facts:
+    keystone: {find: '(?im)^/v1\W+barbican.api.keystone|keystone_authtoken'}
+
+- name: Conjur OSS
+  role: PRODUCT
+  products: [conjur]
+  category: secrets manager
+  command: conjurctl server
+  images: conjur(-oss|-ubi)?
+  variables: CONJUR_DATA_KEY
+  port: 80
+  listen: (?m)^PORT=(\d+)|\bserver\b.* (?:-p|--port)[ =](\d+)
+  template: conjur.txt
+
+- name: Infisical
+  role: PRODUCT
+  products: [infisical]
+  category: secrets manager
+  images: infisical(-fips)?
+  port: 8080
+  listen: (?m)^PORT=(\d+)
+  template: infisical.txt
+  facts:
+    bootstraps: {find: 'infisical bootstrap|admin/bootstrap|INFISICAL_ADMIN_EMAIL', anywhere: true}
+
 - name: PostgreSQL
   role: PRODUCT
   products: [postgresql, patroni]
+  category: SQL database
   settings: patroni
   command: postgres|patroni(\.py)?
   images: postgres(ql)?(-repmgr)?|postgis|timescaledb(-ha)?|pgvector|.*patroni.*|spilo.*
@@ -76,6 +116,7 @@
 - name: MariaDB or MySQL
   role: PRODUCT
   products: [mariadb, mysql]
+  category: SQL database
   command: mysqld(_safe)?|mariadbd
   images: (mariadb|mysql)(-server|-galera)?|.*galera.*|percona(-server|-xtradb-cluster)?
   variables: MARIADB_GALERA_\w+|WSREP_\w+
@@ -95,6 +136,7 @@
 - name: Valkey or Redis
   role: PRODUCT
   products: [valkey, redis]
+  category: in-memory data store
   command: (valkey|redis)-server
   images: (valkey|redis)(-cluster|-stack|-stack-server|-bundle)?
   port: 6379
@@ -129,6 +171,7 @@
 - name: Consul
   role: PRODUCT
   products: [consul]
+  category: key-value store
   settings: consul
   command: consul agent
   images: consul(-enterprise)?
@@ -146,6 +189,7 @@
 - name: etcd
   role: PRODUCT
   products: [etcd]
+  category: key-value store
   settings: etcd
   command: etcd
   images: etcd(-amd64|-arm64|-server)?

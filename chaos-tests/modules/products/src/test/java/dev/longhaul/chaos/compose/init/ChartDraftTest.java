@@ -43,7 +43,7 @@ class ChartDraftTest {
 
     /** The TODOs, without those that every unknown product gets. */
     private String doubts() {
-        return Draft.gaps(text).stream().filter(gap -> !gap.matches(".*(uncomment one write|add a setup step).*"))
+        return Draft.gaps(text).stream().filter(gap -> !gap.matches(".*(uncomment one write|add a setup step|category).*"))
                 .collect(Collectors.joining("\n"));
     }
 
@@ -100,6 +100,23 @@ class ChartDraftTest {
 
         draft("backing-store", "//keysafe-db", "//app:x@not-a-real@db.example.com");
         assertThat(doubts()).contains("keysafe refers to db.example.com, which the release lacks");
+    }
+
+    @Test
+    void namesThePrerequisitesOfEveryWorkload() throws IOException {
+        assertThat(draft("behind-front")).contains("connect: keysafe-web:80");
+        assertThat(doubts()).contains("keysafe-core refers to pg-primary", "needs the node label keysafe-nodes");
+        draft("behind-front", "keysafe-nodes: enabled", "kubernetes.io/os: linux");
+        assertThat(doubts()).doesNotContain("node label");
+    }
+
+    @Test
+    void aProductInheritsFromTheDatabaseBehindItsTiers() throws IOException {
+        String database = Files.readString(Path.of("src/test/resources/chart-init/patroni.yaml"));
+        product = Optional.of("infisical");
+        assertThat(draft("behind-front", "pg-primary", "pg", "enabled}", "enabled}\n---\n" + database)).contains(
+                "category: secrets manager", "any: [pg-0:5432, pg-1:5432, pg-2:5432]", "connect: keysafe-web:80");
+        assertThat(load(text).compose().orElseThrow().leaderAt()).hasSize(3);
     }
 
     @Test

@@ -11,12 +11,16 @@ import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.time.Duration;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -62,6 +66,27 @@ class HttpConnectorTest {
 
         assertThat(answer.status()).isEqualTo(status);
         assertThat(answer.body()).isEqualTo((method + "t").repeat(copies));
+    }
+
+    @Test
+    void aRequestWithItsOwnHostStreamsBothWaysAndTimesOut(@TempDir Path folder) throws Exception {
+        node.createContext("/echo", exchange -> {
+            byte[] body = exchange.getRequestBody().readAllBytes();
+            exchange.getResponseHeaders().add("Site", exchange.getRequestHeaders().getFirst("Host"));
+            exchange.sendResponseHeaders(200, 0);
+            exchange.getResponseBody().write(body);
+            exchange.close();
+        });
+        Map<String, String> host = Map.of("Host", "kv.example");
+        String text = "0123456789".repeat(30_000);
+
+        HttpAnswer echo = connector.upload(node.getAddress(), new HttpAsked("PUT", "/echo", host, ""),
+                Files.writeString(folder.resolve("backup"), text), Duration.ofSeconds(30));
+
+        assertThat(echo.body()).isEqualTo(text);
+        assertThat(echo.headers()).containsEntry("Site", List.of("kv.example"));
+        assertThatThrownBy(() -> connector.poll(node.getAddress(), new HttpAsked("GET", "/silent", host, ""),
+                Duration.ofMillis(50))).hasMessage("request timed out");
     }
 
     @Test

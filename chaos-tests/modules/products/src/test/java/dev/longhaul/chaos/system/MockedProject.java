@@ -1,0 +1,106 @@
+package dev.longhaul.chaos.system;
+
+import com.sun.net.httpserver.HttpExchange;
+import dev.longhaul.chaos.compose.ComposeProject;
+import dev.longhaul.chaos.compose.init.Drafts;
+import dev.longhaul.chaos.workload.Answer;
+import dev.longhaul.chaos.workload.Transport;
+import dev.longhaul.chaos.workload.Transport.Call;
+import dev.longhaul.chaos.workload.Wires;
+import dev.longhaul.regions.Fields;
+import dev.longhaul.regions.World;
+import dev.longhaul.regions.Yaml;
+import io.netty.channel.EventLoopGroup;
+import io.netty.channel.MultiThreadIoEventLoopGroup;
+import io.netty.channel.nio.NioIoHandler;
+import java.io.IOException;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.TimeUnit;
+import java.util.function.BiFunction;
+
+/** Sends the requests of a Compose project's file to a local server, through the clients' own transport. */
+final class MockedProject implements AutoCloseable {
+    static final long TIMEOUT = TimeUnit.SECONDS.toNanos(30);
+
+    final List<String> requests = new CopyOnWriteArrayList<>();
+    final DescribedNodes cluster;
+    private final MadeUpStore server = new MadeUpStore();
+    private final EventLoopGroup loop = new MultiThreadIoEventLoopGroup(1, NioIoHandler.newFactory());
+
+    MockedProject(ComposeProject project, String text, BiFunction<HttpExchange, String, String> product)
+            throws IOException {
+        server.answerWith((exchange, body) -> {
+            requests.add(exchange.getRequestMethod() + " " + exchange.getRequestURI());
+            return product.apply(exchange, body);
+        });
+        cluster = DescribedSystem.load("etcd")
+                .deploy(new ClusterNames(descriptor(project, text), server, "run", Optional.empty()));
+    }
+
+    static ComposeProject of(String image) {
+        return Drafts.project(Drafts.parse("{name: p, services: {safe: {image: '" + image + "', scale: 3}}}"));
+    }
+
+    static SystemDescriptor descriptor(ComposeProject project, String text) {
+        Fields file = Fields.of("f", "", Yaml.parse("f", text), ComposeReader.KEYS);
+        Fields clients = file.fields("clients", ComposeReader.CLIENTS);
+        ComposePlacement placement = new ComposePlacement(file, project, World.load("us-eu-ap"));
+        ComposeRequests own = new ComposeRequests(file, clients, placement, new HashSet<>(),
+                placement.connect(clients).get(ComposeFile.ANY_REGION));
+        SystemDescriptor base = SystemFiles.load("etcd");
+        return new SystemDescriptor("safe", "", "", "", false, base.processes(), Map.of(), Map.of(), Optional.empty(),
+                base.ready(), own.steps(), base.roles(), own.operations(), Optional.empty(), Optional.empty(),
+                Optional.empty(), Requirements.NONE, List.of(), OptionalLong.empty(), base.spots());
+    }
+
+    /** Sends each step once. */
+    void setUp(Map<String, String> commandOutputs) throws InterruptedException {
+        cluster.setUp.through((node, asked, within) -> asked.method().equals("EXEC")
+                ? HttpAnswer.of(200, commandOutputs.get(asked.path()))
+                : cluster.send(node, asked, within), ClusterNames::node).run(() -> false);
+    }
+
+    String put(String key, String value) {
+        return send(new Call.Put(key, value, TIMEOUT));
+    }
+
+    String get(String key) {
+        return send(new Call.Get(key, false, TIMEOUT));
+    }
+
+    /** Each call comes from a new client. */
+    String send(Call call) {
+        Transport client = cluster.clients(new Wires(loop.next(), System::nanoTime, List.of(cluster.nodes)))
+                .of(0, node -> {});
+        CompletableFuture<String> outcome = new CompletableFuture<>();
+        loop.execute(() -> client.send(0, call, TIMEOUT, into(outcome)));
+        return outcome.orTimeout(TIMEOUT, TimeUnit.NANOSECONDS).join();
+    }
+
+    static Transport.Exchange into(CompletableFuture<String> outcome) {
+        return new Transport.Exchange() {
+            @Override
+            public void answered(Answer answer) {
+                outcome.complete((answer.kind() + " " + answer.body()).strip());
+            }
+
+            @Override
+            public void failed(boolean sent) {
+                outcome.complete(sent ? "UNKNOWN" : "not sent");
+            }
+        };
+    }
+
+    @Override
+    public void close() {
+        loop.shutdownGracefully(0, 0, TimeUnit.SECONDS);
+        cluster.end();
+        server.close();
+    }
+}
