@@ -3,7 +3,10 @@ package dev.longhaul.chaos.compose;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.longhaul.chaos.cluster.Containers;
+import dev.longhaul.chaos.compose.init.Draft;
+import dev.longhaul.chaos.compose.init.Drafts;
 import dev.longhaul.chaos.scenario.Plan;
 import dev.longhaul.chaos.scenario.RunConfig;
 import dev.longhaul.chaos.scenario.RunProperties;
@@ -13,6 +16,7 @@ import dev.longhaul.results.record.TrialKind;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import org.junit.jupiter.api.BeforeEach;
@@ -81,6 +85,18 @@ class ComposeFileIT {
         String text = FILE.replace("GET /", "RUN cli get ").replace("{connect", "{image: db-1, connect");
 
         assertThat(read(text, Map.of()).others().get(0).descriptor().usesCommands()).isTrue();
+    }
+
+    @Test
+    void theBarbicanExampleIsWhatInitDrafts() throws IOException {
+        Path example = Path.of("compose/barbican/longhaul.yaml").toAbsolutePath();
+        ComposeProject project = ComposeProject
+                .load(new ComposeProject.Source(List.of(example.resolveSibling("compose.yaml")), Map.of(), List.of()));
+        Draft draft = new Draft(project, "us-eu-ap", Drafts.REGIONS, example, List.of());
+
+        assertThat(draft.gaps()).isEmpty();
+        assertThat(Drafts.parse(draft.text()))
+                .isEqualTo(((ObjectNode) Drafts.parse(Files.readString(example))).remove(List.of("title", "images")));
     }
 
     @Test

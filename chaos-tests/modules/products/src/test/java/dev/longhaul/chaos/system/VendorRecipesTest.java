@@ -113,7 +113,8 @@ class VendorRecipesTest {
             case "infisical" -> this::infisical;
             default -> this::barbican;
         })) {
-            safe.setUp(Map.of("conjurctl account create longhaul", "Public Key: x\nAPI key for admin: 3ahcddy39rcxzh\n"));
+            safe.setUp(
+                    Map.of("conjurctl account create longhaul", "Public Key: x\nAPI key for admin: 3ahcddy39rcxzh\n"));
 
             assertThat(List.of(safe.put("a", "1"), safe.put("b", "2"), safe.put("a", "\"3\""))).containsOnly("DONE");
             assertThat(Stream.of("a", "b", "c").map(safe::get)).containsExactly("DONE \"3\"", "DONE 2", "ABSENT");

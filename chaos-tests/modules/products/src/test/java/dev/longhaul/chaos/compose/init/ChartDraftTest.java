@@ -43,7 +43,8 @@ class ChartDraftTest {
 
     /** The TODOs, without those that every unknown product gets. */
     private String doubts() {
-        return Draft.gaps(text).stream().filter(gap -> !gap.matches(".*(uncomment one write|add a setup step|category).*"))
+        return Draft.gaps(text).stream()
+                .filter(gap -> !gap.matches(".*(uncomment one write|add a setup step|category).*"))
                 .collect(Collectors.joining("\n"));
     }
 
