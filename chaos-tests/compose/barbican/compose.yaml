@@ -44,15 +44,16 @@ services:
   haproxy1: *haproxy
   haproxy2: *haproxy
   haproxy3: *haproxy
+  # Without connect_timeout, a server whose threads connect during a failover can hang.
   barbican1:
     <<: *barbican
     depends_on: [haproxy1]
-    environment: {<<: *barbican-settings, OS_DEFAULT__DB_AUTO_CREATE: "true", OS_DEFAULT__SQL_CONNECTION: "postgresql://postgres:example-superuser-password@haproxy1:5432/postgres"}
+    environment: {<<: *barbican-settings, OS_DEFAULT__DB_AUTO_CREATE: "true", OS_DEFAULT__SQL_CONNECTION: "postgresql://postgres:example-superuser-password@haproxy1:5432/postgres?connect_timeout=5"}
   barbican2:
     <<: *barbican
     depends_on: [haproxy2]
-    environment: {<<: *barbican-settings, OS_DEFAULT__SQL_CONNECTION: "postgresql://postgres:example-superuser-password@haproxy2:5432/postgres"}
+    environment: {<<: *barbican-settings, OS_DEFAULT__SQL_CONNECTION: "postgresql://postgres:example-superuser-password@haproxy2:5432/postgres?connect_timeout=5"}
   barbican3:
     <<: *barbican
     depends_on: [haproxy3]
-    environment: {<<: *barbican-settings, OS_DEFAULT__SQL_CONNECTION: "postgresql://postgres:example-superuser-password@haproxy3:5432/postgres"}
+    environment: {<<: *barbican-settings, OS_DEFAULT__SQL_CONNECTION: "postgresql://postgres:example-superuser-password@haproxy3:5432/postgres?connect_timeout=5"}
