@@ -32,6 +32,7 @@ jobs:
           - consul
           - calibration
           - compose
+          - vendor
           - kubernetes
           - proxy
           - maintenance
