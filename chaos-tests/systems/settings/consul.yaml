@@ -1,10 +1,10 @@
 # The timing settings of Consul. Keys: docs/reference/descriptor.md.
 title: Consul
 source: https://developer.hashicorp.com/consul/docs/reference/architecture/server
-systems: {consul: []}
 format: hcl
 # Nomad has the same keys, but in a 'server' block.
 file: '(?s)\A(?!.*\bserver["\s:=]*\{)(?=.*\b(?:(?:raft_multiplier|bootstrap_expect)"?\s*[=:]|server"?\s*[=:]\s*true))'
+command: '--bootstrap-expect\b'
 blocks: [performance]
 write: performance { ${name} = ${value} }
 names:

@@ -1,7 +1,6 @@
 # The timing settings of etcd, in milliseconds. Keys: docs/reference/descriptor.md.
 title: etcd
 source: https://etcd.io/docs/v3.5/tuning/
-systems: {etcd: []}
 format: yaml
 file: '(?:^|")(?:initial-cluster|(?:listen|advertise)-(?:peer|client)-urls|election-timeout|heartbeat-interval)"?:'
 command: "--(?:initial-cluster|listen-(?:peer|client)-urls|election-timeout|heartbeat-interval)\\b\

@@ -1,14 +1,10 @@
 # The timing settings of OpenBao and Vault. Keys: docs/reference/descriptor.md.
 title: OpenBao or Vault
 source: https://openbao.org/docs/configuration/storage/raft/
-systems: {openbao: ['(?i)bao'], vault: []}
 format: hcl
 file: "(?:\\b|_)storage[\"\\s:={\\[]+raft\"?[\\s:=]*[{\\[]\
   |(?s)\\A(?=.*\\blistener\\W+(?:tcp|unix)\\b)(?=.*\\b(?:storage|backend)[\"\\s:={\\[]+\\w+\"?[\\s:=]*[{\\[])"
 blocks: [storage.raft, ha_storage.raft, backend.raft]
-withoutBlock: >-
-  the file has no storage "raft" block, so failover depends on the storage backend. Pass that backend's configuration
-  file, or see 'longhaul systems' for OpenBao on PostgreSQL.
 names:
   performance_multiplier: {default: 5, range: min / 1000}
 range: {min: 1000 * performance_multiplier, max: 2000 * performance_multiplier, heartbeat: 100 * performance_multiplier}

@@ -4,14 +4,9 @@ source: https://patroni.readthedocs.io/en/latest/dynamic_configuration.html
 note: >-
   Patroni reads bootstrap.dcs only when it creates a cluster. For a running cluster, pass the output of
   'patronictl show-config', and make changes with 'patronictl edit-config'.
-systems:
-  patroni-strict:
-    - '(?i)\bsynchronous_mode\W+(?:true|on|yes|quorum)\b'
-    - '(?i)\bsynchronous_mode_strict\W+(?:true|on|yes)\b'
-  patroni-synchronous: ['(?i)\bsynchronous_mode\W+(?:true|on|yes|quorum)\b']
-  patroni: []
 format: yaml
 file: '^(?:loop_wait|retry_timeout):|^bootstrap:\s+dcs:|(?s)\A(?=.*^(?:scope|restapi):)(?=.*^(?:bootstrap|postgresql):)'
+command: '\b(?:PATRONI_SCOPE|SPILO_CONFIGURATION|KUBERNETES_SCOPE_LABEL)\b'
 blocks: [bootstrap.dcs]
 excerpt: '(?s)\A(?!.*^(?:scope|name|restapi|bootstrap):)'
 between: "\n    "
@@ -25,6 +20,7 @@ range:
   max: 1000 * ttl
   heartbeat: lesser(1000 * loop_wait, 1000 * (ttl - loop_wait) - 1)
 failover: 1000 * (ttl + loop_wait + 5)
+adjustsSince: 3.2.0
 rules:
   - {require: loop_wait >= 1, otherwise: {loop_wait: 1}, fix: {loop_wait: 1}}
   - {require: retry_timeout >= 3, otherwise: {retry_timeout: 3}, fix: {retry_timeout: 3}}

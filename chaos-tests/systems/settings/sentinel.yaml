@@ -1,7 +1,6 @@
 # The timing settings of Sentinel for Valkey and Redis, in milliseconds. Keys: docs/reference/descriptor.md.
 title: Sentinel
 source: https://valkey.io/topics/sentinel/
-systems: {valkey: []}
 format: sentinel
 file: '(?i)^[ \t]*sentinel[ \t]+(?:monitor|down-after-milliseconds)[ \t]'
 command: '\bSENTINEL_DOWN_AFTER|_SENTINEL_(?:DOWN_AFTER|QUORUM)|--sentinel down-after'

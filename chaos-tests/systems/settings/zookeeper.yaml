@@ -1,7 +1,6 @@
 # The timing settings of ZooKeeper. The defaults are those of its sample file. Keys: docs/reference/descriptor.md.
 title: ZooKeeper
 source: https://zookeeper.apache.org/doc/current/zookeeperAdmin.html
-systems: {zookeeper: []}
 format: properties
 file: '^[ \t]*(?:tickTime|initLimit|syncLimit)[ \t]*[=: ]'
 command: '\bZOO_(?:TICK_TIME|INIT_LIMIT|SYNC_LIMIT|SERVERS)\b'

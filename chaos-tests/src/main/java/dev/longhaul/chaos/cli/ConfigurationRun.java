@@ -1,16 +1,20 @@
 package dev.longhaul.chaos.cli;
 
+import dev.longhaul.chaos.scenario.Differences;
+import dev.longhaul.chaos.scenario.RunConfig;
 import dev.longhaul.chaos.scenario.RunProperties;
 import dev.longhaul.chaos.scenario.Settings;
 import dev.longhaul.chaos.system.ConfigurationFile;
 import dev.longhaul.chaos.tuning.Terms;
 import dev.longhaul.results.evaluation.Baseline;
+import dev.longhaul.results.record.RunEvent;
 import dev.longhaul.results.report.page.TerminalText;
 import dev.longhaul.text.BadFile;
 import dev.longhaul.text.WordList;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -60,9 +64,18 @@ final class ConfigurationRun {
         lines.forEach(line -> TerminalText.wrap(line, TerminalText.WIDTH).forEach(console));
     }
 
-    /** Returns what the reader of the report, who has not seen the console, must know about the file. */
-    static List<String> notes(ConfigurationFile file) {
-        return Stream.concat(file.warnings().stream(), Stream.of(Baseline.FILE_NOTE
-                + file.file().getFileName() + " were tested. " + file.unused())).toList();
+    /** Prints how the run differs from the request, and keeps that and the file's warnings for the report. */
+    static void compare(Optional<ConfigurationFile> file, RunConfig run, Consumer<String> console) {
+        List<String> differences = Differences.of(run, file);
+        List<String> warnings = file.map(ConfigurationFile::warnings).orElse(List.of());
+        if (!warnings.containsAll(differences)) {
+            console.accept(RunEvent.Note.DIFFERENCE.strip());
+        }
+        differences.stream().filter(text -> !warnings.contains(text))
+                .forEach(text -> TerminalText.wrap("  - " + text, TerminalText.WIDTH).forEach(console));
+        differences.forEach(text -> run.note(RunEvent.Note.DIFFERENCE + text));
+        warnings.stream().filter(text -> !differences.contains(text)).forEach(run::note);
+        file.ifPresent(given -> run
+                .note(Baseline.FILE_NOTE + given.file().getFileName() + " were tested. " + given.unused()));
     }
 }

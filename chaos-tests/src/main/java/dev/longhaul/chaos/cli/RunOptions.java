@@ -56,7 +56,7 @@ abstract class RunOptions implements Callable<Integer>, Flags.TakesProperties {
         configuration.ifPresent(file -> ConfigurationRun.apply(file, properties.given, System.out::println));
         if (SparkDriver.isHere() && !words().isEmpty()) {
             Writable.directory("--runs", runs);
-            return new SparkRun(this, properties.given, spark(), runs).call();
+            return new SparkRun(this, properties.given, spark(), runs).call(configuration);
         }
         spark().refuseWithoutSpark();
         ShardProcess.join();
@@ -64,7 +64,7 @@ abstract class RunOptions implements Callable<Integer>, Flags.TakesProperties {
         Writable.directory("--runs", runs);
         TopologyText.print(run, System.out);
         properties.parsed().warnings().forEach(run::warn);
-        configuration.ifPresent(file -> ConfigurationRun.notes(file).forEach(run::note));
+        ConfigurationRun.compare(configuration, run, System.out::println);
         Plan.tooShort(run).ifPresent(run::warn);
         try {
             return new Experiment(run, System.out, operator(run)).aloneInTheJvm()

@@ -11,6 +11,7 @@ import dev.longhaul.chaos.scenario.Settings;
 import dev.longhaul.chaos.scenario.Sharding;
 import dev.longhaul.chaos.spark.ShardTask;
 import dev.longhaul.chaos.spark.SparkShards;
+import dev.longhaul.chaos.system.ConfigurationFile;
 import dev.longhaul.chaos.system.DescribedSystem;
 import dev.longhaul.results.record.RunDirectories;
 import dev.longhaul.results.record.RunReader;
@@ -68,8 +69,9 @@ final class SparkRun {
         this.inputs = new SparkInputs(runs);
     }
 
-    int call() throws IOException, InterruptedException {
+    int call(Optional<ConfigurationFile> configuration) throws IOException, InterruptedException {
         RunConfig config = readInputs();
+        ConfigurationRun.compare(configuration, config, System.out::println);
         List<Shard> shards = shards(config);
         String job = command.words() + " " + given + " " + shards.size();
         Path store = Files.createDirectories(
@@ -83,6 +85,7 @@ final class SparkRun {
                 return ExitCode.HARNESS_FAILED.code();
             }
             Merge merge = new Merge(shards.stream().map(shard -> store.resolve(shard.fileName())).toList(), System.out);
+            config.warnings().forEach(merge::note);
             Path merged = new RunDirectories(runs).reserveNamed(Instant.now(), MergeCommand.SUFFIX);
             ExitCode exit = merge.writeTo(merged, config.find(Settings.BASELINE));
             Files.move(store, merged.resolveSibling(merged.getFileName() + "-shards"));

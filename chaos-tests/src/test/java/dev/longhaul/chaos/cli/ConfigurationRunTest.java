@@ -3,8 +3,12 @@ package dev.longhaul.chaos.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.longhaul.chaos.scenario.Differences;
+import dev.longhaul.chaos.scenario.RunConfig;
+import dev.longhaul.chaos.scenario.RunProperties;
 import dev.longhaul.chaos.system.ConfigurationFile;
 import dev.longhaul.chaos.system.SystemFiles;
+import dev.longhaul.results.record.RunEvent;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -12,11 +16,14 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class ConfigurationRunTest {
     private static final String ETCD = "initial-cluster: a=http://hunter2:2380\nelection-timeout: 900\n";
@@ -40,6 +47,63 @@ class ConfigurationRunTest {
                 .doesNotContain("hunter2");
     }
 
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', value = {
+            "bootstrap: {dcs: {synchronous_mode: quorum}} | | synchronous_mode is quorum in your "
+                    + "file, but true in patroni-synchronous",
+            "loop_wait: 10 | systems=patroni-strict | synchronous_mode_strict is false by default, "
+                    + "but true in",
+            "loop_wait: 10 | options=strict-database | synchronous_mode is false by default, but "
+                    + "true in",
+            "storage raft { path = \"/var/lib/bao\" } | systems=openbao | disable_standby_reads is "
+                    + "false by default, but true",
+            "storage raft {} seal awskms { a = \"hunter2\" } | | seal is set in your file, but not "
+                    + "set in vault",
+            "etcd --election-timeout=900 --pre-vote=false | | pre-vote is false in your file, but "
+                    + "true in etcd",
+            "ETCD_ELECTION_TIMEOUT=900 ETCD_UNSAFE_NO_FSYNC=1 | cluster=simulated | the simulation "
+                    + "ignores it",
+            "bootstrap_expect = 5 | | The cluster size is 5 in your file, but 3",
+            "tickTime=2000 | | ZooKeeper runs standalone",
+            "election-timeout: 900 | systems=etcd,vault | vault takes no setting from your file"})
+    void eachDifferenceIsPrintedAndKeptForTheReport(String text, String property, String expected) throws IOException {
+        Map<String, String> given = new TreeMap<>();
+        if (property != null) {
+            given.put(property.split("=")[0], property.split("=")[1]);
+        }
+        ConfigurationFile file = ConfigurationFile.read(file(text));
+        List<String> console = new ArrayList<>();
+        ConfigurationRun.apply(file, given, console::add);
+        RunConfig run = config(given);
+
+        ConfigurationRun.compare(Optional.of(file), run, console::add);
+
+        assertThat(String.join(" ", console).replaceAll(" +", " ")).contains(expected).doesNotContain("hunter2");
+        assertThat(run.warnings())
+                .anyMatch(note -> note.startsWith(RunEvent.Note.DIFFERENCE) && note.contains(expected));
+    }
+
+    private static RunConfig config(Map<String, String> given) {
+        Map<String, String> all = new TreeMap<>(given);
+        all.put("regions", "us-eu-ap");
+        return new RunCommand().config(new RunProperties(all), 1);
+    }
+
+    @Test
+    void aRunThatMatchesTheFileHasNoDifferences() throws IOException {
+        ConfigurationFile file = ConfigurationFile.read(file("initial-cluster: a=x,b=y,c=z\npre-vote: true"));
+
+        assertThat(Differences.of(config(Map.of("systems", "etcd")), Optional.of(file))).isEmpty();
+    }
+
+    @Test
+    void aPropertyWithoutEffectIsADifference() {
+        assertThat(Differences.of(config(Map.of("options", "stretched", "timeouts", "1000-2000")), Optional.empty()))
+                .containsExactly("-Dtimeouts has no effect on this run.");
+        assertThat(Differences.of(config(Map.of("systems", "longhaul,etcd", "protection", "none")), Optional.empty()))
+                .singleElement().asString().contains("'none' does not apply to etcd");
+    }
+
     @Test
     @Tag("long")
     void theRunRecordsTheTermsAndNothingElseFromTheFile() throws IOException {
@@ -54,6 +118,7 @@ class ConfigurationRunTest {
                 assertThat(text).doesNotContain("hunter2");
                 if (written.endsWith("report.html")) {
                     assertThat(text).contains("Not used: initial-cluster");
+                    assertThat(text.substring(0, text.indexOf("<details"))).contains("The cluster size is 1 in your");
                 }
                 if (List.of("trials.ndjson", "report.html", "metrics.json")
                         .contains(written.getFileName().toString())) {

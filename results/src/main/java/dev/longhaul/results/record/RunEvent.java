@@ -89,6 +89,9 @@ public sealed interface RunEvent extends RunLine {
     /** What a system has reported about its cluster as a whole. No figure depends on it. */
     @API(status = API.Status.INTERNAL)
     record Note(long t, String cluster, String trial, int node, Kind kind, String text) implements RunEvent {
+        /** Starts an input note that pages never collapse. */
+        public static final String DIFFERENCE = "The test differs from your configuration: ";
+
         /** Where a note is shown. {@code longhaul up} prints all kinds. */
         public enum Kind {
             /** On the timeline. */

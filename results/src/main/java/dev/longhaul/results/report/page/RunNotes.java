@@ -131,8 +131,13 @@ public final class RunNotes {
     }
 
     private static void addInputWarnings(Section top, Facts facts) {
-        List<String> warnings = SystemNotes.notes(facts, RunEvent.Note.Kind.INPUT).map(RunEvent.Note::text).distinct()
-                .toList();
+        Map<Boolean, List<String>> notes = SystemNotes.notes(facts, RunEvent.Note.Kind.INPUT).map(RunEvent.Note::text)
+                .distinct().collect(Collectors.partitioningBy(text -> text.startsWith(RunEvent.Note.DIFFERENCE)));
+        if (!notes.get(true).isEmpty()) {
+            top.warning(new Prose().strong(RunEvent.Note.DIFFERENCE.strip())).list(notes.get(true).stream()
+                    .map(text -> Prose.of(text.substring(RunEvent.Note.DIFFERENCE.length()))).toList());
+        }
+        List<String> warnings = notes.get(false);
         if (warnings.size() == 1) {
             top.warning(new Prose().strong("Input warning:").text(" " + warnings.get(0)));
         } else if (!warnings.isEmpty()) {

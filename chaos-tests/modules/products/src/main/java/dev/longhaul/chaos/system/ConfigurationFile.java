@@ -1,5 +1,6 @@
 package dev.longhaul.chaos.system;
 
+import dev.longhaul.chaos.tuning.FileKinds;
 import dev.longhaul.chaos.tuning.Source;
 import dev.longhaul.chaos.tuning.Tuning;
 import dev.longhaul.chaos.tuning.TuningReading;
@@ -12,35 +13,31 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.apiguardian.api.API;
 
 /**
- * A product's own configuration file, which a user passes to a command. Only its timing settings and the names of its
- * other settings leave this class, and nothing connects to an address in it.
+ * A product's own configuration file, which a user passes to a command. Only the names of its settings, numbers and
+ * switches leave this class, and nothing connects to an address in it.
  */
 @API(status = API.Status.INTERNAL)
 public final class ConfigurationFile {
-    /** Descriptors, scenarios and Compose files can embed a product's configuration. */
-    private static final Pattern OTHER_FILE = Pattern.compile("(?mi)(?:^|\\A\\s*+\\{?\\s*+)"
-            + "(?:title|like|compose|schedule|processes|services|regions|topology)[ \\t]*:"
-            + "|\"(?:like|compose|schedule|processes|regions)\"\\s*:|\"services\"\\s*:\\s*\\{");
     private static final Pattern PRODUCT_NAME = Pattern.compile("(?i).*\\.(hcl|conf|cfg|env|service|j2|tm?pl|erb)");
     private static final int MAX_UNUSED = 40;
 
     private final Path file;
     private final TuningReading reading;
     private final Tuning tuning;
+    private final List<Tuning> otherProducts;
 
-    private ConfigurationFile(Path file, TuningReading reading) {
+    private ConfigurationFile(Path file, TuningReading reading, List<Tuning> otherProducts) {
         this.file = file;
         this.reading = reading;
         tuning = reading.tuning();
-        reading.inapplicable().ifPresent(why -> {
-            throw new BadFile(file + ": " + why);
-        });
+        this.otherProducts = otherProducts;
         try {
             if (!isRefused()) {
                 timeouts();
@@ -57,24 +54,28 @@ public final class ConfigurationFile {
 
     /** Like {@link #read}, but empty for a file that may be one of Longhaul's own. */
     public static Optional<ConfigurationFile> find(Path file) {
-        String text = TextFile.read(file, Yaml.MOST_BYTES);
-        if (OTHER_FILE.matcher(text).find()) {
+        Source source = source(file);
+        if (FileKinds.isProject(source)) {
             return Optional.empty();
         }
-        List<Source> sources = List.of(new Source(file.toString(), text));
-        Optional<Tuning> tuning = TuningFiles.recognize(sources);
-        if (tuning.isEmpty() && PRODUCT_NAME.matcher(file.toString()).matches()) {
+        List<Tuning> products = TuningFiles.all(List.of(source)).toList();
+        if (products.isEmpty() && PRODUCT_NAME.matcher(file.toString()).matches()) {
             throw unknown(file);
         }
-        return tuning.map(product -> new ConfigurationFile(file, TuningReading.ofFiles(product, sources)));
+        return products.stream().findFirst().map(product -> new ConfigurationFile(file,
+                TuningReading.ofFiles(product, List.of(source)), products.subList(1, products.size())));
+    }
+
+    private static Source source(Path file) {
+        return new Source(file.toString(), TextFile.read(file, Yaml.MOST_BYTES));
     }
 
     private static BadFile unknown(Path file) {
-        // A template may lack the very words that identify its product.
-        new Source(file.toString(), TextFile.read(file, Yaml.MOST_BYTES)).refuseTemplate(true);
+        FileKinds.requireReadable(source(file));
         return new BadFile(file + ": this is not a server configuration of OpenBao, Vault, Consul, etcd, Patroni,"
-                + " ZooKeeper or Sentinel. Pass the file that has the cluster's settings. For a topology, use --regions"
-                + " FILE. For a Compose project or a Helm chart, use 'longhaul init'.");
+                + " ZooKeeper or Sentinel. Pass the file, flags or variables that the server reads, the output of"
+                + " 'helm template', or the settings themselves, as in --timeouts election-timeout=2500. For a"
+                + " topology, use --regions FILE. For a Compose project, use 'longhaul init'.");
     }
 
     /** For commands that expect another kind of file, and whose errors could quote a credential from this one. */
@@ -82,9 +83,9 @@ public final class ConfigurationFile {
         if (!Files.isRegularFile(file)) {
             return;
         }
-        String text = ProfileException.told(() -> TextFile.read(file, Yaml.MOST_BYTES));
-        if (!OTHER_FILE.matcher(text).find()) {
-            TuningFiles.recognize(List.of(new Source(file.toString(), text))).ifPresent(tuning -> {
+        Source source = ProfileException.told(() -> source(file));
+        if (!FileKinds.isProject(source)) {
+            TuningFiles.recognize(List.of(source)).ifPresent(tuning -> {
                 throw new ProfileException(file + ": this is a configuration file of " + tuning.title() + ". Check it"
                         + " with 'longhaul advise " + word(file.toString()) + "', or test it on real nodes with"
                         + " 'longhaul run " + word(file.toString()) + "'.");
@@ -121,22 +122,38 @@ public final class ConfigurationFile {
         reading.values().forEach((name, value) -> {
             long usual = tuning.defaults().get(name);
             TuningReading.Found found = reading.found().get(name);
+            String absent = reading.isUnknown(name)
+                    ? " is unknown (assumed: " + value + ")"
+                    : " is not set" + (value == 0 ? "" : ", so it is " + value);
             lines.add(found == null
-                    ? name + " is not set" + (value == 0 ? "" : ", so it is " + value)
+                    ? name + absent
                     : "line " + found.line() + ": " + found.text() + " (default: " + usual + ")");
         });
+        lines.addAll(reading.others().lines());
+        lines.add("Closest system: " + reading.system() + " (" + SystemFiles.load(reading.system()).title() + ")");
         return lines;
     }
 
-    /** Misplaced settings and broken rules. */
+    /** Doubts about the file, whatever its timeouts are. */
+    public List<String> doubts() {
+        return Stream.of(reading.warnings().stream(), reading.conflicts().stream(),
+                otherProducts.stream().map(other -> "The file also configures " + other.title() + ". To check that"
+                        + " part, pass it as a file of its own."))
+                .flatMap(texts -> texts).toList();
+    }
+
+    /** Doubts, assumed values and broken rules. */
     public List<String> warnings() {
         String broken = String.join(" ", tuning.violations(reading.values()));
-        return Stream.concat(reading.warnings().stream(), Stream.of(broken).filter(text -> !text.isEmpty())).toList();
+        return Stream.concat(doubts().stream(), Stream.of(reading.assumption().orElse(""), broken))
+                .filter(text -> !text.isEmpty()).toList();
     }
 
     /** The changes that make the file follow the vendor's rules. */
     public List<String> fixes() {
-        return reading.changes(tuning.fixed(reading.values()));
+        Map<String, Long> fixed = tuning.fixed(reading.values());
+        fixed.entrySet().removeAll(reading.values().entrySet());
+        return reading.changes(fixed);
     }
 
     /** A sentence that names the settings that Longhaul does not use. */

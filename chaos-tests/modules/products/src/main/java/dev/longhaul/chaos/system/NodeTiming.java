@@ -1,5 +1,6 @@
 package dev.longhaul.chaos.system;
 
+import dev.longhaul.chaos.tuning.OtherSettings;
 import dev.longhaul.chaos.tuning.Source;
 import dev.longhaul.chaos.tuning.Terms;
 import dev.longhaul.chaos.tuning.Tuning;
@@ -11,6 +12,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.apiguardian.api.API;
@@ -44,6 +46,16 @@ public record NodeTiming(Tuning tuning, Timeouts shipped, Map<String, Long> valu
             return declared.with(declared.usual(), new NodeTiming(tuning, declared.usual(), tuning.defaults(),
                     List.of("Warning: the timeouts of " + system + " are unclear, so reports show 'timeouts.usual'. "
                             + unclear.getMessage())));
+        }
+    }
+
+    /** Returns the other settings of a system's nodes; empty if they are unclear or another product's. */
+    public static Optional<OtherSettings> others(SystemDescriptor system, Tuning product) {
+        try {
+            return system.timing().flatMap(Timing::settings).filter(own -> own.tuning.title().equals(product.title()))
+                    .map(own -> read(product, system.processes(), "", List.of()).others());
+        } catch (BadFile unclear) {
+            return Optional.empty();
         }
     }
 

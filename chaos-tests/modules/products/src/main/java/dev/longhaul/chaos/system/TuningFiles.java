@@ -24,13 +24,20 @@ public final class TuningFiles {
     /** Not cached, because a run on Spark finds the files to send by watching which ones are read. */
     public static Tuning named(String name) {
         return TuningForms
-                .read(Fields.of(SHIPPED.file(name), "", SHIPPED.document(name).orElseThrow(), TuningForms.KEYS));
+                .read(Fields.of(SHIPPED.file(name), "", SHIPPED.document(name).orElseThrow(), TuningForms.KEYS), name);
     }
 
     /** Returns the first product that one of the sources configures. */
     public static Optional<Tuning> recognize(List<Source> sources) {
-        return SHIPPED.packed().stream().map(TuningFiles::named)
-                .filter(tuning -> sources.stream().anyMatch(tuning::recognizes)).findFirst();
+        return all(sources).findFirst();
+    }
+
+    /** A product's own file wraps no other product's, whatever its values say. */
+    static Stream<Tuning> all(List<Source> sources) {
+        List<Tuning> shipped = SHIPPED.packed().stream().map(TuningFiles::named).toList();
+        return shipped.stream().filter(tuning -> sources.stream().allMatch(tuning::owns) && tuning.recognizes(sources))
+                .findFirst().map(Stream::of)
+                .orElseGet(() -> shipped.stream().filter(tuning -> tuning.recognizes(sources)));
     }
 
     /** Reads the key: a mapping, the name of a shipped one, or {@code none}. */

@@ -11,14 +11,21 @@ import java.util.regex.Pattern;
  * HCL 2, rejects valid HCL 1, accepts an unclosed block, and keeps no line numbers.
  */
 final class HclEntries {
+    /** It may contain quotes, line breaks and pairs of braces. */
+    private static final String INTERPOLATION = "\\$\\{(?:[^{}]++|\\{(?:[^{}]++|\\{[^{}]*+})*+})*+}";
+    private static final Pattern JSON_STRING = Pattern.compile("\"((?:[^\"\\\\\\n]++|\\\\.)*+)\"(?=\\s*+[,:}\\]])");
     private static final Pattern TOKEN = Pattern.compile("(?<skip>\\s++|(?:#|//).*+|/\\*(?s:.*?)\\*/)"
             + "|<<-?(?<end>\\w++)[ \\t]*+\\n(?s:.*?)(?m:^[ \\t]*+\\k<end>[ \\t]*+$)"
-            + "|\"(?<text>(?:[^\"\\\\\\n]++|\\\\.)*+)\"|(?<word>[\\w.+-]++)|(?<sign>[{}\\[\\]=:,])");
+            + "|\"(?<text>(?:" + INTERPOLATION + "|\\{\\{[^{}\\n]{0,500}+}}|[^\"\\\\\\n]|\\\\.)*+)\""
+            + "|(?<word>(?:" + INTERPOLATION + "|" + Source.EXPRESSION + "|[\\w.+$-])++|(?:\\{%|%\\{).*+)"
+            + "|(?<sign>[{}\\[\\]=:,])");
+    private static final Pattern TEMPLATE = Pattern.compile("^\\$|[$%{]\\{|[{<]%");
 
     private final Source source;
     private final List<Token> tokens = new ArrayList<>();
     private final List<Entry> entries = new ArrayList<>();
     private int next;
+    private boolean json;
 
     /** @param sign punctuation; empty for a word or a string */
     private record Token(String sign, String text, int line) {}
@@ -31,10 +38,14 @@ final class HclEntries {
     static List<Entry> of(Source source) {
         HclEntries parser = new HclEntries(source);
         parser.scan();
-        boolean json = parser.accept("{");
-        parser.body(List.of(), json ? "}" : "end", 0);
-        if (json && !parser.accept("end")) {
-            throw parser.unexpected("the end of the file");
+        // A product merges the files of a directory, so the text may be several files of either form.
+        while (!parser.accept("end")) {
+            parser.json = parser.accept("{");
+            if (parser.json) {
+                parser.body(List.of(), 0);
+            } else {
+                parser.item(List.of(), "a key", 0);
+            }
         }
         return parser.entries;
     }
@@ -42,15 +53,23 @@ final class HclEntries {
     private void scan() {
         String text = source.text();
         Matcher token = TOKEN.matcher(text);
-        int line = 1;
-        for (int at = 0; at < text.length(); at = token.end()) {
+        Matcher string = JSON_STRING.matcher(text);
+        int at = 0;
+        while (at < text.length()) {
+            int line = source.lineAt(at);
+            // JSON has no interpolation, so "${" in a password opens nothing.
+            if (!tokens.isEmpty() && tokens.get(0).sign().equals("{") && string.region(at, text.length()).lookingAt()) {
+                tokens.add(new Token("", string.group(1), line));
+                at = string.end();
+                continue;
+            }
             if (!token.region(at, text.length()).lookingAt()) {
                 throw invalid(line, "unexpected character, or an unclosed string or comment");
             }
             if (token.group("skip") == null) {
                 tokens.add(new Token(group(token, "sign"), group(token, "text") + group(token, "word"), line));
             }
-            line += (int) token.group().chars().filter(letter -> letter == '\n').count();
+            at = token.end();
         }
         tokens.add(new Token("end", "", tokens.isEmpty() ? 1 : tokens.get(tokens.size() - 1).line()));
     }
@@ -59,35 +78,48 @@ final class HclEntries {
         return token.group(name) == null ? "" : token.group(name);
     }
 
-    private void body(List<String> block, String closing, int depth) {
-        while (!accept(closing)) {
-            int line = tokens.get(next).line();
-            List<String> path = Entry.below(block, word(closing.equals("}") ? "a key or '}'" : "a key"));
-            if (!accept("=") && !accept(":")) {
-                while (!tokens.get(next).sign().equals("{")) {
-                    entries.add(new Entry(path, "", line));
-                    path = Entry.below(path, word("'=' or '{'"));
-                    limit(path.size(), line);
-                }
-            }
-            value(path, line, depth + 1);
-            accept(",");
+    private void body(List<String> block, int depth) {
+        while (!accept("}")) {
+            item(block, "a key or '}'", depth);
         }
+    }
+
+    private void item(List<String> block, String expected, int depth) {
+        int line = tokens.get(next).line();
+        if (TEMPLATE.matcher(tokens.get(next).text()).lookingAt() && !json) {
+            throw source.template(line);
+        }
+        List<String> path = Entry.below(block, word(expected));
+        if (!accept("=") && !accept(":")) {
+            while (!tokens.get(next).sign().equals("{")) {
+                String label = word("'=' or '{'");
+                add(path, label, line);
+                path = Entry.below(path, label);
+                limit(path.size(), line);
+            }
+        }
+        value(path, line, depth + 1);
+        accept(",");
+    }
+
+    private void add(List<String> path, String value, int line) {
+        String name = path.get(path.size() - 1);
+        entries.add(new Entry(path, value, source, line, json ? "\"" + name + "\": " : name + " = ", new Object()));
     }
 
     private void value(List<String> path, int line, int depth) {
         limit(depth, line);
         if (accept("{")) {
-            entries.add(new Entry(path, "", line));
-            body(path, "}", depth);
+            add(path, "", line);
+            body(path, depth);
         } else if (accept("[")) {
-            entries.add(new Entry(path, "", line));
+            add(path, "", line);
             while (!accept("]")) {
                 value(path, line, depth + 1);
                 accept(",");
             }
         } else {
-            entries.add(new Entry(path, word("a value"), line));
+            add(path, word("a value"), line);
         }
     }
 

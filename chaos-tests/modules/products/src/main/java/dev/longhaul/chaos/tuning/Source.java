@@ -1,34 +1,61 @@
 package dev.longhaul.chaos.tuning;
 
 import dev.longhaul.text.BadFile;
+import java.util.Arrays;
+import java.util.Optional;
 import java.util.regex.Pattern;
-import java.util.stream.Stream;
+import java.util.stream.IntStream;
 import org.apiguardian.api.API;
 
-/** A text that may configure a product: a file, a command line or a list of variables. It may contain secrets. */
+/** A text that may configure a product: a file, a command line or a part of one. It may contain secrets. */
 @API(status = API.Status.INTERNAL)
 public final class Source {
-    private static final Pattern COMMENT = Pattern.compile("(?m)^[ \\t]*+(?://|;).*|(?<!\\S)#.*");
-    /** Vault and Consul evaluate go-sockaddr templates, such as {{ GetPrivateIP }}, themselves. */
-    private static final Pattern TEMPLATE = Pattern
-            .compile("\\{\\{(?!-?\\s*Get[A-Z]).{0,500}?}}|\\{%[-+ ]|<%[-= ]|%\\{~? ?(?:if|for)\\b");
-    /** A command that the product passes to a shell may have variables. */
-    private static final Pattern VARIABLE = Pattern.compile("(?m)^(?!.{0,80}command\\b).{0,500}?\\$\\{[^}\\n]{1,200}}");
+    /** An expression of Go, Jinja or ERB templates. */
+    static final String EXPRESSION = "\\{\\{[^{}\\n]{0,500}+}}|<%[^%\\n]{0,500}+%>";
+    /** Where a key should start, a template can add or remove any setting. */
+    static final Pattern DIRECTIVE = Pattern.compile("(?m)^[ \\t]*+(?:\\{\\{|\\{%|<%|%\\{)");
+    private static final Pattern COMMENT = Pattern.compile("(?m)^[ \\t]*+[;!].*|(?<!\\S)(?:#|//).*");
+    private static final Pattern VALUE = Pattern
+            .compile("(\"[\\w-]*+\")|\"[^\"\\n]*+\"|'[^'\\n]*+'|(?<==)(?! *+(?:true|\\{)).++");
 
     private final String name;
     private final String text;
-    private final String code;
+    private final int firstLine;
+    private final boolean keepsLines;
+    private int[] lineBreaks;
+    private YamlTree yaml;
 
     /** @param name what messages call it */
     public Source(String name, String text) {
+        this(name, text.replace("\r\n", "\n"), 1, true);
+    }
+
+    private Source(String name, String text, int firstLine, boolean keepsLines) {
         this.name = name;
-        this.text = text.replace("\r\n", "\n");
-        code = COMMENT.matcher(this.text).replaceAll("");
+        this.text = text;
+        this.firstLine = firstLine;
+        this.keepsLines = keepsLines;
     }
 
     /** Returns an environment variable. One that holds a whole document is that document. */
     public static Source variable(String name, String value) {
-        return new Source(name, value.matches("(?s).*[{\n].*") && !value.startsWith("${") ? value : name + "=" + value);
+        return new Source(name, value.matches("(?s).*[{\n].*") && !value.startsWith("${")
+                ? value
+                : name + "='" + value.replace("'", "'\\''") + "'");
+    }
+
+    /**
+     * Returns a text inside this one.
+     *
+     * @param line of the file
+     * @param literal whether its line breaks are those of the file, and not escapes
+     */
+    Source part(String part, int line, boolean literal) {
+        return new Source(name, part.replace("\r\n", "\n"), line, keepsLines && literal);
+    }
+
+    Source with(String other) {
+        return part(other, firstLine, true);
     }
 
     public String name() {
@@ -39,26 +66,45 @@ public final class Source {
         return text;
     }
 
-    /** The text without comments, on the same lines. */
+    /** The text without what looks like a comment, on the same lines. For use where the language is not known. */
     String code() {
-        return code;
+        return COMMENT.matcher(text).replaceAll("");
     }
 
-    int lineAt(int offsetInCode) {
-        return 1 + (int) code.chars().limit(offsetInCode).filter(letter -> letter == '\n').count();
+    /** Keeps the keys of a text that cannot be parsed, so that no value decides whose file it is. */
+    Source withoutValues() {
+        return with(VALUE.matcher(text).replaceAll("$1"));
     }
 
-    /**
-     * @param shell whether a shell or systemd reads the text, and so resolves {@code ${NAME}}
-     * @throws BadFile if the text is a template
-     */
-    public void refuseTemplate(boolean shell) {
-        (shell ? Stream.of(TEMPLATE) : Stream.of(TEMPLATE, VARIABLE))
-                .flatMap(pattern -> pattern.matcher(code).results().limit(1)).map(match -> lineAt(match.start()))
-                .min(Integer::compare).ifPresent(line -> {
-                    throw error(line, "this line has an unresolved template variable. Render the template, and pass"
-                            + " the result.");
-                });
+    /** @throws BadFile if the text is not YAML */
+    YamlTree yaml() {
+        if (yaml == null) {
+            yaml = YamlTree.of(this);
+        }
+        return yaml;
+    }
+
+    /** Returns the line of the file for a line of this text. Both count from 1. */
+    int line(int own) {
+        return keepsLines ? firstLine + own - 1 : firstLine;
+    }
+
+    int lineAt(int offset) {
+        if (lineBreaks == null) {
+            lineBreaks = IntStream.range(0, text.length()).filter(at -> text.charAt(at) == '\n').toArray();
+        }
+        int index = Arrays.binarySearch(lineBreaks, offset);
+        return line(index < 0 ? -index : index + 1);
+    }
+
+    /** Returns the error for the first line that starts with a template directive. */
+    Optional<BadFile> directive() {
+        return DIRECTIVE.matcher(text).results().findFirst().map(match -> template(lineAt(match.start())));
+    }
+
+    BadFile template(int line) {
+        return error(line, "this line has an unresolved template variable, which could change a setting. Render the"
+                + " template, and pass the result. For a Helm chart, pass the output of 'helm template'.");
     }
 
     BadFile error(int line, String message) {

@@ -1,13 +1,14 @@
 package dev.longhaul.chaos.tuning;
 
 import dev.longhaul.results.record.Timeouts;
+import dev.longhaul.text.BadFile;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
-import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import org.apiguardian.api.API;
 
@@ -37,8 +38,7 @@ public final class Tuning {
      */
     record Knob(long usual, long absent, List<String> variables, Optional<Formula> ofRange) {}
 
-    /** @param systems the descriptors that test such a file, each with the patterns that select it */
-    record About(String title, String source, String note, Map<String, List<Pattern>> systems) {}
+    record About(String title, String source, String note, String adjustsSince) {}
 
     Tuning(About about, Syntax syntax, Map<String, Knob> knobs, List<Formula> range, Formula failover,
             List<Rule> rules) {
@@ -64,18 +64,47 @@ public final class Tuning {
         return about.note();
     }
 
-    Map<String, List<Pattern>> systems() {
-        return about.systems();
-    }
-
-    /** Whether the text is a configuration file of this product. */
+    /** Whether the text looks like a configuration file of this product, or like a script that writes one. */
     public boolean isFile(Source source) {
         return syntax.file().matcher(source.code()).find();
     }
 
-    /** Whether the text is such a file, or has the product's flags or variables. */
-    public boolean recognizes(Source source) {
-        return isFile(source) || syntax.command().filter(pattern -> pattern.matcher(source.code()).find()).isPresent();
+    /** Whether the text is this product's own file, without a wrapper. */
+    public boolean owns(Source source) {
+        try {
+            return (syntax.format().hasBlocks() || !YamlTree.isLikely(source))
+                    && syntax.dialect().isFile(syntax.format().parse(source));
+        } catch (BadFile otherLanguage) {
+            return false;
+        }
+    }
+
+    /** Whether the sources have this product's file, flags or variables, in any wrapper. */
+    public boolean recognizes(List<Source> sources) {
+        return new Unwrapper(this, sources, true).recognized;
+    }
+
+    /** Returns the name of the timing setting that the product takes from an entry. */
+    Optional<String> setBy(Entry entry) {
+        return knobs.keySet().stream().filter(name -> entry.isVariable()
+                ? knobs.get(name).variables().stream().anyMatch(entry.label()::matches)
+                : entry.isFlag()
+                        ? syntax.flags() && entry.key().equals("--" + name)
+                        : entry.name().equals(name) && syntax.blocks().contains(entry.block()))
+                .findFirst();
+    }
+
+    boolean isVariable(String name) {
+        return knobs.values().stream().flatMap(knob -> knob.variables().stream()).anyMatch(name::matches);
+    }
+
+    /** Whether a key could be another tool's name for a timing setting. */
+    boolean resembles(String key) {
+        return knobs.keySet().stream().map(Tuning::letters).anyMatch(letters(key)::endsWith);
+    }
+
+    static String letters(String key) {
+        return key.replace("-", "").replace("_", "").toLowerCase(Locale.ROOT);
     }
 
     public Map<String, Long> defaults() {
@@ -131,7 +160,10 @@ public final class Tuning {
         Map<String, Long> adjusted = effective(values);
         adjusted.entrySet().removeAll(values.entrySet());
         if (!adjusted.isEmpty()) {
-            texts.add(title() + " uses " + Terms.text(adjusted).replace("+", " and ") + " instead.");
+            texts.add(title() + " uses " + Terms.text(adjusted).replace("+", " and ") + " instead."
+                    + (about.adjustsSince().isEmpty()
+                            ? ""
+                            : " Versions before " + about.adjustsSince() + " keep the values as they are."));
         }
         return texts;
     }

@@ -19,14 +19,24 @@ import org.apiguardian.api.API;
 public final class TuningForms {
     public static final List<String> KEYS = List.of("title", "source", "note", "systems", "format", "file", "command",
             "blocks", "withoutBlock", "excerpt", "onlyFile", "flags", "write", "between", "names", "range", "failover",
-            "rules");
+            "rules", "adjustsSince");
     private static final int MAX_ENTRIES = 20;
     private static final long MAX_VALUE = 999_999_999;
 
     private TuningForms() {
     }
 
+    /** Reads a declaration inside a descriptor. */
     public static Tuning read(Fields fields) {
+        return read(fields, Dialect.common());
+    }
+
+    /** Reads a shipped declaration. */
+    public static Tuning read(Fields fields, String name) {
+        return read(fields, Dialect.named(name));
+    }
+
+    private static Tuning read(Fields fields, Dialect dialect) {
         Fields declared = fields.fields("names");
         List<String> names = declared.keys();
         if (names.isEmpty() || names.size() > MAX_ENTRIES
@@ -41,23 +51,18 @@ public final class TuningForms {
                 ? fields.list("rules", 1, MAX_ENTRIES, List.of("require", "otherwise", "fix")).stream()
                         .map(rule -> rule(rule, names)).toList()
                 : List.of();
-        Map<String, List<Pattern>> systems = new LinkedHashMap<>();
-        if (fields.has("systems")) {
-            Fields selectors = fields.fields("systems");
-            selectors.keys().forEach(name -> systems.put(name, selectors.texts(name, 0, MAX_ENTRIES).stream()
-                    .map(text -> pattern(selectors, name, text)).toList()));
-        }
-        return new Tuning(new Tuning.About(fields.text("title"), text(fields, "source"), text(fields, "note"), systems),
-                syntax(fields), knobs, Tuning.RANGE.stream().map(key -> formula(range, key, names)).toList(),
+        return new Tuning(new Tuning.About(fields.text("title"), text(fields, "source"), text(fields, "note"),
+                text(fields, "adjustsSince")),
+                syntax(fields, dialect), knobs, Tuning.RANGE.stream().map(key -> formula(range, key, names)).toList(),
                 fields.has("failover") ? formula(fields, "failover", names) : formula(range, "max", names), rules);
     }
 
-    private static Syntax syntax(Fields fields) {
+    private static Syntax syntax(Fields fields, Dialect dialect) {
         Format format = Format.valueOf(fields.word("format", List.of("hcl", "yaml", "properties", "sentinel"))
                 .toUpperCase(Locale.ROOT));
         return new Syntax(format, pattern(fields, "file", fields.text("file")), pattern(fields, "command"),
                 fields.has("blocks") ? fields.texts("blocks", 1, MAX_ENTRIES) : List.of(""),
-                text(fields, "withoutBlock"), pattern(fields, "excerpt"), pattern(fields, "onlyFile"),
+                dialect, pattern(fields, "excerpt"), pattern(fields, "onlyFile"),
                 fields.has("flags") && fields.flag("flags"),
                 fields.has("write") ? fields.text("write") : "${name}" + format.separator + "${value}",
                 fields.has("between") && fields.value("between") instanceof Yaml.Scalar text ? text.text() : "\n");

@@ -1,35 +1,38 @@
 package dev.longhaul.chaos.tuning;
 
-import dev.longhaul.chaos.tuning.Syntax.Format;
+import dev.longhaul.chaos.tuning.Dialect.Effect;
+import dev.longhaul.chaos.tuning.Dialect.Remark;
 import dev.longhaul.text.BadFile;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.function.Function;
+import java.util.Set;
+import java.util.function.Predicate;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.apiguardian.api.API;
 
-/** The timing settings that some sources give one product. */
+/** The timing settings that some sources give one product, each looked up where the product reads it. */
 @API(status = API.Status.INTERNAL)
 public final class TuningReading {
-    private static final String VALUE = "[\"']?(?<value>\\$\\{[^}\\n]{0,200}}|[^\\s\"',;}\\]\\\\]*+)";
-    private static final String ASSIGNMENT = "[\"']?(?:[ \\t]*[=:][ \\t]*|\\s+value:[ \\t]*|[ \\t]+(?=[\"']?\\d))";
     private static final Pattern REFERENCE = Pattern.compile("\\$[{(]?(\\w+)(?::?[-=](\\d+))?[})]?");
+    private static final Pattern UNRESOLVED = Pattern.compile("[${<%]");
     private static final String NUMBER = "0|[1-9]\\d{0,8}";
     private static final int MAX_MENTIONS = 100;
 
     private final Tuning tuning;
     private final Syntax syntax;
-    private final List<Source> sources;
+    private final Unwrapper contents;
+    private final List<Entry> entries;
+    private final OtherSettings others;
     private final Map<String, Found> found = new LinkedHashMap<>();
-    private final List<String> warnings = new ArrayList<>();
-    private final List<Entry> entries = new ArrayList<>();
-    private boolean hasFile;
-    private boolean isExcerpt;
+    private final Set<Remark> remarks = new LinkedHashSet<>();
+    private final Set<String> warnings = new LinkedHashSet<>();
 
     /**
      * A setting where it was read.
@@ -42,36 +45,35 @@ public final class TuningReading {
         }
 
         public String text() {
-            return prefix + value;
+            return written(prefix, value);
         }
     }
 
     private TuningReading(Tuning tuning, List<Source> sources, boolean strict) {
         this.tuning = tuning;
-        this.syntax = tuning.syntax;
-        this.sources = sources;
-        boolean onlyFile = syntax.onlyFile()
-                .filter(flag -> sources.stream().anyMatch(source -> flag.matcher(source.code()).find())).isPresent();
-        for (Source source : sources) {
-            boolean isFile = tuning.isFile(source);
-            hasFile |= isFile;
-            if (strict) {
-                source.refuseTemplate(!isFile);
-            }
-            if (!isFile || !readFile(source, strict)) {
-                readText(source, onlyFile);
-            }
+        syntax = tuning.syntax;
+        contents = new Unwrapper(tuning, sources, strict);
+        if (strict && !contents.errors.isEmpty()) {
+            throw contents.errors.get(0);
         }
-        if (onlyFile && !hasFile) {
-            throw new BadFile(sources.get(0).name() + ": the command names a configuration file, so " + tuning.title()
-                    + " ignores its flags and variables. Longhaul needs that file.");
+        entries = applied();
+        others = new OtherSettings(tuning, entries);
+        syntax.dialect().checks().stream().filter(check -> check.when().holds(entries))
+                .forEach(check -> check.remark().ifPresent(remarks::add));
+        remarks.addAll(contents.remarks);
+        if (strict) {
+            refuseUnusable(sources.get(0));
+            warnings.addAll(texts(Effect.WARNING));
         }
+        tuning.knobs.keySet().forEach(this::lookUp);
+        syntax.dialect().compared().forEach(setting -> warnIfMisplaced(setting.name(), others.blocks(setting)));
+        findShadowedVariables();
     }
 
     /**
      * Reads files that a user has named.
      *
-     * @throws BadFile if one is malformed or a template, or if a setting is not clear
+     * @throws BadFile if one is malformed, if a setting is not clear, or if the settings do not govern failover
      */
     public static TuningReading ofFiles(Tuning tuning, List<Source> sources) {
         return new TuningReading(tuning, sources, true);
@@ -86,110 +88,152 @@ public final class TuningReading {
         return new TuningReading(tuning, sources, false);
     }
 
-    /** Returns false if the file has to be searched as plain text. */
-    private boolean readFile(Source source, boolean strict) {
-        if (!syntax.format().hasBlocks()) {
-            return false;
+    /** Returns the entries without those that the product ignores or that others override. */
+    private List<Entry> applied() {
+        Predicate<Entry> option = entry -> entry.isFlag() || entry.isVariable();
+        Optional<Entry> onlyFile = syntax.onlyFile().flatMap(flag -> contents.entries.stream().filter(option)
+                .filter(entry -> flag.matcher(entry.label() + "=x").find()).findFirst());
+        String ignores = "the command names a configuration file, so " + tuning.title()
+                + " ignores its flags and variables.";
+        if (onlyFile.isPresent() && !contents.hasFile) {
+            throw onlyFile.get().error(ignores + " Pass that file instead.");
         }
-        List<Entry> parsed;
-        try {
-            parsed = syntax.format() == Format.HCL ? HclEntries.of(source) : YamlEntries.of(source);
-        } catch (BadFile malformed) {
-            if (strict) {
-                throw malformed;
-            }
-            return false;
-        }
-        isExcerpt = syntax.excerpt().filter(pattern -> pattern.matcher(source.code()).find()).isPresent();
-        boolean json = source.code().stripLeading().startsWith("{");
-        for (Entry entry : parsed) {
-            entries.add(entry);
-            if (!tuning.knobs.containsKey(entry.name())) {
-                continue;
-            }
-            if (blocks().contains(entry.block())) {
-                add(entry.name(), source, entry.line(),
-                        json ? "\"" + entry.name() + "\": " : entry.name() + syntax.format().separator, entry.value());
-            } else {
-                warnings.add(source.name() + ":" + entry.line() + ": " + entry.name() + " has no effect here. It"
-                        + " belongs " + home() + ".");
-            }
-        }
-        return true;
+        Predicate<Entry> ignored = option.and(entry -> onlyFile.isPresent());
+        contents.entries.stream().filter(ignored).filter(entry -> tuning.setBy(entry).isPresent()).findFirst()
+                .ifPresent(entry -> warnings.add(entry.place() + ": " + ignores));
+        return withoutOverridden(contents.entries.stream().filter(ignored.negate()).toList());
     }
 
-    private void readText(Source source, boolean onlyFile) {
-        tuning.knobs.forEach((name, knob) -> {
-            String head = syntax.format() == Format.SENTINEL ? "sentinel " : "";
-            search(name, source, (head.isEmpty() ? "" : "(?i)") + "(?<![\\w.${-])" + name + syntax.format().separators,
-                    match -> head + name + syntax.format().separator);
-            if (syntax.flags() && !onlyFile) {
-                search(name, source, "(?<![\\w-])--?" + name + "(?:=|[\"',\\s\\\\]++(?:-\\s++)?)",
-                        match -> "--" + name + "=");
-            }
-            if (!knob.variables().isEmpty() && !onlyFile) {
-                // An empty variable counts as unset.
-                search(name, source, "(?<![\\w${])(?<name>" + String.join("|", knob.variables()) + ")" + ASSIGNMENT
-                        + "(?=[\"']?[^\\s\"'])", match -> match.group("name") + "=");
-            }
-        });
-        entries.addAll(OtherSettings.inText(source, syntax));
+    private static List<Entry> withoutOverridden(List<Entry> all) {
+        Set<String> set = all.stream().filter(entry -> entry.scope() != Entry.FALLBACK).map(Entry::key)
+                .collect(Collectors.toSet());
+        return all.stream().filter(entry -> entry.scope() != Entry.FALLBACK || !set.contains(entry.key())).toList();
     }
 
-    private void search(String name, Source source, String before, Function<Matcher, String> prefix) {
-        Matcher match = Pattern.compile(before + VALUE).matcher(source.code());
-        for (int count = 0; match.find(); count++) {
-            int line = source.lineAt(match.start());
-            if (count == MAX_MENTIONS) {
-                throw source.error(line, name + " is set more than " + MAX_MENTIONS + " times. Set it once.");
+    private void refuseUnusable(Source file) {
+        for (Entry entry : entries) {
+            boolean decides = syntax.blocks().stream().anyMatch(block -> (block + ".").startsWith(entry.key() + "."))
+                    || syntax.dialect().systems().stream().anyMatch(system -> system.when().names(entry));
+            if (decides && UNRESOLVED.matcher(entry.value()).lookingAt()) {
+                throw entry.source().template(entry.line());
             }
-            add(name, source, line, prefix.apply(match), match.group("value"));
         }
+        Stream.concat(contents.remarks.stream(), remarks.stream()).filter(remark -> remark.effect() == Effect.ERROR)
+                .findFirst().ifPresent(remark -> {
+                    throw new BadFile(file.name() + ": " + remark.text());
+                });
     }
 
-    private void add(String name, Source source, int line, String prefix, String text) {
-        String value = resolved(text);
+    private void lookUp(String name) {
+        List<Entry> mentions = entries.stream().filter(entry -> tuning.setBy(entry).equals(Optional.of(name))).toList();
+        if (mentions.size() > MAX_MENTIONS) {
+            throw mentions.get(MAX_MENTIONS).error(name + " is set more than " + MAX_MENTIONS + " times. Set it once.");
+        }
+        Map<List<Object>, Entry> last = new LinkedHashMap<>();
+        for (Entry entry : mentions) {
+            Entry replaced = last.put(List.of(entry.key(), entry.scope() == Entry.FALLBACK ? entry : entry.scope()),
+                    entry);
+            // A script may start several servers.
+            if (replaced != null && !contents.hasFile && replaced.line() != entry.line()
+                    && !replaced.value().equals(entry.value())) {
+                warnings.add(replaced.place() + ": " + name + " has another value in line " + entry.line()
+                        + ". Longhaul uses the last one.");
+            }
+        }
+        for (Entry entry : last.values()) {
+            Found now = new Found(entry.source().name(), entry.line(), entry.prefix(), number(name, entry));
+            Found earlier = found.putIfAbsent(name, now);
+            if (earlier != null && earlier.value() != now.value()) {
+                throw entry.error(name + " is " + now.value() + " here, but " + earlier.value() + " at "
+                        + earlier.place() + ". Keep one of them.");
+            }
+        }
+        warnIfMisplaced(name, syntax.blocks());
+    }
+
+    private long number(String name, Entry entry) {
+        String value = resolved(entry.value().strip());
+        if (!syntax.format().hasBlocks() && value.matches("\\d+\\s+#.*")) {
+            conflict(entry, tuning.title() + " does not start with a comment after a value. Give it its own line.");
+            value = value.split("\\s")[0];
+        }
         if (!value.matches(NUMBER)) {
-            throw source.error(line, value.matches("(?s).*[${<%].*")
-                    ? name + " has an unresolved variable. Replace it with its value."
+            throw entry.error(UNRESOLVED.matcher(value).find()
+                    ? name + " has an unresolved variable, so it is unknown. Replace the reference with its value, or "
+                            + direct()
                     : name + " must be a whole number of at most 9 digits, without a unit.");
         }
-        Found now = new Found(source.name(), line, prefix, Long.parseLong(value));
-        Found earlier = found.put(name, now);
-        boolean lastWins = prefix.startsWith("--") || tuning.isFile(source)
-                && (syntax.format() == Format.YAML || syntax.format() == Format.PROPERTIES);
-        if (earlier != null && earlier.value() != now.value()
-                && !(lastWins && earlier.source().equals(now.source()) && earlier.prefix().equals(prefix))) {
-            throw source.error(line, name + " is " + value + " here, but " + earlier.value() + " at " + earlier.place()
-                    + ". Keep one of them.");
-        }
+        return Long.parseLong(value);
     }
 
-    /** Returns the number for a shell variable that the sources set to exactly one, and otherwise the text. */
+    /** Returns the number for a variable that the sources set to exactly one, and otherwise the text. */
     private String resolved(String text) {
         Matcher reference = REFERENCE.matcher(text);
         if (!reference.matches()) {
             return text;
         }
-        Pattern definition = Pattern.compile("(?<![\\w${])" + reference.group(1) + ASSIGNMENT + VALUE);
-        List<String> values = sources.stream().flatMap(source -> definition.matcher(source.code()).results())
-                .map(match -> match.group(1)).distinct().toList();
+        List<String> values = withoutOverridden(
+                contents.entries.stream().filter(entry -> entry.key().equals("$" + reference.group(1))).toList())
+                .stream().map(Entry::value).distinct().toList();
         if (values.isEmpty() && reference.group(2) != null) {
             return reference.group(2);
         }
         return values.size() == 1 && values.get(0).matches(NUMBER) ? values.get(0) : text;
     }
 
-    private List<String> blocks() {
-        return isExcerpt ? List.of("") : syntax.blocks();
+    private void warnIfMisplaced(String name, List<String> blocks) {
+        entries.stream().filter(entry -> Tuning.letters(entry.name()).equals(Tuning.letters(name)))
+                .filter(entry -> !entry.isFlag() && !entry.isVariable())
+                .filter(entry -> !entry.name().equals(name) || !blocks.contains(entry.block())).limit(MAX_MENTIONS)
+                .forEach(entry -> warnings.add(entry.place() + ": " + entry.name() + " has no effect here. "
+                        + (entry.name().equals(name) ? "It" : "The key is " + name + ", and") + " belongs "
+                        + home(blocks.get(0)) + "."));
     }
 
-    private String home() {
-        return blocks().get(0).isEmpty() ? "at the top level" : "under " + blocks().get(0);
+    private void findShadowedVariables() {
+        Set<String> variables = entries.stream().filter(Entry::isVariable).map(Entry::key).collect(Collectors.toSet());
+        Set<String> unexported = entries.stream().filter(entry -> entry.key().equals("@unexported"))
+                .filter(entry -> !variables.contains("$EnvironmentFile")).map(Entry::value).collect(Collectors.toSet());
+        entries.stream().filter(flag -> flag.isFlag() && !syntax.dialect().variablePrefix().isEmpty()).forEach(flag -> {
+            String name = syntax.variable(flag.key().substring(2)).substring(1);
+            if (variables.contains("$" + name) && !(unexported.contains(name) && flag.value().contains(name))) {
+                conflict(flag, tuning.title() + " does not start if it gets both " + flag.key() + " and " + name
+                        + ", even with the same value. Remove one.");
+            }
+        });
+    }
+
+    private void conflict(Entry entry, String text) {
+        remarks.add(new Remark(Effect.CONFLICT, entry.place() + ": " + text, Map.of()));
+    }
+
+    private List<String> texts(Effect effect) {
+        return remarks.stream().filter(remark -> remark.effect() == effect).map(Remark::text).limit(MAX_MENTIONS)
+                .toList();
+    }
+
+    /** Returns a path as the user's file has it. */
+    private String local(String path) {
+        return contents.omitted.isEmpty()
+                ? path
+                : path.replaceFirst("^" + Pattern.quote(contents.omitted) + "\\.?", "");
+    }
+
+    private String home(String block) {
+        String path = (contents.home + "." + local(block)).replaceAll("^\\.|\\.$", "");
+        return path.isEmpty() ? "at the top level" : (path.startsWith("--") ? "with " : "under ") + path;
+    }
+
+    private String direct() {
+        return "run 'longhaul advise --timeouts " + String.join("=N+", tuning.knobs.keySet()) + "=N'.";
     }
 
     public Tuning tuning() {
         return tuning;
+    }
+
+    public OtherSettings others() {
+        return others;
     }
 
     /** The settings that the sources give, by name. */
@@ -200,56 +244,80 @@ public final class TuningReading {
     /** The values of all settings, before the product adjusts them. */
     public Map<String, Long> values() {
         Map<String, Long> values = new LinkedHashMap<>();
-        tuning.knobs.forEach((name, knob) -> values.put(name,
-                found.containsKey(name) ? found.get(name).value() : hasFile ? knob.absent() : knob.usual()));
+        tuning.knobs.forEach((name, knob) -> values.put(name, Optional.ofNullable(found.get(name)).map(Found::value)
+                .or(() -> remarks.stream().flatMap(remark -> Stream.ofNullable(remark.assumed().get(name))).findFirst())
+                .orElse(contents.hasFile && !isUnknown(name) ? knob.absent() : knob.usual())));
         return values;
     }
 
-    /** One sentence for each setting that stands where the product ignores it. */
-    public List<String> warnings() {
-        return warnings;
+    /** Whether the sources lack a setting, and something that they do not show may supply it. */
+    public boolean isUnknown(String name) {
+        return !found.containsKey(name) && !texts(Effect.UNKNOWN).isEmpty();
     }
 
-    /** Says why the settings do not apply to this configuration; empty if they do. */
-    public Optional<String> inapplicable() {
-        return Optional.of(syntax.withoutBlock()).filter(why -> !why.isEmpty()
-                && entries.stream().noneMatch(entry -> syntax.blocks().contains(entry.key())));
+    /** Says which values are assumed, why, and how to supply them. */
+    public Optional<String> assumption() {
+        Map<String, Long> assumed = values();
+        assumed.keySet().removeIf(name -> !isUnknown(name));
+        return Optional.of(assumed).filter(values -> !values.isEmpty()).map(values -> "Longhaul assumes "
+                + Terms.text(values).replace("+", " and ") + ". " + String.join(" ", texts(Effect.UNKNOWN))
+                + " Add the real values to the file, or " + direct());
+    }
+
+    /** Settings that stand where the product ignores them, and other doubts. */
+    public List<String> warnings() {
+        return List.copyOf(warnings);
+    }
+
+    /** What keeps the product from starting, whatever the timeouts are. */
+    public List<String> conflicts() {
+        return texts(Effect.CONFLICT);
+    }
+
+    /** What no shipped system reproduces. */
+    public List<String> untested() {
+        return texts(Effect.DIFFERENCE);
     }
 
     /** The name of the shipped descriptor that is closest to this configuration. */
     public String system() {
-        String all = sources.stream().map(source -> source.name().replaceAll(".*/", "") + "\n" + source.code())
-                .collect(Collectors.joining("\n"));
-        return tuning.systems().entrySet().stream()
-                .filter(system -> system.getValue().stream().allMatch(pattern -> pattern.matcher(all).find()))
-                .findFirst().orElseThrow().getKey();
+        return others.system();
     }
 
     /** The names of the other settings. */
     public List<String> unused() {
-        return OtherSettings.names(entries, tuning, blocks(), tuning.systems().get(system()));
+        return others.unused(contents.hasFile).stream().map(this::local).toList();
     }
 
-    /** Returns one instruction for each setting that has to change to reach these values. */
+    /** Returns one instruction for each of these values that the sources are not known to have. */
     public List<String> changes(Map<String, Long> target) {
         List<String> changes = new ArrayList<>();
         values().forEach((name, value) -> {
-            long wanted = target.getOrDefault(name, value);
+            Long wanted = target.get(name);
             Found now = found.get(name);
-            if (wanted != value) {
-                changes.add(now == null ? addition(name) + wanted : now.place() + ": " + now.prefix() + wanted);
+            if (wanted != null && (!wanted.equals(value) || isUnknown(name))) {
+                changes.add(written(now == null ? addition(name) : now.place() + ": " + now.prefix(), wanted));
             }
         });
         return changes;
     }
 
+    private static String written(String prefix, long value) {
+        return prefix + value + (prefix.endsWith("\"") ? "\"" : "");
+    }
+
     private String addition(String name) {
-        if (hasFile) {
-            boolean json = sources.get(0).code().stripLeading().startsWith("{");
-            return "add " + home() + ": " + (json ? "\"" + name + "\": " : name + syntax.format().separator);
-        }
+        Optional<Entry> flag = entries.stream().filter(entry -> entry.isFlag() && syntax.flags())
+                .reduce((first, later) -> later);
         List<String> variables = tuning.knobs.get(name).variables();
-        boolean flags = syntax.flags() && sources.stream().anyMatch(source -> source.code().contains("--"));
-        return "add: " + (flags || variables.isEmpty() ? "--" + name : variables.get(0)) + "=";
+        String add = "add " + home(syntax.blocks().get(0)) + ": ";
+        if (contents.hasFile || variables.isEmpty() && !syntax.flags()) {
+            boolean json = entries.stream().anyMatch(entry -> entry.prefix().startsWith("\""));
+            return add + (json ? "\"" + name + "\": " : syntax.format().prefix(name));
+        }
+        if (!contents.home.isEmpty()) {
+            return add + name + (flag.filter(one -> one.prefix().contains(":")).isPresent() ? ": \"" : "=");
+        }
+        return "add: " + (flag.isPresent() || variables.isEmpty() ? "--" + name : variables.get(0)) + "=";
     }
 }

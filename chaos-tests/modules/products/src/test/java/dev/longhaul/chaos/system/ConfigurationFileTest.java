@@ -3,7 +3,12 @@ package dev.longhaul.chaos.system;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.longhaul.chaos.tuning.Source;
 import dev.longhaul.chaos.tuning.Tuning;
+import dev.longhaul.chaos.tuning.TuningForms;
+import dev.longhaul.chaos.tuning.TuningReading;
+import dev.longhaul.regions.Fields;
+import dev.longhaul.regions.Yaml;
 import dev.longhaul.text.BadFile;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -32,7 +37,7 @@ class ConfigurationFileTest {
                     + " | vault | performance_multiplier=10 | 10000-20000/1000",
             "bao.hcl | /* storage \"raft\" { performance_multiplier = 9 } */ k = <<EOF~}{~EOF~"
                     + "storage raft { path = \"//#\", \"performance_multiplier\" = \"2\" }"
-                    + " | openbao | performance_multiplier=2 | 2000-4000/200",
+                    + " | openbao-standby-reads | performance_multiplier=2 | 2000-4000/200",
             "v.json | {\"storage\": [{\"raft\": {\"performance_multiplier\": 1}}]} | vault | performance_multiplier=1"
                     + " | 1000-2000/100",
             "v.hcl | storage \"s3\" {}~ha_storage \"raft\" { performance_multiplier = 3 }~a = \"{{ GetPrivateIP }}\""
@@ -52,7 +57,7 @@ class ConfigurationFileTest {
             "p.yml | loop_wait: 10~ttl: 40~synchronous_mode: true | patroni-synchronous | ttl=40 | 30000-40000/10000",
             "p.yml | " + PATRONI + "    ttl: 25 | patroni | ttl=25+loop_wait=5 | 20000-25000/5000",
             "zoo.cfg | initLimit=10~syncLimit = 2 | zookeeper | tickTime=3000+syncLimit=2 | 6000-6000",
-            "zoo.env | ZOO_TICK_TIME=500 | zookeeper | tickTime=500 | 2500-2500/500",
+            "zoo.env | ZOO_TICK_TIME=500 | zookeeper | tickTime=500+initLimit=5+syncLimit=2 | 1000-1000",
             "s.conf | sentinel monitor m hunter2 6379 2\r~SENTINEL down-after-milliseconds m 5000\r~ | valkey"
                     + " | down-after-milliseconds=5000 | 5000-5000/1000"})
     void readsTheSettingsThatTheProductUses(String name, String text, String system, String terms, String range)
@@ -66,13 +71,28 @@ class ConfigurationFileTest {
 
     @ParameterizedTest
     @CsvSource(delimiter = '|', quoteCharacter = '`', value = {
-            "v.j2 | storage \"raft\" {~ path = \"{{ hunter2 }}\"~} | v.j2:2: this line has an unresolved template",
+            "v.j2 | storage \"raft\" {~ {{ hunter2 }}~} | v.j2:2: this line has an unresolved "
+                    + "template",
+            "p.yml | loop_wait: 5~synchronous_mode: {{ hunter2 }} | p.yml:2: this line has an "
+                    + "unresolved template",
+            "pod.yaml | env:~- name: ETCD_ELECTION_TIMEOUT~  valueFrom: {secretKeyRef: {name: "
+                    + "hunter2}} | pod.yaml:2: election-timeout has an unresolved variable",
+            "v.hcl | storage \"consul\" { address = \"hunter2\" } | a standby waits for session_ttl",
+            "v.hcl | storage \"s3\" {}~ha_storage \"etcd\" { address = \"hunter2\" } | a lock in etcd",
+            "v.hcl | storage \"postgresql\" { connection_url = \"hunter2\" } | decision "
+                    + "-Ddeployments=strict-database",
+            "v.yaml | server: {ha: {enabled: false, raft: {config: 'storage raft {}'}}} | start a "
+                    + "single server",
+            "v.yaml | server: {ha: {enabled: true, raft: {enabled: false, config: 'storage raft "
+                    + "{}'}}} | lock in Consul",
+            "map.yaml | data:~  v.hcl: >~    storage \"raft\" { hunter2 | map.yaml:2: invalid HCL",
             "v.j2 | a = 1~storage \"{{ hunter2 }}\" {} | v.j2:2: this line has an unresolved template",
-            "v.tpl | storage \"raft\" {~~ node_id = \"${hunter2}\"~} | v.tpl:3: this line has an unresolved template",
+            "v.tpl | storage \"raft\" {~~ performance_multiplier = \"${hunter2}\"~} | v.tpl:3: "
+                    + "performance_multiplier has an unresolved variable",
             "p.yml | " + PATRONI + "{% if hunter2 %} | p.yml:5: this line has an unresolved template",
             "e.sh | etcd --election-timeout=$hunter2 | e.sh:1: election-timeout has an unresolved variable",
             "e.yml | election-timeout: hunter2 | e.yml:1: election-timeout must be a whole number",
-            "e.sh | ETCD_ELECTION_TIMEOUT=2000~etcd --election-timeout=3000 | is 2000 here, but 3000 at",
+            "e.sh | ETCD_ELECTION_TIMEOUT=2000~etcd --election-timeout=3000 | is 3000 here, but 2000 at",
             "e.sh | etcd --config-file e.yml --election-timeout=3000 | etcd ignores its flags and variables",
             "v.hcl | storage \"raft\" {~ token = \"hunter2~} | v.hcl:2: invalid HCL",
             "v.hcl | storage \"raft\" {~ hunter2 = 1 | v.hcl:2: invalid HCL or JSON: expected a key or '}'",
@@ -82,10 +102,68 @@ class ConfigurationFileTest {
             "v.hcl | listener \"tcp\" {}~storage \"consul\" { token = \"hunter2\" } | no storage \"raft\" block",
             "join.sh | curl hunter2/v1/sys/storage/raft/join | not a server configuration",
             "nomad.hcl | server { bootstrap_expect = 3 } | not a server configuration",
-            "map.yaml | data:~  p: >~    loop_wait: 20 | not a server configuration"})
+            "map.yaml | data:~  p: >~    ttl: 20 | not a server configuration"})
     void anErrorNamesTheLineAndQuotesNothing(String name, String text, String message) {
         assertThatThrownBy(() -> read(name, text)).isInstanceOf(BadFile.class).hasMessageContaining(message)
                 .hasMessageNotContaining("hunter2").hasNoCause();
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', quoteCharacter = '`', value = {
+            "scope: a~bootstrap: {dcs: {}}~postgresql:~  synchronous_mode: on~  "
+                    + "synchronous_mode_strict: on | system: patroni (;Replication is asynchronous;f:4: "
+                    + "synchronous_mode has no;f:5: synchronous_mode_strict",
+            "bootstrap: {dcs: {ttl: 60}}~bootstrap: {dcs: {}} | ttl is not set;f:1: ttl has no "
+                    + "effect",
+            "scope: a~postgresql: {} | ttl is unknown;patronictl show-config",
+            "EnvironmentFile=hunter2~ExecStart=etcd --listen-client-urls=${A} | election-timeout is"
+                    + " unknown;--timeouts",
+            "etcd --listen-client-urls=hunter2 $MORE | election-timeout is unknown",
+            "args: [--election-timeout=900]~envFrom: [{secretRef: {name: a}}] | heartbeat-interval "
+                    + "is unknown",
+            "kind: ConfigMap~metadata: {name: a}~data: {t: '900'}~---~envFrom: [{configMapRef: "
+                    + "{name: a}}]~env: [{name: ETCD_ELECTION_TIMEOUT, valueFrom: {configMapKeyRef: {name: a,"
+                    + " key: t}}}] | line 3: ETCD_ELECTION_TIMEOUT=900;heartbeat-interval is not set",
+            "etcd-arg: [election-timeout=9000] | heartbeat-interval is unknown (assumed: 500)",
+            "initial-cluster: a~election_timeout: 2000 | The key is election-timeout",
+            "Environment=ETCD_ELECTION_TIMEOUT=900~ExecStart=etcd --election-timeout=900 | f:2: "
+                    + "etcd does not start",
+            "storage \"raft\" {}~ha_storage \"raft\" {} | does not start with ha_storage",
+            "storage \"raft\" { path = \"{{ hunter2 }}\" } // OpenBao | system: vault (",
+            "storage \"raft\" {}~disable_standby_reads = true | system: openbao (",
+            "server = true~auto_config { a = [\"${f(\"x\",~\"y\")}\"] }~performance { raft_multiplier = 2"
+                    + " } | line 4: raft_",
+            "ZOO_SERVERS=server.1=hunter2:1:2 | syncLimit is unknown (assumed: 2);official image",
+            "loop_wait: 5~---~retry_timeout: 5 | several configurations",
+            "etcd --election-timeout=900 &~etcd --election-timeout=800 | f:1: election-timeout has another value",
+            "spec: {numberOfInstances: 2, synchronous_mode: true} | system: patroni (;synchronous_mode outside",
+            "- {op: add, path: /cluster/etcd/extraArgs, value: {election-timeout: 900}} | line 1: election-timeout",
+            "cluster-init: true | election-timeout is unknown (assumed: 5000)",
+            "tickTime=2000 | syncLimit is not set, so it is 5",
+            "tickTime=2000~server.1=hunter2~server.2=hunter2 | ZooKeeper does not start"})
+    void saysWhatItReadAndWhatItAssumes(String text, String expected) throws IOException {
+        ConfigurationFile file = read("f", text);
+
+        assertThat(file.settings() + " " + file.warnings()).contains(expected.split(";")).doesNotContain("hunter2");
+    }
+
+    @Test
+    void changesAreWrittenInTheWrappersSyntax() throws IOException {
+        assertThat(read("f", "etcd: {local: {extraArgs: {heartbeat-interval: '250'}}}").fixes())
+                .containsExactly("add under etcd.local.extraArgs: election-timeout: \"2500\"");
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', value = {"yaml | cluster: a~lease: 7", "hcl | cluster = 1~lease = 7",
+            "properties | cluster=a~lease 7", "yaml | server --lease 7", "yaml | LEASE=7", "yaml | server -o lease=7"})
+    void aDescriptorsOwnDeclarationIsStillRead(String format, String text) {
+        Tuning tuning = TuningForms.read(Fields.of("d", "", Yaml.parse("d", """
+                {title: A, format: %s, file: ^cluster, flags: true, systems: {a: [b]}, withoutBlock: c,
+                 names: {lease: {default: 3, variables: [LEASE]}}, range: {min: lease, max: lease, heartbeat: 1}}
+                """.formatted(format)), TuningForms.KEYS));
+
+        assertThat(TuningReading.ofContainer(tuning, List.of(new Source("f", text.replace("~", "\n")))).values())
+                .containsEntry("lease", 7L);
     }
 
     @Test
@@ -99,7 +177,8 @@ class ConfigurationFileTest {
         ConfigurationFile file = read("p.yml", PATRONI + "    ttl: 30~    retry_timeout: 30");
 
         assertThat(file.warnings()).containsExactly("The settings break the rule loop_wait + 2 * retry_timeout <= ttl."
-                + " Patroni uses loop_wait=1 and retry_timeout=14 instead.");
+                + " Patroni uses loop_wait=1 and retry_timeout=14 instead. Versions before 3.2.0 keep the values as"
+                + " they are.");
         assertThat(file.fixes()).singleElement().asString().endsWith("p.yml:5: ttl: 70");
     }
 
@@ -122,9 +201,11 @@ class ConfigurationFileTest {
 
     @Test
     void otherSettingsAreNamedWithoutValuesOrLabels() throws IOException {
-        assertThat(read("v.hcl", "seal \"hunter2\" { token = \"hunter2\" }~\"hunter2.example\" = 1~storage \"raft\" {"
-                + " performance_multiplier = 1 retry_join { hunter2 = 1 } }").unused())
-                .startsWith("Not used: seal, storage.raft.retry_join.");
+        assertThat(read("v.hcl",
+                "listener \"hunter2\" { token = \"hunter2\" }~\"hunter2.example\" = 1~storage \"raft\" {"
+                        + " performance_multiplier = 1 retry_join { hunter2 = 1 } }")
+                .unused())
+                .startsWith("Not used: listener, storage.raft.retry_join.");
         assertThat(read("s.conf", "sentinel monitor hunter2 hunter2 1 2~requirepass hunter2~hunter2").unused())
                 .startsWith("Not used: monitor, requirepass.");
     }

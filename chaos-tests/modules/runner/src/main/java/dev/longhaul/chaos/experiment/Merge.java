@@ -11,6 +11,7 @@ import dev.longhaul.results.record.EngineFacts;
 import dev.longhaul.results.record.FileFailure;
 import dev.longhaul.results.record.MergedParts;
 import dev.longhaul.results.record.Origin;
+import dev.longhaul.results.record.RunEvent;
 import dev.longhaul.results.record.RunHeader;
 import dev.longhaul.results.record.RunHeader.EarlierRun;
 import dev.longhaul.results.record.RunReader;
@@ -45,6 +46,7 @@ public final class Merge {
     private static final String FAILED = "failed";
 
     private final List<EarlierTrials> parts = new ArrayList<>();
+    private final List<String> warnings = new ArrayList<>();
     private final PrintStream out;
 
     /** @throws RunFormatException if a directory is damaged, or does not match the others */
@@ -73,6 +75,11 @@ public final class Merge {
                 out.println("Warning: " + kept.directory() + " did not finish (" + kept.header().status() + ").");
             }
         }
+    }
+
+    /** Adds a warning about an input that the parts have not seen. */
+    public void note(String warning) {
+        warnings.add(warning);
     }
 
     /** Repeating a shard must not hide a safety violation or a missed RTO, even of an attempt that was killed. */
@@ -124,6 +131,7 @@ public final class Merge {
 
     /** The directory gets its name last, so that a failed merge leaves nothing and can be repeated. */
     private Analysis write(RunWriter writer, Path directory, Optional<Baseline> baseline) throws IOException {
+        warnings.stream().map(RunEvent.Note::input).forEach(writer::accept);
         Set<Cell> simulated = new HashSet<>();
         for (int i = 0; i < parts.size(); i++) {
             parts.get(i).copyTo(writer, cell -> cell, writer.plan().earlierRuns().get(i).prefix(), simulated::add);

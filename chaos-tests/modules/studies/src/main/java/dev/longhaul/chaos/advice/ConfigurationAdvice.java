@@ -58,7 +58,8 @@ public final class ConfigurationAdvice {
             Survival survival = Survival.of(world, seed, List.of(new Survival.Timers(family.get(), own)));
             TimeoutAdvice timeouts = TimeoutAdvice.of(world, screening, aggressive, family.get(), Optional.of(own));
             Optional<String> refusal = Optional.of(verdict() + " This advice assumes that you fix them, and have "
-                    + Terms.text(settings.usable()) + ".").filter(any -> settings.timeouts().isEmpty());
+                    + Terms.text(settings.usable()) + ".").filter(any -> settings.timeouts().isEmpty())
+                    .or(settings::doubt);
             refusal.ifPresent(text -> out.line(0, text));
             out.print(survival, timeouts);
             page = AdvicePage.of(survival, timeouts, seed, topology, refusal);
@@ -89,8 +90,9 @@ public final class ConfigurationAdvice {
         if (settings.timeouts().isEmpty()) {
             return tuning.title() + " does not start with your settings.";
         }
-        return "Your timeouts " + (tuning.violations(settings.values()).isEmpty() ? "follow" : "break")
-                + " the rules of " + tuning.title() + ".";
+        boolean valid = tuning.violations(settings.values()).isEmpty();
+        return settings.doubt()
+                .orElse("Your timeouts " + (valid ? "follow" : "break") + " the rules of " + tuning.title() + ".");
     }
 
     private String heading() {
@@ -99,7 +101,9 @@ public final class ConfigurationAdvice {
     }
 
     private List<String> remarks() {
-        return Stream.of(tuning.note(), settings.file().map(ConfigurationFile::unused).orElse(""))
+        String unsimulated = settings.file().filter(file -> family.isPresent())
+                .map(file -> String.join(" ", file.reading().others().unsimulated())).orElse("");
+        return Stream.of(unsimulated, tuning.note(), settings.file().map(ConfigurationFile::unused).orElse(""))
                 .filter(text -> !text.isEmpty()).toList();
     }
 
@@ -112,7 +116,7 @@ public final class ConfigurationAdvice {
     private List<Snippet> steps(Optional<Choice> recommended, Optional<Choice> shorter) {
         List<Snippet> steps = new ArrayList<>();
         Optional<Map<String, Long>> target = recommended.map(this::values);
-        List<String> changes = settings.changes(target.orElseGet(() -> tuning.fixed(settings.values())));
+        List<String> changes = settings.changes(target.orElseGet(settings::fixes));
         if (!changes.isEmpty()) {
             steps.add(
                     new Snippet((target.isPresent() ? "To use the recommended setting" : "To follow the vendor's rules")

@@ -101,7 +101,7 @@ public record CurrentSettings(Tuning tuning, String system, Optional<Configurati
     Optional<ProductFamily> family() {
         return switch (timing(system).timer()) {
             case TICKS -> Optional.of(new EtcdRules());
-            case LAST_CONTACT -> Optional.of(new HashicorpRules());
+            case LAST_CONTACT -> Optional.of(new HashicorpRules(tuning.title()));
             case RESET -> Optional.empty();
         };
     }
@@ -135,13 +135,35 @@ public record CurrentSettings(Tuning tuning, String system, Optional<Configurati
         return onlyFile().map(ConfigurationFile::settings).orElseGet(() -> values().entrySet().stream()
                 .map(value -> value + " (" + (given.containsKey(value.getKey())
                         ? "from --timeouts"
-                        : file.map(one -> "as with " + one.file()).orElse("the default")) + ")")
+                        : file.map(one -> one.reading().isUnknown(value.getKey()) ? "assumed" : "as with " + one.file())
+                                .orElse("the default"))
+                        + ")")
                 .toList());
+    }
+
+    /** The values that must change to follow the vendor's rules. */
+    Map<String, Long> fixes() {
+        Map<String, Long> fixed = tuning.fixed(values());
+        fixed.entrySet().removeAll(values().entrySet());
+        return fixed;
+    }
+
+    /** Says why the advice may not describe the user's cluster, although the timeouts are valid. */
+    Optional<String> doubt() {
+        return file.map(ConfigurationFile::reading).flatMap(reading -> {
+            if (!reading.conflicts().isEmpty()) {
+                return Optional.of(tuning.title() + " does not start with your file. See the warning below.");
+            }
+            Map<String, Long> assumed = values();
+            assumed.keySet().removeIf(name -> !reading.isUnknown(name) || given.containsKey(name));
+            return Optional.of("Your file does not show all timeouts. This advice assumes " + Terms.text(assumed) + ".")
+                    .filter(any -> !assumed.isEmpty());
+        });
     }
 
     List<String> warnings() {
         return onlyFile().map(ConfigurationFile::warnings).orElseGet(() -> Stream.concat(
-                file.stream().flatMap(one -> one.reading().warnings().stream()), tuning.violations(values()).stream())
+                file.stream().flatMap(one -> one.doubts().stream()), tuning.violations(values()).stream())
                 .toList());
     }
 

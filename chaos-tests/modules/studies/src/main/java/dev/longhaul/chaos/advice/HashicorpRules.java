@@ -17,9 +17,20 @@ final class HashicorpRules implements ProductFamily {
     private final Timing timing = SystemFiles.load("openbao").timing().orElseThrow();
     private final List<Choice> choices = TunedProduct.openBao().choices();
 
+    private final String name;
+
+    HashicorpRules() {
+        this("OpenBao, Vault and Consul");
+    }
+
+    /** @param name the products that the advice is for */
+    HashicorpRules(String name) {
+        this.name = name;
+    }
+
     @Override
     public String name() {
-        return "OpenBao, Vault and Consul";
+        return name;
     }
 
     @Override
@@ -84,11 +95,11 @@ final class HashicorpRules implements ProductFamily {
     @Override
     public List<String> exceededLimits(long rtt) {
         List<String> limits = new ArrayList<>();
-        if (rtt >= VAULT_RTT) {
+        if (rtt >= VAULT_RTT && name.contains("Vault")) {
             limits.add("Vault's reference architecture asks for less than " + Numbers.duration(VAULT_RTT)
                     + " between zones. OpenBao, a fork of Vault, has no known RTT limit of its own.");
         }
-        if (rtt >= CONSUL_RTT) {
+        if (rtt >= CONSUL_RTT && name.contains("Consul")) {
             limits.add("Consul requires an average RTT below " + Numbers.duration(CONSUL_RTT) + ".");
         }
         return limits;

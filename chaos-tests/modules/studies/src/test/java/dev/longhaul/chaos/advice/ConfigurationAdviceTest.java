@@ -110,6 +110,17 @@ class ConfigurationAdviceTest {
     }
 
     @Test
+    @Tag("long")
+    void theAdviceForConsulNamesOnlyConsul() throws IOException {
+        assertThat(advice("server = true")).contains("Consul").doesNotContain("Vault");
+    }
+
+    @Test
+    void assumedValuesGetNoVerdict() throws IOException {
+        assertThat(advice("ZOO_TICK_TIME=900")).contains("Longhaul assumes").doesNotContain("follow the rules");
+    }
+
+    @Test
     void aProductThatCannotBeSimulatedGetsItsRulesAndTheRunCommand() throws IOException {
         assertThat(advice("loop_wait: 10\nttl: 30\nretry_timeout: 30")).contains("loop_wait + 2 * retry_timeout <= ttl",
                 "own:2: ttl: 70", "cannot simulate Patroni", "longhaul run " + folder.resolve("own") + " --regions");

@@ -23,6 +23,8 @@ public final class SettingValues {
 
     /** The warnings about doubtful inputs, which the run stores for its report. */
     final Set<String> warnings = new LinkedHashSet<>();
+    /** The names of the settings that the user gave, and that this run ignores. */
+    final Set<String> dropped = new LinkedHashSet<>();
     private final Map<String, String> given;
     private final Map<String, String> defaults = new HashMap<>();
     private final Set<Mode> modes = new HashSet<>();
@@ -110,6 +112,7 @@ public final class SettingValues {
         copy.defaults.putAll(defaults);
         copy.modes.addAll(modes);
         copy.warnings.addAll(warnings);
+        copy.dropped.addAll(dropped);
         copy.unused.addAll(unused);
         copy.parsed.putAll(parsed);
         copy.override(setting, Optional.of(value));
@@ -122,7 +125,9 @@ public final class SettingValues {
             Warnings.add("-D" + setting.spellings().get(0) + " has no effect on this kind of run. Remove it.");
         }
         unused.add(setting.name());
-        given.remove(setting.name());
+        if (given.remove(setting.name()) != null) {
+            dropped.add(setting.name());
+        }
         parsed.remove(setting.name());
     }
 

@@ -48,8 +48,10 @@ class FailoverTest {
             "e: {image: etcd, scale: 3, command: [etcd, --config-file=/own.conf, --election-timeout=50000], MOUNT}"
                     + " | election-timeout: 2000 | election-timeout: 2000 | 12",
             "e1: {image: etcd}, e2: {image: etcd, environment: {ETCD_ELECTION_TIMEOUT: '6000'}} | `` | =6000 | 20",
+            "c: {image: consul, scale: 3, command: [agent, -bootstrap-expect=3,"
+                    + " '-hcl=performance { raft_multiplier = 1 }']} | `` | raft_multiplier = 1 | 8",
             "e: {image: etcd, scale: 3} | `` | the default election timeout | 10",
-            "z: {image: zookeeper, scale: 3, environment: {ZOO_TICK_TIME: '9000'}} | `` | ZOO_TICK_TIME=9000 | 50",
+            "z: {image: zookeeper, scale: 3, environment: {ZOO_TICK_TIME: '9000'}} | `` | ZOO_TICK_TIME=9000 | 23",
             SERVERS + "s: {image: valkey-sentinel, scale: 3, MOUNT} | sentinel down-after-milliseconds main 120000"
                     + " | 120000 | 130",
             SERVERS + "s: {image: valkey-sentinel, scale: 3, environment: {T: '60000'}, MOUNT}"

@@ -1,0 +1,44 @@
+# How users' files hold a product's configuration. This file applies to all products, after the product's own file.
+#
+# A condition is 'CLAUSE and CLAUSE ...', and a clause is '[not ]KEY[ = VALUE]', with two regular expressions. KEY is a
+# dotted path, '--flag', '$VARIABLE' or '@fact'. The built-in facts are @file (the file's name), @document (the
+# product's own file; 'another' after the first), @excerpt (only its settings block), @values (a chart's key for one setting), @wrapper
+# (the path of a wrapper with 'read'), @imports (variables come from elsewhere) and @expansion (so do arguments).
+#
+# files           Conditions, one of which holds for the product's own file.
+# program         The name of its executable, image or container.
+# variablePrefix  Each flag is also a variable with this prefix, and the product refuses both at once.
+# members         The keys that count or list the cluster's members.
+# systems         The first descriptor whose condition holds tests the file.
+# compared        Settings that can change a result. 'in' lists their blocks, by default those of the timing settings.
+#                 'only' is the start of the names of the systems that have the setting.
+# checks          Conditions on all that was read, each with a remark: 'error', 'warning', 'conflict' (the product does
+#                 not start), 'difference' (no run reproduces it) or 'unknown' (absent settings may be set elsewhere).
+#                 'assume' gives the values of absent settings.
+# wrappers        The first that fits a node of a YAML file, a flag or a variable applies. It may have a remark.
+#   at            The end of the node's path. An item of a list is '-', and '^' is a whole document.
+#   when          A condition on the keys below the node.
+#   read, default The path of the content below the node, and the text to use if it is absent.
+#   as            configuration: a file as text or as a mapping; settings: the block of the timing settings;
+#                 setting or fact: the value of 'name'; flags; variables; command; containers; data: of a ConfigMap;
+#                 imports: envFrom; other: look further down; ignored.
+program: '.*'
+wrappers:
+  # Kubernetes
+  - {at: '^', when: 'kind = CustomResourceDefinition|CronJob', as: ignored}
+  - {at: '^', when: 'kind = StatefulSet', read: spec.replicas, as: fact, name: members}
+  - {at: 'metadata|status|description|notes?|comments?|\w*[aA]nnotations|\w*[lL]abels|\w+Probe|lifecycle|[^.]* \(replaced\)', as: ignored}
+  - {at: 'containers', as: containers}
+  - {at: 'data|stringData', as: data}
+  - {at: 'envFrom', as: imports}
+  - {at: 'image|chart', as: fact, name: image}
+  # Variables and flags
+  - {at: '\$EnvironmentFile|--env-file|env_file|extraEnvVars(CM|Secret)|existingConfig[mM]ap', as: fact, name: imports}
+  - {at: '(?i)[$\w-]*(password|passwd|token|secret)', as: ignored}
+  - {at: '\$\w*_(CONFIG|CONFIGURATION)', as: configuration}
+  - {at: '(?i)\$\w*(opts|options|args|flags|params|exec|cmd|command)|--[a-z]{0,3}c', as: command}
+  - {at: '[A-Z][A-Z\d]*_[A-Z\d_]+|--env|(?i:\w*env(s|ironment)?_?(vars|variables)?)|literals', as: variables}
+  - {at: '(?i)\w*(commands?|args|arguments|flags|cmd)|entrypoint|shell|script', as: command}
+  # Files in Helm values, operators' resources, Argo CD, Flux, cloud-init and Ignition
+  - at: '(?i)(\w[\w-]*)?(conf|config|configuration|contents?|hcl)|file|inline|values|json|ya?ml|cfg'
+    as: configuration

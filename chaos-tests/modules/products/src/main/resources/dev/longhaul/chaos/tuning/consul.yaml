@@ -1,0 +1,28 @@
+# Consul. Keys: common.yaml.
+files: ['(performance\.)?raft_multiplier|bootstrap_expect', 'server = true']
+program: 'consul(-enterprise)?'
+members: 'bootstrap_expect|--bootstrap-expect|@members'
+wrappers:
+  # HashiCorp's chart. Its clients run as a DaemonSet.
+  - {at: '^', when: 'kind = DaemonSet', as: ignored}
+  - {at: client, as: ignored}
+  - {at: '^|consul|values', when: 'global\.(name|image) = (.*/)?consul.* and not server.enabled = false', default: server = true, as: configuration}
+  - {at: server, when: 'bootstrapExpect and not enabled = false', default: server = true, as: configuration}
+  - {at: 'server\.replicas', as: fact, name: members}
+  - {at: 'server\.extraVolumes', when: load = true, as: ignored, unknown: The servers load more files from extraVolumes.}
+  - {at: --hcl, as: configuration}
+  - {at: '--config-(dir|file)', as: fact, name: files}
+  # Bitnami's chart and image
+  - {at: 'raftMultiplier|\$CONSUL_RAFT_MULTIPLIER', as: setting, name: raft_multiplier}
+systems: [{system: consul}]
+compared:
+  rpc_hold_timeout: {in: [performance], default: 7s, affects: how long requests wait for a new leader}
+  leave_on_terminate: {in: [''], default: false, affects: the quorum after a server stops}
+  read_replica: {in: [''], default: false, affects: which nodes vote}
+  gossip_lan: {in: [''], default: not set, affects: failure detection}
+  cleanup_dead_servers: {in: [autopilot], default: true, affects: the quorum after a failure}
+  min_quorum: {in: [autopilot], default: 0, affects: the quorum after a failure}
+  last_contact_threshold: {in: [autopilot], default: 200ms, affects: which servers count as healthy}
+  server_stabilization_time: {in: [autopilot], default: 10s, affects: how soon a new node votes}
+checks:
+  - {when: '@files and not @document', unknown: The command names configuration files that Longhaul has not seen.}

@@ -1,0 +1,38 @@
+# etcd. Keys: common.yaml.
+files: ['initial-cluster|(listen|advertise)-(peer|client)-urls|election-timeout|heartbeat-interval']
+program: etcd
+variablePrefix: ETCD_
+members: '(--)?initial-cluster|\$ETCD_INITIAL_CLUSTER'
+wrappers:
+  # k3s, RKE2 and RKE
+  - &rancher
+    at: '(--)?etcd-arg'
+    as: flags
+    unknown: k3s, RKE2 and RKE have their own defaults, which can change with their version.
+    assume: heartbeat-interval=500+election-timeout=5000
+  - {<<: *rancher, at: 'services\.etcd', read: extra_args}
+  - {<<: *rancher, at: '^', when: cluster-init and not etcd-arg, read: etcd-arg}
+  # kubeadm, Cluster API, Talos and k0s
+  - {at: '^', when: path = /cluster/etcd/extraArgs, read: value, as: flags}
+  - {at: '^', when: path = /cluster/etcd, read: value.extraArgs, as: flags}
+  - {at: 'etcd\.local|(cluster|storage)\.etcd', read: extraArgs, as: flags}
+  - {at: '(etcd\.local|(cluster|storage)\.etcd)\.extraArgs|services\.etcd\.extra_args', as: ignored}
+  - {at: 'apiServer|controllerManager|scheduler|kubelet\w*|kube-[\w-]+', as: ignored}
+  - {at: 'etcd\.extraArgs', as: flags}
+  - {at: 'kubeadmConfigPatches|patch(es)?|configPatches', as: configuration}
+  # Charts, Kubespray and other installers
+  - {at: '(?i)etcd(\..*\.|[._])?election[_-]?timeout', as: setting, name: election-timeout}
+  - {at: '(?i)etcd(\..*\.|[._])?heartbeat[_-]?interval', as: setting, name: heartbeat-interval}
+systems: [{system: etcd}]
+compared:
+  pre-vote: {default: true, affects: elections after a partition}
+  initial-election-tick-advance: {default: true, affects: elections after a restart}
+  strict-reconfig-check: {default: true, affects: the safety of membership changes}
+  unsafe-no-fsync: {default: false, affects: whether acknowledged writes survive a crash}
+  force-new-cluster: {default: false, affects: the membership after a restart}
+  grpc-keepalive-interval: {default: 2h, affects: how soon dead connections close}
+checks:
+  - {when: '@document = another', warning: 'The file has several configurations, which Longhaul combines. If they differ, pass only one.'}
+  - {when: '@imports and not @document', unknown: 'The file takes variables from elsewhere, as with EnvironmentFile or envFrom.'}
+  - {when: '@expansion and not @document', unknown: The command takes further arguments from a variable.}
+  - {when: '@values', unknown: The chart or installer has its own defaults.}

@@ -1,0 +1,62 @@
+# Patroni. Keys: common.yaml.
+files:
+  - 'bootstrap\.dcs|loop_wait|retry_timeout'
+  - 'synchronous_mode|maximum_lag_on_failover and not patroni\w*'
+  - 'scope|restapi and bootstrap|postgresql'
+  - 'ttl and postgresql'
+  - 'ttl and not (?!ttl).*'
+program: '.*(patroni|spilo|postgres|timescale).*'
+members: '@members'
+wrappers:
+  # Crunchy Data's and Percona's operators
+  - at: 'spec\.patroni'
+    when: 'dynamicConfiguration|leaderLeaseDurationSeconds|syncPeriodSeconds'
+    read: dynamicConfiguration
+    as: settings
+  - {at: 'patroni\.dynamicConfiguration', as: ignored}
+  - {at: 'patroni\.leaderLeaseDurationSeconds', as: setting, name: ttl}
+  - {at: 'patroni\.syncPeriodSeconds', as: setting, name: loop_wait}
+  # Zalando's operator
+  - {at: 'spec\.patroni', as: settings}
+  - {at: spec, when: 'numberOfInstances and not patroni', read: patroni, as: settings}
+  - {at: 'spec\.numberOfInstances', as: fact, name: members}
+  - {at: 'spec\.postgresql\.parameters\.synchronous_commit', as: fact, name: commit}
+  # Charts, pasted blocks, and the dynamic configuration in Kubernetes
+  - {at: 'patroni|dcs', when: 'ttl|loop_wait|retry_timeout|synchronous_mode and not bootstrap|scope', as: settings}
+  - {at: patroni, as: configuration}
+  - {at: metadata, when: 'annotations\.config', read: annotations.config, as: configuration}
+  - at: 'synchronous_mode'
+    as: ignored
+    warning: The file has synchronous_mode outside Patroni's configuration, where Longhaul does not read it.
+systems:
+  - system: patroni-strict
+    when: 'bootstrap.dcs.synchronous_mode = true|on|yes|1|quorum and bootstrap.dcs.synchronous_mode_strict = true|on|yes|1'
+  - {system: patroni-synchronous, when: 'bootstrap.dcs.synchronous_mode = true|on|yes|1|quorum'}
+  - {system: patroni}
+compared:
+  synchronous_mode: {default: false, affects: which standbys must confirm a write}
+  synchronous_mode_strict: {default: false, affects: whether writes continue without a standby}
+  synchronous_node_count: {default: 1, affects: how many standbys must confirm a write}
+  failsafe_mode: {default: false, affects: whether the primary survives a loss of the DCS}
+  maximum_lag_on_failover: {default: 1048576, affects: how many writes a failover can lose}
+  check_timeline: {default: false, affects: which standby can be promoted}
+  primary_start_timeout: {default: 300, affects: failover after PostgreSQL crashes}
+  master_start_timeout: {default: 300, affects: failover after PostgreSQL crashes}
+  pause: {default: false, affects: whether failover is automatic}
+  standby_cluster: {default: not set, affects: whether the cluster accepts writes}
+  use_pg_rewind: {in: [postgresql, bootstrap.dcs.postgresql], default: false, affects: whether a former primary can rejoin}
+  synchronous_commit: &durability
+    {in: [postgresql.parameters, bootstrap.dcs.postgresql.parameters], default: true, affects: whether acknowledged writes can be lost}
+  fsync: *durability
+  synchronous_standby_names: {<<: *durability, default: not set}
+  nofailover: {in: [tags], default: false, affects: which standby can be promoted}
+  nosync: {in: [tags], default: false, affects: which standbys must confirm a write}
+checks:
+  - {when: '@document = another', warning: 'The file has several configurations, which Longhaul combines. If they differ, pass only one.'}
+  - when: '(.*\.)?synchronous_mode(_strict)? = true|on|yes|1|quorum and not bootstrap.dcs.synchronous_mode = true|on|yes|1|quorum'
+    warning: Replication is asynchronous, because synchronous_mode is not on where Patroni reads it. A failover can lose acknowledged writes.
+  - when: 'not bootstrap\.dcs|@excerpt'
+    unknown: The file has no bootstrap.dcs. The output of 'patronictl show-config' has the timeouts and the replication mode.
+  - {when: 'consul|zookeeper|exhibitor|kubernetes|raft|@members', difference: 'The test uses etcd as the DCS, with one member beside each node.'}
+  - {when: 'watchdog\.mode = required|automatic', difference: The test has no watchdog to fence a stalled primary.}
+  - {when: '@commit = (?!on).*', difference: The test keeps synchronous_commit on.}
