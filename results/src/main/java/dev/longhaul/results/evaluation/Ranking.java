@@ -125,9 +125,14 @@ public record Ranking(String topology, List<Assessment> products, List<Assessmen
 
     /** Returns the best products of each category that offers a choice. */
     public List<Assessment> recommended(RunHeader run) {
-        return current().byCategory(run).values().stream().filter(rivals -> rivals.products.size() > 1)
+        return current().byCategory(run).values().stream().filter(Ranking::offersChoice)
                 .flatMap(rivals -> rivals.best().stream()).filter(best -> !best.isBelowUntestedBaseline(products))
                 .toList();
+    }
+
+    /** Returns whether several products have a verdict. One without enough data loses to none. */
+    public boolean offersChoice() {
+        return products.stream().filter(one -> one.status() != Status.UNKNOWN).count() > 1;
     }
 
     /** Returns whether election timeouts, and not only the products, may explain a difference in downtime. */

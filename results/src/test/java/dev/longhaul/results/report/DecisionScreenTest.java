@@ -183,7 +183,8 @@ class DecisionScreenTest {
                 .toList()));
         assertHas(new ReportParts(page).row("busy"), "No valid trial leader kill, 2 discarded");
         assertHas(firstScreen(page), "busy: Every leader kill trial was discarded.");
-        Stream.of("was measured", "leave it out").forEach(text -> assertFalse(firstScreen(page).contains(text), text));
+        Stream.of("was measured", "leave it out", "Recommended")
+                .forEach(text -> assertFalse(firstScreen(page).contains(text), text));
     }
 
     @Test

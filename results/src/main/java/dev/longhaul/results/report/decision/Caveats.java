@@ -67,7 +67,8 @@ final class Caveats {
         List<String> categories = facts.featured().stream().filter(one -> !run.onAnotherNetwork(one.cell()))
                 .map(one -> run.system(one.cell()).map(SystemRecord::category).orElse("")).distinct().toList();
         return categories.contains("")
-                ? "For a recommendation, give alternatives the same “category” in their YAML files."
+                ? (products.stream().anyMatch(Product::best) ? "To rank all candidates" : "For a recommendation")
+                        + ", give alternatives the same “category” in their YAML files."
                 : "These products do different jobs (" + String.join(", ", categories)
                         + "), so none is recommended overall.";
     }

@@ -84,7 +84,7 @@ public final class DecisionTitle {
     /** Returns "Run OpenBao on Raft in three regions. ", if the same products beat their rivals in every topology. */
     private String advice(List<Ranking> rankings) {
         boolean contested = rankings.stream().allMatch(one -> one.byCategory(run).size() == 1
-                && !one.passing().isEmpty() && one.products().size() - unknown(one.products()) > 1);
+                && !one.passing().isEmpty() && one.offersChoice());
         if (!contested || facts.severalFills() || !agree(rankings)) {
             return "";
         }
@@ -151,7 +151,7 @@ public final class DecisionTitle {
     }
 
     private String bestByCategory(Ranking ranking) {
-        return ranking.byCategory(run).entrySet().stream().filter(rivals -> rivals.getValue().products().size() > 1
+        return ranking.byCategory(run).entrySet().stream().filter(rivals -> rivals.getValue().offersChoice()
                 && rivals.getValue().best().size() == 1)
                 .map(rivals -> ". Best " + rivals.getKey() + ": " + names(rivals.getValue().best()))
                 .collect(Collectors.joining());

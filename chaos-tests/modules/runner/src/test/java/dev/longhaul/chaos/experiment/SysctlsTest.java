@@ -107,8 +107,10 @@ class SysctlsTest {
     void trialsAreAddedOnlyToThoseWithTheSameSysctls() throws IOException {
         RunHeader first = header("systems", "etcd", "sysctls", "default,tcp_retries2=5", "seed", "2");
         assertThat(SameKind.difference(first, header("systems", "etcd", "sysctls", "tcp_retries2=5"))).isEmpty();
-        assertThat(SameKind.difference(first, header("systems", "etcd", "sysctls", "tcp_retries2=6")).orElseThrow())
-                .endsWith("Use -Dsystems=etcd -Dsysctls=default,tcp_retries2=5");
+        RunHeader further = header("systems", "etcd", "sysctls", "tcp_retries2=6");
+        assertThat(SameKind.difference(first, further)).isEmpty();
+        assertThat(cells(new EarlierTrials(folder, first, 0, 0, 0, List.of(), List.of()).with(further)))
+                .extracting(Cell::system).containsExactly("etcd", "etcd+tcp_retries2=5", "etcd+tcp_retries2=6");
 
         RunHeader plain = header("options", file("mine", "system: etcd"), "seed", "2");
         RunHeader edited = header("options", file("mine", "system: etcd\nsysctls: {tcp_retries2: 5}"));
