@@ -7,6 +7,10 @@ import com.sun.net.httpserver.HttpExchange;
 import dev.longhaul.chaos.workload.Transport.Call;
 import dev.longhaul.regions.Fields;
 import dev.longhaul.regions.Yaml;
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.net.ServerSocket;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -38,6 +42,9 @@ class PlantedSecretsTest {
                 status: {STATUS, answers: [{status: 200, is: done}]}
                 put: {PUT, answers: [{status: 200, is: done}]}
                 get: {GET, answers: [{status: 200, is: done, value: body}]}
+                delete:
+                  - {ask: 'GET /${key}', answers: [{status: 400, is: absent}]}
+                  - {LIST, if: 400, answers: [{status: 200, is: done}]}
             """;
     private static final List<String> PLACES = """
             ask: "POST /PATH?code=SECRET&b=1"
@@ -69,7 +76,7 @@ class PlantedSecretsTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"READY", "SETUP", "STATUS", "PUT", "GET", "OPERATOR"})
+    @ValueSource(strings = {"READY", "SETUP", "STATUS", "PUT", "GET", "LIST", "OPERATOR"})
     void aFailedRequestShowsNoSecret(String kind) throws Exception {
         Random random = new Random(kind.hashCode());
         try (MadeUpStore nodes = new MadeUpStore()) {
@@ -79,7 +86,8 @@ class PlantedSecretsTest {
                 String request = place.replace("SECRET", secret).replace("PATH",
                         Map.of("PUT", "a/${key}/${value}", "GET", "a/${key}").getOrDefault(kind, "a"));
 
-                assertThat(outputOfFailed(kind, request, nodes)).as(request).contains("rejected").doesNotContain(secret,
+                assertThat(outputOfFailed(kind, request, nodes)).as(request).contains("rejected /a").doesNotContain(
+                        secret,
                         UserCache.digest(secret), Template.spelling("base64").apply("admin:" + secret));
             }
         }
@@ -101,6 +109,7 @@ class PlantedSecretsTest {
                 case "STATUS" -> failure(cluster, new Call.Status());
                 case "PUT" -> failure(cluster, new Call.Put("k", "v", 0));
                 case "GET" -> failure(cluster, new Call.Get("k", false, 0));
+                case "LIST" -> failure(cluster, new Call.Delete("k", 0));
                 default -> new DescribedOperator(cluster, Map.of())
                         .attempt(Fields.of("f", "", Yaml.parse("f", "{" + request + "}"), RequestForms.ASK), 0, 0,
                                 any -> true, Duration.ofSeconds(30))
@@ -117,11 +126,21 @@ class PlantedSecretsTest {
     }
 
     private static String failure(DescribedNodes cluster, Call call) throws Exception {
-        Ask.HttpAsked request = cluster.dialect().request(call);
-        HttpAnswer response = SetupTrace.check(cluster.names, "check", request,
-                () -> cluster.send(0, request, Duration.ofSeconds(30)));
-        String logLine = cluster.shown(response.body());
-        return cluster.shown(request) + cluster.setUp.shown(response) + logLine;
+        Heard heard = new DirectCall(cluster, 0, call, Duration.ofSeconds(30)).check("check");
+        String logLine = cluster.shown(heard.answer().body());
+        return heard.asked() + cluster.setUp.shown(heard.answer()) + logLine;
+    }
+
+    @ParameterizedTest
+    @CsvSource({"'/a?b=fig tree', c", "/a, 'fig\ntree'"})
+    void aPollThatCannotBeSentIsNotQuoted(String path, String header) throws IOException {
+        try (ServerSocket node = new ServerSocket(0, 1, InetAddress.getLoopbackAddress());
+                Connector http = Protocols.of("GET")
+                        .connector(new Contact(null, List.of(), Map::of, Optional.empty()))) {
+            assertThat(catchThrowable(() -> http.poll((InetSocketAddress) node.getLocalSocketAddress(),
+                    new Ask.HttpAsked("GET", path, Map.of("X-A", header), ""), Duration.ofSeconds(1))))
+                    .hasMessageContaining("cannot be sent").hasMessageNotContaining("fig");
+        }
     }
 
     @ParameterizedTest

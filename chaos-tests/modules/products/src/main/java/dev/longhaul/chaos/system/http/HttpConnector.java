@@ -68,12 +68,17 @@ final class HttpConnector implements Connector {
         if (trust.isPresent() || asked.setsHost() || !asked.method().equals("GET") || !asked.body().isEmpty()) {
             return ask(node, asked, within);
         }
-        HttpURLConnection connection = (HttpURLConnection) address(node, asked).toURL().openConnection();
+        HttpURLConnection connection;
+        try {
+            connection = (HttpURLConnection) address(node, asked).toURL().openConnection();
+            connection.setRequestProperty("Accept", "*/*");
+            asked.headers().forEach(connection::setRequestProperty);
+        } catch (IllegalArgumentException quotesTheValue) {
+            return ask(node, asked, within);
+        }
         connection.setInstanceFollowRedirects(false);
         connection.setConnectTimeout((int) within.toMillis());
         connection.setReadTimeout((int) within.toMillis());
-        connection.setRequestProperty("Accept", "*/*");
-        asked.headers().forEach(connection::setRequestProperty);
         int status = connection.getResponseCode();
         return read(status, status < HttpURLConnection.HTTP_BAD_REQUEST
                 ? connection.getInputStream()
