@@ -111,8 +111,7 @@ final class FamilyText {
         List<String> warnings = new ArrayList<>();
         advice.withoutLoss().ifPresent(result -> warnings.add("The problem is packet loss, not the setting: without "
                 + "the loss, " + advice.name(result.choice()) + " passes, with a median time to leader of "
-                + median(result)
-                + ". Fix the links first."));
+                + median(result) + ". Fix the links first."));
         if (isRaised()) {
             warnings.add("Fix the disturbances first. A longer timeout avoids their elections, but slows every "
                     + "failover, and a quick failover can restore writes before an outage ends.");
@@ -142,8 +141,7 @@ final class FamilyText {
                 ? " until the links are fixed"
                 : isRaised() ? " until the disturbances are fixed" : "";
         return "Timeouts for " + family.name() + ": " + (advice.keeps() ? "keep " : "use ") + advice.name(choice)
-                + until
-                + ".";
+                + until + ".";
     }
 
     List<Snippet> snippets() {
@@ -180,11 +178,12 @@ final class FamilyText {
 
     private Optional<String> stalls(Choice choice) {
         long timeout = family.electionTimeout(choice);
-        long byDefault = family.electionTimeout(family.defaultChoice());
-        return timeout >= byDefault
+        long safe = Math.max(family.electionTimeout(family.defaultChoice()),
+                family.electionTimeout(advice.current().choice()));
+        return timeout >= safe
                 ? Optional.empty()
-                : Optional.of("The recommended election timeout is below the default (" + Numbers.duration(timeout)
-                        + " instead of " + Numbers.duration(byDefault) + "), so a shorter disk or CPU stall is enough "
+                : Optional.of("The recommended election timeout is short (" + Numbers.duration(timeout)
+                        + " instead of " + Numbers.duration(safe) + "), so a shorter disk or CPU stall is enough "
                         + "to trigger an election. Disk stalls are not simulated, so check that your slowest fsync is "
                         + "well below this timeout.");
     }
