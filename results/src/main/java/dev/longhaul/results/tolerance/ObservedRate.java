@@ -8,6 +8,8 @@ import dev.longhaul.results.record.ExposureRecord.Observed;
 import dev.longhaul.results.record.Run;
 import dev.longhaul.results.record.RunHeader;
 import dev.longhaul.results.record.RunHeader.WorldRecord;
+import dev.longhaul.results.record.SystemRecord;
+import dev.longhaul.results.record.Timeouts;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -52,7 +54,9 @@ public record ObservedRate(Observed count, long timeout, Cell cell) {
             return Optional.of(count.minimum());
         }
         if (count.timeouts().equals("default")) {
-            return run.system(cell).map(system -> system.shipped().least());
+            // Releases stored the built-in node's default for imitated timers.
+            return run.system(cell).map(SystemRecord::shipped)
+                    .filter(usual -> !cell.timersOnly() || !usual.label().equals("800-1200")).map(Timeouts::least);
         }
         List<Long> matches = settings(run, cell).filter(one -> terms(one.timeouts().terms() + "+"
                 + run.system(one).map(system -> system.settings().get(one.timeouts().label())).orElse(""))

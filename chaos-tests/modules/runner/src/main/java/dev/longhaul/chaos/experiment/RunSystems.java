@@ -136,7 +136,7 @@ public final class RunSystems {
 
     private void own() {
         String variant = tuning.equals(NodeTuning.NONE) ? "" : ", with " + String.join(" ", tuning.arguments());
-        records.add(builtIn(Cell.OWN, variant, tuning.timer(), Map.of()));
+        records.add(builtIn(Cell.OWN, variant, tuning.timer(), SystemChoice.OWN_SHIPPED, Map.of()));
     }
 
     private void imitated(SystemChoice system) {
@@ -146,12 +146,13 @@ public final class RunSystems {
         system.timeouts().forEach(setting -> settings.put(system.nodeTimeouts(setting).label(),
                 product.timing().orElseThrow().words(setting)));
         records.add(builtIn(system.name(), ", simulated with the election timers of " + product.name(), system.timer(),
-                settings));
+                system.nodeTimeouts(product.timing().orElseThrow().shipped()), settings));
     }
 
-    private SystemRecord builtIn(String name, String variant, ElectionTimer timer, Map<String, String> settings) {
+    private SystemRecord builtIn(String name, String variant, ElectionTimer timer, Timeouts shipped,
+            Map<String, String> settings) {
         return new SystemRecord(name, OWN_TITLE + variant, Machine.versions().get("longhaul"), "Apache-2.0",
-                backend.facts().getOrDefault("node_image", ""), backend.links(true), SystemChoice.OWN_SHIPPED, false,
+                backend.facts().getOrDefault("node_image", ""), backend.links(true), shipped, false,
                 timer == ElectionTimer.RESET ? FollowerTimer.RESET : FollowerTimer.LAST_CONTACT, settings, false)
                 .withCategory(SystemRecord.BUILT_IN_CATEGORY);
     }

@@ -30,7 +30,9 @@ final class SameKind {
             Map.entry("image", SystemRecord::image),
             Map.entry("sysctl setting", system -> system.sysctls().isEmpty() ? "default" : system.sysctls()),
             Map.entry("network", system -> reworded(system.links())),
-            Map.entry("default election timeout", system -> system.shipped().label()));
+            // Releases stored the built-in node's default for imitated timers.
+            Map.entry("default election timeout",
+                    system -> system.name().startsWith("timers-of-") ? "" : system.shipped().label()));
 
     private SameKind() {
     }

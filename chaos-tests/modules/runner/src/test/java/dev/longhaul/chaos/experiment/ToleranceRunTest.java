@@ -168,6 +168,14 @@ class ToleranceRunTest {
         assertThat(Summary.ending(Analysis.of(hung), finished.report())).contains("n0 did not rejoin");
     }
 
+    @Tag("long")
+    @Test
+    void imitatedTimersKeepTheirProductsDefault() throws IOException {
+        assertThat(ending(run("observed: {elections: 2, in: 90d, timeouts: default, source: logs}\n", "systems=openbao",
+                "timeouts=1000-2000,2000-4000", "suites=TimeToLeader")))
+                .contains("Result: Keep your current timeouts", "a lower bound for").doesNotContain("an upper bound");
+    }
+
     @Test
     void imitatedTimersMeasureNoDiskStall() {
         Plan.CellPlan plan = Plan.of(new RunProperties(Map.of("cluster", "simulated", "systems", "openbao", "regions",
