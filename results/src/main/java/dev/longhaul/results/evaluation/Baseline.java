@@ -49,10 +49,13 @@ public record Baseline(long timeout, boolean current, List<Cell> settings) {
         List<Assessment> judged = all.stream()
                 .filter(one -> settings.contains(one.cell()) && one.status() != Status.UNKNOWN)
                 .sorted(Comparator.comparingLong(Assessment::timeout)).toList();
+        // A missed objective is no reason for shorter timeouts that miss one too.
+        boolean allMiss = judged.stream().noneMatch(one -> one.passes() || one.status() == Status.FRAGILE);
+        List<Assessment> passing = judged.stream()
+                .filter(one -> one.passes() || allMiss && one.status() == Status.MISSES_OBJECTIVE).toList();
         if (judged.stream().anyMatch(one -> one.timeout() == timeout)) {
-            return judged.stream().filter(one -> one.timeout() == timeout && one.passes()).findFirst();
+            return passing.stream().filter(one -> one.timeout() == timeout).findFirst();
         }
-        List<Assessment> passing = judged.stream().filter(Assessment::passes).toList();
         return passing.stream().filter(one -> one.timeout() > timeout && one.figures().forecast().isEmpty()).findFirst()
                 .or(() -> passing.stream().reduce((shorter, longer) -> longer));
     }

@@ -101,7 +101,8 @@ final class Cost {
     Expected of(double length, boolean blocking, int variant) {
         double elects = length <= safe ? 0 : chances.get((int) ramp.get(variant)).applyAsDouble(length);
         double share = Math.max(0, Math.min(1, (length - near.length) / (far.length - near.length)));
-        double moves = (1 - share) * near.moves.get(variant) + share * far.moves.get(variant);
+        // Another node gains its advantage late, once its own timer has expired.
+        double moves = (1 - share * share) * near.moves.get(variant) + share * share * far.moves.get(variant);
         double downtime = (1 - share) * near.downtime.get(variant) + share * far.downtime.get(variant);
         return new Expected(elects, elects * moves, elects * Math.max(downtime, blocking ? length : 0),
                 (1 - elects) * tolerated.applyAsDouble(length) * wait.relative(variant));

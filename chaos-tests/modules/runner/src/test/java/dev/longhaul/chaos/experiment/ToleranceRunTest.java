@@ -90,6 +90,8 @@ class ToleranceRunTest {
     @Tag("extended")
     @Test
     void timeoutsStayWithoutEvidence() throws IOException {
+        assertThat(ending(run("disturbances: [{kind: silence, length: 500ms-3s, perDay: 50}]\n")))
+                .contains("Result: 1500-2000/100 ms election timeouts are best but miss an objective");
         assertThat(ending(run("disturbances: [{kind: silence, length: 2min, count: 1, in: 900d, resolution: 60s,"
                 + " source: probes}]\n" + FAILURES))).contains("Result: Use 1500-2000/100 ms", "only a lower bound");
         assertThat(ending(run("observed: {elections: 1, in: 90d, timeouts: 5000-10000, source: logs}\n")))
