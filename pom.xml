@@ -495,7 +495,7 @@
 
   <profiles>
     <profile>
-      <!-- `mvn verify` runs each kind of test within five minutes on two cores. -Dlong=true adds the tests tagged
+      <!-- `mvn verify` runs each kind of test. -Dlong=true adds the tests tagged
            "long" or "extended". CONTRIBUTING.md explains the tags. -->
       <id>short</id>
       <activation>

@@ -1,4 +1,4 @@
-# The simulated column of "Proxy, packets and simulation" in docs/benchmarks.md.
+# The simulated row of "Elections under packet loss" in docs/accuracy.md.
 title: Elections under packet loss, with etcd's default timers
 topologies: [{nodes: 3, roundTrip: 18 ms, like: us-eu-ap}]
 timeouts: [900-1900/100]

@@ -18,7 +18,7 @@ import java.io.Serializable;
 public record Episodes(double perHour, long meanNanos, double leastFactor, double mostFactor, long leastAdded,
         long mostAdded) implements Serializable {
 
-    /** The share of added delays above x falls as x to the power of minus this, as in docs/benchmarks.md. */
+    /** The share of added delays above x falls as x to the power of minus this, as in docs/accuracy.md. */
     private static final double TAIL = 1.5;
 
     /** No episodes. */

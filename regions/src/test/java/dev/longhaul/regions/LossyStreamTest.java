@@ -17,7 +17,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** The expected figures of real TCP and of etcd are those in docs/benchmarks.md. */
+/** The expected figures of real TCP and of etcd are those in docs/accuracy.md. */
 class LossyStreamTest {
     private static final long MILLI = 1_000_000;
     private static final long SECOND = 1000 * MILLI;

@@ -26,7 +26,7 @@ import java.util.stream.Stream;
 final class FailureSimulation {
     /**
      * What a real write takes beyond a simulated one, ns. The simulation has almost no disk or processing time, which
-     * dominates within one site. "Accuracy of advise" in docs/benchmarks.md compares the result with real nodes.
+     * dominates within one site. "Accuracy of advise" in docs/accuracy.md compares the result with real nodes.
      */
     static final long PROCESSING = 4_000_000;
     /** One trial with a leader that stays measures the latency of dozens of writes, so such trials are fewer. */
