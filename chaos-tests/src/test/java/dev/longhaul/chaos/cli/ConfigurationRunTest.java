@@ -57,8 +57,7 @@ class ConfigurationRunTest {
                     + "true in",
             "storage raft { path = \"/var/lib/bao\" } | systems=openbao | disable_standby_reads is "
                     + "false by default, but true",
-            "storage raft {} seal awskms { a = \"hunter2\" } | | seal is set in your file, but not "
-                    + "set in vault",
+            "storage raft {} seal awskms { a = \"hunter2\" } | | seal is set in your file, but shamir in vault",
             "etcd --election-timeout=900 --pre-vote=false | | pre-vote is false in your file, but "
                     + "true in etcd",
             "ETCD_ELECTION_TIMEOUT=900 ETCD_UNSAFE_NO_FSYNC=1 | cluster=simulated | the simulation "

@@ -15,7 +15,7 @@ public final class OtherSettings {
             "(?:--)?[a-z][a-z_-]{0,59}\\d?|[a-z]{2,20}(?:[A-Z]{1,3}[a-z]{1,20}){1,6}|\\$[A-Z]+(?:_[A-Z]+){1,9}");
     /** Any other value could be a secret. */
     private static final Pattern PRINTABLE = Pattern
-            .compile("true|false|quorum|local|remote_(?:write|apply)|required|automatic|-?\\d{1,12}(?:ms|[smh])?");
+            .compile("true|false|quorum|local|remote_(?:write|apply)|shamir|static|-?\\d{1,12}(?:ms|[smh])?");
 
     private final Tuning tuning;
     private final Dialect dialect;

@@ -2,8 +2,9 @@
 #
 # A condition is 'CLAUSE and CLAUSE ...', and a clause is '[not ]KEY[ = VALUE]', with two regular expressions. KEY is a
 # dotted path, '--flag', '$VARIABLE' or '@fact'. The built-in facts are @file (the file's name), @document (the
-# product's own file; 'another' after the first), @excerpt (only its settings block), @values (a chart's key for one setting), @wrapper
-# (the path of a wrapper with 'read'), @imports (variables come from elsewhere) and @expansion (so do arguments).
+# product's own file; 'another' after the first), @excerpt (only its settings block), @values (a chart's key for one
+# setting), @wrapper (the path of a wrapper with 'read'), @imports (variables come from elsewhere) and @expansion
+# (so do arguments).
 #
 # files           Conditions, one of which holds for the product's own file.
 # program         The name of its executable, image or container.

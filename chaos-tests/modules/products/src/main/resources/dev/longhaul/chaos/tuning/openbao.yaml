@@ -38,7 +38,7 @@ systems:
   - {system: vault}
 compared:
   disable_standby_reads: {in: [''], default: false, only: openbao, affects: whether a partitioned standby accepts revoked tokens}
-  seal: {in: [''], default: not set, affects: whether a restarted node unseals itself}
+  seal: {in: [''], default: shamir, affects: how a restarted node is unsealed}
   disable_clustering: {in: [''], default: false, affects: request forwarding}
   disable_cache: {in: [''], default: false, affects: read latency}
   autopilot_reconcile_interval: {default: 10s, affects: how soon a new node votes}

@@ -103,7 +103,9 @@ public final class ConfigurationAdvice {
     private List<String> remarks() {
         String unsimulated = settings.file().filter(file -> family.isPresent())
                 .map(file -> String.join(" ", file.reading().others().unsimulated())).orElse("");
-        return Stream.of(unsimulated, tuning.note(), settings.file().map(ConfigurationFile::unused).orElse(""))
+        String untested = settings.file().map(file -> String.join(" ", file.reading().untested())).orElse("");
+        return Stream
+                .of(unsimulated, untested, tuning.note(), settings.file().map(ConfigurationFile::unused).orElse(""))
                 .filter(text -> !text.isEmpty()).toList();
     }
 

@@ -116,6 +116,11 @@ class ConfigurationAdviceTest {
     }
 
     @Test
+    void aStandaloneZooKeeperStarts() throws IOException {
+        assertThat(advice("tickTime=2000")).contains("runs standalone").doesNotContain("does not start");
+    }
+
+    @Test
     void assumedValuesGetNoVerdict() throws IOException {
         assertThat(advice("ZOO_TICK_TIME=900")).contains("Longhaul assumes").doesNotContain("follow the rules");
     }
