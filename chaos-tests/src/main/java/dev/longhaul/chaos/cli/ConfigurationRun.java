@@ -75,7 +75,10 @@ final class ConfigurationRun {
                 .forEach(text -> TerminalText.wrap("  - " + text, TerminalText.WIDTH).forEach(console));
         differences.forEach(text -> run.note(RunEvent.Note.DIFFERENCE + text));
         warnings.stream().filter(text -> !differences.contains(text)).forEach(run::note);
-        file.ifPresent(given -> run
-                .note(Baseline.FILE_NOTE + given.file().getFileName() + " were tested. " + given.unused()));
+        file.ifPresent(given -> run.systems().stream()
+                .filter(system -> Differences.tested(given.reading(), system).isPresent())
+                .map(system -> Baseline.name(system.name(), system.nodeTimeouts(system.timeouts().get(0))))
+                .reduce((some, next) -> some + ", " + next).ifPresent(names -> run.note(Baseline.FILE_NOTE
+                        + given.file().getFileName() + Baseline.TESTED_AS + names + ". " + given.unused())));
     }
 }

@@ -6,6 +6,7 @@ import dev.longhaul.results.report.page.Document;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -42,6 +43,14 @@ class AdviseCommandTest {
 
         assertThat(new CommandLine(new AdviseCommand()).execute(file.toString(), "--runs", runs.toString())).isZero();
         assertThat(runs.toFile().list()).hasSize(1);
+    }
+
+    @Tag("extended")
+    @Test
+    void settingsWithoutATopologyGetOneAnswer() {
+        assertThat(new CommandLine(new AdviseCommand()).execute("-Dtimeouts=performance_multiplier=2", "--runs",
+                directory.toString())).isZero();
+        assertThat(directory.toFile().list()).hasSize(1);
     }
 
     @ParameterizedTest

@@ -3,13 +3,18 @@ package dev.longhaul.chaos.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.longhaul.chaos.experiment.Experiment;
 import dev.longhaul.chaos.scenario.Differences;
 import dev.longhaul.chaos.scenario.RunConfig;
 import dev.longhaul.chaos.scenario.RunProperties;
 import dev.longhaul.chaos.system.ConfigurationFile;
 import dev.longhaul.chaos.system.SystemFiles;
+import dev.longhaul.results.evaluation.Baseline;
+import dev.longhaul.results.evaluation.RunEvaluation;
 import dev.longhaul.results.record.RunEvent;
 import java.io.IOException;
+import java.io.OutputStream;
+import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -79,7 +84,27 @@ class ConfigurationRunTest {
 
         assertThat(String.join(" ", console).replaceAll(" +", " ")).contains(expected).doesNotContain("hunter2");
         assertThat(run.warnings())
-                .anyMatch(note -> note.startsWith(RunEvent.Note.DIFFERENCE) && note.contains(expected));
+                .anyMatch(note -> note.startsWith(RunEvent.Note.DIFFERENCE) && note.contains(expected))
+                .anyMatch(note -> note.startsWith(Baseline.FILE_NOTE));
+    }
+
+    @Test
+    void onlyTheFilesOwnConfigurationCountsAsCurrent() throws IOException {
+        PrintStream quiet = new PrintStream(OutputStream.nullOutputStream());
+        Map<String, String> given = new TreeMap<>(Map.of("cluster", "simulated", "suites", "TimeToLeader", "faults",
+                "kill", "trials", "1", "client.rate", "1", "probe.rate", "1", "regions", "three-az", "systems",
+                "openbao", "timeouts", "1000-2000"));
+        Path earlier = new Experiment(new RunProperties(given).run(1), quiet).run(folder).directory();
+        given.keySet().removeAll(List.of("systems", "timeouts"));
+        given.put("add", earlier.toString());
+        ConfigurationFile file = ConfigurationFile.read(file(ETCD));
+        ConfigurationRun.apply(file, given, quiet::println);
+        RunConfig run = new RunProperties(given).run(2);
+        ConfigurationRun.compare(Optional.of(file), run, quiet::println);
+
+        assertThat(new RunEvaluation(new Experiment(run, quiet).run(folder).analysis()).assessments()).hasSize(2)
+                .filteredOn(one -> one.baseline().current()).extracting(one -> one.cell().system())
+                .containsExactly("timers-of-etcd");
     }
 
     private static RunConfig config(Map<String, String> given) {

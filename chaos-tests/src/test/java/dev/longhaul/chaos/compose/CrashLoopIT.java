@@ -68,7 +68,7 @@ class CrashLoopIT {
         }
         assertThat(Summary.of(analysis).lines().filter(line -> line.matches("bao\\d in .*"))).hasSize(3);
         assertThat(run.directory().resolve("decision.html")).content()
-                .doesNotContain("No fault was measured", "No failover was measured");
+                .doesNotContain("No valid trial measured a fault", "No failover was measured");
     }
 
     @Test

@@ -95,7 +95,7 @@ class ComposeReportTest {
                 t.kind(), t.suites(), 1, t.cap(), t.phases(), t.outcome(), false, TrialRecord.STARVED + "9 s", -1,
                 List.of(), List.of(), List.of())));
         assertHas(firstScreen(ReportParts.of(starved).html()).text(), "Longhaul discarded 1 trial",
-                "No fault was measured");
+                "No valid trial measured a fault");
     }
 
     @Test

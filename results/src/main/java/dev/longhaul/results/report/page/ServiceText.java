@@ -34,7 +34,7 @@ public final class ServiceText {
     public static String headline(Targets project) {
         return project.worst().map(worst -> Words.sentence(singlePoints(project)) + ". Worst case: " + worstCase(worst)
                 + readOutage(project) + unrecovered(project))
-                .orElse("No fault was measured, so single points of failure are unknown");
+                .orElse("No valid trial measured a fault, so single points of failure are unknown");
     }
 
     /** Names a read outage that the worst write downtime would hide. */
@@ -76,7 +76,7 @@ public final class ServiceText {
             return (found == 1 ? "single point" : "single points") + " of failure: " + names(project);
         }
         return project.worst().isEmpty()
-                ? "no fault was measured"
+                ? "no valid trial measured a fault"
                 : "no single point of failure found" + (readOutage(project).isEmpty() ? "" : " for writes")
                         + (untested(project).isEmpty() ? "" : ", but " + untested(project));
     }

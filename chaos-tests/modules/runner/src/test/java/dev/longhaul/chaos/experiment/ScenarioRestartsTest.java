@@ -64,7 +64,7 @@ class ScenarioRestartsTest {
                 .replaceFirst("(\"rto\" ?: ?)5", "$160"));
         Report.write(Analysis.of(run.withHeader(RunReader.header(folder))), folder);
         assertThat(folder.resolve(Report.DECISION)).content().contains(": longest downtime 21.1", "(schedule, 1 trial)")
-                .doesNotContain("No fault was measured", "No failover was measured");
+                .doesNotContain("No valid trial measured a fault", "No failover was measured");
     }
 
     @Test

@@ -36,9 +36,13 @@ public final class Differences {
         return List.copyOf(all);
     }
 
+    /** Returns a system's other settings; empty if it is not the file's product. */
+    public static Optional<OtherSettings> tested(TuningReading file, SystemChoice system) {
+        return system.described().flatMap(product -> NodeTiming.others(product.descriptor(), file.tuning()));
+    }
+
     private static List<String> of(TuningReading file, SystemChoice system, RunConfig run) {
-        Optional<OtherSettings> tested = system.described()
-                .flatMap(product -> NodeTiming.others(product.descriptor(), file.tuning()));
+        Optional<OtherSettings> tested = tested(file, system);
         if (tested.isEmpty()) {
             return List.of(system.name() + " takes no setting from your file.");
         }
