@@ -22,7 +22,7 @@ enum InputView {
     private static final Pattern TRAILING_COMMENT = Pattern.compile("(?m)^([^\"'#\\n]*\\S)[ \\t]+#\\s.*$");
     private static final Pattern FREE_LAYOUT = Pattern.compile(".*\\.(conf|cfg|cnf|hcl|ini|toml|properties|sql|sh)");
     private static final Pattern PUBLIC_KEY = Pattern
-            .compile("images?|tag|do|fault|target|is|at|role|reads|consistency|region|restart|topologyKey");
+            .compile("images?|tag|do|fault|target|at|role|reads|consistency|region|restart|topologyKey");
     private static final Pattern PUBLIC_WORD = Pattern.compile("(?<![^\\s=\"'?])(?:--[a-z][a-z.-]*+|/[a-z/._-]*+"
             + "|/v\\d/[a-z/._-]*+|v?\\d+(?:\\.\\d+){1,3}|(?:\\d{1,5}|\\d+000)(?i:[mun]?s|min|[hd%]|[kmg]i?b?)?"
             + "|(?i:true|false|on|off|yes|no|none|all|any|first|always|never|auto|everysec|enabled|disabled|a?sync"
@@ -64,7 +64,7 @@ enum InputView {
 
     private String filtered(String key, String text) {
         String rest = this == RELEASED ? Secrets.withoutEmbedded(text) : Secrets.without(text);
-        return this != OUTLINE || PUBLIC_KEY.matcher(key).matches()
+        return this != OUTLINE || PUBLIC_KEY.matcher(key).matches() && !rest.matches("(?s).*(?:\\?|://).*")
                 ? rest
                 : PUBLIC_WORD.matcher(rest).results().map(MatchResult::group).collect(Collectors.joining(" "));
     }

@@ -30,6 +30,7 @@ public final class Secrets {
     /** The names whose value is a secret even if it is an ordinary word. */
     private static final Pattern PASSWORD = Pattern
             .compile("(?i)(pass(word|wd|phrase)?|pwd|secret|token|authorization|(api|access|secret)[_-]?key)$");
+    private static final Pattern PIN = Pattern.compile("(?i)(?<![a-z])(pin|pw)$");
     private static final Pattern SETTING = Pattern.compile("\\d{1,3}0*[a-z]{0,2}|(?i:true|false)|[$/].*");
     private static final Pattern WORDS = Pattern
             .compile("(?s)[A-Z]?[a-z]{0,11}|\\d{1,5}|[a-z.-]+[/:][a-z\\d/.:-]+|-.*|.*(\\s|\\$\\{).*");
@@ -52,6 +53,10 @@ public final class Secrets {
     /** A word with both cases and a digit, which is no option, version, locale or class name. */
     private static final Pattern UNLABELED = Pattern
             .compile("(?=.*[a-z])(?=.*[A-Z])(?=.*\\d)(?!-|\\$|.*\\d\\.\\d|.*\\.(?i:utf)|(?:[a-z]+\\.){2}).{8,}");
+    /** The names and absolute paths in the JSON of a project. */
+    private static final List<Pattern> NAMES = Stream.of("[\"= ](/[a-z]+/[\\w./-]+)", "\"aliases\":\\[([^]]+)",
+            "(?i)(?:name|host|region|zone|site|rack|datacenter|_dc|node.id)(?:\":\"|=)([\\w.-]+)[\" ]")
+            .map(Pattern::compile).toList();
     /** What follows a name in {@code user:password}, {@code NAME=value}, JSON or YAML. */
     private static final List<Pattern> PARTS = Stream.of("^[^:=\\n]*[:=] *(.+)", "[:=] *([^:=\\s]+)$",
             "[:=] *[\"']([^\"'\\n]+)[\"']", "^[ \\t]*(\\S+)$").map(form -> Pattern.compile("(?m)" + form)).toList();
@@ -96,12 +101,13 @@ public final class Secrets {
         values.addAll(unlabeled(value));
     }
 
-    /** Does the same for variables and commands. Reports need the services' names, whatever they look like. */
+    /** Does the same for variables and commands. Reports need names and paths, whatever they look like. */
     void addUnlabeled(JsonNode services) {
+        List<String> names = captures(NAMES, services.toString()).flatMap(name -> unlabeled(name).stream()).toList();
         Stream.of("environment", "args", "command", "entrypoint", "test")
                 .flatMap(key -> services.findValues(key).stream())
                 .forEach(part -> part.forEach(value -> unlabeled(ComposeService.text(value)).stream()
-                        .filter(word -> !services.has(word)).forEach(values::add)));
+                        .filter(word -> !services.has(word) && !names.contains(word)).forEach(values::add)));
     }
 
     /** Adds a Compose secret, and the parts that a service may take from it. */
@@ -156,9 +162,8 @@ public final class Secrets {
 
     /** Whether a value with this label is a secret. Names such as TOKEN_TTL and topologyKey label settings. */
     static boolean isSecret(String name, String value) {
-        return PASSWORD.matcher(name).find()
-                ? !SETTING.matcher(value).matches()
-                : isName(name) && !SETTING.matcher(value).matches() && !WORDS.matcher(value).matches();
+        return PIN.matcher(name).find() || !SETTING.matcher(value).matches()
+                && (PASSWORD.matcher(name).find() || isName(name) && !WORDS.matcher(value).matches());
     }
 
     /** Whether a file holds only secrets, as a password file or a .pgpass does. */

@@ -80,13 +80,15 @@ class ProjectDigestTest {
                 services:
                   Store01Paris:
                     command: [store, -a, InACommand1, --name=Store01Paris]
-                    environment: {SEAL: Winter-2026, LANG: en_US.UTF-8}
+                    environment: {SEAL: Winter-2026, LANG: en_US.UTF-8, REGION: WestEurope2, PEER: "Frankfurt1:80"}
+                    hostname: Frankfurt1
+                    entrypoint: [/opt/Project2026/start]
                     volumes: [{type: bind, source: %s, target: /home/db}]
                 """.formatted(folder));
 
         assertThat(new ComposeProject(
                 new ComposeProject.Source(List.of(folder.resolve("compose.yaml")), Map.of(), List.of()),
                 model, model, Map.of()).secrets()).contains("in-a-file", "InACommand1", "Winter-2026")
-                .doesNotContain("Store01Paris", "en_US.UTF-8");
+                .doesNotContain("Store01Paris", "en_US.UTF-8", "WestEurope2", "Frankfurt1", "Project2026");
     }
 }

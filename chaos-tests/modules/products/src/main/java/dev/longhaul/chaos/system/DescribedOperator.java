@@ -72,7 +72,7 @@ class DescribedOperator implements OperatorRequests {
         promised.forEach(values::putIfAbsent);
         read(cluster.system, step, values).forEach(name -> promised.put(ClusterNames.SECRET + name, ""));
         Stream.of("environment", "headers").forEach(key -> texts(step, key, values).forEach((name, value) -> {
-            if (Secrets.isName(name) && value.length() >= MIN_SECRET) {
+            if ((Secrets.isName(name) || name.matches("(?i).*(auth|licen).*")) && value.length() >= MIN_SECRET) {
                 names.hide(value);
             }
         }));

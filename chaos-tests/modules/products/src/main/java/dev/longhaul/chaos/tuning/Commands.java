@@ -12,6 +12,8 @@ import java.util.stream.Stream;
 final class Commands {
     private static final Pattern FLAG = Pattern.compile("(?s)--?[A-Za-z][\\w.-]*+(?:=.*)?");
     private static final Pattern ASSIGNMENT = Pattern.compile("(?s)[A-Za-z_]\\w*+\\+?=.*");
+    /** A container's variable, in a manifest that is not valid YAML. */
+    private static final Pattern NAME_AND_VALUE = Pattern.compile("name: ++[\"']?(\\w++)[\"']? *+\\n *+value: ++(.++)");
     private static final String BEFORE_ASSIGNMENT = "(?i)(?:.*/)?env|export|declare|local|readonly|set|sudo|then|else"
             + "|do|-[ec]?|[{$]|[\\w-]+:";
     private static final String VALUE = "[\"']?(\\$\\{[^}\\n]{0,200}}|[^\\s\"',;}\\]\\\\/|]*+)";
@@ -47,8 +49,10 @@ final class Commands {
     }
 
     void script(Source source) {
-        Script.of(source).ifPresentOrElse(script -> read(script, source), () -> found.remarks
-                .add(Remark.unknown("The text from line " + source.line(1) + " is too long to read as a script.")));
+        Script.of(source.with(NAME_AND_VALUE.matcher(source.text()).replaceAll("name: $1=$2\n")))
+                .ifPresentOrElse(script -> read(script, source), () -> found.remarks
+                        .add(Remark.unknown(
+                                "The text from line " + source.line(1) + " is too long to read as a script.")));
     }
 
     private void read(Script script, Source source) {

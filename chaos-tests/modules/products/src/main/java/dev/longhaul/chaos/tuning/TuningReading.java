@@ -64,6 +64,7 @@ public final class TuningReading {
         if (strict) {
             refuseUnusable(sources.get(0));
             warnings.addAll(texts(Effect.WARNING));
+            warnOfSeveralClusters();
         }
         tuning.knobs.keySet().forEach(this::lookUp);
         syntax.dialect().compared().forEach(setting -> warnIfMisplaced(setting.name(), others.blocks(setting)));
@@ -122,6 +123,15 @@ public final class TuningReading {
                 .findFirst().ifPresent(remark -> {
                     throw new BadFile(file.name() + ": " + remark.text());
                 });
+    }
+
+    private void warnOfSeveralClusters() {
+        Map<String, String> first = new LinkedHashMap<>();
+        if (entries.stream().filter(entry -> syntax.dialect().identity().matcher(entry.key()).matches())
+                .anyMatch(entry -> !first.computeIfAbsent(entry.key(), key -> entry.value()).equals(entry.value()))) {
+            warnings.add(
+                    "The file has several configurations, which Longhaul combines. If they differ, pass only one.");
+        }
     }
 
     private void lookUp(String name) {

@@ -1,6 +1,7 @@
 package dev.longhaul.chaos.tuning;
 
 import dev.longhaul.chaos.tuning.Dialect.Content;
+import dev.longhaul.chaos.tuning.Dialect.Effect;
 import dev.longhaul.chaos.tuning.Dialect.Remark;
 import dev.longhaul.chaos.tuning.Dialect.Wrapper;
 import dev.longhaul.chaos.tuning.Syntax.Format;
@@ -40,6 +41,7 @@ final class Unwrapper {
     private final boolean strict;
     private final Commands commands;
     private final Map<String, YamlTree> configMaps = new HashMap<>();
+    private final Set<Source> unreferenced = new LinkedHashSet<>();
     private boolean hasOwnContainer;
     private int nesting;
     private long characters;
@@ -121,12 +123,22 @@ final class Unwrapper {
     }
 
     private void documents(Source source) {
+        List<YamlTree> containers = source.yaml().all().flatMap(node -> node.child("containers").stream())
+                .flatMap(list -> list.children().stream()).toList();
+        hasOwnContainer |= containers.stream().anyMatch(this::runsProduct);
+        // Each is a ConfigMap's name and a key, which is empty for all keys.
+        Set<String> references = containers.stream().filter(one -> !hasOwnContainer || runsProduct(one))
+                .flatMap(YamlTree::all).filter(node -> node.text("prefix").isEmpty())
+                .flatMap(node -> node.child("configMapRef").or(() -> node.child("configMapKeyRef")).stream())
+                .map(reference -> reference.text("name") + "/" + reference.text("key")).collect(Collectors.toSet());
         source.yaml().all().forEach(node -> {
             if (node.child("kind").filter(kind -> kind.text().equals("ConfigMap")).isPresent()) {
-                node.child("data").ifPresent(data -> configMaps.put(node.text("metadata.name"), data));
+                String name = node.text("metadata.name");
+                node.child("data").ifPresent(data -> configMaps.put(name, data));
+                node.child("data").filter(data -> !containers.isEmpty() && !references.contains(name + "/")).stream()
+                        .flatMap(YamlTree::all).filter(item -> !references.contains(name + "/" + item.key()))
+                        .forEach(item -> unreferenced.add(item.value()));
             }
-            hasOwnContainer |= node.child("containers").stream().flatMap(list -> list.children().stream())
-                    .anyMatch(this::runsProduct);
         });
         for (YamlTree root : source.yaml().children()) {
             if (syntax.format() != Format.YAML || root.isList() || !document(source, root.entries())) {
@@ -205,12 +217,20 @@ final class Unwrapper {
     }
 
     private void descend(String path, YamlTree node) {
+        boolean earlier = recognized;
+        recognized = false;
         for (YamlTree child : node.children()) {
             // An item of a top-level list or of 'items' is a resource of its own.
             visit(child.key().isEmpty() && path.matches("items|objects|")
                     ? ""
                     : join(path, child.key().isEmpty() ? "-" : child.key()), child);
         }
+        if (path.isEmpty() && node.child("spec").isPresent()
+                && (recognized || node.text("kind").equals("StatefulSet") && node.all()
+                        .anyMatch(one -> one.child("image").isPresent() && runsProduct(one)))) {
+            fact("resource", node.value().with(node.text("metadata.namespace") + "/" + node.text("metadata.name")));
+        }
+        recognized |= earlier;
         String name = node.key().matches("name|path|") ? node.text().split("=", 2)[0] : node.key();
         if (!node.text().isEmpty() && tuning.resembles(name)) {
             remarks.add(Remark.unknown("Line " + node.line() + " names a setting where Longhaul does not read it."));
@@ -269,7 +289,15 @@ final class Unwrapper {
     /** A ConfigMap holds files or variables. A container's own variables override the latter. */
     private void data(YamlTree item) {
         if (item.key().matches("[A-Z][A-Z\\d_]*")) {
+            int before = entries.size();
             commands.variable(item, Entry.FALLBACK);
+            List<Entry> added = entries.subList(Math.min(before, entries.size()), entries.size());
+            if (unreferenced.contains(item.value()) && added.stream().anyMatch(one -> tuning.setBy(one).isPresent())) {
+                remarks.add(new Remark(Effect.WARNING, "No server in the file references the variable in line "
+                        + item.line() + ". Longhaul " + (hasOwnContainer ? "ignores it." : "assumes that it applies.")
+                        + " Check the server's envFrom.", Map.of()));
+                added.removeIf(one -> hasOwnContainer && tuning.setBy(one).isPresent());
+            }
         } else if (item.key().contains(".")) {
             visit("data.file", item);
         } else {

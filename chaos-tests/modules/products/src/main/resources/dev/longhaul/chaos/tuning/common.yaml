@@ -10,6 +10,7 @@
 # program         The name of its executable, image or container.
 # variablePrefix  Each flag is also a variable with this prefix, and the product refuses both at once.
 # members         The keys that count or list the cluster's members.
+# identity        The keys that have one value per cluster. @resource names each resource that runs the product.
 # systems         The first descriptor whose condition holds tests the file.
 # compared        Settings that can change a result. 'in' lists their blocks, by default those of the timing settings.
 #                 'only' is the start of the names of the systems that have the setting.

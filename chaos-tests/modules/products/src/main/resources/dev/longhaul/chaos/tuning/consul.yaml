@@ -2,6 +2,7 @@
 files: ['(performance\.)?raft_multiplier|bootstrap_expect', 'server = true']
 program: 'consul(-enterprise)?'
 members: 'bootstrap_expect|--bootstrap-expect|@members'
+identity: '@resource|(--)?datacenter|bootstrap_expect'
 wrappers:
   # HashiCorp's chart. Its clients run as a DaemonSet.
   - {at: '^', when: 'kind = DaemonSet', as: ignored}
@@ -25,4 +26,5 @@ compared:
   last_contact_threshold: {in: [autopilot], default: 200ms, affects: which servers count as healthy}
   server_stabilization_time: {in: [autopilot], default: 10s, affects: how soon a new node votes}
 checks:
+  - {when: server = false and not server = true, warning: The file configures a client. Pass a server's file to check failover.}
   - {when: '@files and not @document', unknown: The command names configuration files that Longhaul has not seen.}

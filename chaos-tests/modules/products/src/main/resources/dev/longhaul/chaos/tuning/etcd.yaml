@@ -3,6 +3,7 @@ files: ['initial-cluster|(listen|advertise)-(peer|client)-urls|election-timeout|
 program: etcd
 variablePrefix: ETCD_
 members: '(--)?initial-cluster|\$ETCD_INITIAL_CLUSTER'
+identity: '@resource|@document|--initial-cluster-token|\$ETCD_INITIAL_CLUSTER_TOKEN'
 wrappers:
   # k3s, RKE2 and RKE
   - &rancher
@@ -32,7 +33,6 @@ compared:
   force-new-cluster: {default: false, affects: the membership after a restart}
   grpc-keepalive-interval: {default: 2h, affects: how soon dead connections close}
 checks:
-  - {when: '@document = another', warning: 'The file has several configurations, which Longhaul combines. If they differ, pass only one.'}
   - {when: '@imports and not @document', unknown: 'The file takes variables from elsewhere, as with EnvironmentFile or envFrom.'}
   - {when: '@expansion and not @document', unknown: The command takes further arguments from a variable.}
   - {when: '@values', unknown: The chart or installer has its own defaults.}

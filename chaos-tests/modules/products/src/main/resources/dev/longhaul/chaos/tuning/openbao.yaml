@@ -5,6 +5,7 @@ files:
   - '(ha_)?storage\.(consul|etcd|zookeeper|postgresql|mysql|dynamodb|spanner)\.(address|connection_url|ha_enabled|path)'
 program: '(open)?bao(-ubi)?|vault(-enterprise)?'
 members: '@members'
+identity: '@resource|@document'
 wrappers:
   # The vendors' charts use one of three configurations.
   - at: server
@@ -48,7 +49,6 @@ compared:
   snapshot_threshold: {default: 8192, affects: catch-up}
   trailing_logs: {default: 10000, affects: catch-up}
 checks:
-  - {when: '@document = another', warning: 'The file has several configurations, which Longhaul combines. If they differ, pass only one.'}
   - when: '(storage|backend)\.raft and ha_storage|ha_backend'
     conflict: The server does not start with ha_storage beside storage "raft". Remove ha_storage.
   - when: 'ha_storage\.raft and not storage\.raft'

@@ -7,6 +7,7 @@ files:
   - 'ttl and not (?!ttl).*'
 program: '.*(patroni|spilo|postgres|timescale).*'
 members: '@members'
+identity: '@resource|@document'
 wrappers:
   # Crunchy Data's and Percona's operators
   - at: 'spec\.patroni'
@@ -52,7 +53,6 @@ compared:
   nofailover: {in: [tags], default: false, affects: which standby can be promoted}
   nosync: {in: [tags], default: false, affects: which standbys must confirm a write}
 checks:
-  - {when: '@document = another', warning: 'The file has several configurations, which Longhaul combines. If they differ, pass only one.'}
   - when: '(.*\.)?synchronous_mode(_strict)? = true|on|yes|1|quorum and not bootstrap.dcs.synchronous_mode = true|on|yes|1|quorum'
     warning: Replication is asynchronous, because synchronous_mode is not on where Patroni reads it. A failover can lose acknowledged writes.
   - when: 'not bootstrap\.dcs|@excerpt'

@@ -2,6 +2,7 @@
 files: ['down-after-milliseconds|failover-timeout', 'monitor = \S+\s+\S+\s+\S+']
 program: '.*(sentinel|redis|valkey).*'
 members: '@members'
+identity: '@resource|monitor'
 wrappers:
   # Charts and operators
   - at: sentinel

@@ -138,6 +138,8 @@ class ConfigurationFileTest {
             "etcd --election-timeout=900 &~etcd --election-timeout=800 | f:1: election-timeout has another value",
             "spec: {numberOfInstances: 2, synchronous_mode: true} | system: patroni (;synchronous_mode outside",
             "- {op: add, path: /cluster/etcd/extraArgs, value: {election-timeout: 900}} | line 1: election-timeout",
+            "include(a.m4)~env:~- name: \"ZOO_TICK_TIME\"~  value: \"900\" | line 3: ZOO_TICK_TIME=900",
+            "server = false~performance { raft_multiplier = 1 } | configures a client",
             "cluster-init: true | election-timeout is unknown (assumed: 5000)",
             "tickTime=2000 | syncLimit is not set, so it is 5",
             "tickTime=2000~server.1=hunter2~server.2=hunter2 | ZooKeeper does not start"})
@@ -145,6 +147,33 @@ class ConfigurationFileTest {
         ConfigurationFile file = read("f", text);
 
         assertThat(file.settings() + " " + file.warnings()).contains(expected.split(";")).doesNotContain("hunter2");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"sentinel monitor ID ID 6379 2~", "etcd --initial-cluster-token ID --election-timeout 900~",
+            "---~kind: ConfigMap~data: {ID.cfg: tickTime=900}~",
+            "---~kind: ConfigMap~data: {c.json: '{\"server\": true, \"datacenter\": \"ID\"}'}~",
+            "---~kind: ZookeeperCluster~metadata: {name: ID}~spec: {config: {tickTime: 900}}~",
+            "---~kind: Pod~metadata: {name: ID}~spec: {containers: [{name: etcd, args: [--election-timeout=900]}]}~"})
+    void severalClustersGetAWarning(String cluster) throws IOException {
+        assertThat(read("f", cluster).doubts()).isEmpty();
+        assertThat(read("f", cluster + cluster.replace("ID", "hunter2")).doubts()).singleElement().asString()
+                .contains("several configurations").doesNotContain("hunter2");
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', value = {"{name: etcd} | 1000 | 1", "{name: other} | 3000 | 1",
+            "{name: etcd}, {name: other, envFrom: [{configMapRef: {name: a}}]} | 1000 | 1",
+            "{name: etcd, envFrom: [{prefix: OLD_, configMapRef: {name: a}}]} | 1000 | 1",
+            "{name: etcd, envFrom: [{configMapRef: {name: a}}]} | 3000 | 0",
+            "{name: etcd, env: [{name: ETCD_ELECTION_TIMEOUT, valueFrom: {configMapKeyRef: {name: a,"
+                    + " key: ETCD_ELECTION_TIMEOUT}}}]} | 3000 | 0"})
+    void aConfigMapsVariableNeedsAReference(String containers, long timeout, int warnings) throws IOException {
+        ConfigurationFile file = read("f", "kind: ConfigMap~metadata: {name: a}~data: {ETCD_ELECTION_TIMEOUT: '3000'}"
+                + "~---~kind: Pod~spec: {containers: [" + containers + "]}");
+
+        assertThat(file.reading().values()).containsEntry("election-timeout", timeout);
+        assertThat(file.doubts()).hasSize(warnings);
     }
 
     @Test

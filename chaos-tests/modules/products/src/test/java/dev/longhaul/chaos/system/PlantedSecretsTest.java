@@ -93,11 +93,38 @@ class PlantedSecretsTest {
         }
     }
 
-    private String outputOfFailed(String kind, String request, MadeUpStore nodes) throws Exception {
+    @ParameterizedTest
+    @ValueSource(strings = {"AUTH_CODE", "LICENSING_ID"})
+    void aStepsCredentialVariableIsHidden(String name) throws Exception {
+        try (MadeUpStore nodes = new MadeUpStore()) {
+            DescribedSystem system = system("NONE", "");
+            ClusterNames names = new ClusterNames(system.descriptor(), nodes, "run", Optional.empty());
+            DescribedNodes cluster = system.deploy(names);
+            try {
+                new DescribedOperator(cluster, Map.of()) {
+                    @Override
+                    public List<Integer> members() {
+                        return List.of(0);
+                    }
+                }.check(Fields.of("f", "",
+                        Yaml.parse("f", "environment: {" + name + ": plum-tree}"), List.of("environment")));
+            } finally {
+                cluster.end();
+            }
+
+            assertThat(names.withoutSecrets("rejected plum-tree")).isEqualTo("rejected (secret)");
+        }
+    }
+
+    private DescribedSystem system(String kind, String request) throws IOException {
         String text = SYSTEM.replace("{" + kind + ",", "{" + request + ",")
                 .replace("{PUT,", "{ask: 'PUT /${key}/${value}',").replace("{GET,", "{ask: 'GET /${key}',")
                 .replaceAll("\\{[A-Z]+,", "{ask: GET /,");
-        DescribedSystem system = DescribedSystem.load(Files.writeString(folder.resolve("s.yaml"), text).toString());
+        return DescribedSystem.load(Files.writeString(folder.resolve("s.yaml"), text).toString());
+    }
+
+    private String outputOfFailed(String kind, String request, MadeUpStore nodes) throws Exception {
+        DescribedSystem system = system(kind, request);
         ClusterNames names = new ClusterNames(system.descriptor(), nodes, "run", Optional.empty());
         DescribedNodes cluster = system.deploy(names);
         List<String> output = new ArrayList<>();

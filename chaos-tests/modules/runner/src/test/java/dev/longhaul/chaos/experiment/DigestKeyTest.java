@@ -58,6 +58,8 @@ class DigestKeyTest {
             a.yaml             | ask: GET /a?code=%s                        | DIFFERENT
             a.yaml             | body: '{"a": "%s"}'                        | DIFFERENT
             a.yaml             | run: [client, -a, %s]                      | DIFFERENT
+            a.yaml             | target: http://a/?code=%s                  | DIFFERENT
+            a.yaml             | is: %s                                     | DIFFERENT
             a.conf             | seal %s                                    | DIFFERENT
             notes              | %s                                         | DIFFERENT
             """)
@@ -98,6 +100,13 @@ class DigestKeyTest {
         assertThat(OURS.compare(stored(OURS, before), stored(THEIRS, after))).isEqualTo(acrossHosts);
         assertThat(OURS.compare(before.released(), stored(OURS, after))).isEqualTo(Match.DIFFERENT);
         assertThat(OURS.compare(before.released(), stored(OURS, before))).isEqualTo(Match.SAME);
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', value = {"a.yaml | BAO_HSM_PIN: %s", "a.hcl | pin = \"%s\"", "a.env | ADMIN_PW=%s"})
+    void aLabeledPinIsInNoPlainHash(String name, String text) throws IOException {
+        assertThat(digest(name, text.formatted(4821)).outline())
+                .isEqualTo(digest(name, text.formatted(7350)).outline());
     }
 
     /** If this fails after a change that shapes no trial, undo the change in {@code SystemInputs.asReleased}. */
