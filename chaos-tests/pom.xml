@@ -135,6 +135,7 @@
     <!-- What failsafe runs after packaging: tests over real processes, or the suites of the main job. -->
     <integrationTests>**/*IT.java</integrationTests>
     <skipIntegrationTests>${skipTests}</skipIntegrationTests>
+    <skipParallelTests>${skipIntegrationTests}</skipParallelTests>
     <unitTestForks>2</unitTestForks>
   </properties>
 
@@ -350,33 +351,74 @@
 
   <profiles>
     <profile>
+      <!-- Integration tests tagged "parallel" run last, in two JVMs. The others need the host and the engine alone. -->
+      <id>parallel</id>
+      <activation>
+        <property><name>!it.test</name></property>
+      </activation>
+      <build>
+        <plugins>
+          <plugin>
+            <groupId>org.apache.maven.plugins</groupId>
+            <artifactId>maven-failsafe-plugin</artifactId>
+            <executions>
+              <execution>
+                <id>default</id>
+                <configuration>
+                  <excludedGroups>${leftOut},parallel</excludedGroups>
+                </configuration>
+              </execution>
+              <execution>
+                <id>parallel</id>
+                <goals>
+                  <goal>integration-test</goal>
+                  <goal>verify</goal>
+                </goals>
+                <configuration>
+                  <groups>parallel</groups>
+                  <forkCount>2</forkCount>
+                  <skipITs>${skipParallelTests}</skipITs>
+                  <summaryFile>${project.build.directory}/failsafe-reports/parallel-summary.xml</summaryFile>
+                </configuration>
+              </execution>
+            </executions>
+          </plugin>
+        </plugins>
+      </build>
+    </profile>
+    <profile>
       <id>cross-region</id>
       <properties>
         <integrationTests>**/*Suite.java</integrationTests>
+        <skipParallelTests>true</skipParallelTests>
       </properties>
     </profile>
     <profile>
       <id>decision</id>
       <properties>
         <integrationTests>**/DecisionJob.java</integrationTests>
+        <skipParallelTests>true</skipParallelTests>
       </properties>
     </profile>
     <profile>
       <id>chaos</id>
       <properties>
         <integrationTests>**/ChaosJob.java</integrationTests>
+        <skipParallelTests>true</skipParallelTests>
       </properties>
     </profile>
     <profile>
       <id>sweep</id>
       <properties>
         <integrationTests>**/SweepJob.java</integrationTests>
+        <skipParallelTests>true</skipParallelTests>
       </properties>
     </profile>
     <profile>
       <id>distance</id>
       <properties>
         <integrationTests>**/DistanceJob.java</integrationTests>
+        <skipParallelTests>true</skipParallelTests>
       </properties>
     </profile>
     <profile>

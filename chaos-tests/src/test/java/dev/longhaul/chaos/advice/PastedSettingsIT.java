@@ -22,6 +22,7 @@ import org.testcontainers.images.builder.Transferable;
 /** Real etcd and OpenBao start with the text that the advice prints, and log the timers that it promises. */
 @Tag("long")
 @Timeout(120)
+@Tag("parallel")
 class PastedSettingsIT {
     private static final String LISTENER = """
             listener "tcp" {

@@ -16,6 +16,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Runs the commands of the tutorial in a shell, and compares their output with what the tutorial shows. */
 @Tag("long")
+@Tag("parallel")
 class TutorialIT {
     private static final Pattern BLOCK = Pattern.compile("```(sh|text)\n(.*?)```", Pattern.DOTALL);
 

@@ -42,6 +42,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 /** The programs of {@code clients} speak to nodes that really run. */
 @Tag("long")
 @Timeout(120)
+@Tag("parallel")
 class ClientProgramIT {
     private static final long SECOND = 1_000_000_000;
     private static final long MILLI = 1_000_000;

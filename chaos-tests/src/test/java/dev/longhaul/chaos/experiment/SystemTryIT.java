@@ -20,6 +20,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** What {@code longhaul systems --try} says of descriptors of products that are there. */
 @Tag("long")
 @Timeout(240)
+@Tag("parallel")
 class SystemTryIT {
     private final List<String> told = new ArrayList<>();
 

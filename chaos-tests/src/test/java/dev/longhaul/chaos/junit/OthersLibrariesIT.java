@@ -31,6 +31,7 @@ import org.junit.platform.launcher.listeners.SummaryGeneratingListener;
 @Tag("long")
 @Timeout(180)
 @NeedsLinux
+@Tag("parallel")
 class OthersLibrariesIT {
     /** Where the build puts them. */
     private static final Path THEIRS = Path.of("target/others-libraries");

@@ -19,6 +19,7 @@ import org.junit.jupiter.api.Timeout;
 @Tag("long")
 @Timeout(value = 4, unit = TimeUnit.MINUTES)
 @LonghaulCluster(system = "etcd", topology = "three-az", links = "packets")
+@Tag("parallel")
 class ProcedureIT {
 
     @BeforeAll

@@ -31,6 +31,7 @@ import org.junit.jupiter.api.Timeout;
 /** Containers as official images have them: without a shell, or with a user who is not root. */
 @Tag("long")
 @Timeout(120)
+@Tag("parallel")
 class NodeContainersIT {
     private static final Duration PATIENCE = Duration.ofSeconds(30);
 

@@ -25,6 +25,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Sysctls on the real runtimes. No product starts, because the pods alone hold the values. */
 @Timeout(180)
+@Tag("parallel")
 class SysctlsIT {
     private static final int DATABASE = 2;
 

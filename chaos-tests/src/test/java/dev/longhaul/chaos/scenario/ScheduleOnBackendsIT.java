@@ -34,6 +34,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** One schedule, one seed, three backends: the same steps are planned, whatever comes of them. */
 @Timeout(180)
+@Tag("parallel")
 class ScheduleOnBackendsIT {
     private static final long MILLI = 1_000_000;
     private static final long SECOND = 1000 * MILLI;

@@ -17,6 +17,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Digests of real projects, as Compose and Helm read them. No container starts. */
 @Tag("long")
+@Tag("parallel")
 class SystemInputsIT {
     @TempDir
     private Path folder;

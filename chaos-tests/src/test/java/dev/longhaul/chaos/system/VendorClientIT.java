@@ -31,6 +31,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** The programs of {@code clients} that need a vendor's library say what became of an operation. Maven fetches the libraries. */
 @Tag("long")
 @Timeout(120)
+@Tag("parallel")
 class VendorClientIT {
     private static final ObjectMapper JSON = new ObjectMapper();
     private static final Path CLIENTS = Path.of("clients");
