@@ -67,7 +67,7 @@ public final class Timeline {
         do {
             outages.clear();
             all.forEach(series -> series.outages(rate(series.client, series.writes), causes.changes, lateness)
-                    .forEach(found -> attribute(series, found)));
+                    .stream().flatMap(this::splitAtFault).forEach(found -> attribute(series, found)));
         } while (++estimates < MAX_ESTIMATES && estimate(all, this::undisturbed, 1));
         outages.sort(Comparator.comparingLong(outage -> outage.span().from()));
         longest = outages.stream().mapToLong(outage -> outage.span().length()).max().orElse(0);
@@ -138,6 +138,18 @@ public final class Timeline {
         return outages(series.client, series.writes)
                 .filter(outage -> Math.abs(slowed.from() - outage.span().to()) <= 2 * interval).map(Outage::cause)
                 .findFirst().orElseGet(() -> causes.of(slowed, slowed.from(), false, interval));
+    }
+
+    /** A slow request can overlap the first one that a fault hits. Its own cause must not hide the fault's outage. */
+    private Stream<Series.Found> splitAtFault(Series.Found found) {
+        Span longest = found.longest();
+        Span before = new Span(found.span().from(), longest.from());
+        if (before.length() == 0 || found.partial().isPresent() || causes.disturbed.at(before.from()).isPresent()
+                || !causes.disturbed.touches(longest.from(), longest.to())) {
+            return Stream.of(found);
+        }
+        return Stream.of(new Series.Found(before, true),
+                new Series.Found(new Span(longest.from(), found.span().to()), longest, found.over(), Optional.empty()));
     }
 
     /** An outage that began well before a region was isolated is two outages. */
