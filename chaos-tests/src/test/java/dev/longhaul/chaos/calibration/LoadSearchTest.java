@@ -50,6 +50,10 @@ class LoadSearchTest {
     }
 
     private SustainedLoad search(long capacity) throws IOException {
+        return search(capacity, capacity);
+    }
+
+    private SustainedLoad search(long capacity, long capacityInTrial) throws IOException {
         RunConfig config = new RunProperties(given).decision(1);
         VirtualCase spec = new VirtualCase(1, new Plant(Behavior.DOWN, Plant.Symptom.ERROR, OUTAGE, 0, 0),
                 VirtualCase.Style.LEADER, "us-eu-ap", TrialKind.KILL, false, Workload.Kind.MIXED, 1);
@@ -65,6 +69,7 @@ class LoadSearchTest {
                     () -> new CpuTicks(cluster.now(), (long) (cluster.now() * (1 - hostLoad)), 0, 0)).run(plan.cell());
             writer.accept(found);
             cluster.store().limits.plantErrors(0);
+            cluster.plant(capacityInTrial, 3600, hostLoad);
             cluster.advanceTo(cluster.now() + 10 * SECOND);
             Trials trials = new LoadLevel(found.probeRate(), found.clientRate()).applyTo(planned);
             cluster.trial("t1");
@@ -83,7 +88,7 @@ class LoadSearchTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"0, 5, 5", "200, 5, 5", "50, 2, 1", "25, 2, 1", "15, 1, 0.2", "10, 1, 0.2", "7, 0.5, 0.1"})
+    @CsvSource({"0, 5, 5", "200, 5, 5", "50, 2, 1", "30, 2, 1", "15, 1, 0.2", "10, 0.5, 0.1", "4, 0.25, 0.1"})
     void theHighestLoadWithinTheCapacityIsChosen(long capacity, double probes, double clients) throws IOException {
         SustainedLoad found = search(capacity);
 
@@ -94,10 +99,19 @@ class LoadSearchTest {
                 .isBetween(OUTAGE - Math.round(SECOND / probes), OUTAGE + SECOND + Math.round(SECOND / probes));
     }
 
+    /** A failover can move the database away from the leader, which lowers the capacity by a third. */
+    @Test
+    void theLoadAlsoFitsAfterAFailover() throws IOException {
+        SustainedLoad found = search(5, 3);
+
+        assertThat(facts.figures(found.cell()).writeDowntime(TrialKind.KILL).longest()).isLessThan(2 * OUTAGE);
+        assertThat(facts.figures(found.cell()).disruptions().slowPeriods()).isEmpty();
+    }
+
     @Test
     void aStoreThatSustainsNoLoadSaysSo() throws IOException {
-        assertThat(search(1).probeRate()).isEqualTo(0.5);
-        assertThat(findings()).singleElement().asString().contains("at 4.95", "No load passed", "resolution of 2");
+        assertThat(search(1).probeRate()).isEqualTo(0.25);
+        assertThat(findings()).singleElement().asString().contains("at 3.6", "No load passed", "resolution of 4");
     }
 
     @Test
@@ -120,7 +134,7 @@ class LoadSearchTest {
     @Test
     void aGivenRateIsNeverLowered() throws IOException {
         given.put("probe.rate", "1");
-        SustainedLoad found = search(15);
+        SustainedLoad found = search(18);
         assertThat(new LoadLevel(found.probeRate(), found.clientRate())).isEqualTo(new LoadLevel(1, 1));
 
         given.put("client.rate", "7");
@@ -134,7 +148,7 @@ class LoadSearchTest {
 
         given.remove("systems");
         given.put("deployments", "stretched");
-        assertThat(LoadLevel.choices(plan().in(world))).hasSize(4).endsWith(new LoadLevel(5, 5));
+        assertThat(LoadLevel.choices(plan().in(world))).hasSize(5).endsWith(new LoadLevel(5, 5));
 
         given.put("probe.rate", "none");
         assertThat(LoadLevel.choices(plan().in(world))).containsExactly(new LoadLevel(0, 1));

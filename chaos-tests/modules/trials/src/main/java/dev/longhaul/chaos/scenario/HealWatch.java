@@ -124,17 +124,20 @@ public final class HealWatch {
     }
 
     /**
-     * Completes the watch if reads are slow, and returns whether they are. The probes must then stop: they could write
-     * faster than the read-back reads, and both together could overload the system.
+     * Completes the watch if reads are slow or the system needs a very low rate, and returns whether it did. The probes
+     * must then stop: they could write faster than the read-back reads, and both together could overload the system.
      */
     boolean yieldsToReadBack() {
         List<Probe> reads = probes.since(cluster.now() - SLOW_READ_WINDOW).stream()
                 .filter(probe -> !probe.writes() && probe.result() == Probe.Result.OK).toList();
-        if (2 * reads.stream().filter(read -> read.end() - read.t() > SLOW_READ).count() <= reads.size()) {
+        if (2 * reads.stream().filter(read -> read.end() - read.t() > SLOW_READ).count() > reads.size()) {
+            history.note(Fact.SLOW_READS);
+        } else {
             history.forget(Fact.SLOW_READS);
-            return false;
+            if (probes.plan().rate() >= 1) {
+                return false;
+            }
         }
-        history.note(Fact.SLOW_READS);
         cluster.advanceTo(Math.max(cluster.now(), history.watchUntil()));
         awaitSteady(PATIENCE);
         return true;

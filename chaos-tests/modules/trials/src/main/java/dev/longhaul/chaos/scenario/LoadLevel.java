@@ -9,8 +9,8 @@ import org.apiguardian.api.API;
  */
 @API(status = API.Status.INTERNAL)
 public record LoadLevel(double probeRate, double clientRate) {
-    private static final List<LoadLevel> CEILINGS = List.of(new LoadLevel(0.5, 0.1), new LoadLevel(1, 0.2),
-            new LoadLevel(2, 1), new LoadLevel(Double.MAX_VALUE, Double.MAX_VALUE));
+    private static final List<LoadLevel> CEILINGS = List.of(new LoadLevel(0.25, 0.1), new LoadLevel(0.5, 0.1),
+            new LoadLevel(1, 0.2), new LoadLevel(2, 1), new LoadLevel(Double.MAX_VALUE, Double.MAX_VALUE));
 
     /** Returns whether a run's rates may be lowered for a product that cannot sustain them. */
     static boolean mayAdapt(SettingValues values) {

@@ -28,8 +28,11 @@ public final class LoadSearch {
     private static final long FIRST_WINDOW = 3 * Trials.SECOND;
     private static final long MIN_WINDOW = 6 * Trials.SECOND;
     private static final int MIN_REQUESTS = 60;
-    /** Trials also read writes back and probe recoveries, so an attempt sends this multiple of a level's rate. */
-    private static final double HEADROOM = 1.5;
+    /**
+     * An attempt sends this multiple of a level's rate. Trials also read writes back, and a failover can move the
+     * database farther from the leader.
+     */
+    private static final double HEADROOM = 2;
     /** The lowest level gets further attempts, because the backlog of the first overload may still be draining. */
     private static final int ATTEMPTS_AT_LOWEST = 3;
     private static final long MAX_MOVE = 120 * Trials.SECOND;

@@ -11,7 +11,7 @@ final class ProbeRate {
     private static final int PRODUCT = 5;
     /** For requests that start a process: commands, and SQL on a new connection. */
     private static final int COSTLY = 2;
-    private static final double MIN = 0.5;
+    private static final double MIN = 0.25;
     private static final double MAX = 50;
 
     private ProbeRate() {
@@ -19,8 +19,8 @@ final class ProbeRate {
 
     static Setting<Double> setting(String group) {
         return Setting.of(group, "probe.rate", "N", ProbeRate::parse).shownDefault(Integer.toString(BUILT_IN))
-                .help("[Probe](../explanation/probes.md) writes per second from each region, and as many reads: 0.5 to "
-                        + "50, or `none`. The default is " + PRODUCT + " with products, and " + COSTLY
+                .help("[Probe](../explanation/probes.md) writes per second from each region, and as many reads: 0.25 to"
+                        + " 50, or `none`. The default is " + PRODUCT + " with products, and " + COSTLY
                         + " if their clients use SQL or commands. A decision run lowers it like `-Dclient.rate`.");
     }
 
@@ -30,7 +30,7 @@ final class ProbeRate {
         }
         double rate = NumberText.decimal(text).orElse(0);
         if (rate < MIN || rate > MAX) {
-            throw new BadChoice(name, text, "invalid rate. Use 0.5 to 50 writes per second, or 'none'.");
+            throw new BadChoice(name, text, "invalid rate. Use 0.25 to 50 writes per second, or 'none'.");
         }
         return rate;
     }

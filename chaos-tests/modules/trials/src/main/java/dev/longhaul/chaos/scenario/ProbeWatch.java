@@ -184,6 +184,16 @@ public final class ProbeWatch {
         return running.isPresent();
     }
 
+    /** Stops the probes of a weak system and reads their writes back, so that no final read causes downtime. */
+    void readBackAloneIfWeak() {
+        if (watch.filter(HealWatch::yieldsToReadBack).isPresent()) {
+            running.ifPresent(probes -> {
+                finished = probes.finish(patience(true));
+                await(cluster, finished);
+            });
+        }
+    }
+
     /**
      * Begins to read the probe writes back, and stops the probes unless they keep watching.
      *
@@ -191,8 +201,7 @@ public final class ProbeWatch {
      */
     void beginFinish(boolean serves) {
         if (finished == null) {
-            boolean keepsWatching = serves && watch.isPresent() && !watch.get().yieldsToReadBack();
-            running.ifPresent(probes -> finished = keepsWatching
+            running.ifPresent(probes -> finished = serves && watch.isPresent()
                     ? probes.verify(patience(true))
                     : probes.finish(patience(serves)));
         }

@@ -106,8 +106,11 @@ final class TrialSteps implements SchedulePlayer.Hands {
             }
         }
         probes.watch().filter(any -> to > 0).ifPresent(this::watch);
-        clients.ifPresent(Load::finish);
         boolean serves = outcome.reusable() && live > 0;
+        if (serves) {
+            probes.readBackAloneIfWeak();
+        }
+        clients.ifPresent(Load::finish);
         probes.beginFinish(serves);
         after = calibrate("after");
         awaitRecovery();
