@@ -54,7 +54,8 @@ final class TrialChooser {
         Optional<Step> next;
         if (!region(first).isEmpty()) {
             next = inRegion(first, ready, trials);
-        } else if (first.is(Stage.FAILOVER) && trials.traits().faultsServices() && aimed.add(first.type().kind())) {
+        } else if (first.is(Stage.FAILOVER) && trials.traits().faultsServices()
+                && (aimed.add(first.type().kind()) || block.hitsOnlyLeaders())) {
             next = onLeader(first, trials);
         } else {
             next = earlyLatency(first).or(() -> backlog.take(block, first::equals));
@@ -100,7 +101,7 @@ final class TrialChooser {
         TrialKind kind = first.type().kind();
         int targets = trials.targets(kind);
         Optional<Integer> index = cluster.view().leaders().stream().findFirst().map(node -> trials.indexOf(kind, node));
-        boolean partial = block.plan().share().whole().get(kind) < targets;
+        boolean partial = block.plan().share().whole().get(kind) < targets || block.hitsOnlyLeaders();
         return index.flatMap(leader -> backlog.take(block,
                 step -> step.type().kind() == kind && step.index() % targets == leader))
                 .or(() -> backlog.take(block, first::equals)

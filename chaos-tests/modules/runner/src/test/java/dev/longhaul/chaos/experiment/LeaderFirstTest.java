@@ -38,6 +38,7 @@ class LeaderFirstTest implements Altered {
     private final List<Integer> targets = new ArrayList<>();
     private final List<Boolean> onLeader = new ArrayList<>();
     private boolean spoilsFirst;
+    private boolean decision;
 
     @TempDir
     private Path directory;
@@ -59,9 +60,10 @@ class LeaderFirstTest implements Altered {
         Timeouts timeouts = new Timeouts(800_000_000, 1_200_000_000, 400_000_000);
         new ScheduledRun(Map.of("cluster", "containers", "systems", file.toString(), "privileged", "on", "regions",
                 "us-eu-ap", "suites", "TimeToLeader", "faults", faults, "trials", "" + trials, "seed", "" + seed,
-                "watch", "0s")).withoutImages().withFaults(this)
+                "watch", "0s")).asDecision(decision).withoutImages().withFaults(this)
                 .withCells(cell -> new CellPlan(new Cell(cell.cell().world(), cell.cell().system(), timeouts, "all"),
-                        cell.system(), cell.trials(), cell.rounds(), true, cell.workload(), cell.never()))
+                        cell.system(), cell.trials(), cell.rounds(), true, cell.workload(), cell.never(),
+                        cell.settings()))
                 .run(directory);
     }
 
@@ -79,6 +81,19 @@ class LeaderFirstTest implements Altered {
         run("kill", 3, seed);
 
         assertThat(onLeader).startsWith(true);
+        assertThat(targets).containsExactlyInAnyOrder(0, 1, 2);
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {1, 2, 3})
+    void aDecisionRunThatCannotHitEveryServiceAlwaysHitsTheLeader(int seed) throws Exception {
+        decision = true;
+
+        run("kill,region", 2, seed);
+        assertThat(onLeader).containsExactly(true, true, true, true);
+
+        targets.clear();
+        run("kill", 3, seed);
         assertThat(targets).containsExactlyInAnyOrder(0, 1, 2);
     }
 

@@ -40,6 +40,7 @@ final class ScheduledRun {
             Map.of("cluster", "simulated", "regions", "single-zone", "timeouts", "150-300", "protection", "none"));
     private final ByteArrayOutputStream out = new ByteArrayOutputStream();
     private boolean busy;
+    private boolean decision;
     private Optional<RunConfig> standIn = Optional.empty();
     private long starvedUntil;
     private long saturatedUntil;
@@ -58,6 +59,11 @@ final class ScheduledRun {
     ScheduledRun withoutImages() {
         standIn = Optional.of(new RunProperties(Map.of("cluster", "simulated")).run(1));
         properties.keySet().removeAll(List.of("timeouts", "protection"));
+        return this;
+    }
+
+    ScheduledRun asDecision(boolean wanted) {
+        decision = wanted;
         return this;
     }
 
@@ -127,7 +133,7 @@ final class ScheduledRun {
 
     Run run(Path parent) throws IOException, InterruptedException {
         Path directory = Files.createTempDirectory(parent, "runs").resolve("run");
-        RunConfig config = new RunProperties(properties).run(1);
+        RunConfig config = decision ? new RunProperties(properties).decision(1) : new RunProperties(properties).run(1);
         Plan plan = new Plan(Plan.of(config).worlds().stream()
                 .map(world -> new WorldPlan(world.world(), world.cells().stream().map(cells).toList())).toList());
         try (Backend backend = backends.apply(Backend.open("simulated", ImageNames.DEFAULTS))) {
