@@ -222,8 +222,20 @@ class PlantedStoresTest {
         assertThat(found.figures().get(Figures.DEGRADED_LATENCY).times().max().orElseThrow()).isBetween(58 * SECOND,
                 61 * SECOND);
         assertEveryOutputSays("Latency stayed degraded for 5");
-        assertThat(console).contains("Degraded latency <= 30 s missed");
+        assertThat(console).contains("Degraded latency <= 30 s missed").doesNotContain("had moved");
+        assertThat(folder.resolve("decision.html")).content().contains("What keeps requests slow");
         assertThat(analysis.exitCode()).isEqualTo(3);
+    }
+
+    @Test
+    void aSlowPeriodUnderALeaderInAnotherRegionNamesTheMove() throws IOException {
+        report(ProgramRun.of(
+                ProgramRun.spec(VirtualCase.Style.LEADER, "us-eu-ap", TrialKind.KILL, Plant.Symptom.REFUSAL),
+                Program.of(FAILOVER, episode(Effect.SLOW, Anchor.FAULT, 0, 1.2, 60)), 1, 10));
+
+        assertEveryOutputSays("The leader had moved from ");
+        assertThat(folder.resolve("decision.html")).content().contains("return to a preferred region")
+                .doesNotContain("What keeps requests slow");
     }
 
     @ParameterizedTest

@@ -8,6 +8,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 
 import dev.longhaul.results.decision.Drill;
 import dev.longhaul.results.decision.Goals;
+import dev.longhaul.results.measure.Analysis;
 import dev.longhaul.results.record.CompanionRecord;
 import dev.longhaul.results.record.DisturbanceKind;
 import dev.longhaul.results.record.ExposureRecord;
@@ -165,6 +166,8 @@ class DecisionScreenTest {
     @Test
     void theLoadBalancersDelayIsACondition() {
         assertHas(firstScreen(page(deployments().run())), "Clients find the leader at once; a load balancer’s health");
+        String report = Report.files(Analysis.of(deployments().run())).get("report.html");
+        assertHas(report.substring(0, report.indexOf("</header>")), "a load balancer’s health");
     }
 
     @Test

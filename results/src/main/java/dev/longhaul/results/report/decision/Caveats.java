@@ -11,6 +11,7 @@ import dev.longhaul.results.record.RunHeader;
 import dev.longhaul.results.record.SystemRecord;
 import dev.longhaul.results.report.page.Facts;
 import dev.longhaul.results.report.page.LoadText;
+import dev.longhaul.results.report.page.ProbeText;
 import dev.longhaul.results.report.page.Prose;
 import dev.longhaul.results.report.page.TimelineText;
 import dev.longhaul.results.report.page.Untested;
@@ -50,7 +51,7 @@ final class Caveats {
     Map<String, Prose> all() {
         Map<String, Prose> all = new LinkedHashMap<>();
         all.put("Condition", Prose.of(Stream.of(categories(), String.join(" ", new ToleranceText(facts).summary()),
-                timeouts(), load(), loadBalancer())
+                timeouts(), load(), ProbeText.loadBalancer(facts, products.stream().map(Product::cell).toList()))
                 .filter(text -> !text.isEmpty()).collect(Collectors.joining(" "))));
         all.put("Certainty", certainty());
         all.put("Caution", cautions());
@@ -117,19 +118,6 @@ final class Caveats {
                         .mapToObj(rate -> Numbers.rough(rate) + " for " + facts.name(load.cell())))
                 .toList();
         return others.isEmpty() ? "" : " Other runs had about " + Words.list(others) + ".";
-    }
-
-    /** The clients of a Compose project or chart use its own endpoints, so their downtime includes any such delay. */
-    private String loadBalancer() {
-        List<String> behindOwn = products.stream().filter(one -> !facts.header().services(one.cell()).isEmpty())
-                .map(Product::name).toList();
-        if (behindOwn.size() == products.size()
-                || products.stream().allMatch(one -> one.assessment().rankedDowntime().isEmpty())) {
-            return "";
-        }
-        return (behindOwn.isEmpty() ? "Clients" : "Except with " + Words.list(behindOwn) + ", clients") + " find "
-                + (facts.nobodyLeads() ? "a healthy node" : "the leader")
-                + " at once; a load balancer’s health checks can add their interval times their count.";
     }
 
     /** The table would otherwise suggest that a rejected candidate had the same load. */

@@ -27,7 +27,8 @@ final class TimelineChecks {
                 check("unexpected-exit", trials, text.exit(), "A node exited by itself",
                         "Look in the node’s log for a panic, and in the host’s for the OOM killer."),
                 check("degraded-latency", trials, text.degraded(), "Degraded latency",
-                        "Look for a cold cache or a backlog, and allow for this latency in the clients’ timeouts."),
+                        (text.leaderMove().isPresent() ? "Move the leader back" : "Look for a cold cache or a backlog")
+                                + ", and allow for this latency in the clients’ timeouts."),
                 check("background-errors", trials, text.background(), "Requests fail without a fault",
                         "Check the system’s rate limits and the clients’ timeout, or lower -Dprobe.rate."),
                 check("low-capacity", load.conclusive(), load.finding(), "Overloaded by a light load",

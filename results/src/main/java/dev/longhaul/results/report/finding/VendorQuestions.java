@@ -3,6 +3,7 @@ package dev.longhaul.results.report.finding;
 import dev.longhaul.results.record.Cell;
 import dev.longhaul.results.report.page.DeadPod;
 import dev.longhaul.results.report.page.Facts;
+import dev.longhaul.results.report.page.TimelineText;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
@@ -11,6 +12,8 @@ import org.apiguardian.api.API;
 /** Turns the findings about a product into questions for its vendor. Gaps in the evidence are not the vendor's. */
 @API(status = API.Status.INTERNAL)
 public final class VendorQuestions {
+    private static final String SLOW = "What keeps requests slow for so long?";
+    private static final String MOVED = "Can the leader return to a preferred region by itself?";
     /** By the start of a check's name. The first match counts. */
     private static final List<Map.Entry<String, String>> QUESTIONS = List.of(
             Map.entry("lost-writes", "Which setup keeps every acknowledged write?"),
@@ -23,7 +26,7 @@ public final class VendorQuestions {
             Map.entry("rto", "What is the longest downtime that you guarantee?"),
             Map.entry("objective", "Which settings meet our objectives at these RTTs?"),
             Map.entry("unexplained-outage", "What can stop the service without a fault?"),
-            Map.entry("degraded-latency", "What keeps requests slow for so long?"),
+            Map.entry("degraded-latency", SLOW),
             Map.entry("background-errors", "Why do requests fail without a fault?"),
             Map.entry("low-capacity", "What load is supported with a distant leader?"),
             Map.entry("no-failover", "What must happen before all writes resume?"),
@@ -41,7 +44,8 @@ public final class VendorQuestions {
         Stream<String> found = Subject.of(facts).stream().filter(one -> one.cell().equals(cell) && !cell.yardstick())
                 .flatMap(subject -> Checks.of(subject).stream()).filter(check -> check.problem().isPresent())
                 .flatMap(check -> QUESTIONS.stream().filter(one -> check.name().startsWith(one.getKey())).limit(1))
-                .map(Map.Entry::getValue);
+                .map(Map.Entry::getValue)
+                .map(one -> one.equals(SLOW) && new TimelineText(facts, cell).leaderMove().isPresent() ? MOVED : one);
         return Stream.concat(
                 DeadPod.of(facts, cell).map(any -> "How should a failed pod leave the clients' Service?").stream(),
                 found).distinct().toList();

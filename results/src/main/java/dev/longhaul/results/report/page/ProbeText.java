@@ -1,6 +1,7 @@
 package dev.longhaul.results.report.page;
 
 import dev.longhaul.results.chart.Numbers;
+import dev.longhaul.results.evaluation.Assessment;
 import dev.longhaul.results.figure.FigureSet;
 import dev.longhaul.results.measure.Proportion;
 import dev.longhaul.results.measure.Sample;
@@ -75,6 +76,19 @@ public final class ProbeText {
                 requests.downAtEnd() ? "not resumed by the end" : "",
                 requests.isolated().longest() > 0 ? Words.longest(requests.isolated()) + " while isolated" : "")
                 .filter(part -> !part.isEmpty()).collect(Collectors.joining(", "));
+    }
+
+    /** Says what the downtime omits. The clients of a Compose project or chart use its own load balancer, if any. */
+    public static String loadBalancer(Facts facts, List<Cell> shown) {
+        List<String> behindOwn = shown.stream().filter(cell -> !facts.header().services(cell).isEmpty())
+                .map(facts::name).toList();
+        if (behindOwn.size() == shown.size() || shown.stream().map(facts::figures).allMatch(
+                figures -> Assessment.FAULTS.stream().map(figures::writeDowntime).allMatch(Sample::isEmpty))) {
+            return "";
+        }
+        return (behindOwn.isEmpty() ? "Clients" : "Except with " + Words.list(behindOwn) + ", clients") + " find "
+                + (facts.nobodyLeads() ? "a healthy node" : "the leader")
+                + " at once; a load balancer’s health checks can add their interval times their count.";
     }
 
     /** Returns " (lower bound)", " (12 unchecked)" or nothing. */

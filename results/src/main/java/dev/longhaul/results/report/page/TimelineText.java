@@ -5,6 +5,7 @@ import dev.longhaul.results.figure.Disruptions;
 import dev.longhaul.results.figure.Figures;
 import dev.longhaul.results.measure.Sample;
 import dev.longhaul.results.record.Cell;
+import dev.longhaul.results.record.Role;
 import dev.longhaul.results.record.RunEvent;
 import dev.longhaul.results.record.SystemRecord;
 import dev.longhaul.results.record.TrialKind;
@@ -12,6 +13,7 @@ import dev.longhaul.results.record.TrialRecord;
 import dev.longhaul.results.timeline.Cause;
 import dev.longhaul.results.timeline.Downtime;
 import dev.longhaul.results.timeline.Outage;
+import dev.longhaul.results.timeline.SlowPeriod;
 import dev.longhaul.results.timeline.Wait;
 import java.util.Comparator;
 import java.util.List;
@@ -188,11 +190,31 @@ public record TimelineText(Facts facts, Cell cell) {
     }
 
     public Optional<String> degraded() {
-        return seen().slowPeriods().stream().findFirst().filter(slow -> slow.span().length() >= NOTABLE_SLOWDOWN)
+        return slowest()
                 .map(slow -> "Latency stayed degraded for " + Words.longest(slow.length()) + " " + cause(slow.cause())
                         + seen().trial(slow.cause()).map(trial -> " (" + where(trial) + ")").orElse("") + ": "
                         + (slow.writes() ? "writes" : "reads") + " from " + slow.client() + " took "
-                        + Numbers.duration(slow.latency()) + " (median). This does not count as downtime.");
+                        + Numbers.duration(slow.latency()) + " (median). " + leaderMove().orElse("")
+                        + "This does not count as downtime.");
+    }
+
+    /** Says where the leader went, if it ended the longest slow period in another region than before the fault. */
+    public Optional<String> leaderMove() {
+        return slowest().flatMap(slow -> seen().trial(slow.cause()).flatMap(trial -> leaderRegion(trial, trial.phases().from())
+                .flatMap(before -> leaderRegion(trial, slow.span().to()).filter(after -> !after.equals(before))
+                        .map(after -> "The leader had moved from " + before + " to " + after + ". "))));
+    }
+
+    private Optional<SlowPeriod> slowest() {
+        return seen().slowPeriods().stream().findFirst().filter(slow -> slow.span().length() >= NOTABLE_SLOWDOWN);
+    }
+
+    private Optional<String> leaderRegion(TrialRecord trial, long time) {
+        return facts.analysis.run().events().stream()
+                .filter(event -> event instanceof RunEvent.RoleChanged change && change.role() == Role.Leader
+                        && event.cluster().equals(trial.cluster()) && event.t() <= time)
+                .max(Comparator.comparingLong(RunEvent::t))
+                .flatMap(event -> facts.world(cell.world()).map(world -> world.nodes().get(event.node())));
     }
 
     public Optional<String> background() {

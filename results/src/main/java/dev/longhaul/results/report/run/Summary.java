@@ -9,6 +9,7 @@ import dev.longhaul.results.report.page.Facts;
 import dev.longhaul.results.report.page.FigureText;
 import dev.longhaul.results.report.page.Grid;
 import dev.longhaul.results.report.page.ObjectiveText;
+import dev.longhaul.results.report.page.ProbeText;
 import dev.longhaul.results.report.page.Prose;
 import dev.longhaul.results.report.page.RunNotes;
 import dev.longhaul.results.report.page.Section;
@@ -75,7 +76,8 @@ final class Summary {
         top.list(facts.byTarget().stream().map(result -> new Prose().figure(result.cell().world(), "faults")
                 .text(": " + ServiceText.headline(result.targets()) + ".")).toList());
         if (facts.products()) {
-            top.text(Prose.of("The ").link("decision page", Report.DECISION)
+            String condition = ProbeText.loadBalancer(facts, rows.stream().map(CellResult::cell).toList());
+            top.text(Prose.of((condition + " The ").stripLeading()).link("decision page", Report.DECISION)
                     .text(" compares the systems for every kind of failure."));
         }
     }
