@@ -30,9 +30,10 @@ public record Digest(String outline, String content, String released) {
         return each(view -> hash(text));
     }
 
-    /** For a text that starts with a URL, which may have credentials. */
+    /** For a text that starts with a URL, which may have credentials even in its path. */
     public static Digest ofAddress(String text) {
-        return each(view -> hash(view == InputView.RELEASED ? text : text.replaceAll("//[^/]*@|\\?[^\\[{]*", "")));
+        String bare = text.replaceAll("//[^/]*@|\\?[^\\[{]*", "");
+        return new Digest(hash(bare.substring(bare.lastIndexOf('/') + 1)), hash(bare), hash(text));
     }
 
     public static Digest of(Yaml document) {

@@ -4,14 +4,13 @@ import com.fasterxml.jackson.databind.JsonNode;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.TreeMap;
-import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
 /** What a hash covers of an input. No view has comments, layout or the order of keys. */
 enum InputView {
-    /** Only what is known to be no secret: keys, images, options, paths, short numbers and common words of settings. */
+    /** Only what is known to be no secret: keys, images, options, and the values of common settings. */
     OUTLINE,
     /** All but the recognized secrets, which shape no trial and may differ between hosts. */
     CONTENT,
@@ -23,11 +22,15 @@ enum InputView {
     private static final Pattern FREE_LAYOUT = Pattern.compile(".*\\.(conf|cfg|cnf|hcl|ini|toml|properties|sql|sh)");
     private static final Pattern PUBLIC_KEY = Pattern
             .compile("images?|tag|do|fault|target|at|role|reads|consistency|region|restart|topologyKey");
-    private static final Pattern PUBLIC_WORD = Pattern.compile("(?<![^\\s=\"'?])(?:--[a-z][a-z.-]*+|/[a-z/._-]*+"
-            + "|/v\\d/[a-z/._-]*+|v?\\d+(?:\\.\\d+){1,3}|(?:\\d{1,5}|\\d+000)(?i:[mun]?s|min|[hd%]|[kmg]i?b?)?"
+    private static final Pattern PUBLIC_WORD = Pattern.compile("--[a-z][a-z.-]*"
             + "|(?i:true|false|on|off|yes|no|none|all|any|first|always|never|auto|everysec|enabled|disabled|a?sync"
             + "|local|remote_write|remote_apply|one|quorum|local_quorum|majority|stale|consistent|serializable|primary"
-            + "|replica|debug|info|warn|get|put|post|delete))(?![^\\s=\"'?,;$])");
+            + "|replica|debug|info|warn|get|put|post|delete)");
+    /** A number could be a PIN, and a path a password, so each needs a label that says otherwise. */
+    private static final Pattern LABELED_VALUE = Pattern.compile("(?:.*[^a-zA-Z]|.*[a-z](?=[A-Z]))?(?i:timeouts?|ttl"
+            + "|interval|wait|delay|period|time|after|heartbeat|multiplier|limit|threshold|size|count|retries|replicas"
+            + "|quorum|cpus|memory|version|status|for|within|every)(?i:[_-]?(?:ms|seconds|milliseconds))?:? "
+            + "v?[\\d.]+(?i:[mun]?s|min|[hd%]|[kmg]i?b?)?|(?:GET|PUT|POST|DELETE) /(?:v\\d/)?[a-z/._-]*");
 
     String document(String key, JsonNode value) {
         if (value.isObject()) {
@@ -64,8 +67,12 @@ enum InputView {
 
     private String filtered(String key, String text) {
         String rest = this == RELEASED ? Secrets.withoutEmbedded(text) : Secrets.without(text);
-        return this != OUTLINE || PUBLIC_KEY.matcher(key).matches() && !rest.matches("(?s).*(?:\\?|://).*")
-                ? rest
-                : PUBLIC_WORD.matcher(rest).results().map(MatchResult::group).collect(Collectors.joining(" "));
+        if (this != OUTLINE || PUBLIC_KEY.matcher(key).matches() && !rest.matches("(?s).*(?:\\?|://).*")) {
+            return rest;
+        }
+        String[] words = (key + " " + rest).split("[\\s=\"'?,;$]+");
+        return IntStream.range(1, words.length).filter(at -> PUBLIC_WORD.matcher(words[at]).matches()
+                || LABELED_VALUE.matcher(words[at - 1] + " " + words[at]).matches()).mapToObj(at -> words[at])
+                .collect(Collectors.joining(" "));
     }
 }

@@ -324,6 +324,7 @@ public final class Experiment {
         ObjectiveText.warnings(header.own(), unpolled).stream().map(TerminalText::paragraph)
                 .forEach(console::block);
         config.systems().forEach(system -> system.warnings().forEach(config::warn));
+        earlier.flatMap(before -> RunInputs.doubt(List.of(before.header(), header.own()))).ifPresent(config::warn);
         config.warnings().stream().limit(Warnings.MAX).map(RunEvent.Note::input).forEach(writer::accept);
         earlier.ifPresent(before -> runner.backlogs().forEach(backlog -> before.keepLoad(backlog, header.own())));
         int named = earlier.map(EarlierTrials::trials).orElse(0);

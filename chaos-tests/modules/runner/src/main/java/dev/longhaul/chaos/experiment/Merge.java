@@ -75,6 +75,10 @@ public final class Merge {
                 out.println("Warning: " + kept.directory() + " did not finish (" + kept.header().status() + ").");
             }
         }
+        RunInputs.doubt(headers().toList()).ifPresent(text -> {
+            out.println(TerminalText.paragraph("Warning: " + text));
+            note(text);
+        });
     }
 
     /** Adds a warning about an input that the parts have not seen. */

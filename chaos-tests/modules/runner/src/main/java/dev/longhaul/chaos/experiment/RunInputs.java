@@ -9,7 +9,6 @@ import dev.longhaul.chaos.schedule.ScheduleChoice;
 import dev.longhaul.chaos.schedule.ScheduleWriter;
 import dev.longhaul.chaos.system.SystemInputs;
 import dev.longhaul.results.record.RunHeader;
-import dev.longhaul.text.Warnings;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -84,18 +83,24 @@ final class RunInputs {
 
     /** Names the first part that differs, such as "the schedule drill (step 1)", among the inputs of both runs. */
     static Optional<String> difference(RunHeader first, RunHeader second) {
-        Optional<String> difference = find(Match.DIFFERENT, first, second);
-        find(Match.UNVERIFIED, first, second).filter(any -> difference.isEmpty()).ifPresent(part -> Warnings.add(part
-                + " could not be compared in full, so check that the runs had the same files. A full comparison needs"
-                + " runs of this version, and the same ~/.cache/longhaul/digest-key on every host."));
-        return difference;
+        return find(Match.DIFFERENT, first.inputs(), second.inputs());
     }
 
-    private static Optional<String> find(Match wanted, RunHeader first, RunHeader second) {
+    /** Warns if runs without a {@link #difference} may still have had different inputs. */
+    static Optional<String> doubt(List<RunHeader> runs) {
+        Map<String, Map<String, String>> all = of(runs);
+        return runs.stream().flatMap(run -> find(Match.UNVERIFIED, run.inputs(), all).stream()).findFirst()
+                .map(part -> part + " could not be compared in full, so check that the runs had the same files. A"
+                        + " full comparison needs runs of this version, and the same ~/.cache/longhaul/digest-key on"
+                        + " every host.");
+    }
+
+    private static Optional<String> find(Match wanted, Map<String, Map<String, String>> first,
+            Map<String, Map<String, String>> second) {
         DigestKey key = DigestKey.ofUser();
-        return first.inputs().entrySet().stream().filter(input -> second.inputs().containsKey(input.getKey()))
+        return first.entrySet().stream().filter(input -> second.containsKey(input.getKey()))
                 .flatMap(input -> {
-                    Map<String, String> other = second.inputs().get(input.getKey());
+                    Map<String, String> other = second.get(input.getKey());
                     return Stream.concat(input.getValue().keySet().stream(), other.keySet().stream())
                             .filter(part -> wanted == (input.getValue().containsKey(part) && other.containsKey(part)
                                     ? key.compare(input.getValue().get(part), other.get(part))

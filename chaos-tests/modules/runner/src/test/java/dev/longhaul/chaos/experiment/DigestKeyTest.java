@@ -89,6 +89,8 @@ class DigestKeyTest {
             a.yaml      | topologyKey: kubernetes.io/%s     | zone  | hostname     | DIFFERENT
             a.conf      | synchronous_commit = '%s'         | local | remote_apply | DIFFERENT
             valkey.conf | appendfsync %s                    | no    | always       | DIFFERENT
+            a.cfg       | syncLimit=%s                      | 5     | 2            | DIFFERENT
+            a.yaml      | ask: GET /v1/%s                   | kv    | cubbyhole    | DIFFERENT
             a.yaml      | KEY_TYPE: %s                      | rsa   | ec           | UNVERIFIED
             """)
     void aChangedSettingNeverMatches(String name, String text, String from, String to, Match acrossHosts)
@@ -103,10 +105,21 @@ class DigestKeyTest {
     }
 
     @ParameterizedTest
-    @CsvSource(delimiter = '|', value = {"a.yaml | BAO_HSM_PIN: %s", "a.hcl | pin = \"%s\"", "a.env | ADMIN_PW=%s"})
-    void aLabeledPinIsInNoPlainHash(String name, String text) throws IOException {
-        assertThat(digest(name, text.formatted(4821)).outline())
-                .isEqualTo(digest(name, text.formatted(7350)).outline());
+    @CsvSource(delimiter = '|', value = {"a.yaml | BAO_HSM_PIN: %s", "a.hcl | pin = \"%s\"", "a.env | ADMIN_PW=%s",
+            "a.yaml | account: %s", "a.yaml | run: [client, --timeout, 5, -a, %s]", "a.yaml | ask: GET /a?code=%s",
+            "a.conf | timeout 5 unlock %s", "notes | %s"})
+    void aSecretThatLooksLikeASettingIsInNoPlainHash(String name, String text) throws IOException {
+        for (String secret : List.of("4821", "7", "123000", "1234s", "12.05.1990", "/swordfish")) {
+            assertThat(digest(name, text.formatted(secret)).outline()).as(secret)
+                    .isEqualTo(digest(name, text.formatted("swordfish")).outline());
+        }
+    }
+
+    @Test
+    void aTokenInAChartsAddressIsInNoPlainHash() {
+        assertThat(Digest.ofAddress("oci://host/4821/store[1.0]").outline())
+                .isEqualTo(Digest.ofAddress("oci://host/7350/store[1.0]").outline())
+                .isNotEqualTo(Digest.ofAddress("oci://host/4821/store[2.0]").outline());
     }
 
     /** If this fails after a change that shapes no trial, undo the change in {@code SystemInputs.asReleased}. */

@@ -108,6 +108,20 @@ class RunInputsTest {
     }
 
     @Test
+    void theReportSaysIfInputsOfAnotherHostCouldNotBeCompared() throws IOException {
+        Path foreign = run(DRILL);
+        Path own = run(DRILL);
+        Path clean = run(DRILL, "add=" + own);
+        Files.writeString(foreign.resolve("run.json"), Files.readString(foreign.resolve("run.json"))
+                .replaceAll("\":(\\w{16}:\\w{16}:)", "\"another-key:$1"));
+        merge(foreign, own).writeTo(folder.resolve("merged"), Optional.empty());
+
+        assertThat(clean.resolve("report.md")).content().doesNotContain("compared in full");
+        assertThat(List.of(folder.resolve("merged"), run(DRILL, "add=" + foreign)))
+                .allSatisfy(run -> assertThat(run.resolve("report.md")).content().contains("compared in full"));
+    }
+
+    @Test
     void aReleasedRunIsComparedButItsPlainDigestsAreNotCopied() throws IOException {
         Path old = run(DRILL);
         String password = Digest.of("Winter-2026").released();
