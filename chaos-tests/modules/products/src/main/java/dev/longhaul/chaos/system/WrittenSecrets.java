@@ -1,10 +1,12 @@
 package dev.longhaul.chaos.system;
 
+import dev.longhaul.chaos.compose.Digest;
 import dev.longhaul.chaos.compose.Secrets;
 import dev.longhaul.regions.Yaml;
 import dev.longhaul.results.record.Masking;
 import java.util.List;
 import java.util.Set;
+import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -17,10 +19,11 @@ public final class WrittenSecrets {
     /** The values of JSON, of a query, form or cookie, and of a header or {@code user:password}. */
     private static final List<Pattern> VALUES = Stream.of("\"((?:[^\"\\\\]++|\\\\.)*+)\"(\\s*:)?", ":\\s*(\\d+)",
             "[?&=]([^&;=\\s]+=*+)(?![^&;\\s])", "^[\\w.@-]+: *(?:\\w+ )?(.+)").map(Pattern::compile).toList();
-    /** Logs need these, or the value is incomplete. */
-    private static final Pattern PUBLIC = Pattern
-            .compile("(?s).{0,5}|\\d{1,3}0*[a-z]{0,2}|(?:application|text|https?:)?/[a-z/].*"
-                    + "|.*(?:\\$\\{|longhaul| \\{).*");
+    private static final Pattern PATH_WORD = Pattern.compile("(?<=\\w/)[a-z]+\\b");
+    /** Logs need these, or the value is incomplete. Hiding any three characters would make a log unreadable. */
+    private static final Pattern PUBLIC = Pattern.compile("(?s).{0,3}|\\d{1,3}(?:m?s|[mhd])|\\d0+|true|false|null"
+            + "|curl|POST|PATCH|DELETE|HEAD|LIST|EQUAL|default|root|batch|stale|consistent"
+            + "|(?:application|text|https?:)?/[a-z/].*|.*(?:\\$\\{|longhaul| \\{).*");
 
     private WrittenSecrets() {
     }
@@ -36,8 +39,11 @@ public final class WrittenSecrets {
 
     /** Also returns the values of HTTP requests, and whatever else looks like a password. A product may echo them. */
     static Set<String> possible(Yaml document) {
+        // Paths are shown, so a word in one is no secret.
+        Set<String> inPaths = PATH_WORD.matcher(Digest.json(document).toString()).results().map(MatchResult::group)
+                .collect(Collectors.toSet());
         return Stream.concat(in(document).stream(), literals("", document)
-                .filter(value -> !Redaction.isWord(value) && !PUBLIC.matcher(value).matches()))
+                .filter(value -> !inPaths.contains(value) && !PUBLIC.matcher(value).matches()))
                 .collect(Collectors.toSet());
     }
 

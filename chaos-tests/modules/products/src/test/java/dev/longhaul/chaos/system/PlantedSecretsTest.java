@@ -66,8 +66,9 @@ class PlantedSecretsTest {
     private Path folder;
 
     private static String secret(Random random) {
-        return List.of("Winter-%d", "%x7k", "Zq%X_a1", "9%d", "blue-horse-%o").get(random.nextInt(5))
-                .formatted(random.nextInt(1 << 16, 1 << 24));
+        int number = random.nextInt(1 << 16, 1 << 24);
+        return List.of("Winter-%d", "%x7k", "Zq%X_a1", "9%d", "blue-horse-%o", "swordfish", "Plum", "%2$d")
+                .get(random.nextInt(8)).formatted(number, 1000 + number % 9000);
     }
 
     private static String echo(HttpExchange exchange, String body) {

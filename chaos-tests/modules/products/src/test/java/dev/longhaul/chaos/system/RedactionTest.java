@@ -54,6 +54,13 @@ class RedactionTest {
     }
 
     @Test
+    void aRequestsShortValuesAreHiddenButNotItsMethodPathOrSwitches() {
+        assertThat(WrittenSecrets.possible(Yaml.parse("store.yaml", """
+                ask: curl -X DELETE 'localhost/mounts/transit?a=4821&b=plum&type=transit&c=true&ttl=30s'
+                """))).contains("4821", "plum").doesNotContain("curl", "DELETE", "transit", "true", "30s");
+    }
+
+    @Test
     void shippedDescriptorsHaveNoWordThatWouldBeMasked() {
         assertThat(SystemFiles.names()).allSatisfy(
                 name -> assertThat(WrittenSecrets.possible(SystemFiles.load(name).spots().document())).as(name)
