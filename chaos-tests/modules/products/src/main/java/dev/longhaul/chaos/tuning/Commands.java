@@ -58,7 +58,11 @@ final class Commands {
     private void read(Script script, Source source) {
         boolean branches = script.commands().stream().anyMatch(words -> words.get(0).text().matches("if|case"));
         boolean writes = script.commands().stream().anyMatch(words -> has(words, "(?s)>>?(?!/dev/).*|.*>>.*|tee|sed"));
+        int before = found.entries.size();
         script.commands().forEach(words -> command(words, branches ? new Object() : source, writes));
+        // Several commands may write the lines of one file.
+        found.entries.stream().skip(before).filter(one -> one.key().equals("@document")).skip(1).toList()
+                .forEach(found.entries::remove);
         script.documents().forEach(found::text);
     }
 

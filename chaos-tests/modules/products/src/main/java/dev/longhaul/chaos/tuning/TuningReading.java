@@ -143,9 +143,8 @@ public final class TuningReading {
         for (Entry entry : mentions) {
             Entry replaced = last.put(List.of(entry.key(), entry.scope() == Entry.FALLBACK ? entry : entry.scope()),
                     entry);
-            // A script may start several servers.
-            if (replaced != null && !contents.hasFile && replaced.line() != entry.line()
-                    && !replaced.value().equals(entry.value())) {
+            // A script may start several servers, and a file may be several files.
+            if (replaced != null && replaced.line() != entry.line() && !replaced.value().equals(entry.value())) {
                 warnings.add(replaced.place() + ": " + name + " has another value in line " + entry.line()
                         + ". Longhaul uses the last one.");
             }

@@ -21,6 +21,7 @@ import java.util.stream.Stream;
 final class Unwrapper {
     private static final int MAX_NESTING = 12;
     private static final long MAX_CHARACTERS = 32 << 20;
+    private static final String VARIABLE = "[A-Z][A-Z\\d_]*";
     private static final Pattern SHELL = Pattern
             .compile("(?m)\\A#!/|^[ \\t]*+(?:echo|printf|cat|sed|tee|exec|export)[ \\t]");
 
@@ -123,28 +124,54 @@ final class Unwrapper {
     }
 
     private void documents(Source source) {
-        List<YamlTree> containers = source.yaml().all().flatMap(node -> node.child("containers").stream())
-                .flatMap(list -> list.children().stream()).toList();
-        hasOwnContainer |= containers.stream().anyMatch(this::runsProduct);
+        List<YamlTree> pods = source.yaml().all()
+                .filter(node -> node.child("containers").filter(YamlTree::isList).isPresent()).toList();
+        hasOwnContainer |= pods.stream().flatMap(this::containers).anyMatch(this::runsProduct);
         // Each is a ConfigMap's name and a key, which is empty for all keys.
-        Set<String> references = containers.stream().filter(one -> !hasOwnContainer || runsProduct(one))
-                .flatMap(YamlTree::all).filter(node -> node.text("prefix").isEmpty())
+        Set<String> references = pods.stream().flatMap(this::containers).flatMap(YamlTree::all)
+                .filter(node -> node.text("prefix").isEmpty())
                 .flatMap(node -> node.child("configMapRef").or(() -> node.child("configMapKeyRef")).stream())
                 .map(reference -> reference.text("name") + "/" + reference.text("key")).collect(Collectors.toSet());
-        source.yaml().all().forEach(node -> {
-            if (node.child("kind").filter(kind -> kind.text().equals("ConfigMap")).isPresent()) {
-                String name = node.text("metadata.name");
-                node.child("data").ifPresent(data -> configMaps.put(name, data));
-                node.child("data").filter(data -> !containers.isEmpty() && !references.contains(name + "/")).stream()
-                        .flatMap(YamlTree::all).filter(item -> !references.contains(name + "/" + item.key()))
-                        .forEach(item -> unreferenced.add(item.value()));
-            }
+        // Any container of the server's pod may copy a file to the server.
+        Set<String> available = pods.stream().filter(pod -> containers(pod).findAny().isPresent())
+                .flatMap(YamlTree::all).filter(node -> node.key().startsWith("configMap"))
+                .map(node -> node.text("name")).collect(Collectors.toSet());
+        List<YamlTree> strays = new ArrayList<>();
+        source.yaml().all().filter(node -> node.text("kind").equals("ConfigMap")).forEach(node -> {
+            String name = node.text("metadata.name");
+            node.child("data").ifPresent(data -> configMaps.put(name, data));
+            node.child("data").filter(data -> !pods.isEmpty()).stream().flatMap(data -> data.children().stream())
+                    .filter(item -> item.key().matches(VARIABLE)
+                            ? !references.contains(name + "/") && !references.contains(name + "/" + item.key())
+                            : !available.contains(name) && tuning.owns(item.value()))
+                    .forEach(strays::add);
         });
+        strays.forEach(item -> unreferenced.add(item.value()));
         for (YamlTree root : source.yaml().children()) {
             if (syntax.format() != Format.YAML || root.isList() || !document(source, root.entries())) {
                 visit("", root);
             }
         }
+        // If nothing else configures the server, the reference must be missing from the user's excerpt.
+        boolean ignored = hasOwnContainer && recognized;
+        for (YamlTree file : strays.stream().filter(item -> !item.key().matches(VARIABLE)).toList()) {
+            warnOfUnreferenced("file", file, ignored, "volumes");
+            if (!ignored) {
+                text(file.value());
+            }
+        }
+    }
+
+    /** Returns those that run the product, or all if no pod is known to run it. */
+    private Stream<YamlTree> containers(YamlTree pod) {
+        return pod.child("containers").orElseThrow().children().stream()
+                .filter(one -> !hasOwnContainer || runsProduct(one));
+    }
+
+    private void warnOfUnreferenced(String kind, YamlTree item, boolean ignored, String key) {
+        remarks.add(new Remark(Effect.WARNING, "No server references the ConfigMap's " + kind + " in line "
+                + item.line() + ". Longhaul " + (ignored ? "ignores it." : "assumes that it applies.")
+                + " Check the server's " + key + ".", Map.of()));
     }
 
     /** Takes the keys if they are those of the product's own file, and returns whether they are. */
@@ -288,20 +315,16 @@ final class Unwrapper {
 
     /** A ConfigMap holds files or variables. A container's own variables override the latter. */
     private void data(YamlTree item) {
-        if (item.key().matches("[A-Z][A-Z\\d_]*")) {
+        if (item.key().matches(VARIABLE)) {
             int before = entries.size();
             commands.variable(item, Entry.FALLBACK);
             List<Entry> added = entries.subList(Math.min(before, entries.size()), entries.size());
             if (unreferenced.contains(item.value()) && added.stream().anyMatch(one -> tuning.setBy(one).isPresent())) {
-                remarks.add(new Remark(Effect.WARNING, "No server in the file references the variable in line "
-                        + item.line() + ". Longhaul " + (hasOwnContainer ? "ignores it." : "assumes that it applies.")
-                        + " Check the server's envFrom.", Map.of()));
+                warnOfUnreferenced("variable", item, hasOwnContainer, "envFrom");
                 added.removeIf(one -> hasOwnContainer && tuning.setBy(one).isPresent());
             }
-        } else if (item.key().contains(".")) {
-            visit("data.file", item);
-        } else {
-            visit(join("data", item.key()), item);
+        } else if (!unreferenced.contains(item.value())) {
+            visit(join("data", item.key().contains(".") ? "file" : item.key()), item);
         }
     }
 
@@ -312,7 +335,7 @@ final class Unwrapper {
 
     /** Reads a mapping, a list of NAME=VALUE, a list of names with values, or a single such pair. */
     private List<YamlTree> pairs(YamlTree node) {
-        if (node.children().isEmpty() && node.key().matches("[A-Z][A-Z\\d_]*")) {
+        if (node.children().isEmpty() && node.key().matches(VARIABLE)) {
             return List.of(node);
         }
         if (node.children().isEmpty()) {

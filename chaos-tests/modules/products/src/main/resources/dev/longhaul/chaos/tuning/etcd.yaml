@@ -21,7 +21,9 @@ wrappers:
   - {at: 'apiServer|controllerManager|scheduler|kubelet\w*|kube-[\w-]+', as: ignored}
   - {at: 'etcd\.extraArgs', as: flags}
   - {at: 'kubeadmConfigPatches|patch(es)?|configPatches', as: configuration}
-  # Charts, Kubespray and other installers
+  # Charts, operators, Kubespray and other installers
+  - {at: '^', when: kind = EtcdCluster and spec.options, read: spec.options, as: flags}
+  - {at: '^spec\.options', as: ignored}
   - {at: '(?i)etcd(\..*\.|[._])?election[_-]?timeout', as: setting, name: election-timeout}
   - {at: '(?i)etcd(\..*\.|[._])?heartbeat[_-]?interval', as: setting, name: heartbeat-interval}
 systems: [{system: etcd}]

@@ -2,7 +2,7 @@
 files: ['tickTime|initLimit|syncLimit']
 program: '.*zookeeper'
 members: 'server\.\d+|@members'
-identity: '@resource|@document'
+identity: '@resource|@document|server\.\d+'
 wrappers:
   # Charts, operators, and the images of Confluent and Kubernetes
   - {at: 'tickTime|\$(ZK|ZOOKEEPER)_TICK_TIME|--tick_time', as: setting, name: tickTime}

@@ -141,6 +141,9 @@ class ConfigurationFileTest {
             "include(a.m4)~env:~- name: \"ZOO_TICK_TIME\"~  value: \"900\" | line 3: ZOO_TICK_TIME=900",
             "server = false~performance { raft_multiplier = 1 } | configures a client",
             "cluster-init: true | election-timeout is unknown (assumed: 5000)",
+            "tickTime=2000~syncLimit=2~tickTime=500 | line 3: tickTime=500;f:1: tickTime has another value in line 3",
+            "tickTime=2000~server.1=a~server.1=hunter2 | several configurations",
+            "kind: EtcdCluster~spec: {replicas: 5, options: {election-timeout: '900'}} | line 2: election-timeout",
             "tickTime=2000 | syncLimit is not set, so it is 5",
             "tickTime=2000~server.1=hunter2~server.2=hunter2 | ZooKeeper does not start"})
     void saysWhatItReadAndWhatItAssumes(String text, String expected) throws IOException {
@@ -174,6 +177,24 @@ class ConfigurationFileTest {
 
         assertThat(file.reading().values()).containsEntry("election-timeout", timeout);
         assertThat(file.doubts()).hasSize(warnings);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"zookeeper, a b, a, 900, 7, ignores it", "zookeeper, a b, b, 700, 3, ignores it",
+            "zookeeper, a, b, 900, 3, assumes", "other, a, b, 900, 3, assumes"})
+    void aConfigMapsFileNeedsAReference(String container, String maps, String mounted, long tickTime, int line,
+            String treatment) throws IOException {
+        String map = "kind: ConfigMap~metadata: {name: %s}~data: {zoo.cfg: tickTime=%d}~---~";
+        ConfigurationFile file = read("f", map.formatted("a", 900) + (maps.contains("b") ? map.formatted("b", 700) : "")
+                + "spec: {containers: [{name: " + container + "}], volumes: [{configMap: {name: " + mounted + "}}]}");
+
+        assertThat(file.reading().values()).containsEntry("tickTime", tickTime);
+        assertThat(file.doubts()).singleElement().asString().contains("line " + line, treatment);
+    }
+
+    @Test
+    void aScriptThatWritesOneFileLineByLineHasOneConfiguration() throws IOException {
+        assertThat(read("f", "echo tickTime=900 > zoo.cfg~echo syncLimit=3 >> zoo.cfg").doubts()).isEmpty();
     }
 
     @Test
