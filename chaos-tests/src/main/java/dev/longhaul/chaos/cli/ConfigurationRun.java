@@ -64,9 +64,9 @@ final class ConfigurationRun {
         lines.forEach(line -> TerminalText.wrap(line, TerminalText.WIDTH).forEach(console));
     }
 
-    /** Prints how the run differs from the request, and keeps that and the file's warnings for the report. */
+    /** Prints how the run differs from the file, and keeps that and the file's warnings for the report. */
     static void compare(Optional<ConfigurationFile> file, RunConfig run, Consumer<String> console) {
-        List<String> differences = Differences.of(run, file);
+        List<String> differences = file.map(given -> Differences.of(run, given.reading())).orElse(List.of());
         List<String> warnings = file.map(ConfigurationFile::warnings).orElse(List.of());
         if (!warnings.containsAll(differences)) {
             console.accept(RunEvent.Note.DIFFERENCE.strip());

@@ -117,15 +117,7 @@ class ConfigurationRunTest {
     void aRunThatMatchesTheFileHasNoDifferences() throws IOException {
         ConfigurationFile file = ConfigurationFile.read(file("initial-cluster: a=x,b=y,c=z\npre-vote: true"));
 
-        assertThat(Differences.of(config(Map.of("systems", "etcd")), Optional.of(file))).isEmpty();
-    }
-
-    @Test
-    void aPropertyWithoutEffectIsADifference() {
-        assertThat(Differences.of(config(Map.of("options", "stretched", "timeouts", "1000-2000")), Optional.empty()))
-                .containsExactly("-Dtimeouts has no effect on this run.");
-        assertThat(Differences.of(config(Map.of("systems", "longhaul,etcd", "protection", "none")), Optional.empty()))
-                .singleElement().asString().contains("'none' does not apply to etcd");
+        assertThat(Differences.of(config(Map.of("systems", "etcd")), file.reading())).isEmpty();
     }
 
     @Test

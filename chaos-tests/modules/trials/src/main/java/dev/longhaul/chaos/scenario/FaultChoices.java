@@ -72,7 +72,7 @@ record FaultChoices(SettingValues values, List<World> worlds, List<SystemChoice>
                 throw new BadChoice(PROPERTY, word, "this file describes an application, which -Dfaults would ignore."
                         + " Use 'longhaul run " + word + "'.");
             }
-            UnappliedSettings.warn(values, word, file);
+            Differences.report(values, word, file);
             return modeled(word, new ScheduleChoice.Given(file.schedule()));
         }
         String right = Choices.oneOf(PROPERTY, word, words);

@@ -199,7 +199,7 @@ final class RunConfigReader {
         taken.keySet().removeIf(name -> values.has(Settings.named(name).orElseThrow()));
         if (!testsOnlyBuiltInNode() && !values.has(Settings.TIMEOUTS)
                 && (taken.remove(Settings.TIMEOUTS.name()) != null || scenario.timeouts().isPresent())) {
-            Warnings.add("the scenario's key 'timeouts' has no effect with -Dsystems. Pass -Dtimeouts too.");
+            Differences.report("The scenario's key 'timeouts' has no effect with -Dsystems. Pass -Dtimeouts too.");
         }
         taken.forEach((name, source) -> values.set(Settings.named(name).orElseThrow(), source.value()));
         return taken;
@@ -270,7 +270,7 @@ final class RunConfigReader {
                 && tuning.parameters().stream().allMatch(NodeParameter.Timer.class::isInstance);
         if (values.get(Settings.TWIN) > 0 && (backend().equals(Backend.SIMULATED) || !supported)) {
             if (values.has(Settings.TWIN)) {
-                Warnings.add("-Dsimulation has no effect on a simulated run, or with -Dfill, node settings or"
+                Differences.report("-Dsimulation has no effect on a simulated run, or with -Dfill, node settings or"
                         + " packet effects.");
             }
             values.set(Settings.TWIN, "off");
@@ -292,7 +292,8 @@ final class RunConfigReader {
     private RunConfig config(long defaultSeed, int rounds) {
         values.defaultTo(Settings.SEED, Long.toString(defaultSeed));
         values.validate();
-        UnappliedSettings.warn(values, systems, schedules);
+        Differences.report(values, systems, schedules);
+        schedules = schedules.stream().map(choice -> Differences.checkable(choice, systems)).toList();
         systems = ApplicationChoices.apply(values, Maintenance.apply(values, systems));
         Maintenance.check(values, systems, worlds, schedules);
         Optional<Scenario.Given> remedy = Optional.ofNullable(fromFile.get(Maintenance.REMEDY.name()));

@@ -1,7 +1,6 @@
 package dev.longhaul.chaos.scenario;
 
 import dev.longhaul.chaos.scenario.Setting.Rule;
-import dev.longhaul.text.Warnings;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashSet;
@@ -23,8 +22,6 @@ public final class SettingValues {
 
     /** The warnings about doubtful inputs, which the run stores for its report. */
     final Set<String> warnings = new LinkedHashSet<>();
-    /** The names of the settings that the user gave, and that this run ignores. */
-    final Set<String> dropped = new LinkedHashSet<>();
     private final Map<String, String> given;
     private final Map<String, String> defaults = new HashMap<>();
     private final Set<Mode> modes = new HashSet<>();
@@ -112,7 +109,6 @@ public final class SettingValues {
         copy.defaults.putAll(defaults);
         copy.modes.addAll(modes);
         copy.warnings.addAll(warnings);
-        copy.dropped.addAll(dropped);
         copy.unused.addAll(unused);
         copy.parsed.putAll(parsed);
         copy.override(setting, Optional.of(value));
@@ -122,12 +118,10 @@ public final class SettingValues {
     /** Marks a setting as without effect in this run, and drops the user's value with a warning. */
     void ignore(Setting<?> setting) {
         if (has(setting)) {
-            Warnings.add("-D" + setting.spellings().get(0) + " has no effect on this kind of run. Remove it.");
+            Differences.report("-D" + setting.spellings().get(0) + " has no effect on this kind of run. Remove it.");
         }
         unused.add(setting.name());
-        if (given.remove(setting.name()) != null) {
-            dropped.add(setting.name());
-        }
+        given.remove(setting.name());
         parsed.remove(setting.name());
     }
 

@@ -234,16 +234,16 @@ public record SystemChoice(Optional<DescribedSystem> described, List<Timeouts> t
     /** What clients that do this would ask for and the system does not have; empty if it has all. */
     Optional<String> lacks(Mix mix) {
         return running().flatMap(system -> mix.shares().keySet().stream().filter(share -> !has(system, share))
-                .findFirst().map(share -> system.name() + " has no operation for '" + share.text() + "'")
-                .or(() -> Optional.of(system.name() + " keeps the version of a deleted key, so 'delete' cannot be mixed"
-                        + " with 'cas'")
-                        .filter(any -> mix.shares().keySet().containsAll(List.of(Share.DELETE, Share.CAS))
-                                && deletesSoftly(system))));
+                .findFirst().map(share -> system.name() + " has no operation for '" + share.text() + "'"));
     }
 
-    /** In a KV v2 engine, a compare-and-set can succeed on a deleted key, which would look like a violation. */
-    private static boolean deletesSoftly(DescribedSystem system) {
-        return system.descriptor().operations().get(Kind.DELETE).ask().path().text().matches("/v1/.+/data/.+");
+    /**
+     * Whether a key's version outlasts its deletion, or restarts after it, as in a KV v2 engine. A correct
+     * compare-and-set would then look like a violation.
+     */
+    boolean reusesVersions() {
+        return running().map(system -> system.descriptor().operations().get(Kind.DELETE))
+                .filter(delete -> delete.ask().path().text().matches("/v1/.+/(meta)?data/.+")).isPresent();
     }
 
     /**

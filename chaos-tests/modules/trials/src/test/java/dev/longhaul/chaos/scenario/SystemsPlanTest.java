@@ -7,7 +7,6 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import dev.longhaul.chaos.engine.LinkServer;
 import dev.longhaul.chaos.scenario.Plan.CellPlan;
 import dev.longhaul.chaos.schedule.ScheduleChoice;
-import dev.longhaul.chaos.workload.Mix;
 import dev.longhaul.results.record.RunHeader.LeftOut;
 import dev.longhaul.results.record.TrialKind;
 import java.io.IOException;
@@ -151,16 +150,6 @@ class SystemsPlanTest {
             assertEquals(List.of(new ScheduleChoice.EachRegion(false)), cell.rounds().choices(), cell.cell()::label);
         }
         assertEquals(0, cells("systems", "etcd", "faults", "region").get(0).count(TrialKind.SCHEDULE));
-    }
-
-    @Test
-    void softDeletesAreNotMixedWithCompareAndSet() {
-        Mix both = new Mix(Map.of(Mix.Share.DELETE, 1.0, Mix.Share.CAS, 1.0));
-        SystemChoice openbao = cells("systems", "openbao").get(0).system();
-
-        assertEquals(Optional.empty(), openbao.lacks(new Mix(Map.of(Mix.Share.DELETE, 1.0, Mix.Share.PUT, 1.0))));
-        assertTrue(openbao.lacks(both).orElseThrow().contains("keeps the version of a deleted key"));
-        assertEquals(Optional.empty(), cells("systems", "etcd").get(0).system().lacks(both));
     }
 
     @Test

@@ -2,6 +2,8 @@ package dev.longhaul.chaos.scenario;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.longhaul.chaos.workload.Mix.Share;
+import dev.longhaul.results.record.RunEvent;
 import dev.longhaul.text.Warnings;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -14,7 +16,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-class UnappliedSettingsTest {
+class DifferencesTest {
     @TempDir
     private Path folder;
 
@@ -60,8 +62,24 @@ class UnappliedSettingsTest {
             | cluster=processes image.node=a:1 | 'image.node' has no effect
             | twin=month node.reads=index | -Dsimulation has no effect
             """)
-    void aSettingThatCannotApplyGetsAWarning(String keys, String properties, String warning) throws IOException {
-        assertThat(config(keys, properties).warnings()).singleElement().asString().contains(warning);
+    void aSettingThatCannotApplyIsOneDifference(String keys, String properties, String warning) throws IOException {
+        assertThat(config(keys, properties).warnings()).singleElement().asString()
+                .startsWith(RunEvent.Note.DIFFERENCE).contains(warning);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"data, delete, false", "metadata, delete, false", "data, get, true", "plain, delete, true"})
+    void compareAndSetRunsOnlyWhereAVersionIdentifiesAValue(String path, String other, boolean kept)
+            throws IOException {
+        Path own = Files.writeString(folder.resolve("mine.yaml"), Files.readString(Path.of("systems/vault.yaml"))
+                .replace("DELETE /v1/kv/data/", "DELETE /v1/kv/" + path + "/"));
+        RunConfig config = config("workload: {shares: {put: 1, cas: 2, " + other + ": 1}}", "systems=" + own);
+
+        assertThat(Plan.of(config).cells().get(0).rounds().round(0)).singleElement().satisfies(schedule -> {
+            assertThat(schedule.workload().orElseThrow().mix().share(Share.CAS)).isEqualTo(kept ? 2 : 0);
+            assertThat(schedule.workload().orElseThrow().mix().share(Share.PUT)).isEqualTo(kept ? 1 : 3);
+        });
+        assertThat(config.warnings()).hasSize(kept ? 0 : 1).allMatch(text -> text.contains("'put' in place of 'cas'"));
     }
 
     @Test
