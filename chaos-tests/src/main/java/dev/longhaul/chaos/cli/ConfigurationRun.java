@@ -14,7 +14,6 @@ import dev.longhaul.text.WordList;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -65,9 +64,9 @@ final class ConfigurationRun {
     }
 
     /** Prints how the run differs from the file, and keeps that and the file's warnings for the report. */
-    static void compare(Optional<ConfigurationFile> file, RunConfig run, Consumer<String> console) {
-        List<String> differences = file.map(given -> Differences.of(run, given.reading())).orElse(List.of());
-        List<String> warnings = file.map(ConfigurationFile::warnings).orElse(List.of());
+    static void compare(ConfigurationFile file, RunConfig run, Consumer<String> console) {
+        List<String> differences = Differences.of(run, file.reading());
+        List<String> warnings = file.warnings();
         if (!warnings.containsAll(differences)) {
             console.accept(RunEvent.Note.DIFFERENCE.strip());
         }
@@ -75,10 +74,10 @@ final class ConfigurationRun {
                 .forEach(text -> TerminalText.wrap("  - " + text, TerminalText.WIDTH).forEach(console));
         differences.forEach(text -> run.note(RunEvent.Note.DIFFERENCE + text));
         warnings.stream().filter(text -> !differences.contains(text)).forEach(run::note);
-        file.ifPresent(given -> run.systems().stream()
-                .filter(system -> Differences.tested(given.reading(), system).isPresent())
+        run.systems().stream()
+                .filter(system -> Differences.tested(file.reading(), system).isPresent())
                 .map(system -> Baseline.name(system.name(), system.nodeTimeouts(system.timeouts().get(0))))
                 .reduce((some, next) -> some + ", " + next).ifPresent(names -> run.note(Baseline.FILE_NOTE
-                        + given.file().getFileName() + Baseline.TESTED_AS + names + ". " + given.unused())));
+                        + file.file().getFileName() + Baseline.TESTED_AS + names + ". " + file.unused()));
     }
 }

@@ -64,7 +64,7 @@ abstract class RunOptions implements Callable<Integer>, Flags.TakesProperties {
         Writable.directory("--runs", runs);
         TopologyText.print(run, System.out);
         properties.parsed().warnings().forEach(run::warn);
-        ConfigurationRun.compare(configuration, run, System.out::println);
+        configuration.ifPresent(file -> ConfigurationRun.compare(file, run, System.out::println));
         Plan.tooShort(run).ifPresent(run::warn);
         try {
             return new Experiment(run, System.out, operator(run)).aloneInTheJvm()

@@ -71,7 +71,7 @@ final class SparkRun {
 
     int call(Optional<ConfigurationFile> configuration) throws IOException, InterruptedException {
         RunConfig config = readInputs();
-        ConfigurationRun.compare(configuration, config, System.out::println);
+        configuration.ifPresent(file -> ConfigurationRun.compare(file, config, System.out::println));
         List<Shard> shards = shards(config);
         String job = command.words() + " " + given + " " + shards.size();
         Path store = Files.createDirectories(

@@ -21,7 +21,6 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
@@ -80,7 +79,7 @@ class ConfigurationRunTest {
         ConfigurationRun.apply(file, given, console::add);
         RunConfig run = config(given);
 
-        ConfigurationRun.compare(Optional.of(file), run, console::add);
+        ConfigurationRun.compare(file, run, console::add);
 
         assertThat(String.join(" ", console).replaceAll(" +", " ")).contains(expected).doesNotContain("hunter2");
         assertThat(run.warnings())
@@ -100,7 +99,7 @@ class ConfigurationRunTest {
         ConfigurationFile file = ConfigurationFile.read(file(ETCD));
         ConfigurationRun.apply(file, given, quiet::println);
         RunConfig run = new RunProperties(given).run(2);
-        ConfigurationRun.compare(Optional.of(file), run, quiet::println);
+        ConfigurationRun.compare(file, run, quiet::println);
 
         assertThat(new RunEvaluation(new Experiment(run, quiet).run(folder).analysis()).assessments()).hasSize(2)
                 .filteredOn(one -> one.baseline().current()).extracting(one -> one.cell().system())
