@@ -200,9 +200,10 @@ public record TimelineText(Facts facts, Cell cell) {
 
     /** Says where the leader went, if it ended the longest slow period in another region than before the fault. */
     public Optional<String> leaderMove() {
-        return slowest().flatMap(slow -> seen().trial(slow.cause()).flatMap(trial -> leaderRegion(trial, trial.phases().from())
-                .flatMap(before -> leaderRegion(trial, slow.span().to()).filter(after -> !after.equals(before))
-                        .map(after -> "The leader had moved from " + before + " to " + after + ". "))));
+        return slowest().flatMap(slow -> seen().trial(slow.cause())
+                .flatMap(trial -> leaderRegion(trial, trial.phases().from())
+                        .flatMap(before -> leaderRegion(trial, slow.span().to()).filter(after -> !after.equals(before))
+                                .map(after -> "The leader had moved from " + before + " to " + after + ". "))));
     }
 
     private Optional<SlowPeriod> slowest() {
