@@ -4,6 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.longhaul.chaos.scenario.RunProperties;
 import dev.longhaul.results.record.Cell;
+import dev.longhaul.results.record.Measurement.Injection;
+import dev.longhaul.results.record.Run;
 import dev.longhaul.results.record.TrialRecord;
 import java.io.IOException;
 import java.io.OutputStream;
@@ -16,6 +18,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -38,12 +41,7 @@ class ReleasedSeedsTest {
     @MethodSource("storedRuns")
     void aSeedGivesTheReleasedTrials(Path stored, @TempDir Path runs) throws IOException {
         String command = Files.readAllLines(stored).get(0);
-        Map<String, String> properties = new HashMap<>();
-        Stream.of(command.split(" ")).map(word -> word.substring("-D".length()).split("="))
-                .forEach(property -> properties.put(property[0], property[1]));
-
-        List<TrialRecord> trials = new Experiment(new RunProperties(properties).run(0),
-                new PrintStream(OutputStream.nullOutputStream())).run(runs).analysis().run().trials();
+        List<TrialRecord> trials = run(command, runs).trials();
 
         List<String> lines = Stream.concat(Stream.of(command), trials.stream()
                 .sorted(Comparator.comparingInt(trial -> Integer.parseInt(trial.trial().substring(1))))
@@ -52,6 +50,35 @@ class ReleasedSeedsTest {
             Files.write(stored, lines);
         }
         assertThat(stored).hasContent(String.join("\n", lines));
+    }
+
+    /** A forecast needs further injections. They prolong a cluster's last trial, and change nothing before it. */
+    @Test
+    void theReleasedInjectionsComeFirst(@TempDir Path runs) throws IOException {
+        Path stored = STORED.resolveSibling("injections.txt");
+        String command = Files.readAllLines(stored).get(0);
+        Run run = run(command, runs);
+
+        List<String> lines = run.trials().stream().flatMap(trial -> run.measurements().stream()
+                .filter(one -> one instanceof Injection && one.trial().equals(trial.trial())).map(Injection.class::cast)
+                .map(one -> String.join(" ", one.cluster(), one.trial(), one.disturbance().name(),
+                        "after=" + (one.t() - trial.t()), "size=" + one.size(), "election=" + one.election())))
+                .toList();
+        if ("write".equals(System.getProperty("seeds"))) {
+            Files.write(stored, Stream.concat(Stream.of(command), lines.stream()).toList());
+        }
+        for (String cluster : List.of("c1 ", "c2 ")) {
+            assertThat(lines.stream().filter(line -> line.startsWith(cluster))).startsWith(Files.readAllLines(stored)
+                    .stream().filter(line -> line.startsWith(cluster)).toArray(String[]::new));
+        }
+    }
+
+    private static Run run(String command, Path runs) throws IOException {
+        Map<String, String> properties = new HashMap<>();
+        Stream.of(command.split(" ")).map(word -> word.substring("-D".length()).split("="))
+                .forEach(property -> properties.put(property[0], property[1]));
+        return new Experiment(new RunProperties(properties).run(0), new PrintStream(OutputStream.nullOutputStream()))
+                .run(runs).analysis().run();
     }
 
     private static String line(TrialRecord trial) {

@@ -13,7 +13,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
-import java.util.function.Consumer;
 import java.util.random.RandomGenerator;
 import org.apiguardian.api.API;
 
@@ -129,22 +128,32 @@ public record ToleranceTrial(Trials trials, String name, DisturbanceKind kind, i
         Disturber disturber = new Disturber(cluster, trials, steps, name, random);
         ThresholdSearch search = search(kind, trials);
         List<Injection> seen = new ArrayList<>();
-        Consumer<Injection> keep = one -> {
-            seen.add(one);
-            sink.accept(one);
-        };
         for (int tries = 0; seen.size() < injections && tries < 2 * injections && disturber.canContinue(); tries++) {
             OptionalLong size = search.next(new Tolerance(kind, seen, false));
             long end = cluster.now() + (cluster.now() - begun) / Math.max(1, tries);
             if (size.isEmpty() || tries >= MIN_INJECTIONS && end - begun > limit) {
                 break;
             }
-            disturber.inject(kind, size.getAsLong()).ifPresent(keep);
+            disturber.inject(kind, size.getAsLong()).ifPresent(one -> {
+                seen.add(one);
+                sink.accept(one);
+            });
         }
-        boolean forecast = kind != DisturbanceKind.LOSS && !cluster.world().exposure().disturbances().isEmpty();
-        for (long made = seen.stream().filter(one -> search.isLargest(one.size())).count(); forecast
-                && made < LONG_INJECTIONS && disturber.canContinue(); made++) {
-            disturber.inject(kind, search.largest()).ifPresent(keep);
+        for (DisturbanceKind each : lastingKinds(cluster)) {
+            ThresholdSearch limits = search(each, trials);
+            long made = seen.stream().filter(one -> one.disturbance() == each && limits.isLargest(one.size())).count();
+            for (; made < LONG_INJECTIONS && disturber.canContinue(); made++) {
+                disturber.inject(each, limits.largest()).ifPresent(sink::accept);
+            }
         }
+    }
+
+    /** A simulated seed must repeat the searches of earlier releases, so all its long injections follow the last. */
+    private List<DisturbanceKind> lastingKinds(Cluster cluster) {
+        List<DisturbanceKind> kinds = trials.settings().find(Settings.DISTURBANCES)
+                .filter(all -> all.contains(kind) && trials.settings().isIn(Mode.SIMULATED)).orElse(List.of(kind));
+        return cluster.world().exposure().disturbances().isEmpty() || kind != kinds.get(kinds.size() - 1)
+                ? List.of()
+                : kinds.stream().filter(each -> each != DisturbanceKind.LOSS).toList();
     }
 }
