@@ -82,19 +82,11 @@ final class AdviseCommand implements Callable<Integer>, Flags.TakesProperties {
                 : List.of();
         // The configuration below would apply them to the built-in node.
         properties.given.remove(TIMEOUTS.name());
-        // Several topologies would each ask for other changes to the same settings.
-        boolean assumed = (file.isPresent() || !timeouts.isEmpty()) && topologyOptions().isEmpty();
-        if (assumed) {
-            properties.given.put(Settings.REGIONS.name(), "us-eu-ap");
-        }
         RunConfig config = properties.run(Map.of(), Map.of("cluster", Backend.SIMULATED), SEED.read(properties.given));
         runs.ifPresent(directory -> Writable.directory("--runs", directory));
         Optional<ConfigurationAdvice> own = CurrentSettings.of(file.map(ConfigurationFile::read), timeouts)
                 .map(settings -> new ConfigurationAdvice(settings, topologyOptions()));
         boolean once = own.isPresent() && !own.get().usesTopology();
-        if (assumed && !once) {
-            System.out.println("Assuming the topology us-eu-ap. To use your own, add --regions or --sites.");
-        }
         boolean first = true;
         for (World world : once ? config.worlds().subList(0, 1) : config.worlds()) {
             System.out.print(first ? "" : System.lineSeparator());

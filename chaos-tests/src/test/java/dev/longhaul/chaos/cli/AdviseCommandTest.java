@@ -47,10 +47,12 @@ class AdviseCommandTest {
 
     @Tag("extended")
     @Test
-    void settingsWithoutATopologyGetOneAnswer() {
-        assertThat(new CommandLine(new AdviseCommand()).execute("-Dtimeouts=performance_multiplier=2", "--runs",
-                directory.toString())).isZero();
-        assertThat(directory.toFile().list()).hasSize(1);
+    void aFileWithoutATopologyIsJudgedInTheThreeDefaultOnes() throws IOException {
+        Path file = Files.writeString(directory.resolve("etcd.env"), "ETCD_ELECTION_TIMEOUT=2000");
+        Path runs = directory.resolve("runs");
+
+        assertThat(new CommandLine(new AdviseCommand()).execute(file.toString(), "--runs", runs.toString())).isZero();
+        assertThat(runs.toFile().list()).hasSize(3);
     }
 
     @ParameterizedTest
