@@ -167,7 +167,7 @@ class RecordingAcceptance {
         List<Tolerance> tolerances = FigureSet.of(searched).values().stream()
                 .filter(figures -> figures.result().cell().system().equals(one.product.system()))
                 .flatMap(figures -> figures.tolerances().reported().stream()).toList();
-        Forecast forecast = new Forecast(withCalmPeriods(one), tolerances, any -> Sample.EMPTY);
+        Forecast forecast = Forecast.of(withCalmPeriods(one), tolerances, any -> Sample.EMPTY, false).orElseThrow();
         Estimate expected = forecast.elections(one.second.length);
         Interval predicted = forecast.count(one.second.length);
         System.out.printf("Forecast for %s: %.1f elections expected, 95%% predictive interval %.0f to %.0f, %d logged"

@@ -6,6 +6,7 @@ import dev.longhaul.results.record.Run;
 import dev.longhaul.results.record.RunEvent;
 import dev.longhaul.results.record.RunHeader;
 import dev.longhaul.results.record.Timeouts;
+import dev.longhaul.results.tolerance.DefaultTimeout;
 import dev.longhaul.results.tolerance.ObservedRate;
 import java.util.Comparator;
 import java.util.List;
@@ -45,8 +46,7 @@ public record Baseline(long timeout, boolean current, List<Cell> settings) {
                         : settings.stream().limit(header.origins().isEmpty() ? 1 : 0))
                 .map(one -> one.timeouts().least()).max(Long::compare)
                 .or(() -> ObservedRate.of(header, cell).map(ObservedRate::timeout));
-        return new Baseline(own.or(() -> header.system(cell).map(system -> system.shipped().least())).orElse(0L),
-                own.isPresent(), settings);
+        return new Baseline(own.or(() -> DefaultTimeout.of(header, cell)).orElse(0L), own.isPresent(), settings);
     }
 
     private static List<String> conditions(Cell cell) {

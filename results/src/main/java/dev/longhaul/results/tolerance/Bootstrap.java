@@ -4,7 +4,6 @@ import dev.longhaul.results.record.ExposureRecord.FailureRate;
 import dev.longhaul.results.record.ExposureRecord.Kind;
 import dev.longhaul.results.record.ExposureRecord.Series;
 import dev.longhaul.results.record.RunHeader.WorldRecord;
-import dev.longhaul.results.tolerance.Chain.Part;
 import dev.longhaul.results.tolerance.Episode.Hit;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -17,7 +16,6 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.apache.commons.statistics.distribution.GammaDistribution;
-import org.apache.commons.statistics.distribution.PoissonDistribution;
 
 /**
  * The yearly chains that fit an exposure, by the Bayesian bootstrap. Each measured episode gets a random weight, which
@@ -81,7 +79,7 @@ final class Bootstrap {
 
     private Sum unseen(long length) {
         return unseen.computeIfAbsent(length, any -> sum(IntStream.range(listed, length == 0 ? 0 : series.size())
-                .mapToObj(place -> new Episode(List.of(new Hit(place, length, length)), UNSEEN)).toList()));
+                .mapToObj(place -> new Episode(List.of(new Hit(place, 0, length, length)), UNSEEN)).toList()));
     }
 
     /** Half an unseen silence moves the leader at no cost. Otherwise a site that was calm by luck would keep it. */
@@ -100,18 +98,6 @@ final class Bootstrap {
                 .add(failure, failures).add(unseen(unseenLength).draws.get(draw), 1 / extension);
     }
 
-    /** Draws the elections of a period, which may begin with the leader at any site. Bursts widen the distribution. */
-    double count(int draw, long unseenLength, double years) {
-        Chain chain = draw(draw, unseenLength, 1).add(failure, 1 / years);
-        double yearly = chain.mean(Part.ELECTIONS);
-        if (!(yearly > 0)) {
-            return 0;
-        }
-        double burst = chain.mean(Part.SQUARES) / yearly;
-        return Math.rint(burst * PoissonDistribution.of(years * yearly / burst)
-                .createSampler(new SplittableRandom(draw)::nextLong).sample());
-    }
-
     List<String> sites() {
         return walk.sites();
     }
@@ -120,6 +106,6 @@ final class Bootstrap {
     boolean lacksTimes() {
         return IntStream.range(0, listed).filter(at -> series.get(at).measured())
                 .anyMatch(at -> series.get(at).bins().stream().anyMatch(bin -> bin.count() > bin.starts().size()
-                        && walk.isRelevant(new Hit(at, bin.shortest(), bin.longest()))));
+                        && walk.isRelevant(new Hit(at, 0, bin.shortest(), bin.longest()))));
     }
 }

@@ -1,10 +1,14 @@
 package dev.longhaul.results.tolerance;
 
 import java.util.Arrays;
+import java.util.SplittableRandom;
+import org.apache.commons.statistics.distribution.PoissonDistribution;
 
 /** A Markov chain of the leader's site: for each site, how often the leader moves to each other one, and its costs. */
 final class Chain {
     private static final int PARTS = Part.values().length;
+    /** After this many moves, the first site no longer matters. */
+    private static final int MAX_MOVES = 100;
 
     /** Each row has the parts, and then the moves. */
     private final double[][] rows;
@@ -14,6 +18,8 @@ final class Chain {
         ELECTIONS,
         /** The squares of the elections of each episode, which give the variance of a count. */
         SQUARES,
+        /** The episodes that leave the leader at another site. Each has at least one election. */
+        EVICTIONS,
         FALSE_ALARMS,
         TOLERATED
     }
@@ -63,6 +69,36 @@ final class Chain {
             }
         }
         return sum / total;
+    }
+
+    /** Draws the elections of a period, by following one leader from its first site. */
+    double elections(int first, double period, SplittableRandom random) {
+        double count = 0;
+        double left = period;
+        int site = first;
+        for (int made = 0; made < MAX_MOVES && left > 0; made++) {
+            double[] moves = Arrays.copyOfRange(rows[site], PARTS, PARTS + rows.length);
+            moves[site] = 0;
+            Arrays.parallelPrefix(moves, Double::sum);
+            double leaves = moves[moves.length - 1];
+            double evictions = get(site, Part.EVICTIONS);
+            double stay = Math.min(left, random.nextExponential() / leaves);
+            count += bursts(stay * (get(site, Part.ELECTIONS) - evictions),
+                    stay * (get(site, Part.SQUARES) - evictions), random);
+            left -= stay;
+            if (left > 0) {
+                count += random.nextDouble(leaves) < evictions ? 1 : 0;
+                double choice = random.nextDouble(leaves);
+                site = (int) Arrays.stream(moves).filter(sum -> sum <= choice).count();
+            }
+        }
+        return Math.rint(count + bursts(left * mean(Part.ELECTIONS), left * mean(Part.SQUARES), random));
+    }
+
+    /** Draws a count with this mean and variance, as a Poisson number of equal bursts. */
+    private static double bursts(double mean, double variance, SplittableRandom random) {
+        double burst = Math.max(1, variance / mean);
+        return mean > 0 ? burst * PoissonDistribution.of(mean / burst).createSampler(random::nextLong).sample() : 0;
     }
 
     /** The Grassmann-Taksar-Heyman algorithm never subtracts, so rates of very different sizes stay accurate. */

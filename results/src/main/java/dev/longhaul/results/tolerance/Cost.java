@@ -39,8 +39,17 @@ final class Cost {
      * @param moves the chance that it moves the leader
      * @param falseAlarm the downtime of its election, times the chance of one
      * @param tolerated its downtime without an election, times the chance of none
+     * @param duration the time until its election is decided, times the chance of one
      */
-    record Expected(double elections, double moves, double falseAlarm, double tolerated) {}
+    record Expected(double elections, double moves, double falseAlarm, double tolerated, double duration) {
+        static final Expected NOTHING = new Expected(0, 0, 0, 0, 0);
+
+        Expected plus(Expected other, double weight) {
+            return new Expected(elections + weight * other.elections, moves + weight * other.moves,
+                    falseAlarm + weight * other.falseAlarm, tolerated + weight * other.tolerated,
+                    duration + weight * other.duration);
+        }
+    }
 
     Cost(Tolerance tolerance) {
         long high = tolerance.high();
@@ -103,8 +112,11 @@ final class Cost {
         double share = Math.max(0, Math.min(1, (length - near.length) / (far.length - near.length)));
         // Another node gains its advantage late, once its own timer has expired.
         double moves = (1 - share * share) * near.moves.get(variant) + share * share * far.moves.get(variant);
-        double downtime = (1 - share) * near.downtime.get(variant) + share * far.downtime.get(variant);
-        return new Expected(elects, elects * moves, elects * Math.max(downtime, blocking ? length : 0),
-                (1 - elects) * tolerated.applyAsDouble(length) * wait.relative(variant));
+        double downtime = Math.max(blocking ? length : 0,
+                (1 - share) * near.downtime.get(variant) + share * far.downtime.get(variant));
+        // The election is decided after the tolerance has passed, and before writes resume.
+        double duration = Math.max(blocking ? length : 0, (Math.min(length, near.length) + downtime) / 2);
+        return new Expected(elects, elects * moves, elects * downtime,
+                (1 - elects) * tolerated.applyAsDouble(length) * wait.relative(variant), elects * duration);
     }
 }

@@ -22,34 +22,36 @@ record Episode(List<Hit> hits, double count) {
     /** Trouble that never ends would otherwise be a single observation. */
     private static final double MAX_LENGTH = 3600e9;
 
-    /** One disturbance, by the index of its series and the bounds of its length. */
-    record Hit(int series, long shortest, long longest) {}
-
-    private record Timed(long start, Hit hit) {}
+    /** One disturbance: the index of its series, its start within the episode, and the bounds of its length. */
+    record Hit(int series, long start, long shortest, long longest) {
+        Hit at(long time) {
+            return new Hit(series, time, shortest, longest);
+        }
+    }
 
     /** Joins the relevant disturbances. One without a time is an episode by itself. */
     static List<Episode> of(List<Series> all, Predicate<Hit> relevant) {
         Map<List<Hit>, Double> counts = new LinkedHashMap<>();
-        List<Timed> timed = new ArrayList<>();
+        List<Hit> timed = new ArrayList<>();
         for (int series = 0; series < all.size(); series++) {
             for (Bin bin : all.get(series).bins()) {
-                Hit hit = new Hit(series, bin.shortest(), bin.longest());
+                Hit hit = new Hit(series, 0, bin.shortest(), bin.longest());
                 if (relevant.test(hit)) {
-                    bin.starts().forEach(start -> timed.add(new Timed(start, hit)));
+                    bin.starts().forEach(start -> timed.add(hit.at(start)));
                     counts.merge(List.of(hit), bin.count() - bin.starts().size(), Double::sum);
                 }
             }
         }
-        timed.sort(Comparator.comparingLong(Timed::start));
+        timed.sort(Comparator.comparingLong(Hit::start));
         int next = 0;
         while (next < timed.size()) {
             List<Hit> hits = new ArrayList<>();
-            double begun = timed.get(next).start;
+            long begun = timed.get(next).start;
             double end = begun;
             while (next < timed.size() && timed.get(next).start < Math.min(end + GAP, begun + MAX_LENGTH)) {
-                Timed one = timed.get(next++);
-                hits.add(one.hit);
-                end = Math.max(end, (double) one.start + one.hit.longest);
+                Hit one = timed.get(next++);
+                hits.add(one.at(one.start - begun));
+                end = Math.max(end, (double) one.start + one.longest);
             }
             counts.merge(hits, 1.0, Double::sum);
         }
@@ -59,7 +61,7 @@ record Episode(List<Hit> hits, double count) {
 
     /** Returns the same number for the same episode in every configuration. */
     long seed() {
-        return hits.stream().flatMapToLong(hit -> LongStream.of(hit.series, hit.shortest, hit.longest)).reduce(0,
-                (hash, part) -> new SplittableRandom(hash + part).nextLong());
+        return hits.stream().flatMapToLong(hit -> LongStream.of(hit.series, hit.start + hit.shortest, hit.longest))
+                .reduce(0, (hash, part) -> new SplittableRandom(hash + part).nextLong());
     }
 }

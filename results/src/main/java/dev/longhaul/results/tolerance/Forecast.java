@@ -15,9 +15,11 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalDouble;
+import java.util.SplittableRandom;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.DoublePredicate;
 import java.util.function.Function;
+import java.util.function.IntUnaryOperator;
 import java.util.function.LongFunction;
 import java.util.function.ToDoubleBiFunction;
 import java.util.stream.IntStream;
@@ -53,12 +55,6 @@ public final class Forecast {
     private final Interval yearlyDowntime;
     private final Map<Forecast, Double> wins = new ConcurrentHashMap<>();
 
-    /** @param downtimes the write downtime after each kind of real failure */
-    public Forecast(WorldRecord topology, List<Tolerance> tolerances, Function<TrialKind, Sample> downtimes) {
-        this(topology, tolerances, downtimes, false);
-    }
-
-    /** @param refuted whether the user's own cluster had more elections than the exposure explains */
     private Forecast(WorldRecord topology, List<Tolerance> tolerances, Function<TrialKind, Sample> downtimes,
             boolean refuted) {
         this.topology = topology;
@@ -79,13 +75,12 @@ public final class Forecast {
         yearlyDowntime = interval((draw, unseen) -> downtime(draw, unseen, 1));
     }
 
-    /** Returns a forecast if the topology lists disturbances, and the configuration has a tolerance. */
-    public static Optional<Forecast> of(WorldRecord topology, List<Tolerance> tolerances,
-            Function<TrialKind, Sample> downtimes) {
-        return of(topology, tolerances, downtimes, false);
-    }
-
-    /** @param refuted see {@link ObservedRate#refutes} */
+    /**
+     * Returns a forecast if the topology lists disturbances, and the configuration has a tolerance.
+     *
+     * @param downtimes the write downtime after each kind of real failure
+     * @param refuted whether the user's own cluster had more elections than the exposure explains
+     */
     public static Optional<Forecast> of(WorldRecord topology, List<Tolerance> tolerances,
             Function<TrialKind, Sample> downtimes, boolean refuted) {
         return topology.disturbances().isEmpty() || tolerances.isEmpty()
@@ -117,14 +112,24 @@ public final class Forecast {
                 tolerances.stream().mapToLong(one -> one.injections().size()).sum());
     }
 
-    /** Returns the expected spurious elections in a period of this many nanoseconds. */
+    /** Returns the long-run rate of spurious elections, for a period of this many nanoseconds. */
     public Estimate elections(double period) {
         return estimate(best.mean(Part.ELECTIONS), yearlyElections, isLowerBound(), period / YEAR);
     }
 
-    /** Returns the 95% predictive interval of the elections that the known causes give in a future period. */
+    /** Returns the 95% predictive interval of the elections in a period that begins with the leader at any site. */
     public Interval count(double period) {
-        return interval((draw, unseen) -> bootstrap.count(draw, unseen, period / YEAR));
+        return count(period, draw -> draw % bootstrap.sites().size());
+    }
+
+    /** Returns the same for a period that begins with the leader at one site. */
+    public Interval count(double period, String site) {
+        return count(period, any -> bootstrap.sites().indexOf(site));
+    }
+
+    private Interval count(double period, IntUnaryOperator first) {
+        return interval((draw, unseen) -> bootstrap.draw(draw, unseen, 1).elections(first.applyAsInt(draw),
+                period / YEAR, new SplittableRandom(draw)));
     }
 
     /** Returns the worst site at which to pin the leader, with its elections a month. */
@@ -220,10 +225,14 @@ public final class Forecast {
         return hasDowntime() && !failovers.isEmpty();
     }
 
+    /** Returns whether the downtime covers real failures and all false alarms. */
+    public boolean canRank() {
+        return isBalanced() && !isLowerBound();
+    }
+
     /** Returns whether the downtimes of these forecasts cover the same causes, so that they can rank configurations. */
     public static boolean comparable(List<Optional<Forecast>> all) {
-        return all.stream()
-                .allMatch(one -> one.filter(found -> found.isBalanced() && !found.isLowerBound()).isPresent())
+        return all.stream().allMatch(one -> one.filter(Forecast::canRank).isPresent())
                 && all.stream().flatMap(Optional::stream)
                         .map(one -> List.of(one.missingFailures(), one.topology.disturbances().size())).distinct()
                         .count() == 1;

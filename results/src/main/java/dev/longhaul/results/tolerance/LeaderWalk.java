@@ -7,6 +7,7 @@ import dev.longhaul.results.tolerance.Cost.Expected;
 import dev.longhaul.results.tolerance.Episode.Hit;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -28,6 +29,9 @@ final class LeaderWalk {
 
     /** @param winners the chance of each site to get a leader that moves */
     private record Effect(Cost cost, boolean blocking, boolean stalls, double[] winners) {}
+
+    /** @param since when its election ends, within the episode */
+    private record Leader(int site, long since) {}
 
     LeaderWalk(Effects layout, List<Series> series, List<Tolerance> tolerances) {
         this.series = series;
@@ -73,45 +77,68 @@ final class LeaderWalk {
 
     /** Returns the costs and the moves of one episode. */
     Chain through(List<Hit> hits, int variant) {
+        List<List<Expected>> results = hits.stream().map(hit -> expected(hit, variant)).toList();
         Chain chain = new Chain(sites.size());
         for (int start = 0; start < sites.size(); start++) {
-            double[] leader = new double[sites.size()];
-            leader[start] = 1;
-            for (Hit hit : hits) {
-                leader = step(leader, hit, variant, chain, start);
+            Map<Leader, Double> leaders = Map.of(new Leader(start, 0), 1.0);
+            for (int at = 0; at < hits.size(); at++) {
+                leaders = step(leaders, hits.get(at), results.get(at), chain, start);
             }
             double elections = chain.get(start, Part.ELECTIONS);
             chain.add(start, Part.SQUARES, elections * Math.max(1, elections));
-            for (int end = 0; end < leader.length; end++) {
-                chain.addMove(start, end, Math.max(0, leader[end]));
+            for (Map.Entry<Leader, Double> end : leaders.entrySet()) {
+                chain.addMove(start, end.getKey().site, end.getValue());
+                chain.add(start, Part.EVICTIONS, end.getKey().site == start ? 0 : end.getValue());
             }
         }
         return chain;
     }
 
-    /** Adds the costs of one disturbance to a row of the chain, and returns where the leader then is. */
-    private double[] step(double[] leader, Hit hit, int variant, Chain chain, int row) {
-        double[] after = leader.clone();
+    /** Returns what a disturbance does to a leader at each site. */
+    private List<Expected> expected(Hit hit, int variant) {
         double[] lengths = lengths(hit, variant);
-        for (int site = 0; site < leader.length; site++) {
-            if (leader[site] == 0 || effects.get(hit.series()).get(site).isEmpty()) {
-                continue;
-            }
-            Effect effect = effects.get(hit.series()).get(site).orElseThrow();
-            double chance = leader[site] / lengths.length;
-            double moves = 0;
+        return effects.get(hit.series()).stream().map(known -> known.map(effect -> {
+            Expected mean = Expected.NOTHING;
             for (double length : lengths) {
-                Expected one = effect.cost.of(length, effect.blocking, variant);
+                mean = mean.plus(effect.cost.of(length, effect.blocking, variant), 1.0 / lengths.length);
+            }
+            return mean;
+        }).orElse(Expected.NOTHING)).toList();
+    }
+
+    /**
+     * Adds the costs of one disturbance to a row of the chain, and returns the chance of each leader after it. Within
+     * an election, a disturbance can only prolong it.
+     */
+    private Map<Leader, Double> step(Map<Leader, Double> leaders, Hit hit, List<Expected> results, Chain chain,
+            int row) {
+        Map<Leader, Double> after = new LinkedHashMap<>();
+        leaders.forEach((leader, chance) -> {
+            Expected one = results.get(leader.site);
+            Optional<Effect> effect = effects.get(hit.series()).get(leader.site);
+            long rest = Math.max(0, leader.since - hit.start());
+            if (effect.filter(Effect::stalls).isPresent()) {
+                chain.add(row, Part.TOLERATED, chance * Math.max(0, one.tolerated() - (1 - one.elections()) * rest));
+            }
+            after.merge(new Leader(leader.site, hit.start() + rest), chance * Math.max(0, 1 - one.elections()),
+                    Double::sum);
+            if (one.elections() > 0 && rest > 0) {
+                // The timers of a pending election keep running, so it is late only while the disturbance lasts.
+                long late = Math.max(0, (long) Math.min(hit.longest(), one.duration() / one.elections()) - rest);
+                chain.add(row, Part.FALSE_ALARMS, chance * one.elections() * late);
+                after.merge(new Leader(leader.site, leader.since + late), chance * one.elections(), Double::sum);
+            } else if (one.elections() > 0) {
                 chain.add(row, Part.ELECTIONS, chance * one.elections());
                 chain.add(row, Part.FALSE_ALARMS, chance * one.falseAlarm());
-                chain.add(row, Part.TOLERATED, effect.stalls ? chance * one.tolerated() : 0);
-                moves += chance * one.moves();
+                long since = hit.start() + (long) (one.duration() / one.elections());
+                for (int site = 0; site < sites.size(); site++) {
+                    double wins = one.moves() * effect.orElseThrow().winners[site]
+                            + (site == leader.site ? one.elections() - one.moves() : 0);
+                    after.merge(new Leader(site, since), chance * wins, Double::sum);
+                }
             }
-            after[site] -= moves;
-            for (int to = 0; to < after.length; to++) {
-                after[to] += moves * effect.winners[to];
-            }
-        }
+        });
+        after.values().removeIf(chance -> chance <= 0);
         return after;
     }
 

@@ -8,8 +8,6 @@ import dev.longhaul.results.record.ExposureRecord.Observed;
 import dev.longhaul.results.record.Run;
 import dev.longhaul.results.record.RunHeader;
 import dev.longhaul.results.record.RunHeader.WorldRecord;
-import dev.longhaul.results.record.SystemRecord;
-import dev.longhaul.results.record.Timeouts;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -54,9 +52,7 @@ public record ObservedRate(Observed count, long timeout, Cell cell) {
             return Optional.of(count.minimum());
         }
         if (count.timeouts().equals("default")) {
-            // Releases stored the built-in node's default for imitated timers.
-            return run.system(cell).map(SystemRecord::shipped)
-                    .filter(usual -> !cell.timersOnly() || !usual.label().equals("800-1200")).map(Timeouts::least);
+            return DefaultTimeout.of(run, cell).filter(timeout -> timeout != DefaultTimeout.UNKNOWN);
         }
         List<Long> matches = settings(run, cell).filter(one -> terms(one.timeouts().terms() + "+"
                 + run.system(one).map(system -> system.settings().get(one.timeouts().label())).orElse(""))
@@ -73,8 +69,8 @@ public record ObservedRate(Observed count, long timeout, Cell cell) {
         return Long.signum(cell.timeouts().least() - timeout);
     }
 
-    /** Returns the cluster's elections in a period of this many nanoseconds, with their exact Poisson interval. */
-    public Estimate elections(double period) {
+    /** Returns a count's elections in a period of this many nanoseconds, with their exact Poisson interval. */
+    public static Estimate elections(Observed count, double period) {
         Rate rate = Rate.of(count.elections(), count.period());
         double days = period / Forecast.DAY;
         return new Estimate(days * rate.perDay(), false, days * rate.dailyInterval().low(),
@@ -83,7 +79,7 @@ public record ObservedRate(Observed count, long timeout, Cell cell) {
 
     /** Returns what follows for the configuration's elections a day. */
     public Estimate daily() {
-        Estimate own = elections(Forecast.DAY);
+        Estimate own = elections(count, Forecast.DAY);
         return new Estimate(own.value(), order() < 0, order() > 0 ? 0 : own.low(),
                 order() < 0 ? Double.POSITIVE_INFINITY : own.high(), own.n());
     }
@@ -96,7 +92,8 @@ public record ObservedRate(Observed count, long timeout, Cell cell) {
     private boolean exceedsForecast(Run run) {
         WorldRecord topology = topology(run.header(), cell).orElseThrow();
         return settings(run.header(), cell).filter(one -> one.timeouts().least() <= timeout)
-                .flatMap(one -> Forecast.of(topology, Tolerances.of(run, one).reported(), any -> Sample.EMPTY).stream())
+                .flatMap(one -> Forecast.of(topology, Tolerances.of(run, one).reported(), any -> Sample.EMPTY, false)
+                        .stream())
                 .anyMatch(forecast -> forecast.count(count.period()).high() < count.elections());
     }
 }

@@ -64,8 +64,8 @@ class ForecastTest {
     }
 
     private static Forecast forecast(List<Series> series, Tolerance tolerance, long failover) {
-        return new Forecast(topology(SITES, series, FOUR_KILLS), List.of(tolerance, FOLLOWER),
-                kind -> Sample.of(LongStream.of(failover, failover)));
+        return Forecast.of(topology(SITES, series, FOUR_KILLS), List.of(tolerance, FOLLOWER),
+                kind -> Sample.of(LongStream.of(failover, failover)), false).orElseThrow();
     }
 
     @Test
@@ -133,6 +133,32 @@ class ForecastTest {
         assertThat(elections.high() / elections.low()).isBetween(3.0, 7.0);
         assertThat(forecast(eachSite(30 * DAY, true, new Bin(SECOND, SECOND, 40)), SHORT, SECOND).overestimates())
                 .singleElement().asString().contains("bursts");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"1000, 1, 3", "1500, 1, 3.26", "5000, 2, 6"})
+    void aSilenceWithinAnElectionOnlyProlongsIt(long millisLater, double elections, double seconds) {
+        List<Series> pairs = SITES.stream().map(site -> new Series(Kind.SILENCE, List.of(site),
+                List.of(new Bin(410 * MS, 410 * MS, 2, LongStream.of(0, millisLater * MS)
+                        .mapToObj(at -> at + SITES.indexOf(site) * DAY).toList())),
+                (long) Forecast.YEAR, true, "")).toList();
+        Forecast forecast = forecast(pairs, sharp(DisturbanceKind.SILENCE, 300 * MS, 3 * SECOND, Winner.SAME), SECOND);
+
+        assertThat(forecast.elections(Forecast.YEAR).value()).isCloseTo(elections, within(0.05));
+        assertThat(forecast.falseAlarms() / SECOND).isCloseTo(seconds, within(0.1));
+    }
+
+    @Test
+    void aFinitePeriodDependsOnWhereTheLeaderStarts() {
+        Forecast forecast = forecast(List.of(
+                new Series(Kind.SILENCE, List.of("a"), List.of(new Bin(9 * SECOND, 9 * SECOND, 50)), DAY, false, "")),
+                SHORT, SECOND);
+
+        // The leader leaves the noisy site within the day, and only a rare kill brings it back.
+        assertThat(forecast.count(DAY)).isEqualTo(new Interval(0, 1));
+        assertThat(forecast.count(DAY, "a")).isEqualTo(new Interval(1, 1));
+        assertThat(forecast.count(DAY, "b")).isEqualTo(new Interval(0, 0));
+        assertThat(forecast.count(1000 * Forecast.YEAR).low()).isBetween(1850.0, 2000.0);
     }
 
     @Test
@@ -219,11 +245,12 @@ class ForecastTest {
     @Test
     void forecastsWithoutFailuresRankNothing() {
         Optional<Forecast> onlyDisturbances = Forecast.of(topology(SITES, eachSite(DAY, true), List.of()),
-                List.of(SHORT), kind -> Sample.EMPTY);
+                List.of(SHORT), kind -> Sample.EMPTY, false);
 
         assertThat(onlyDisturbances).isPresent();
         assertThat(Forecast.comparable(List.of(onlyDisturbances, onlyDisturbances))).isFalse();
-        assertThat(Forecast.of(topology(SITES, List.of(), FOUR_KILLS), List.of(SHORT), kind -> Sample.EMPTY)).isEmpty();
+        assertThat(Forecast.of(topology(SITES, List.of(), FOUR_KILLS), List.of(SHORT), kind -> Sample.EMPTY, false))
+                .isEmpty();
     }
 
     @Test

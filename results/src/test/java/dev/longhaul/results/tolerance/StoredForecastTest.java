@@ -89,6 +89,22 @@ class StoredForecastTest {
                 .doesNotContain("only a lower bound");
     }
 
+    @ParameterizedTest
+    @CsvSource({"etcd, 900000000", "openbao, 5000000000", "our-store, " + Long.MAX_VALUE})
+    void imitatedTimersAreJudgedByTheirProductsDefault(String product, long baseline) throws IOException {
+        for (String file : STORED.toFile().list()) {
+            Files.copy(STORED.resolve(file), folder.resolve(file));
+        }
+        for (Path file : List.of(folder.resolve("run.json"), folder.resolve("trials.ndjson"))) {
+            Files.writeString(file, Files.readString(file).replaceAll("(\"(system|name)\" ?: ?)\"longhaul\"",
+                    "$1\"timers-of-" + product + "\"").replaceAll("\"system\" ?: ?\"timers-of-",
+                            "\"timers_of\":\"" + product + "\",$0"));
+        }
+
+        assertThat(new RunEvaluation(Analysis.of(RunReader.read(folder))).assessments())
+                .map(one -> one.baseline().timeout()).containsExactly(baseline, baseline);
+    }
+
     @Test
     void oneInjectionDrawsALine() throws IOException {
         Run run = stored(topology -> topology.remove("disturbances"));

@@ -3,7 +3,6 @@ package dev.longhaul.results.report.tolerance;
 import dev.longhaul.results.chart.Numbers;
 import dev.longhaul.results.evaluation.Assessment;
 import dev.longhaul.results.measure.Interval;
-import dev.longhaul.results.measure.summary.Estimate;
 import dev.longhaul.results.record.ExposureRecord.Observed;
 import dev.longhaul.results.record.TrialKind;
 import dev.longhaul.results.report.page.Facts;
@@ -69,8 +68,18 @@ record ForecastText(Facts facts, Function<Assessment, String> name) {
         return one.figures().forecast()
                 .filter(forecast -> forecast.pinned().getValue() > MUCH_WORSE
                         * forecast.elections(Forecast.MONTH).value())
-                .map(Forecast::pinned).map(worst -> "If you keep moving the leader back to " + worst.getKey() + ", "
-                        + name + " has " + FigureText.expected(worst.getValue()) + " elections a month.");
+                .map(forecast -> {
+                    String site = forecast.pinned().getKey();
+                    return "If the leader starts at " + site + ", " + name + " has "
+                            + range(forecast.count(Forecast.MONTH, site)) + " spurious elections in the first month"
+                            + " (95% prediction interval). If you keep moving the leader back to " + site + ", it has "
+                            + FigureText.expected(forecast.pinned().getValue()) + " a month.";
+                });
+    }
+
+    private static String range(Interval count) {
+        return Numbers.count((long) count.low())
+                + (count.low() == count.high() ? "" : " to " + Numbers.count((long) count.high()));
     }
 
     /** Returns one paragraph for each count of the user's own elections. */
@@ -83,15 +92,12 @@ record ForecastText(Facts facts, Function<Assessment, String> name) {
         List<ObservedRate> rates = facts.evaluation().assessments().stream()
                 .flatMap(one -> ObservedRate.of(facts.header(), one.cell()).stream())
                 .filter(rate -> rate.count().equals(count)).toList();
-        String had = "Your cluster had " + Words.count(count.elections(), "election", "elections") + " in "
-                + Numbers.duration(count.period()) + " with " + count.timeouts() + " timeouts";
+        String had = ToleranceText.observed(count, count.timeouts() + " timeouts");
         if (rates.isEmpty()) {
-            return had + ". That count is not used: name one of this run's systems in 'observed.system', and test those"
+            return had + " That count is not used: name one of this run's systems in 'observed.system', and test those"
                     + " timeouts or write them as a range.";
         }
-        Estimate monthly = rates.get(0).elections(Forecast.MONTH);
-        return had + ": " + FigureText.expected(monthly.value()) + " a month (95% CI "
-                + FigureText.range(monthly, FigureText::expected) + ")." + bound(rates, 1, "an upper")
+        return had + bound(rates, 1, "an upper")
                 + bound(rates, -1, "a lower") + with(rates, 0).flatMap(one -> one.figures().forecast().stream())
                         .findFirst().map(forecast -> check(forecast.count(count.period()), count)).orElse("");
     }
@@ -108,8 +114,7 @@ record ForecastText(Facts facts, Function<Assessment, String> name) {
 
     private static String check(Interval predicted, Observed count) {
         String unlessLow = count.elections() < predicted.low() ? "is too high." : "agrees.";
-        return " The forecast for that period, " + Numbers.count((long) predicted.low()) + " to "
-                + Numbers.count((long) predicted.high()) + ", "
+        return " The forecast for that period, " + range(predicted) + ", "
                 + (count.elections() > predicted.high() ? "is too low." : unlessLow);
     }
 }

@@ -6,8 +6,10 @@ import dev.longhaul.results.evaluation.Criterion;
 import dev.longhaul.results.evaluation.CriterionResult;
 import dev.longhaul.results.evaluation.Status;
 import dev.longhaul.results.measure.CellResult;
+import dev.longhaul.results.measure.summary.Estimate;
 import dev.longhaul.results.record.Cell;
 import dev.longhaul.results.record.DisturbanceKind;
+import dev.longhaul.results.record.ExposureRecord.Observed;
 import dev.longhaul.results.record.TrialKind;
 import dev.longhaul.results.record.TrialRecord;
 import dev.longhaul.results.report.page.ChoiceNames;
@@ -17,6 +19,7 @@ import dev.longhaul.results.report.page.Setting;
 import dev.longhaul.results.report.page.Words;
 import dev.longhaul.results.tolerance.BreakEven;
 import dev.longhaul.results.tolerance.Forecast;
+import dev.longhaul.results.tolerance.ObservedRate;
 import dev.longhaul.results.tolerance.Tolerance;
 import java.util.Comparator;
 import java.util.List;
@@ -52,6 +55,14 @@ public final class ToleranceText {
         return kind == DisturbanceKind.LOSS
                 ? Numbers.percent(size / DisturbanceKind.ALL_PACKETS)
                 : Numbers.duration(size);
+    }
+
+    /** Returns the sentence that states the elections of the user's own cluster. */
+    public static String observed(Observed count, String setting) {
+        Estimate monthly = ObservedRate.elections(count, Forecast.MONTH);
+        return "Your cluster had " + Words.count(count.elections(), "election", "elections") + " in "
+                + Numbers.duration(count.period()) + " with " + setting + ": " + FigureText.expected(monthly.value())
+                + " a month (95% CI " + FigureText.range(monthly, FigureText::expected) + ").";
     }
 
     /** Returns the sentences for a first screen. Of several topologies, only the last has its break-even point. */

@@ -153,7 +153,8 @@ class ToleranceRunTest {
         // The leader leaves c at once, and every second kill brings it back.
         assertThat(forecast.elections(Forecast.YEAR).value()).isCloseTo(6, within(0.2));
         assertThat(forecast.tolerated() / 1e9).isCloseTo(365 * 4, within(100.0));
-        assertThat(Files.readString(finished.report())).contains("If you keep moving the leader back to c");
+        assertThat(Files.readString(finished.report())).contains("If the leader starts at c",
+                "If you keep moving the leader back to c");
     }
 
     @Test

@@ -56,7 +56,8 @@ public final class ConfigurationAdvice {
         } else {
             Choice own = family.get().choice(tuning.timeouts(settings.usable(), List.of()).range());
             Survival survival = Survival.of(world, seed, List.of(new Survival.Timers(family.get(), own)));
-            TimeoutAdvice timeouts = TimeoutAdvice.of(world, screening, aggressive, family.get(), Optional.of(own));
+            TimeoutAdvice timeouts = TimeoutAdvice.of(world, screening, aggressive, List.of(family.get()),
+                    Optional.of(own));
             Optional<String> refusal = Optional.of(verdict() + " This advice assumes that you fix them, and have "
                     + Terms.text(settings.usable()) + ".").filter(any -> settings.timeouts().isEmpty())
                     .or(settings::doubt);

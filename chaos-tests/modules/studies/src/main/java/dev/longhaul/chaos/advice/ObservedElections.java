@@ -2,13 +2,11 @@ package dev.longhaul.chaos.advice;
 
 import dev.longhaul.chaos.advice.TunedProduct.Choice;
 import dev.longhaul.chaos.tuning.Terms;
-import dev.longhaul.results.chart.Numbers;
-import dev.longhaul.results.measure.Interval;
-import dev.longhaul.results.measure.Rate;
 import dev.longhaul.results.record.ExposureRecord.Observed;
 import dev.longhaul.results.record.Timeouts;
-import dev.longhaul.results.report.page.Words;
+import dev.longhaul.results.report.tolerance.ToleranceText;
 import dev.longhaul.results.tolerance.Forecast;
+import dev.longhaul.results.tolerance.ObservedRate;
 import java.util.Locale;
 import java.util.Optional;
 
@@ -17,7 +15,7 @@ import java.util.Optional;
  *
  * @param choice the setting that the cluster had
  */
-record ObservedElections(Rate rate, Choice choice) {
+record ObservedElections(Observed count, Choice choice) {
     /**
      * Returns empty unless the count is certainly of this family.
      *
@@ -29,8 +27,7 @@ record ObservedElections(Rate rate, Choice choice) {
             return Optional.empty();
         }
         return family.systems().stream().flatMap(system -> timeouts(system, count.timeouts()).stream()).findFirst()
-                .map(found -> new ObservedElections(Rate.of(count.elections(), count.period()),
-                        family.choice(found.range())));
+                .map(found -> new ObservedElections(count, family.choice(found.range())));
     }
 
     private static Optional<Timeouts> timeouts(String system, String word) {
@@ -43,18 +40,16 @@ record ObservedElections(Rate rate, Choice choice) {
 
     /** Whether the cluster had more elections than the topology's disturbances explain. */
     boolean refutes(Outlooks outlooks) {
-        return outlooks.of(choice).forecast().filter(one -> one.count(rate.nanos()).high() < rate.events()).isPresent();
+        return outlooks.of(choice).forecast().filter(one -> one.count(count.period()).high() < count.elections())
+                .isPresent();
+    }
+
+    boolean exceeds(double perDay) {
+        return ObservedRate.elections(count, Forecast.DAY).low() > perDay;
     }
 
     String text(ProductFamily family) {
-        Interval daily = rate.dailyInterval();
-        return "Your cluster had " + Words.count(rate.events(), "election", "elections") + " in "
-                + Numbers.duration(rate.nanos()) + " with " + family.shortLabel(choice) + ": " + monthly(rate.perDay())
-                + " a month (95% CI " + monthly(daily.low()) + " to " + monthly(daily.high())
-                + "). That is an upper bound for longer timeouts, and a lower bound for shorter ones.";
-    }
-
-    private static String monthly(double perDay) {
-        return Numbers.significant(perDay * Forecast.MONTH / Forecast.DAY);
+        return ToleranceText.observed(count, family.shortLabel(choice))
+                + " That is an upper bound for longer timeouts, and a lower bound for shorter ones.";
     }
 }

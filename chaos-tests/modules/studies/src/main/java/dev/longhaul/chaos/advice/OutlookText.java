@@ -24,7 +24,7 @@ record OutlookText(FamilyAdvice advice) {
         return "Tolerance is the length of a silence on all of the leader's links at which elections start."
                 + " Downtime is the median time to leader after a kill, plus one write of the farthest client. "
                 + (exposed
-                        ? "Elections and yearly downtime are forecast from the topology's exposure, with 95% intervals."
+                        ? "Forecasts are long-run rates, with 95% intervals."
                         : "The topology lists no disturbances, so the advice cannot say how often they occur. Run"
                                 + " 'longhaul record' at your sites to find out.");
     }
@@ -33,7 +33,7 @@ record OutlookText(FamilyAdvice advice) {
     List<List<String>> table() {
         boolean forecasts = advice.outlooks().stream().anyMatch(one -> known(one).isPresent());
         List<List<String>> rows = new ArrayList<>(List.of(
-                List.of("Setting", "Tolerance", "Downtime", "Elections a month", "Downtime a year")));
+                List.of("Setting", "Silence tolerance", "Downtime per kill", "Elections a month", "Downtime a year")));
         advice.outlooks().forEach(one -> rows.add(List.of(advice.family().shortLabel(one.choice()),
                 one.silence().injections().isEmpty() ? NONE : ToleranceText.interval(one.silence()),
                 one.downtime().isEmpty() ? NONE : Words.middle(one.downtime()),

@@ -55,13 +55,12 @@ final class Outlooks {
             return forecast.map(one -> one.elections(Forecast.DAY).value()).orElse(0.0);
         }
 
-        /** Whether its yearly downtime covers real failures and all false alarms. */
         boolean canRank() {
-            return forecast.filter(one -> one.isBalanced() && !one.isLowerBound()).isPresent();
+            return forecast.filter(Forecast::canRank).isPresent();
         }
 
         boolean beats(Outlook rival) {
-            return canRank() && rival.canRank() && forecast.orElseThrow().beats(rival.forecast.orElseThrow());
+            return forecast.flatMap(own -> rival.forecast.filter(own::beats)).isPresent();
         }
     }
 

@@ -31,28 +31,18 @@ record TimeoutAdvice(World world, List<FamilyAdvice> families, boolean withSnipp
     /** The simulation starts its nodes one by one, and gives up after a minute. */
     private static final int MOST_NODES = 60;
 
-    TimeoutAdvice(World world, List<FamilyAdvice> families) {
-        this(world, families, true);
-    }
-
     /** Simulates the settings of every product family. */
     static TimeoutAdvice of(World world, Screening screening, boolean aggressive) {
-        return new TimeoutAdvice(world, simulate(world, screening, aggressive, ProductFamily.all(), Optional.empty()));
+        return of(world, screening, aggressive, ProductFamily.all(), Optional.empty());
     }
 
-    /** The advice for the product of a user's file, with the file's setting if the product accepts it. */
-    static TimeoutAdvice of(World world, Screening screening, boolean aggressive, ProductFamily family,
+    /** @param own the user's setting, if the only family is their product's */
+    static TimeoutAdvice of(World world, Screening screening, boolean aggressive, List<ProductFamily> families,
             Optional<Choice> own) {
-        return new TimeoutAdvice(world, simulate(world, screening, aggressive, List.of(family), own), false);
-    }
-
-    private static List<FamilyAdvice> simulate(World world, Screening screening, boolean aggressive,
-            List<ProductFamily> families, Optional<Choice> own) {
-        return noFailover(world).isPresent() || world.nodes().size() > MOST_NODES
-                ? List.of()
-                : families.parallelStream()
-                        .map(family -> new TimeoutSearch(family, screening, rtt(world), aggressive, own).run())
-                        .toList();
+        boolean simulated = noFailover(world).isEmpty() && world.nodes().size() <= MOST_NODES;
+        return new TimeoutAdvice(world, families.parallelStream().filter(any -> simulated)
+                .map(family -> new TimeoutSearch(family, screening, rtt(world), aggressive, own).run()).toList(),
+                own.isEmpty());
     }
 
     List<Snippet> snippets(FamilyText text) {
@@ -98,7 +88,7 @@ record TimeoutAdvice(World world, List<FamilyAdvice> families, boolean withSnipp
                     + "with the most tolerant setting.");
         }
         texts.add("Timeouts below yours or the default need a forecast that shows less downtime, or --aggressive.");
-        texts.add("Spurious elections are those of steady state. " + Words.SIMULATED_RATES);
+        texts.add(Words.SIMULATED_RATES);
         texts.add(OutlookText.legend(exposed));
         List<String> missing = Stream.of(world.jitterShare() == 0 ? "jitter" : "",
                 world.episodes().perHour() == 0 ? "latency spikes" : "").filter(name -> !name.isEmpty()).toList();
@@ -149,13 +139,13 @@ record TimeoutAdvice(World world, List<FamilyAdvice> families, boolean withSnipp
             section.list(text.consequences().stream().map(Prose::of).toList());
             section.note("Sources: " + String.join(", ", text.sources()));
         }
-        section.heading("Method");
+        section.heading("The checks");
         method().forEach(section::text);
     }
 
     private static Grid grid(List<Row> rows) {
-        Grid grid = new Grid(Stream.of("Setting", "Median time to leader", "Spurious elections", "Checks")
-                .map(Value::of).toList()).bars();
+        Grid grid = new Grid(List.of(Value.of("Setting"), Value.of("Median time to leader"),
+                Value.of("Spurious elections").note("without disturbances"), Value.of("Checks"))).bars();
         rows.forEach(row -> grid.row(List.of(Value.of(row.name()).note(row.setting()).highlight(row.recommended()),
                 Value.median(row.timeToLeader()).note(row.p99()), Value.of(row.elections()),
                 Value.of(row.status().label()).status(row.status()))));

@@ -107,7 +107,7 @@ final class TimeoutSearch {
 
     /** Elections that even the most tolerant setting has, such as those of long outages, count against none. */
     private Optional<String> excess(Choice choice) {
-        if (observed.filter(count -> count.rate().dailyInterval().low() > FamilyAdvice.MOST_PER_DAY
+        if (observed.filter(count -> count.exceeds(FamilyAdvice.MOST_PER_DAY)
                 && family.electionTimeout(choice) <= family.electionTimeout(count.choice())).isPresent()) {
             return Optional.of("Your cluster's count shows over one election a day at such a timeout. It cannot show"
                     + " how much longer is enough, so count again after a change.");

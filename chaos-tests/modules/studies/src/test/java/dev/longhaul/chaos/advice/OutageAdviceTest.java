@@ -37,7 +37,7 @@ class OutageAdviceTest {
     }
 
     private static String text(World world, ProductFamily family) {
-        return TimeoutAdviceTest.text(new TimeoutAdvice(world, List.of(advice(world, family))));
+        return TimeoutAdviceTest.text(new TimeoutAdvice(world, List.of(advice(world, family)), true));
     }
 
     private World silent(String rate) {
@@ -84,7 +84,7 @@ class OutageAdviceTest {
 
     @ParameterizedTest
     @CsvSource(delimiter = '|', value = {
-            "14, timeouts: raft_multiplier=2 | keep your setting (multiplier 2) | 4.73 a month (95% CI 2.59 to 7.94)",
+            "14, timeouts: raft_multiplier=2 | keep your setting (multiplier 2) | 4.73 a month (95% CI 2.59–7.94)",
             "900, timeouts: 1000-2000, system: vault | use the default | over one election a day",
             "900, timeouts: default | keep the default | count is not used"})
     void theUsersOwnElectionsCount(String count, String answer, String detail) {

@@ -39,13 +39,14 @@ class SurvivalTest {
 
     private static String console(Survival survival) {
         List<String> lines = new ArrayList<>();
-        new AdviceConsole(lines::add).print(survival, new TimeoutAdvice(survival.world(), List.of()));
+        new AdviceConsole(lines::add).print(survival, new TimeoutAdvice(survival.world(), List.of(), true));
         assertThat(lines).allMatch(line -> line.length() <= 120);
         return String.join("\n", lines).replaceAll("\\s+", " ");
     }
 
     private static Document page(Survival survival) {
-        return AdvicePage.of(survival, new TimeoutAdvice(survival.world(), List.of()), 1, List.of(), Optional.empty());
+        return AdvicePage.of(survival, new TimeoutAdvice(survival.world(), List.of(), true), 1, List.of(),
+                Optional.empty());
     }
 
     @Test

@@ -94,7 +94,7 @@ class TimeoutAdviceTest {
         FamilyAdvice etcd = new TimeoutSearch(new EtcdRules(), new Screening(world, 1, enoughForP99, LITTLE),
                 48_000_000, true, Optional.empty()).run();
 
-        assertInOrder(text(new TimeoutAdvice(world, List.of(etcd))), "Default --heartbeat-interval=100",
+        assertInOrder(text(new TimeoutAdvice(world, List.of(etcd), true)), "Default --heartbeat-interval=100",
                 "Recommended --heartbeat-interval=25 --election-timeout=250", "departs from etcd's rule",
                 "only 5.2 RTTs",
                 "With the default (timeout 1 s, heartbeat 100 ms), the median time to leader would be 1.",
@@ -150,7 +150,7 @@ class TimeoutAdviceTest {
         FamilyAdvice advice = new TimeoutSearch(new HashicorpRules(), new Screening(world, 1, LITTLE, LITTLE),
                 48_000_000, false, Optional.of(new HashicorpRules().vendorChoice(0))).run();
 
-        assertInOrder(text(new TimeoutAdvice(world, List.of(advice))),
+        assertInOrder(text(new TimeoutAdvice(world, List.of(advice), true)),
                 "until the links are fixed",
                 "Your setting (multiplier 1) fails.",
                 "The problem is packet loss, not the setting: without the loss, your",
@@ -166,7 +166,7 @@ class TimeoutAdviceTest {
         FamilyAdvice advice = new TimeoutSearch(new HashicorpRules(), new Screening(world, 1, least, least),
                 9_000_000_000L, false, Optional.empty()).run();
 
-        String text = text(new TimeoutAdvice(world, List.of(advice)));
+        String text = text(new TimeoutAdvice(world, List.of(advice), true));
         assertInOrder(text, "no setting passes", "The default (multiplier 5) fails.", "vendors supports");
         assertFalse(text.contains("_multiplier") || text.contains("problem is packet"), text);
     }

@@ -42,6 +42,8 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Forecasts a month from the recording of random sites, and replays a further month of them in the simulation. */
 class ForecastCoverageTest {
@@ -73,6 +75,33 @@ class ForecastCoverageTest {
         check(400);
     }
 
+    /** Under a leader lease, the old leader often wins again within such a burst. */
+    @Tag("long")
+    @ParameterizedTest
+    @ValueSource(longs = {50, 150, 400})
+    void tightBurstsAreNotUndercounted(long gap) throws IOException {
+        SplittableRandom random = new SplittableRandom(1);
+        List<Hit> hits = new ArrayList<>();
+        for (int burst = 0; burst < 300; burst++) {
+            Source source = new Source(Kind.SILENCE, List.of(SITES.get(random.nextInt(SITES.size()))), 0, 0, 0);
+            long at = burst * 3_600_000L;
+            for (int made = 0; made < 4; made++, at += 800 + random.nextLong(gap, 2 * gap)) {
+                hits.add(new Hit(source, at, 800, made == 0));
+            }
+        }
+        World world = topology(hits);
+        Forecast forecast = forecast(world, search(world, ElectionTimer.LAST_CONTACT, Clients.WORKING, 1));
+
+        long replayed = replay(world, ElectionTimer.LAST_CONTACT, hits, 1);
+        System.out.printf("Gaps from %d ms: %.1f elections expected, %d replayed%n", gap,
+                forecast.elections(MONTH_MILLIS * MS).value(), replayed);
+        assertThat(forecast.elections(MONTH_MILLIS * MS).value()).isBetween(0.75 * replayed, 1.25 * replayed);
+    }
+
+    private static Forecast forecast(World world, List<Tolerance> tolerances) {
+        return Forecast.of(WorldRecords.of(world), tolerances, any -> Sample.EMPTY, false).orElseThrow();
+    }
+
     private void check(int cases) throws IOException {
         List<Result> results = new ArrayList<>();
         List<Tolerance> tolerances = List.of();
@@ -83,8 +112,8 @@ class ForecastCoverageTest {
             List<Source> sources = sources(random);
             List<Hit> recorded = month(sources, random);
             World world = topology(recorded);
-            tolerances = seed % CASES_PER_SEARCH == 0 ? search(world, timer, seed) : tolerances;
-            Forecast forecast = new Forecast(WorldRecords.of(world), tolerances, any -> Sample.EMPTY);
+            tolerances = seed % CASES_PER_SEARCH == 0 ? search(world, timer, Clients.RESTING, seed) : tolerances;
+            Forecast forecast = forecast(world, tolerances);
             assertThat(forecast.blindSpots()).isEmpty();
             results.add(new Result(recorded.stream().filter(Hit::first).count(), forecast.elections(MONTH_MILLIS * MS),
                     forecast.count(MONTH_MILLIS * MS), replay(world, timer, month(sources, random), seed)));
@@ -167,11 +196,11 @@ class ForecastCoverageTest {
                 "title: Random\nnodes: [a, b, c]\nrecordings: [a.rec, b.rec, c.rec]\n").toString());
     }
 
-    private static List<Tolerance> search(World world, ElectionTimer timer, long seed) {
+    private static List<Tolerance> search(World world, ElectionTimer timer, Clients clients, long seed) {
         return Stream.of(DisturbanceKind.SILENCE, DisturbanceKind.PAUSE, DisturbanceKind.FOLLOWER_SILENCE,
                 DisturbanceKind.LINK_SILENCE).map(
                         kind -> SimulatedTolerance.measure(world, Measured.NOTHING,
-                                new Cell(world.name(), TIMEOUTS, "all"), timer, Clients.RESTING, kind, seed))
+                                new Cell(world.name(), TIMEOUTS, "all"), timer, clients, kind, seed))
                 .toList();
     }
 
