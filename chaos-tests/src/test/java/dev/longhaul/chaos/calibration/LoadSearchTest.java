@@ -65,6 +65,7 @@ class LoadSearchTest {
                 VirtualCluster cluster = new VirtualCluster(spec, writer::accept, line -> {})) {
             cluster.plant(capacity, 3600, hostLoad);
             cluster.store().limits.plantErrors(errorShare);
+            cluster.store().limits.plantFreeMisses();
             found = new LoadSearch(cluster, planned,
                     () -> new CpuTicks(cluster.now(), (long) (cluster.now() * (1 - hostLoad)), 0, 0)).run(plan.cell());
             writer.accept(found);

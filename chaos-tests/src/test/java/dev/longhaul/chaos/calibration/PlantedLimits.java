@@ -21,6 +21,7 @@ final class PlantedLimits {
     private double tokens;
     private long refilled;
     private boolean extendsLeases;
+    private boolean freeMisses;
     private double errorShare;
     private double owedErrors;
 
@@ -40,6 +41,15 @@ final class PlantedLimits {
         burst = saved;
         tokens = saved;
         refilled = clock.getAsLong();
+    }
+
+    /** From now on, a read of an absent key uses none of the capacity, as with OpenBao on PostgreSQL. */
+    synchronized void plantFreeMisses() {
+        freeMisses = true;
+    }
+
+    synchronized boolean hasFreeMisses() {
+        return freeMisses;
     }
 
     /** Fails this share of the requests, at any load. */

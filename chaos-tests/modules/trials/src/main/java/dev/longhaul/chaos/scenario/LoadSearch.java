@@ -3,7 +3,6 @@ package dev.longhaul.chaos.scenario;
 import dev.longhaul.chaos.cluster.Cluster;
 import dev.longhaul.chaos.workload.CpuTicks;
 import dev.longhaul.chaos.workload.Load;
-import dev.longhaul.chaos.workload.LoadReport;
 import dev.longhaul.chaos.workload.Workload;
 import dev.longhaul.regions.LinkId;
 import dev.longhaul.regions.NodeRole;
@@ -16,6 +15,7 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.OptionalInt;
+import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import org.apiguardian.api.API;
 
@@ -36,8 +36,9 @@ public final class LoadSearch {
     /** The lowest level gets further attempts, because the backlog of the first overload may still be draining. */
     private static final int ATTEMPTS_AT_LOWEST = 3;
     private static final long MAX_MOVE = 120 * Trials.SECOND;
-    /** Like the probes, the requests rarely meet on one key. */
+    /** Like those of the probes, the writes rarely meet on one key. */
     private static final int KEYS = 1000;
+    private static final String READ_PREFIX = "load-read-";
 
     private final Cluster cluster;
     private final Trials trials;
@@ -76,6 +77,7 @@ public final class LoadSearch {
     public SustainedLoad run(Cell cell) {
         long begun = cluster.now();
         new TrialSteps(cluster, trials, begun).warm();
+        writeKeyToRead();
         OptionalInt leader = cluster.view().recognisedLeader();
         List<LoadLevel> levels = LoadLevel.choices(trials);
         LoadLevel chosen = levels.get(levels.size() - 1);
@@ -86,6 +88,17 @@ public final class LoadSearch {
         return new SustainedLoad(begun, cluster.id(), "", cell,
                 leader.isPresent() ? cluster.world().nodes().get(leader.getAsInt()) : "", chosen.probeRate(),
                 chosen.clientRate(), List.copyOf(attempts));
+    }
+
+    /** The probes read keys that exist, which can cost far more than reading an absent one. */
+    private void writeKeyToRead() {
+        try (Load load = cluster.start(requests(1, true, 1, READ_PREFIX))) {
+            cluster.await(cluster.now() + trials.leaderWait(), view -> load.acknowledgedSince(0));
+        }
+    }
+
+    private Workload requests(double rate, boolean writes, int keys, String prefix) {
+        return new Workload(rate, writes ? 1 : 0, 0, keys, 0, trials.workload().opTimeout(), prefix);
     }
 
     private LoadLevel ascend(List<LoadLevel> levels) {
@@ -108,20 +121,19 @@ public final class LoadSearch {
 
     /** After the warm-up, a system that keeps up answers as many requests as arrive, however long each takes. */
     private boolean sustains(LoadLevel level, long window) {
-        Load load = cluster
-                .start(Workload.mixed(HEADROOM * level.requestRate(), "load" + attempts.size() + "-").onKeys(KEYS)
-                        .withOpTimeout(trials.workload().opTimeout()));
-        try {
-            cluster.await(cluster.now() + window, view -> load.everyClientAcknowledgedSince(0));
+        double rate = HEADROOM * level.requestRate() / 2;
+        try (Load writes = cluster.start(requests(rate, true, KEYS, "load" + attempts.size() + "-"));
+                Load reads = cluster.start(requests(rate, false, 1, READ_PREFIX))) {
+            LongSupplier started = () -> writes.report().started() + reads.report().started();
+            LongSupplier acknowledged = () -> writes.report().acknowledged() + reads.report().acknowledged();
+            cluster.await(cluster.now() + window, view -> writes.everyClientAcknowledgedSince(0));
             cluster.advanceTo(cluster.now() + window / 2);
-            LoadReport before = load.report();
+            long sent = started.getAsLong();
+            long served = acknowledged.getAsLong();
             CpuTicks ticks = cpu.get();
             cluster.advanceTo(cluster.now() + window);
-            LoadReport after = load.report();
-            attempts.add(new Attempt(total(level), after.started() - before.started(),
-                    after.acknowledged() - before.acknowledged(), isBusy(cpu.get().since(ticks))));
-        } finally {
-            load.close();
+            attempts.add(new Attempt(total(level), started.getAsLong() - sent,
+                    acknowledged.getAsLong() - served, isBusy(cpu.get().since(ticks))));
         }
         return attempts.get(attempts.size() - 1).sustained();
     }
