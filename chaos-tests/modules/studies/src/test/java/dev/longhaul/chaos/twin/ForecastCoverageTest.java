@@ -78,7 +78,7 @@ class ForecastCoverageTest {
     /** Under a leader lease, the old leader often wins again within such a burst. */
     @Tag("long")
     @ParameterizedTest
-    @ValueSource(longs = {50, 150, 400})
+    @ValueSource(longs = {50, 150, 400, 1000})
     void tightBurstsAreNotUndercounted(long gap) throws IOException {
         SplittableRandom random = new SplittableRandom(1);
         List<Hit> hits = new ArrayList<>();
