@@ -41,9 +41,9 @@ record ServiceFaultTrial(TrialKind kind, Function<Target, Fault> fault, Trials t
         };
     }
 
-    /** The fault, the recovery and the rest after it. */
+    /** The fault, the restart, and the rest and read-back after it. */
     static long estimate(Trials trials) {
-        return Trials.OVERHEAD + 2 * trials.traits().failover();
+        return Trials.OVERHEAD + 3 * trials.traits().failover();
     }
 
     @Override

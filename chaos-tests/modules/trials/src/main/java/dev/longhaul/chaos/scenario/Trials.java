@@ -41,7 +41,7 @@ public record Trials(Timeouts timeouts, World world, Clients clients, Workload w
     static final long OVERHEAD = 3 * SECOND / 2;
     /** A round trip between the zones of a region takes less. */
     private static final long NEAR = 5_000_000;
-    /** Start of a cell's nodes. */
+    /** Start of a cell's nodes, or of each service of a Compose project. */
     private static final long OPENING = 5 * SECOND;
     private static final long MAX_PROBE_LEAD = 30 * SECOND;
     /** A product that does not recover fails, so a slow one must get the time to merely miss its RTO. */
@@ -259,7 +259,8 @@ public record Trials(Timeouts timeouts, World world, Clients clients, Workload w
 
     /** What it takes until a new cluster can be used, in nanoseconds; a guess to plan by. */
     public long opening() {
-        return OPENING + (traits.isSetUp() ? 2 * timeouts.max() : 0) + fill().map(Fill::estimate).orElse(0L)
+        return OPENING * (traits.faultsServices() ? world.nodes().size() : 1)
+                + (traits.isSetUp() ? 2 * timeouts.max() : 0) + fill().map(Fill::estimate).orElse(0L)
                 + Math.min(watch(), HealWatch.CLOSING);
     }
 
