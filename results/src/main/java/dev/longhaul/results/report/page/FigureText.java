@@ -136,8 +136,8 @@ public final class FigureText {
             return WRITES_STOP;
         }
         return (value(figure, value).replace("over ", ">") + switch (figure.statistic()) {
-            case EXPECTED_COUNT, EXPECTED_TIME ->
-                " (" + basis(figure, value).replaceAll("^range |, simulated", "") + ")";
+            case EXPECTED_COUNT, EXPECTED_TIME -> (" (" + basis(figure, value).replaceAll("^range |, simulated", "")
+                    + ")").replace(" (" + value(figure, value) + ")", "");
             case MEDIAN, THRESHOLD -> " n=" + value.total();
             case TOTAL -> "/" + Numbers.count(value.total());
             case EVENTS -> " in " + Numbers.duration(value.total());
