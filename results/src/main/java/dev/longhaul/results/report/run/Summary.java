@@ -77,8 +77,8 @@ final class Summary {
                 .text(": " + ServiceText.headline(result.targets()) + ".")).toList());
         if (facts.products()) {
             String condition = ProbeText.loadBalancer(facts, rows.stream().map(CellResult::cell).toList());
-            top.text(Prose.of((condition + " The ").stripLeading()).link("decision page", Report.DECISION)
-                    .text(" compares the systems for every kind of failure."));
+            top.text(Prose.of((condition + " See also the ").stripLeading()).link("decision page", Report.DECISION)
+                    .text("."));
         }
     }
 
