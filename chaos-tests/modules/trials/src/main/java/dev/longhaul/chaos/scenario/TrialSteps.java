@@ -1,6 +1,5 @@
 package dev.longhaul.chaos.scenario;
 
-import dev.longhaul.chaos.cluster.Calibration;
 import dev.longhaul.chaos.cluster.Cluster;
 import dev.longhaul.chaos.cluster.ClusterView;
 import dev.longhaul.chaos.cluster.Service;
@@ -13,10 +12,7 @@ import dev.longhaul.chaos.workload.Workload;
 import dev.longhaul.results.record.RunEvent;
 import dev.longhaul.results.record.TrialCause;
 import dev.longhaul.results.record.TrialRecord.Outcome;
-import dev.longhaul.results.record.TrialRecord.PairProbe;
 import dev.longhaul.results.record.TrialRecord.Phases;
-import dev.longhaul.results.record.TrialRecord.Traffic;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
@@ -31,16 +27,13 @@ final class TrialSteps implements SchedulePlayer.Hands {
     private final ApplicationWatch application;
     private final TrialOutcome outcome = new TrialOutcome();
     private final TrialFaults faults;
+    private final TrialLinks links;
     /** Clients at work; empty before they are started, and where there are none. */
     private Optional<Load> clients = Optional.empty();
     /** What clients began before does not show that they are served. */
     private long servedFrom;
-    private List<PairProbe> before = List.of();
-    private List<PairProbe> after = List.of();
     private int leader = RunEvent.NO_LEADER;
     private Effect injected;
-    private List<Traffic> trafficAtFrom = List.of();
-    private List<Traffic> traffic = List.of();
     private long calibrated;
     private long warm;
     private long from;
@@ -66,6 +59,7 @@ final class TrialSteps implements SchedulePlayer.Hands {
         probes = new ProbeWatch(cluster);
         application = new ApplicationWatch(cluster, trials);
         faults = new TrialFaults(cluster, outcome, recovery, application);
+        links = new TrialLinks(cluster, outcome);
         mustRecover = !trials.isBuiltIn() && !trials.traits().faultsServices();
     }
 
@@ -87,7 +81,7 @@ final class TrialSteps implements SchedulePlayer.Hands {
     static TrialSteps start(Cluster cluster, Trials trials, long watch) {
         TrialSteps steps = new TrialSteps(cluster, trials, cluster.now());
         steps.plannedWatch = watch;
-        steps.before = steps.calibrate("before");
+        steps.links.probeBefore();
         steps.calibrated = cluster.now();
         return steps;
     }
@@ -112,7 +106,7 @@ final class TrialSteps implements SchedulePlayer.Hands {
         }
         clients.ifPresent(Load::finish);
         probes.beginFinish(serves);
-        after = calibrate("after");
+        links.probeAfter();
         awaitRecovery();
         stopClients();
         probes.finish(serves);
@@ -188,18 +182,6 @@ final class TrialSteps implements SchedulePlayer.Hands {
     /** Stops the clients, if there are any. A trial with clients calls this in a {@code finally} block. */
     void stopClients() {
         clients.ifPresent(Load::stop);
-    }
-
-    /**
-     * Probes every pair of nodes. How far a link is off is the error of the trial's figures; one that does not answer makes the trial invalid.
-     */
-    private List<PairProbe> calibrate(String when) {
-        Calibration calibration = cluster.calibrate();
-        if (!calibration.silent().isEmpty()) {
-            outcome.invalid(TrialCause.PROBE_FAILED,
-                    "the latency probe " + when + " the trial got no response between nodes " + calibration.silent());
-        }
-        return calibration.pairs();
     }
 
     /**
@@ -393,7 +375,7 @@ final class TrialSteps implements SchedulePlayer.Hands {
 
     void begin(long at) {
         from = at;
-        trafficAtFrom = cluster.traffic();
+        links.beginWindow();
         leader = cluster.view().recognisedLeader().orElse(RunEvent.NO_LEADER);
     }
 
@@ -441,7 +423,7 @@ final class TrialSteps implements SchedulePlayer.Hands {
     /** Ends the measured window now. */
     void end() {
         to = cluster.now();
-        traffic = difference(trafficAtFrom, cluster.traffic());
+        links.endWindow();
     }
 
     /** The system did not serve within the cap. */
@@ -528,28 +510,9 @@ final class TrialSteps implements SchedulePlayer.Hands {
 
     TrialResult result() {
         return new TrialResult(begun, new Phases(calibrated, warm, from, to, healed, live, cluster.now()),
-                outcome.outcome(), outcome.cause().valid(), outcome.reasons(), leader, before, after, traffic,
-                faults.effects(), recovery.measured(), outcome.reusable(), Optional.empty(), outcome.cause());
-    }
-
-    /** Nothing where one of both is not known. */
-    private static List<Traffic> difference(List<Traffic> earlier, List<Traffic> later) {
-        if (earlier.isEmpty()) {
-            return List.of();
-        }
-        List<Traffic> difference = new ArrayList<>();
-        for (Traffic pair : later) {
-            long messages = pair.messages();
-            long bytes = pair.bytes();
-            for (Traffic old : earlier) {
-                if (old.from() == pair.from() && old.to() == pair.to()) {
-                    messages -= old.messages();
-                    bytes -= old.bytes();
-                }
-            }
-            difference.add(new Traffic(pair.from(), pair.to(), pair.fromRegion(), pair.toRegion(), messages, bytes));
-        }
-        return difference;
+                outcome.outcome(), outcome.cause().valid(), outcome.reasons(), leader, links.before(), links.after(),
+                links.traffic(), faults.effects(), recovery.measured(), outcome.reusable(), Optional.empty(),
+                outcome.cause());
     }
 
     static String seconds(long nanos) {
