@@ -43,6 +43,7 @@ class LoadSearchTest {
     private final Map<String, String> given = new HashMap<>(Map.of("systems", "etcd", "watch", "1s"));
     private double hostLoad = 0.1;
     private double errorShare;
+    private long maxBacklog = 2 * PlantedLimits.DEADLINE;
     private Facts facts;
 
     private Plan.CellPlan plan() {
@@ -66,6 +67,7 @@ class LoadSearchTest {
             cluster.plant(capacity, 3600, hostLoad);
             cluster.store().limits.plantErrors(errorShare);
             cluster.store().limits.plantFreeMisses();
+            cluster.store().limits.plantBacklog(maxBacklog);
             found = new LoadSearch(cluster, planned,
                     () -> new CpuTicks(cluster.now(), (long) (cluster.now() * (1 - hostLoad)), 0, 0)).run(plan.cell());
             writer.accept(found);
@@ -109,10 +111,19 @@ class LoadSearchTest {
         assertThat(facts.figures(found.cell()).disruptions().slowPeriods()).isEmpty();
     }
 
+    @ParameterizedTest
+    @CsvSource({"4, 0.25", "7, 0.5"})
+    void theBacklogOfTheFirstAttemptFailsNoLowerLoad(long capacity, double probes) throws IOException {
+        maxBacklog = 3600 * SECOND;
+
+        assertThat(search(capacity).probeRate()).isEqualTo(probes);
+        assertThat(findings()).singleElement().asString().doesNotContain("No load passed");
+    }
+
     @Test
     void aStoreThatSustainsNoLoadSaysSo() throws IOException {
         assertThat(search(1).probeRate()).isEqualTo(0.25);
-        assertThat(findings()).singleElement().asString().contains("at 3.6", "No load passed", "resolution of 4");
+        assertThat(findings()).singleElement().asString().contains("at 90", "No load passed", "resolution of 4");
     }
 
     @Test

@@ -15,6 +15,7 @@ final class PlantedLimits {
     private long cost;
     private long maxTtl = Long.MAX_VALUE;
     private long busyUntil = Long.MIN_VALUE;
+    private long maxBacklog = 2 * DEADLINE;
     private int granted;
     private double quota;
     private double burst;
@@ -33,6 +34,11 @@ final class PlantedLimits {
     synchronized void plant(long capacity, long ttl) {
         cost = capacity == 0 ? 0 : Plant.SECOND / capacity;
         maxTtl = ttl;
+    }
+
+    /** Sets the nanoseconds of work that can queue up. */
+    synchronized void plantBacklog(long max) {
+        maxBacklog = max;
     }
 
     /** Sets a token bucket, which starts full. */
@@ -76,7 +82,7 @@ final class PlantedLimits {
     /** Queues a request, and returns the nanoseconds until its answer. */
     synchronized long enqueue() {
         long now = clock.getAsLong();
-        busyUntil = Math.min(Math.max(busyUntil, now) + cost, now + 2 * DEADLINE);
+        busyUntil = Math.min(Math.max(busyUntil, now) + cost, now + maxBacklog);
         return busyUntil - now;
     }
 

@@ -67,15 +67,15 @@ public record LoadText(Facts facts, Cell cell) {
     }
 
     private static String describe(SustainedLoad load) {
-        Attempt limit = load.limit().orElseThrow();
+        boolean passed = load.attempts().stream().anyMatch(Attempt::sustained);
+        // Until one passes, later attempts may have failed only because of the first one's backlog.
+        Attempt limit = passed ? load.limit().orElseThrow() : load.attempts().get(0);
         return (load.leader().isEmpty() ? "Only " : "With the leader in " + load.leader() + ", only ")
                 + limit.served() + " of " + limit.sent() + " requests were served at "
                 + Numbers.significant(limit.rate()) + " a second"
                 + (limit.hostBusy() ? ", while the host's CPUs were saturated" : "")
                 + ". The trials had a lower load, and a resolution of "
                 + Numbers.duration(Math.round(SECOND / load.probeRate())) + "."
-                + (load.attempts().stream().anyMatch(Attempt::sustained)
-                        ? ""
-                        : " No load passed the check, so overload may still lengthen their downtime.");
+                + (passed ? "" : " No load passed the check, so overload may still lengthen their downtime.");
     }
 }

@@ -33,8 +33,9 @@ public final class LoadSearch {
      * database farther from the leader.
      */
     private static final double HEADROOM = 2;
-    /** The lowest level gets further attempts, because the backlog of the first overload may still be draining. */
-    private static final int ATTEMPTS_AT_LOWEST = 3;
+    /** The first attempt can queue some 700 requests, which take minutes at the lowest level's rate. */
+    private static final long MAX_DRAIN = 300 * Trials.SECOND;
+    private static final double DRAIN_RATE = 0.1;
     private static final long MAX_MOVE = 120 * Trials.SECOND;
     /** Like those of the probes, the writes rarely meet on one key. */
     private static final int KEYS = 1000;
@@ -77,12 +78,14 @@ public final class LoadSearch {
     public SustainedLoad run(Cell cell) {
         long begun = cluster.now();
         new TrialSteps(cluster, trials, begun).warm();
-        writeKeyToRead();
+        // The probes read keys that exist, which can cost far more than reading an absent one.
+        writeKeyToRead(1, trials.leaderWait());
         OptionalInt leader = cluster.view().recognisedLeader();
         List<LoadLevel> levels = LoadLevel.choices(trials);
         LoadLevel chosen = levels.get(levels.size() - 1);
         if (!sustains(chosen, FIRST_WINDOW)) {
-            LoadLevel lower = ascend(levels);
+            // A load near the capacity would never clear the backlog, and would fail because of it.
+            LoadLevel lower = writeKeyToRead(DRAIN_RATE, MAX_DRAIN) ? ascend(levels) : levels.get(0);
             chosen = SustainedLoad.limit(attempts).isPresent() ? lower : chosen;
         }
         return new SustainedLoad(begun, cluster.id(), "", cell,
@@ -90,10 +93,10 @@ public final class LoadSearch {
                 chosen.clientRate(), List.copyOf(attempts));
     }
 
-    /** The probes read keys that exist, which can cost far more than reading an absent one. */
-    private void writeKeyToRead() {
-        try (Load load = cluster.start(requests(1, true, 1, READ_PREFIX))) {
-            cluster.await(cluster.now() + trials.leaderWait(), view -> load.acknowledgedSince(0));
+    /** Returns whether a write was acknowledged within {@code limit} nanoseconds. */
+    private boolean writeKeyToRead(double rate, long limit) {
+        try (Load load = cluster.start(requests(rate, true, 1, READ_PREFIX))) {
+            return cluster.await(cluster.now() + limit, view -> load.acknowledgedSince(0));
         }
     }
 
@@ -102,17 +105,14 @@ public final class LoadSearch {
     }
 
     private LoadLevel ascend(List<LoadLevel> levels) {
-        int passed = 0;
-        for (int failures = 0; passed < levels.size() && failures < (passed == 0 ? ATTEMPTS_AT_LOWEST : 1);) {
-            LoadLevel level = levels.get(passed);
-            if (sustains(level, Math.max(MIN_WINDOW, (long) (MIN_REQUESTS * Trials.SECOND / total(level))))) {
-                passed++;
-                failures = 0;
-            } else {
-                failures++;
+        LoadLevel passed = levels.get(0);
+        for (LoadLevel level : levels) {
+            if (!sustains(level, Math.max(MIN_WINDOW, (long) (MIN_REQUESTS * Trials.SECOND / total(level))))) {
+                break;
             }
+            passed = level;
         }
-        return levels.get(Math.max(0, passed - 1));
+        return passed;
     }
 
     private double total(LoadLevel level) {
