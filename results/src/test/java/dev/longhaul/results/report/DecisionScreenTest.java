@@ -126,9 +126,11 @@ class DecisionScreenTest {
         assertHas(page, "<h1>Run OpenBao on Raft in three regions, with default timeouts.",
                 "on &lt;PostgreSQL&gt;", "<desc id=\"layout-1-d\">us: 1 node; eu: 1 node, postgres; ap: 1 node",
                 "<pre>longhaul decision -Doptions=all -Dadd=");
-        assertHas(firstScreen(page), "Undecided: tuned would save 4 s per failover", "Condition To decide, measure",
-                "tuned: Saves 4 s per failover, but its short timeouts are unproven", "Low confidence: 3 trials",
-                "Not tested Region loss, leader partition,", "tolerance of network silences");
+        assertHas(firstScreen(page), "Undecided: tuned would save 4 s after the worst fault",
+                "Condition To decide, measure",
+                "tuned: Saves 4 s after the worst fault, but its short timeouts are unproven",
+                "Low confidence: 3 trials", "Not tested Region loss, leader partition,",
+                "tolerance of network silences");
         Stream.of("-D", "far-copy", "1000-2000", "timeouts differ")
                 .forEach(jargon -> assertFalse(firstScreen(page).contains(jargon), jargon));
     }

@@ -161,7 +161,7 @@ public final class ToleranceText {
         }
         return safe.rankedDowntime().median()
                 .flatMap(slow -> unproven.rankedDowntime().median().map(fast -> slow.value() - fast.value()))
-                .filter(saved -> saved > 0).map(saved -> Numbers.duration(saved) + " per failover");
+                .filter(saved -> saved > 0).map(saved -> Numbers.duration(saved) + " after the worst fault");
     }
 
     /** Returns why a configuration that passes is not recommended, if its short timeouts lack evidence. */
