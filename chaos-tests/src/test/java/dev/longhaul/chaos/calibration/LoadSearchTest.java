@@ -28,6 +28,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalInt;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -44,6 +45,7 @@ class LoadSearchTest {
     private double hostLoad = 0.1;
     private double errorShare;
     private long maxBacklog = 2 * PlantedLimits.DEADLINE;
+    private OptionalInt limitedClient = OptionalInt.empty();
     private Facts facts;
 
     private Plan.CellPlan plan() {
@@ -68,6 +70,7 @@ class LoadSearchTest {
             cluster.store().limits.plantErrors(errorShare);
             cluster.store().limits.plantFreeMisses();
             cluster.store().limits.plantBacklog(maxBacklog);
+            limitedClient.ifPresent(cluster.store().limits::limitOnly);
             found = new LoadSearch(cluster, planned,
                     () -> new CpuTicks(cluster.now(), (long) (cluster.now() * (1 - hostLoad)), 0, 0)).run(plan.cell());
             writer.accept(found);
@@ -118,6 +121,15 @@ class LoadSearchTest {
 
         assertThat(search(capacity).probeRate()).isEqualTo(probes);
         assertThat(findings()).singleElement().asString().doesNotContain("No load passed");
+    }
+
+    /** At 30 requests a second from each region, nine tenths of all requests are still served. */
+    @ParameterizedTest
+    @CsvSource({"23, 2", "40, 5"})
+    void everyRegionMustSustainTheLoad(long capacity, double probes) throws IOException {
+        limitedClient = OptionalInt.of(2);
+
+        assertThat(search(capacity).probeRate()).isEqualTo(probes);
     }
 
     @Test

@@ -2,6 +2,7 @@ package dev.longhaul.chaos.calibration;
 
 import java.util.HashMap;
 import java.util.Map;
+import java.util.OptionalInt;
 import java.util.function.LongSupplier;
 
 /** The capacity and the leases of a {@link CalibrationStore}. Like the store, it uses only the JDK. */
@@ -16,6 +17,7 @@ final class PlantedLimits {
     private long maxTtl = Long.MAX_VALUE;
     private long busyUntil = Long.MIN_VALUE;
     private long maxBacklog = 2 * DEADLINE;
+    private OptionalInt limitedClient = OptionalInt.empty();
     private int granted;
     private double quota;
     private double burst;
@@ -39,6 +41,15 @@ final class PlantedLimits {
     /** Sets the nanoseconds of work that can queue up. */
     synchronized void plantBacklog(long max) {
         maxBacklog = max;
+    }
+
+    /** Applies the capacity to one client alone, as if each region had its own server. */
+    synchronized void limitOnly(int client) {
+        limitedClient = OptionalInt.of(client);
+    }
+
+    synchronized boolean isLimited(int client) {
+        return limitedClient.orElse(client) == client;
     }
 
     /** Sets a token bucket, which starts full. */

@@ -123,8 +123,7 @@ final class VirtualTransport implements Transport {
         private void enqueue() {
             boolean miss = call instanceof Call.Get get && store.latest(get.key()).version() == 0;
             long wait = call instanceof Call.Status || miss && store.limits.hasFreeMisses()
-                    ? 0
-                    : store.limits.enqueue();
+                    || !store.limits.isLimited(client) ? 0 : store.limits.enqueue();
             if (!(call instanceof Call.Status) && store.limits.failsAnyway()) {
                 respond(Answer.Kind.REFUSED, store.latest(""));
             } else if (!(call instanceof Call.Status) && store.limits.exceedsQuota()) {

@@ -3,6 +3,7 @@ package dev.longhaul.chaos.scenario;
 import dev.longhaul.chaos.cluster.Cluster;
 import dev.longhaul.chaos.workload.CpuTicks;
 import dev.longhaul.chaos.workload.Load;
+import dev.longhaul.chaos.workload.LoadReport.ClientReport;
 import dev.longhaul.chaos.workload.Workload;
 import dev.longhaul.regions.LinkId;
 import dev.longhaul.regions.NodeRole;
@@ -15,8 +16,9 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.OptionalInt;
-import java.util.function.LongSupplier;
 import java.util.function.Supplier;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.apiguardian.api.API;
 
 /**
@@ -27,7 +29,7 @@ import org.apiguardian.api.API;
 public final class LoadSearch {
     private static final long FIRST_WINDOW = 3 * Trials.SECOND;
     private static final long MIN_WINDOW = 6 * Trials.SECOND;
-    private static final int MIN_REQUESTS = 60;
+    private static final int MIN_REQUESTS_PER_REGION = 60;
     /**
      * An attempt sends this multiple of a level's rate. Trials also read writes back, and a failover can move the
      * database farther from the leader.
@@ -107,7 +109,8 @@ public final class LoadSearch {
     private LoadLevel ascend(List<LoadLevel> levels) {
         LoadLevel passed = levels.get(0);
         for (LoadLevel level : levels) {
-            if (!sustains(level, Math.max(MIN_WINDOW, (long) (MIN_REQUESTS * Trials.SECOND / total(level))))) {
+            long window = (long) (MIN_REQUESTS_PER_REGION * Trials.SECOND / (HEADROOM * level.requestRate()));
+            if (!sustains(level, Math.max(MIN_WINDOW, window))) {
                 break;
             }
             passed = level;
@@ -124,18 +127,44 @@ public final class LoadSearch {
         double rate = HEADROOM * level.requestRate() / 2;
         try (Load writes = cluster.start(requests(rate, true, KEYS, "load" + attempts.size() + "-"));
                 Load reads = cluster.start(requests(rate, false, 1, READ_PREFIX))) {
-            LongSupplier started = () -> writes.report().started() + reads.report().started();
-            LongSupplier acknowledged = () -> writes.report().acknowledged() + reads.report().acknowledged();
             cluster.await(cluster.now() + window, view -> writes.everyClientAcknowledgedSince(0));
             cluster.advanceTo(cluster.now() + window / 2);
-            long sent = started.getAsLong();
-            long served = acknowledged.getAsLong();
+            List<Counts> before = Counts.byRegion(writes, reads);
             CpuTicks ticks = cpu.get();
             cluster.advanceTo(cluster.now() + window);
-            attempts.add(new Attempt(total(level), started.getAsLong() - sent,
-                    acknowledged.getAsLong() - served, isBusy(cpu.get().since(ticks))));
+            List<Counts> after = Counts.byRegion(writes, reads);
+            attempts.add(judge(total(level), isBusy(cpu.get().since(ticks)), IntStream.range(0, after.size())
+                    .mapToObj(region -> after.get(region).minus(before.get(region))).toList()));
         }
         return attempts.get(attempts.size() - 1).sustained();
+    }
+
+    /** A region's own server can be overloaded while the total looks healthy. Its counts then stand for the attempt. */
+    private static Attempt judge(double rate, boolean busy, List<Counts> regions) {
+        List<Attempt> candidates = Stream.concat(regions.stream().reduce(Counts::plus).stream(), regions.stream())
+                .map(counts -> new Attempt(rate, counts.sent, counts.served, busy)).toList();
+        return candidates.stream().filter(attempt -> !attempt.sustained()).findFirst().orElse(candidates.get(0));
+    }
+
+    private record Counts(long sent, long served) {
+        static List<Counts> byRegion(Load writes, Load reads) {
+            List<ClientReport> written = writes.report().clients();
+            List<ClientReport> read = reads.report().clients();
+            return IntStream.range(0, written.size())
+                    .mapToObj(region -> of(written.get(region)).plus(of(read.get(region)))).toList();
+        }
+
+        private static Counts of(ClientReport report) {
+            return new Counts(report.started(), report.acknowledged());
+        }
+
+        Counts plus(Counts other) {
+            return new Counts(sent + other.sent, served + other.served);
+        }
+
+        Counts minus(Counts other) {
+            return new Counts(sent - other.sent, served - other.served);
+        }
     }
 
     /** Without {@code /proc}, there are no ticks. */
