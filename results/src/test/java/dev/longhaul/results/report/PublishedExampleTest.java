@@ -32,6 +32,7 @@ class PublishedExampleTest {
                 + row(page, "stretched", "`stretched`: Raft, default timeouts")
                 + row(page, "stretched-tuned", "`stretched-tuned`: Raft, short timeouts")
                 + row(page, "strict-database", "`strict-database`: PostgreSQL, synchronous standby")
+                + row(page, "barbican", "OpenStack Barbican: PostgreSQL, synchronous standby")
                 + row(page, "far-copy", "`far-replica`: Raft in one region, manual failover");
 
         assertTrue(Files.readString(Path.of("../README.md")).contains(table + "\n"),
