@@ -133,6 +133,16 @@ class LoadSearchTest {
     }
 
     @Test
+    void aLaggingRegionIsNamedBesideTheTotals() throws IOException {
+        limitedClient = OptionalInt.of(2);
+        SustainedLoad.Attempt first = search(23).attempts().get(0);
+
+        assertThat(first.sent()).as("3 s at 90 a second").isEqualTo(270);
+        assertThat(first.served()).isGreaterThan(230);
+        assertThat(findings()).singleElement().asString().contains("Requests from ap-northeast-1 fell behind.");
+    }
+
+    @Test
     void aStoreThatSustainsNoLoadSaysSo() throws IOException {
         assertThat(search(1).probeRate()).isEqualTo(0.25);
         assertThat(findings()).singleElement().asString().contains("at 90", "No load passed", "resolution of 4");

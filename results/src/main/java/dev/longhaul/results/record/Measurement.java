@@ -1,5 +1,6 @@
 package dev.longhaul.results.record;
 
+import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonSubTypes;
 import com.fasterxml.jackson.annotation.JsonTypeInfo;
 import java.util.List;
@@ -176,12 +177,22 @@ public sealed interface Measurement extends RunLine {
          *
          * @param served the requests that succeeded in that time, whenever they were sent
          * @param hostBusy whether the host's CPUs were saturated, so that a failure proves nothing about the product
+         * @param lagging the client regions that had too few of their own requests served
          */
-        public record Attempt(double rate, long sent, long served, boolean hostBusy) {
+        public record Attempt(double rate, long sent, long served, boolean hostBusy,
+                @JsonInclude(JsonInclude.Include.NON_EMPTY) List<String> lagging) {
             private static final double MIN_SERVED = 0.85;
 
-            public boolean sustained() {
+            public Attempt(double rate, long sent, long served, boolean hostBusy) {
+                this(rate, sent, served, hostBusy, List.of());
+            }
+
+            public static boolean keepsUp(long sent, long served) {
                 return served >= MIN_SERVED * sent;
+            }
+
+            public boolean sustained() {
+                return keepsUp(sent, served) && lagging.isEmpty();
             }
 
             private double share() {

@@ -66,6 +66,11 @@ final class OlderLines {
                 } else if (older.path("type").asText().equals("injection")) {
                     older.putIfAbsent("winner", older.textNode("unknown"));
                 }
+                for (JsonNode attempt : older.path("attempts")) {
+                    if (attempt instanceof ObjectNode keys) {
+                        keys.putIfAbsent("lagging", keys.arrayNode());
+                    }
+                }
             } else if (!older.has(LostRegion.FIELD)) {
                 older.putArray(LostRegion.FIELD);
             }

@@ -74,6 +74,7 @@ public record LoadText(Facts facts, Cell cell) {
                 + limit.served() + " of " + limit.sent() + " requests were served at "
                 + Numbers.significant(limit.rate()) + " a second"
                 + (limit.hostBusy() ? ", while the host's CPUs were saturated" : "")
+                + (limit.lagging().isEmpty() ? "" : ". Requests from " + Words.list(limit.lagging()) + " fell behind")
                 + ". The trials had a lower load, and a resolution of "
                 + Numbers.duration(Math.round(SECOND / load.probeRate())) + "."
                 + (passed ? "" : " No load passed the check, so overload may still lengthen their downtime.");

@@ -3,6 +3,7 @@ package dev.longhaul.chaos.scenario;
 import dev.longhaul.chaos.cluster.Cluster;
 import dev.longhaul.chaos.workload.CpuTicks;
 import dev.longhaul.chaos.workload.Load;
+import dev.longhaul.chaos.workload.LoadReport;
 import dev.longhaul.chaos.workload.LoadReport.ClientReport;
 import dev.longhaul.chaos.workload.Workload;
 import dev.longhaul.regions.LinkId;
@@ -17,8 +18,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.OptionalInt;
 import java.util.function.Supplier;
-import java.util.stream.IntStream;
-import java.util.stream.Stream;
+import java.util.function.ToLongFunction;
 import org.apiguardian.api.API;
 
 /**
@@ -129,42 +129,36 @@ public final class LoadSearch {
                 Load reads = cluster.start(requests(rate, false, 1, READ_PREFIX))) {
             cluster.await(cluster.now() + window, view -> writes.everyClientAcknowledgedSince(0));
             cluster.advanceTo(cluster.now() + window / 2);
-            List<Counts> before = Counts.byRegion(writes, reads);
+            List<LoadReport> before = List.of(writes.report(), reads.report());
             CpuTicks ticks = cpu.get();
             cluster.advanceTo(cluster.now() + window);
-            List<Counts> after = Counts.byRegion(writes, reads);
-            attempts.add(judge(total(level), isBusy(cpu.get().since(ticks)), IntStream.range(0, after.size())
-                    .mapToObj(region -> after.get(region).minus(before.get(region))).toList()));
+            List<LoadReport> after = List.of(writes.report(), reads.report());
+            attempts.add(attempt(level, before, after, isBusy(cpu.get().since(ticks))));
         }
         return attempts.get(attempts.size() - 1).sustained();
     }
 
-    /** A region's own server can be overloaded while the total looks healthy. Its counts then stand for the attempt. */
-    private static Attempt judge(double rate, boolean busy, List<Counts> regions) {
-        List<Attempt> candidates = Stream.concat(regions.stream().reduce(Counts::plus).stream(), regions.stream())
-                .map(counts -> new Attempt(rate, counts.sent, counts.served, busy)).toList();
-        return candidates.stream().filter(attempt -> !attempt.sustained()).findFirst().orElse(candidates.get(0));
+    /** A region's own server can be overloaded while the total looks healthy. */
+    private Attempt attempt(LoadLevel level, List<LoadReport> before, List<LoadReport> after, boolean busy) {
+        long allSent = 0;
+        long allServed = 0;
+        List<String> lagging = new ArrayList<>();
+        for (String region : after.get(0).clients().stream().map(ClientReport::region).distinct().toList()) {
+            long sent = sum(after, region, ClientReport::started) - sum(before, region, ClientReport::started);
+            long served = sum(after, region, ClientReport::acknowledged)
+                    - sum(before, region, ClientReport::acknowledged);
+            if (!Attempt.keepsUp(sent, served)) {
+                lagging.add(region);
+            }
+            allSent += sent;
+            allServed += served;
+        }
+        return new Attempt(total(level), allSent, allServed, busy, lagging);
     }
 
-    private record Counts(long sent, long served) {
-        static List<Counts> byRegion(Load writes, Load reads) {
-            List<ClientReport> written = writes.report().clients();
-            List<ClientReport> read = reads.report().clients();
-            return IntStream.range(0, written.size())
-                    .mapToObj(region -> of(written.get(region)).plus(of(read.get(region)))).toList();
-        }
-
-        private static Counts of(ClientReport report) {
-            return new Counts(report.started(), report.acknowledged());
-        }
-
-        Counts plus(Counts other) {
-            return new Counts(sent + other.sent, served + other.served);
-        }
-
-        Counts minus(Counts other) {
-            return new Counts(sent - other.sent, served - other.served);
-        }
+    private static long sum(List<LoadReport> reports, String region, ToLongFunction<ClientReport> count) {
+        return reports.stream().flatMap(report -> report.clients().stream())
+                .filter(client -> client.region().equals(region)).mapToLong(count).sum();
     }
 
     /** Without {@code /proc}, there are no ticks. */
