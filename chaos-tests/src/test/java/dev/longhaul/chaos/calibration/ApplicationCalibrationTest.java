@@ -276,10 +276,10 @@ class ApplicationCalibrationTest {
         assertThat(analysis.safety().answer()).isEqualTo(CheckResult.Answer.OK);
     }
 
-    /** Without a baseline, most of the lost writes precede the probes, which would otherwise report the loss. */
+    /** The probes would otherwise report the loss. */
     @Test
     void theCheckersFindAWriteThatIsLostUnderLoad() throws IOException {
-        fault(new Plant(Behavior.DROPS_LAST_WRITES, Plant.Symptom.ERROR, 0, 0, 200), "app.mix=write watch=0s");
+        fault(new Plant(Behavior.DROPS_LAST_WRITES, Plant.Symptom.ERROR, 0, 0, 200), "app.mix=write probe.rate=none");
         assertThat(analysis.safety().violations()).anyMatch(one -> one.toString().contains("-app-"));
     }
 

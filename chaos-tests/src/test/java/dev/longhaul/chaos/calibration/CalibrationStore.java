@@ -4,8 +4,11 @@ import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.function.Consumer;
@@ -36,7 +39,9 @@ final class CalibrationStore {
     private final List<Program.Period> damage = new ArrayList<>();
     private final Map<Program.Anchor, Integer> anchors = new HashMap<>();
     private final SplittableRandom chance = new SplittableRandom(1);
+    private final Set<String> declared = new HashSet<>();
     private Program program = Program.NONE;
+    private long declaringUntil;
     private long version;
     private long faultAt = Long.MIN_VALUE;
     private long staleUntil = Long.MIN_VALUE;
@@ -73,6 +78,60 @@ final class CalibrationStore {
 
     synchronized boolean isIn(Program.Effect effect, long time) {
         return periods.stream().anyMatch(period -> period.effect() == effect && period.contains(time));
+    }
+
+    synchronized boolean has(Program.Feature feature) {
+        return program.features().contains(feature);
+    }
+
+    /** Returns whether a period of this effect is under way, and satisfies a condition. */
+    private boolean during(Program.Effect effect, Predicate<Program.Period> condition) {
+        return periods.stream().anyMatch(
+                period -> period.effect() == effect && period.contains(clock.getAsLong()) && condition.test(period));
+    }
+
+    synchronized boolean accepts(long tokenIssued) {
+        return periods.stream().noneMatch(period -> period.effect() == Program.Effect.END_SESSIONS
+                && tokenIssued < period.from() && period.from() <= clock.getAsLong());
+    }
+
+    synchronized boolean failsLogin() {
+        return rejects() || during(Program.Effect.LOGINS_DOWN, any -> true) || during(Program.Effect.DOWN, any -> true);
+    }
+
+    synchronized boolean failsDelete() {
+        return during(Program.Effect.DELETES_DOWN, any -> true);
+    }
+
+    synchronized boolean failsPut(String key) {
+        return during(latest(key).version() == 0 ? Program.Effect.CREATES_DOWN : Program.Effect.UPDATES_DOWN,
+                any -> true);
+    }
+
+    synchronized boolean failsRead(String key) {
+        Entry entry = latest(key);
+        return entry.version() > 0 && (during(Program.Effect.OLD_READS_DOWN, period -> entry.time < period.from())
+                || during(Program.Effect.NEW_READS_DOWN, period -> asOf(key, period.from()).version() == 0)
+                || periods.stream().anyMatch(period -> period.effect() == Program.Effect.SEAL
+                        && period.from() <= clock.getAsLong() && entry.time < period.from()
+                        && entry.time >= 2 * period.from() - period.to()));
+    }
+
+    synchronized void declare(List<String> keys) {
+        declared.addAll(keys);
+    }
+
+    /** Returns the nanoseconds until a key can be written; empty if another new key is in the way. */
+    synchronized OptionalLong admit(String key) {
+        if (!has(Program.Feature.COSTLY_KEYS) || declared.contains(key)) {
+            return OptionalLong.of(0);
+        }
+        if (clock.getAsLong() < declaringUntil) {
+            return OptionalLong.empty();
+        }
+        declaringUntil = clock.getAsLong() + Program.NEW_KEY_TIME;
+        declared.add(key);
+        return OptionalLong.of(Program.NEW_KEY_TIME);
     }
 
     /** Whether the next request is a background error. */
@@ -194,6 +253,15 @@ final class CalibrationStore {
         }
         if (!key.contains("-probe-") && !key.contains("-marker-") && isIn(Program.Effect.PREVIOUS_VALUE, now)) {
             return writes(key).skip(1).findFirst().orElse(latest(key));
+        }
+        if (during(Program.Effect.OLD_KEYS_ABSENT, period -> latest(key).time < period.from())) {
+            return new Entry(key, "", 0, 0);
+        }
+        Optional<Entry> cached = periods.stream()
+                .filter(period -> period.effect() == Program.Effect.CACHED && period.contains(now))
+                .map(period -> asOf(key, period.from())).filter(entry -> entry.version() > 0).findFirst();
+        if (cached.isPresent()) {
+            return cached.get();
         }
         if (now >= staleUntil) {
             return latest(key);

@@ -144,7 +144,7 @@ class LoadSearchTest {
 
     @Test
     void aStoreThatSustainsNoLoadSaysSo() throws IOException {
-        assertThat(search(1).probeRate()).isEqualTo(0.25);
+        assertThat(search(1, 0).probeRate()).isEqualTo(0.25);
         assertThat(findings()).singleElement().asString().contains("at 90", "No load passed", "resolution of 4");
     }
 

@@ -78,7 +78,7 @@ record ProgramRun(VirtualCase spec, Run run, List<Program.Period> periods, Truth
         List<String> log = new ArrayList<>();
         try (VirtualCluster cluster = new VirtualCluster(spec, lines::add, log::add)) {
             CalibrationStore store = cluster.store();
-            store.run(program);
+            cluster.run(program);
             for (int index = 0; index < kinds.size(); index++) {
                 String name = "t" + (index + 1);
                 TrialKind kind = kinds.get(index);

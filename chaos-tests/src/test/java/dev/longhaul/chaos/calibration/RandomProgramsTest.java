@@ -21,10 +21,12 @@ import dev.longhaul.results.timeline.Cause;
 import dev.longhaul.results.timeline.Outage;
 import dev.longhaul.results.timeline.PartialOutage;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.LongSummaryStatistics;
 import java.util.Set;
 import java.util.random.RandomGenerator;
+import java.util.stream.Collectors;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
@@ -134,7 +136,8 @@ class RandomProgramsTest {
                 boolean detectable = period.effect() == Effect.SHARD_DOWN ? errors < 0.05 : length > 2 * SECOND;
                 Stream.of(true, false).filter(writes -> detectable && period.effect().stops(writes)).forEach(writes -> {
                     List<Outage> same = outages(found).filter(one -> one.client().equals(client)
-                            && one.writes() == writes && near(period, one.span().from(), one.span().to(), 0)).toList();
+                            && !one.kind().occasional() && one.writes() == writes
+                            && near(period, one.span().from(), one.span().to(), 0)).toList();
                     assertThat(same).as(name + period).hasSize(1);
                     long error = same.get(0).length().most() - length;
                     assertThat(Math.abs(error)).as(name + period + same)
@@ -171,9 +174,20 @@ class RandomProgramsTest {
 
     private static void everyFailedProbeIsAccountedFor(String name, ProgramRun run, Assessment found, double errors) {
         FigureValue background = found.figures().get(Figures.BACKGROUND_ERRORS);
+        Set<String> lost = run.run().probes().stream()
+                .filter(probe -> probe.result() == Probe.Result.MISSING || probe.result() == Probe.Result.CORRUPTED)
+                .map(Probe::key).collect(Collectors.toSet());
+        // Updates count from their first success, and the reads of a lost secret count as a lost write.
+        long updates = run.run().probes().stream().filter(probe -> probe.kind() == Probe.Kind.UPDATE)
+                .sorted(Comparator.comparingLong(Probe::t)).collect(Collectors.groupingBy(Probe::client)).values()
+                .stream().flatMap(own -> own.stream().dropWhile(probe -> probe.result() == Probe.Result.FAILED))
+                .filter(probe -> probe.result() == Probe.Result.FAILED).count();
         assertThat(background.count() + outages(found).mapToLong(Outage::failed).sum()).as(name)
-                .isEqualTo(run.run().probes().stream()
-                        .filter(probe -> probe.measuresService() && probe.result() == Probe.Result.FAILED).count());
+                .isEqualTo(updates + run.run().probes().stream()
+                        .filter(probe -> probe.measuresService() && probe.result() == Probe.Result.FAILED)
+                        .filter(probe -> !lost.contains(probe.key())
+                                || !Set.of(Probe.NOT_FOUND, Probe.WRONG_VALUE).contains(probe.reason()))
+                        .count());
         if (run.periods().stream().noneMatch(period -> period.effect() == Effect.SHARD_DOWN)) {
             assertThat((double) background.count() / background.total()).as(name + "background errors")
                     .isBetween(errors / 4, 1.5 * errors + 0.015);

@@ -62,9 +62,11 @@ class SensorsTest {
     static void plant(@TempDir Path folder) throws IOException {
         Program everything = new Program(List.of(new Episode(Effect.DOWN, Anchor.FAULT, 0, 0, 3 * SECOND),
                 new Episode(Effect.LOSE, Anchor.FAULT, 1, 0, 2 * SECOND),
+                new Episode(Effect.LOGINS_DOWN, Anchor.FAULT, 1, 0, 10 * SECOND),
                 new Episode(Effect.SLOW, Anchor.HEAL, 2, 5 * SECOND, 20 * SECOND),
                 new Episode(Effect.SHARD_DOWN, Anchor.HEAL, 3, 3 * SECOND, 20 * SECOND),
-                new Episode(Effect.DOWN, Anchor.START, 1, 24 * SECOND, 3 * SECOND)), 0.02);
+                new Episode(Effect.DOWN, Anchor.START, 1, 24 * SECOND, 3 * SECOND)), 0.02,
+                Set.of(Program.Feature.LOGINS));
         VirtualCase staleLeader = new VirtualCase(1,
                 new Plant(Behavior.STALE_LEADER, Plant.Symptom.REFUSAL, SECOND, 0, 0),
                 VirtualCase.Style.LEADER, "three-az", TrialKind.KILL, false, Workload.Kind.MIXED, 0.5);

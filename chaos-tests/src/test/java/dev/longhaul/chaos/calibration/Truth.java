@@ -8,6 +8,7 @@ import java.util.stream.Stream;
 /** The log of a {@link CalibrationStore}. Each line has an event's name, a number, and at most one more word. */
 record Truth(List<String> lines) {
     private static final String PROBE = "-probe-";
+    private static final String UPDATED = "-updated-";
 
     private record Line(long number, String word) {}
 
@@ -48,7 +49,8 @@ record Truth(List<String> lines) {
 
     /** Counts the workload's reads that missed a write of at least this age. */
     long staleReads(long age) {
-        return events("stale").filter(read -> read.number >= age && !read.word.contains(PROBE)).count();
+        return events("stale").filter(read -> read.number >= age && !read.word.contains(PROBE)
+                && !read.word.contains(UPDATED)).count();
     }
 
     /** Whether the store never dropped a write and never served a stale read. */

@@ -15,9 +15,12 @@ import dev.longhaul.chaos.fault.Trouble;
 import dev.longhaul.chaos.random.Streams;
 import dev.longhaul.chaos.workload.Answer;
 import dev.longhaul.chaos.workload.ClientGroup;
+import dev.longhaul.chaos.workload.ClientSessions;
 import dev.longhaul.chaos.workload.CpuTicks;
+import dev.longhaul.chaos.workload.DeclaredKeys;
 import dev.longhaul.chaos.workload.Load;
 import dev.longhaul.chaos.workload.LoadSite;
+import dev.longhaul.chaos.workload.Login;
 import dev.longhaul.chaos.workload.Probes;
 import dev.longhaul.chaos.workload.Transport;
 import dev.longhaul.chaos.workload.Workload;
@@ -41,6 +44,7 @@ import java.util.function.Consumer;
 import java.util.function.IntConsumer;
 import java.util.function.LongUnaryOperator;
 import java.util.function.Predicate;
+import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
@@ -71,6 +75,11 @@ final class VirtualCluster implements Cluster {
     private Optional<PlantedThreshold> threshold = Optional.empty();
     private int heals;
     private long term;
+    private UnaryOperator<Transport.Maker> clients = UnaryOperator.identity();
+    private Optional<DeclaredKeys> declared = Optional.empty();
+    final VirtualLogin login = new VirtualLogin(this);
+    /** When each request was sent, except those for a node's status. */
+    final List<Long> requests = new ArrayList<>();
     /** What the store answers in place of an error with an unknown outcome. */
     Optional<Answer> rejection = Optional.empty();
     /** The nodes that keep campaigning after a heal, as members do that the cluster has removed. */
@@ -82,7 +91,7 @@ final class VirtualCluster implements Cluster {
         this.spec = spec;
         this.sink = sink;
         world = spec.world();
-        probes = new Probes(this::site, () -> this::connect, Runnable::run, "", sink::accept);
+        probes = new Probes(this::site, this::transports, Runnable::run, "", sink::accept);
         store = new CalibrationStore(spec.plant(), clock::now, truth);
         roles = new Roles(world, new Streams(spec.seed()).named("faults").generator());
         int size = world.nodes().size();
@@ -224,9 +233,10 @@ final class VirtualCluster implements Cluster {
 
     @Override
     public Load start(Workload workload) {
+        declared.ifPresent(keys -> keys.reserve(workload.keys() + DeclaredKeys.BATCH));
         String name = id() + "-l" + (loads.size() + 1);
         Load load = new VirtualLoad(clock, new ClientGroup(name, site(), workload,
-                client -> new Streams(spec.seed()).named(name + "." + client).generator(), this::connect));
+                client -> new Streams(spec.seed()).named(name + "." + client).generator(), transports()));
         loads.add(load);
         return load;
     }
@@ -257,8 +267,35 @@ final class VirtualCluster implements Cluster {
         OptionalLong stay = spec.style() == VirtualCase.Style.LEADER
                 ? OptionalLong.empty()
                 : OptionalLong.of(5 * Plant.SECOND);
-        return new LoadSite(id(), clients, this::now, () -> trial, () -> view.leader(), sink::accept, stay, true, false,
-                view.isLeaderless());
+        return new LoadSite(id(), clients, this::now, () -> trial, () -> view.leader(), sink::accept, stay, true,
+                store.has(Program.Feature.LOCAL_READS), view.isLeaderless(), sink::accept);
+    }
+
+    private Transport.Maker transports() {
+        return clients.apply(this::connect);
+    }
+
+    /** Starts a program, and gives the clients what a file for it would. */
+    void run(Program program) {
+        store.run(program);
+        Optional<Login> known = Optional.<Login>of(login).filter(any -> store.has(Program.Feature.LOGINS));
+        Optional<ClientSessions> sessions = known.map(one -> new ClientSessions(one, site()));
+        declared = Optional.of(new DeclaredKeys("", store::declare))
+                .filter(any -> store.has(Program.Feature.DECLARED_KEYS));
+        clients = plain -> {
+            Transport.Maker keyed = declared.map(keys -> keys.over(plain)).orElse(plain);
+            return sessions.map(all -> all.over(keyed)).orElse(keyed);
+        };
+        probes.with(new Probes.Requests(store.has(Program.Feature.DELETES), known, declared));
+    }
+
+    int heals() {
+        return heals;
+    }
+
+    @Override
+    public List<Integer> entries(int client, int node) {
+        return spec.style() == VirtualCase.Style.ENDPOINTS ? site().clients().get(client).nearest() : List.of(node);
     }
 
     private Transport connect(int client, IntConsumer idleLost) {

@@ -5,6 +5,7 @@ import dev.longhaul.chaos.workload.Answer;
 import dev.longhaul.chaos.workload.Transport;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.OptionalLong;
 import java.util.Set;
 
 /** One client's connection pools to a {@link VirtualCluster}. A new connection costs one more round trip. */
@@ -12,7 +13,7 @@ final class VirtualTransport implements Transport {
     /** As in Longhaul's HTTP client. */
     private static final int POOL_SIZE = 64;
     /** How often a stalled request checks whether it can proceed. */
-    private static final long POLL = 20 * Plant.MILLISECOND;
+    static final long POLL = 20 * Plant.MILLISECOND;
 
     private final VirtualCluster cluster;
     private final CalibrationStore store;
@@ -99,6 +100,7 @@ final class VirtualTransport implements Transport {
         private final boolean fresh;
         private final Exchange exchange;
         private final long oneWay;
+        private final long token = cluster.login.token();
         private boolean keepAlive = true;
         private Handle timeout;
         private Handle next;
@@ -112,6 +114,9 @@ final class VirtualTransport implements Transport {
         }
 
         Handle start(long patience) {
+            if (!(call instanceof Call.Status)) {
+                cluster.requests.add(now());
+            }
             open.add(this);
             busy[node]++;
             timeout = schedule(patience, this::cancel);
@@ -124,7 +129,15 @@ final class VirtualTransport implements Transport {
             boolean miss = call instanceof Call.Get get && store.latest(get.key()).version() == 0;
             long wait = call instanceof Call.Status || miss && store.limits.hasFreeMisses()
                     || !store.limits.isLimited(client) ? 0 : store.limits.enqueue();
-            if (!(call instanceof Call.Status) && store.limits.failsAnyway()) {
+            if (!(call instanceof Call.Status) && !cluster.isolates(client) && !store.accepts(token)) {
+                reject(401);
+            } else if (call instanceof Call.Put put && store.has(Program.Feature.COSTLY_KEYS)) {
+                store.admit(put.key()).ifPresentOrElse(delay -> next = schedule(delay, this::arrive),
+                        () -> reject(409));
+            } else if (!(call instanceof Call.Status) && store.isIn(Program.Effect.LATE_ANSWERS, now())
+                    && cluster.requests.size() % 3 == 0) {
+                awaitHeal(cluster.heals());
+            } else if (!(call instanceof Call.Status) && store.limits.failsAnyway()) {
                 respond(Answer.Kind.REFUSED, store.latest(""));
             } else if (!(call instanceof Call.Status) && store.limits.exceedsQuota()) {
                 respond(Answer.Kind.UNKNOWN, store.latest(""));
@@ -139,6 +152,10 @@ final class VirtualTransport implements Transport {
             } else {
                 next = schedule(wait, this::arrive);
             }
+        }
+
+        private void awaitHeal(int earlier) {
+            next = schedule(POLL, cluster.heals() > earlier ? this::arrive : () -> awaitHeal(earlier));
         }
 
         /** Serves the leases of etcd's and OpenBao's shipped applications. */
@@ -161,10 +178,12 @@ final class VirtualTransport implements Transport {
                 respond(Answer.Kind.DONE, store.latest(""));
             } else if (call instanceof Call.Named named && !store.fails("", true, fresh)) {
                 lease(named);
-            } else if (call instanceof Call.Get get && !store.fails(get.key(), false, fresh)) {
+            } else if (call instanceof Call.Get get && !store.fails(get.key(), false, fresh)
+                    && !store.failsRead(get.key())) {
                 CalibrationStore.Entry found = store.read(get.key());
                 respond(found.version() == 0 ? Answer.Kind.ABSENT : Answer.Kind.DONE, found);
-            } else if (call instanceof Call.Write write && !store.fails(write.key(), true, fresh)) {
+            } else if (call instanceof Call.Write write && !store.fails(write.key(), true, fresh)
+                    && !(call instanceof Call.Delete ? store.failsDelete() : store.failsPut(write.key()))) {
                 CalibrationStore.Entry old = store.latest(write.key());
                 boolean conflict = call instanceof Call.PutIf put && put.version() != old.version();
                 respond(conflict ? Answer.Kind.CONFLICT : Answer.Kind.DONE,
@@ -189,6 +208,13 @@ final class VirtualTransport implements Transport {
                 return Long.toString((old.isEmpty() ? 0 : Long.parseLong(old)) + Long.parseLong(add.number()));
             }
             return call instanceof Call.PutIf put ? put.value() : ((Call.Put) call).value();
+        }
+
+        private void reject(int status) {
+            next = schedule(oneWay, () -> {
+                close();
+                exchange.answered(Answer.NONE.ofHttp(status, OptionalLong.empty()));
+            });
         }
 
         private void respond(Answer.Kind kind, CalibrationStore.Entry entry) {

@@ -8,6 +8,7 @@ import dev.longhaul.chaos.calibration.Program.Episode;
 import dev.longhaul.chaos.experiment.ExitCode;
 import dev.longhaul.chaos.experiment.Merge;
 import dev.longhaul.chaos.experiment.Summary;
+import dev.longhaul.chaos.workload.Probes;
 import dev.longhaul.chaos.workload.Workload;
 import dev.longhaul.results.check.Violation;
 import dev.longhaul.results.evaluation.Assessment;
@@ -273,7 +274,9 @@ class WholeRecordTest {
     @Test
     void deletedKeysThatReturnAreUnsafe() throws IOException {
         report(run(failoversAnd(Effect.UNDELETE, Anchor.FAULT, 1, 2), List.of(TrialKind.KILL),
-                cluster -> cluster.probes().orElseThrow().deleting(true)).run());
+                cluster -> cluster.probes().orElseThrow()
+                        .with(new Probes.Requests(true, Optional.empty(), Optional.empty())))
+                .run());
 
         assertThat(analysis.safety().violations()).isNotEmpty()
                 .allMatch(one -> one.kind() == Violation.Kind.DELETE_UNDONE);
@@ -286,7 +289,9 @@ class WholeRecordTest {
     @ValueSource(booleans = {true, false})
     void deletesAreEitherCheckedOrListedAsUntested(boolean supported) throws IOException {
         report(run(Program.of(FAILOVER), List.of(TrialKind.KILL, TrialKind.KILL),
-                cluster -> cluster.probes().orElseThrow().deleting(supported)).run());
+                cluster -> cluster.probes().orElseThrow()
+                        .with(new Probes.Requests(supported, Optional.empty(), Optional.empty())))
+                .run());
 
         assertThat(found.passes()).isTrue();
         assertThat(found.figures().lossCoverage().unchecked()).isZero();

@@ -21,7 +21,8 @@ import org.apiguardian.api.API;
 @API(status = API.Status.INTERNAL)
 public final class ProbeWrites {
     private static final long LONGEST_INTERVAL = 2_000_000_000;
-    private static final Set<Result> DAMAGED = Set.of(Result.MISSING, Result.CORRUPTED, Result.RETURNED);
+    private static final Set<Result> DAMAGED = Set.of(Result.MISSING, Result.CORRUPTED, Result.RETURNED,
+            Result.UNREADABLE);
 
     private final Map<List<String>, Tally> trials = new HashMap<>();
     private final List<Write> writes;
@@ -83,7 +84,8 @@ public final class ProbeWrites {
     public ProbeWrites(List<Probe> probes, List<FaultRecord> faults) {
         this.faults = faults;
         Map<List<String>, Write> byKey = new LinkedHashMap<>();
-        probes.stream().filter(probe -> probe.kind() != Probe.Kind.READ).sorted(Comparator.comparingLong(Probe::end))
+        probes.stream().filter(probe -> probe.writes() || probe.kind() == Probe.Kind.DELETE
+                || probe.kind() == Probe.Kind.READ_BACK).sorted(Comparator.comparingLong(Probe::end))
                 .forEach(probe -> accept(probe, byKey));
         writes = List.copyOf(byKey.values());
         for (Write write : writes) {
@@ -173,6 +175,11 @@ public final class ProbeWrites {
             if (write.missed == null) {
                 Optional<RunLine> unchecked = uncheckedIn(write);
                 check.examined(unchecked.orElse(probe), 1, unchecked.isPresent() ? 1 : 0);
+            } else if (write.missed.result() == Result.UNREADABLE) {
+                check.examinedViolation(new Violation(probe.t(), probe.end(), probe.cluster(), losingTrial(write),
+                        Violation.Kind.UNREADABLE_VALUE, "key " + probe.key() + " was acknowledged, but its reads kept "
+                                + "failing (" + write.missed.reason() + ") while newer keys were readable",
+                        List.of(probe.request(), write.missed.request())));
             } else if (probe.kind() == Probe.Kind.DELETE) {
                 check.examinedViolation(new Violation(probe.t(), probe.end(), probe.cluster(), losingTrial(write),
                         Violation.Kind.DELETE_UNDONE, "the delete of key " + probe.key()

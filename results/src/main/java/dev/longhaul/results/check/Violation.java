@@ -43,7 +43,9 @@ public record Violation(long t, long end, String cluster, String trial, Kind kin
         /** Reads kept returning a value that nobody had written, in place of an acknowledged one. */
         CORRUPTED_VALUE,
         /** Reads kept finding a key whose delete had been acknowledged. */
-        DELETE_UNDONE
+        DELETE_UNDONE,
+        /** Reads of an acknowledged key kept failing, although newer keys were readable at the same node. */
+        UNREADABLE_VALUE
     }
 
     public Violation {
@@ -61,10 +63,11 @@ public record Violation(long t, long end, String cluster, String trial, Kind kin
         return new Violation(last.invoked(), last.end(), last.cluster(), last.trial(), kind, detail, List.of(evidence));
     }
 
-    /** Returns whether an acknowledged write was lost or corrupted, or a delete undone. */
+    /** Returns whether an acknowledged write was lost, corrupted or left unreadable, or a delete undone. */
     @API(status = API.Status.INTERNAL)
     public boolean losesWrite() {
-        return kind == Kind.LOST_WRITE || kind == Kind.CORRUPTED_VALUE || kind == Kind.DELETE_UNDONE;
+        return kind == Kind.LOST_WRITE || kind == Kind.CORRUPTED_VALUE || kind == Kind.DELETE_UNDONE
+                || kind == Kind.UNREADABLE_VALUE;
     }
 
     /** Of a stale read how long before it the write that it does not know was acknowledged, ns; 0 for others. */

@@ -74,7 +74,8 @@ public record Decision(Goals goals, List<Choice> choices) {
                 each.stream().flatMap(trial -> Outage.of(trial).stream()).toList(),
                 Gaps.pooled(each), gaps.returns(own),
                 kept.map(check -> Lost.of(check, trials, gaps.failures(own, probes))).orElse(Lost.UNKNOWN),
-                Withdrawn.of(world, accesses(analysis.run(), cell.cell(), trials), trials, analysis.run()),
+                Withdrawn.of(world, accesses(analysis.run(), cell.cell(), trials), trials, analysis.run(),
+                        OwnState.staleReads(analysis, cell.cell())),
                 contradictions,
                 led(analysis.run(), own));
     }

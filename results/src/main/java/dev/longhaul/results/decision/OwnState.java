@@ -1,5 +1,8 @@
 package dev.longhaul.results.decision;
 
+import dev.longhaul.results.check.ReplacedValues;
+import dev.longhaul.results.check.Violation;
+import dev.longhaul.results.measure.Analysis;
 import dev.longhaul.results.record.Cell;
 import dev.longhaul.results.record.Operation;
 import dev.longhaul.results.record.Run;
@@ -12,10 +15,28 @@ import java.util.Map;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.apiguardian.api.API;
 
 /** Systems whose reads are the own state of the node that is asked, which may be old: how long nobody could read says less of them than of others. */
 public final class OwnState {
     private OwnState() {
+    }
+
+    /**
+     * Returns the stale reads of a configuration that did not ask for a local copy: those of the probes, and those of
+     * the workload if the system has only local reads.
+     */
+    @API(status = API.Status.INTERNAL)
+    public static List<Violation> staleReads(Analysis analysis, Cell cell) {
+        Set<String> clusters = analysis.run().trials().stream().filter(trial -> trial.cell().equals(cell))
+                .map(TrialRecord::cluster).collect(Collectors.toSet());
+        List<Violation> local = analysis.safety().staleLocalReads().stream()
+                .filter(read -> clusters.contains(read.cluster())).toList();
+        return Stream.concat(ReplacedValues.servedTo(
+                analysis.run().probes().stream().filter(probe -> clusters.contains(probe.cluster()))).stream(),
+                cell.own() || local.isEmpty() || !of(analysis.run()).contains(cell) ? Stream.empty() : local.stream())
+                .toList();
     }
 
     /** Their cells. */

@@ -1,5 +1,6 @@
 package dev.longhaul.results.decision;
 
+import dev.longhaul.results.check.Violation;
 import dev.longhaul.results.measure.Sample;
 import dev.longhaul.results.measure.TrialResult;
 import dev.longhaul.results.record.Access;
@@ -18,6 +19,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.LongStream;
@@ -57,7 +59,7 @@ public record Withdrawn(String thing, String client, Meanwhile meanwhile, Sample
      * @param trials of that cell, by name
      */
     public static List<Withdrawn> of(WorldRecord world, List<Access> accesses, Map<String, TrialResult> trials) {
-        return of(world, accesses, trials, (trial, from, delay) -> Sample.EMPTY);
+        return of(world, accesses, trials, (trial, from, delay) -> Sample.EMPTY, Map.of());
     }
 
     /** Says what counts of a delay that a discarded or unfinished trial saw. */
@@ -65,8 +67,12 @@ public record Withdrawn(String thing, String client, Meanwhile meanwhile, Sample
         Sample counted(TrialRecord trial, long from, Sample delay);
     }
 
-    /** A discarded trial counts only if it may have missed the objective, and then with its lower bound. */
-    static List<Withdrawn> of(WorldRecord world, List<Access> accesses, Map<String, TrialResult> trials, Run run) {
+    /**
+     * A discarded trial counts only if it may have missed the objective, and then with its lower bound. The stale reads
+     * of other trials can miss it too, but cannot meet it.
+     */
+    static List<Withdrawn> of(WorldRecord world, List<Access> accesses, Map<String, TrialResult> trials, Run run,
+            List<Violation> staleReads) {
         long limit = Goals.of(run.header().objectives()).revocation();
         return of(world, accesses, trials, (trial, from, delay) -> {
             Wait wait = Timelines.of(run).bounded(trial, from, from + delay.longest());
@@ -74,14 +80,36 @@ public record Withdrawn(String thing, String client, Meanwhile meanwhile, Sample
                     ? Sample.EMPTY
                     : wait.censoredIf(delay.censoredCount() > 0 || wait.least() < wait.most()).lowerBound()
                             .from(trial);
+        }, replacedValues(world, trials, run, staleReads, limit));
+    }
+
+    /** Returns the oldest replaced value that each trial served, if that missed the objective. */
+    private static Map<Place, Sample> replacedValues(WorldRecord world, Map<String, TrialResult> trials, Run run,
+            List<Violation> staleReads, long limit) {
+        Map<String, Violation> oldest = new TreeMap<>();
+        staleReads.stream().filter(read -> read.age() > limit && !read.evidence().get(1).value().isEmpty()
+                && trials.containsKey(read.trial()))
+                .forEach(read -> oldest.merge(read.trial(), read, (one, two) -> one.age() >= two.age() ? one : two));
+        Map<Place, Sample> samples = new HashMap<>();
+        oldest.forEach((name, read) -> {
+            TrialResult trial = trials.get(name);
+            String client = read.evidence().get(1).client();
+            long age = Timelines.of(run).bounded(trial.trial(), read.t() - read.age(), read.t()).least();
+            boolean isolated = trial.fault()
+                    .filter(fault -> fault.activeAt(read.t()) && fault.cutsOff(client, world.nodes())).isPresent();
+            if (age > limit) {
+                samples.merge(new Place("secret", client, isolated ? Meanwhile.CUT_OFF : Meanwhile.NOTHING),
+                        Sample.of(LongStream.of(age)).from(trial.trial()), Sample::plus);
+            }
         });
+        return samples;
     }
 
     private static List<Withdrawn> of(WorldRecord world, List<Access> accesses, Map<String, TrialResult> trials,
-            Discarded discarded) {
+            Discarded discarded, Map<Place, Sample> further) {
         Map<List<String>, List<Access>> things = new LinkedHashMap<>();
         accesses.forEach(a -> things.computeIfAbsent(List.of(a.cluster(), a.thing()), t -> new ArrayList<>()).add(a));
-        Map<Place, Sample> samples = new HashMap<>();
+        Map<Place, Sample> samples = new HashMap<>(further);
         things.forEach((thing, all) -> all.stream().filter(a -> a.answer() == Answer.WITHDRAWN).findFirst()
                 .ifPresent(withdrawal -> of(world, withdrawal, all, trials.get(withdrawal.trial()))
                         .forEach((place, one) -> {

@@ -123,9 +123,9 @@ public record Confidence(List<Claim> claims) {
         seen.trials()
                 .forEach(one -> Evidence.of(one, rto, seen).ifPresent(found -> add.accept(one.trial().kind(), found)));
         // Any other outage can miss the RTO too, but says nothing about meeting it.
-        seen.incidental().stream().filter(one -> one.length().most() > rto)
+        seen.incidental().stream().filter(one -> one.length().upper() > rto)
                 .forEach(one -> add.accept(one.trial().kind(), new Evidence(one.length(), !one.trial().valid())));
-        seen.searches().stream().filter(one -> one.excess().most() > rto)
+        seen.searches().stream().filter(one -> one.excess().upper() > rto)
                 .collect(
                         Collectors.toMap(SearchOutage::trial, SearchOutage::excess, Wait::orLonger, LinkedHashMap::new))
                 .forEach((trial, wait) -> add.accept(TrialKind.TOLERANCE, new Evidence(wait, !trial.valid())));
@@ -135,7 +135,7 @@ public record Confidence(List<Claim> claims) {
                         ? one.length().doubtful()
                         : one.length())
                 .reduce(Wait::orLonger)
-                .filter(wait -> wait.most() > rto)
+                .filter(wait -> wait.upper() > rto)
                 .ifPresent(wait -> add.accept(TrialKind.QUIET, new Evidence(wait, false)));
         List<Claim> claims = new ArrayList<>();
         Stream.concat(faults.stream(), trials.keySet().stream()).distinct()
@@ -157,9 +157,9 @@ public record Confidence(List<Claim> claims) {
             boolean failure = Downtime.measures(trial.trial().kind());
             boolean exact = failure && trial.trial().valid()
                     && trial.worst(true).or(() -> trial.worst(false)).isPresent();
-            return trial.longest(any -> true)
+            return trial.longest()
                     .map(wait -> wait.censoredIf(exact && trial.blind()))
-                    .filter(wait -> exact || wait.most() > rto || failure && !wait.over() && !trial.trial().valid()
+                    .filter(wait -> exact || wait.upper() > rto || failure && !wait.over() && !trial.trial().valid()
                             && (trial.trial().cause().finished() || wait.most() > usual(trial, all)))
                     .map(wait -> new Evidence(wait, !trial.trial().valid()));
         }
@@ -168,7 +168,7 @@ public record Confidence(List<Claim> claims) {
         private static long usual(Downtime unfinished, Disruptions all) {
             return Wait.IN_FLIGHT + all.trials().stream()
                     .filter(one -> one.trial().valid() && one.trial().kind() == unfinished.trial().kind())
-                    .flatMap(one -> one.longest(any -> true).stream()).mapToLong(Wait::most).max().orElse(0);
+                    .flatMap(one -> one.longest().stream()).mapToLong(Wait::most).max().orElse(0);
         }
     }
 
@@ -178,8 +178,8 @@ public record Confidence(List<Claim> claims) {
         Sample longest = Sample.EMPTY;
         for (Evidence trial : trials) {
             Wait wait = trial.longest;
-            boolean open = wait.least() <= limit && (wait.most() > limit || !wait.over());
-            misses += wait.least() > limit ? 1 : 0;
+            boolean open = wait.lower() <= limit && (wait.upper() > limit || !wait.over());
+            misses += wait.lower() > limit ? 1 : 0;
             undecided += open ? 1 : 0;
             longest = longest.plus(open && wait.most() > limit
                     ? wait.upperBound()

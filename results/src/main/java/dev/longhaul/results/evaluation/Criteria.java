@@ -71,6 +71,7 @@ final class Criteria {
                             claim -> claim.discarded() > 0 && claim.outcome() == Outcome.UNDECIDED)
                                     ? Outcome.CONFIRMED
                                     : Outcome.UNDECIDED));
+            uncheckedWrites(choice).ifPresent(results::add);
         }
         for (Criterion objective : Criterion.values()) {
             boolean chosen = Criterion.chosen(run).contains(objective) && !plan.isAddedControl(cell);
@@ -95,6 +96,14 @@ final class Criteria {
         return new Evaluation(choice.cell(), results,
                 (!tuning || measured.thorough()) && figures.disruptions().outages(Cause.Type.UNKNOWN).isEmpty()
                         && figures.disruptions().exits().isEmpty());
+    }
+
+    /** They may be lost, so they prevent a pass whether or not the user has set the RPO. */
+    private Optional<CriterionResult> uncheckedWrites(Choice choice) {
+        return choice.lost().coverage().unchecked() == 0
+                ? Optional.empty()
+                : Optional.of(CriterionResult.of(Criterion.WRITES_CHECKED, Outcome.UNDECIDED)
+                        .with(new Limit(0, true, goals.enforced() && !plan.isReference(choice.cell().cell()))));
     }
 
     private CriterionResult withEvidence(CriterionResult result, FigureSet figures, Cell cell) {

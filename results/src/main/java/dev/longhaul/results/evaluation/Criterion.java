@@ -32,6 +32,8 @@ public enum Criterion {
     RECOVERS("recovers", Role.REQUIREMENT, null),
     /** A kill, or the schedule of a scenario, was observed for long enough to judge it by the RTO. */
     DOWNTIME_OBSERVED("downtimeObserved", Role.REQUIREMENT, null),
+    /** Every acknowledged probe write could be read back. Only a doubt is listed. */
+    WRITES_CHECKED("writesChecked", Role.REQUIREMENT, null),
     RTO("rto", Role.SERVICE_OBJECTIVE, null, Needs.FAULTS),
     RPO("rpo", Role.SERVICE_OBJECTIVE, null, Needs.FAULTS),
     REVOCATION("revocation", Role.SERVICE_OBJECTIVE, null,

@@ -3,9 +3,11 @@ package dev.longhaul.results.figure;
 import dev.longhaul.results.figure.Figure.Scope;
 import dev.longhaul.results.figure.Figure.Statistic;
 import dev.longhaul.results.measure.RecoveryTimes.Stage;
+import dev.longhaul.results.measure.Sample;
 import dev.longhaul.results.record.TrialKind;
 import dev.longhaul.results.timeline.Cause;
 import dev.longhaul.results.timeline.SlowPeriod;
+import dev.longhaul.results.timeline.Wait;
 import dev.longhaul.results.tolerance.Forecast;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -153,6 +155,14 @@ public final class Figures {
                     .map(one -> FigureValue.of(one.downtime(), one.simulated())
                             .with(one.isBalanced() ? "" : "without real failures"))
                     .orElse(FigureValue.NONE)));
+
+    public static final Figure LOGIN_DOWNTIME = detail(new Figure("login-downtime", "Login downtime",
+            "longest time for which the probes prove that clients could not log in", Statistic.MAXIMUM, Sensor.PROBES,
+            Scope.ALL, set -> FigureValue.of(set.disruptions().probed().flatMap(trial -> trial.logins().stream())
+                    .map(Wait::sample).reduce(Sample.EMPTY, Sample::plus))));
+    public static final Figure STALE_READ_AGE = detail(new Figure("stale-read-age", "Stale read age",
+            "longest time for which an ordinary read missed an acknowledged write", Statistic.MAXIMUM,
+            Sensor.REQUESTS, Scope.ALL, StaleReadAge::of));
 
     private Figures() {
     }

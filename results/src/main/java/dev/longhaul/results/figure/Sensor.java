@@ -57,7 +57,7 @@ public enum Sensor {
             case REJOIN -> trials.stream().anyMatch(trial -> trial.recovery().isPresent())
                     || !choice.cell().targets().faults().isEmpty();
             case TRANSFER -> trials.stream().anyMatch(trial -> trial.transfer().isPresent());
-            case ACCESSES -> run.accesses().stream().anyMatch(own);
+            case ACCESSES -> run.accesses().stream().anyMatch(own) || !choice.withdrawn().isEmpty();
             case APPLICATION ->
                 run.measurements().stream().filter(own).anyMatch(line -> line instanceof Measurement.Latency
                         || line instanceof Measurement.LoadStep || line instanceof Measurement.Impact);

@@ -26,14 +26,13 @@ import org.apiguardian.api.API;
  * @param failed the requests that were refused or got no answer
  * @param recovery from the heal until the regions of the returned services could write
  * @param lostWrites empty if no loss was found, but some writes could not be checked
- * @param partial the failed writes during the write downtime, unless all of them failed
- * @param afterHeal whether the write downtime began after the heal
+ * @param outage the one behind the write downtime
  */
 @API(status = API.Status.INTERNAL)
 public record TargetTrial(String trial, TrialKind kind, Target target, long length, Sample writes, Sample reads,
         List<String> stopped, int clients, boolean conclusive, Proportion failed, Sample recovery,
         OptionalLong lostWrites,
-        long staleReads, Leadership leadership, Optional<Proportion> partial, boolean afterHeal) {
+        long staleReads, Leadership leadership, Optional<Outage> outage) {
     /**
      * A node or a service, or a region with all of them.
      *
@@ -69,7 +68,7 @@ public record TargetTrial(String trial, TrialKind kind, Target target, long leng
         boolean checked = lost > 0 || (probes.written() > 0
                 ? probes.unchecked() == 0
                 : downtime.connected().stream().anyMatch(request -> request.op().equals("get") && !request.failed()));
-        Optional<Outage> worst = downtime.worst(true).flatMap(Downtime.Region::worst);
+
         return new TargetTrial(trial.trial(), trial.kind(), target, trial.phases().to() - trial.phases().from(),
                 run.sample(trial, downtime, true), run.sample(trial, downtime, false), stopped, writers.size(),
                 !writers.isEmpty() && trial.outcome() != TrialRecord.Outcome.CENSORED || !stopped.isEmpty(),
@@ -77,7 +76,17 @@ public record TargetTrial(String trial, TrialKind kind, Target target, long leng
                 RecoveryTimes.sinceHeal(trial.recovery().stream().toList(), RecoveryRecord::served),
                 checked ? OptionalLong.of(lost) : OptionalLong.empty(),
                 violations.stream().filter(violation -> violation.age() > 0).count(), leadership,
-                worst.flatMap(Outage::partial), worst.filter(outage -> outage.is(Cause.Type.HEAL)).isPresent());
+                downtime.worst(true).flatMap(Downtime.Region::worst));
+    }
+
+    /** Returns the failed writes during the write downtime, unless all of them failed. */
+    public Optional<Proportion> partial() {
+        return outage.flatMap(Outage::partial);
+    }
+
+    /** Returns whether the write downtime began after the heal. */
+    public boolean afterHeal() {
+        return outage.filter(one -> one.is(Cause.Type.HEAL)).isPresent();
     }
 
     /** Returns whether the fault stopped writes until it was healed. */

@@ -51,6 +51,7 @@ final class OlderLines {
                 older.putIfAbsent("result", older.textNode(""));
             } else if (type == Probe.class) {
                 older.putIfAbsent("value", older.textNode(""));
+                older.putIfAbsent("reason", older.textNode(""));
             } else if (type == TrialRecord.class) {
                 trialCause(older);
                 older.putIfAbsent("recovery", older.nullNode());

@@ -10,13 +10,20 @@ import org.apiguardian.api.API;
  * @param client the client's region
  * @param newConnection whether the request had to open a connection
  * @param node the node that was asked last; -1 if the client found none to ask
- * @param value what a {@link Result#CORRUPTED} read-back returned; otherwise empty
+ * @param value what an update wrote, or what a read of its key or a {@link Result#CORRUPTED} read-back returned
+ * @param reason why the request failed: a status, or a word such as "timeout". It never has text of the response.
  */
 @API(status = API.Status.INTERNAL)
 public record Probe(long t, String cluster, String trial, String client, Kind kind, String key, boolean newConnection,
-        Result result, long end, int node, String value) implements RunLine {
+        Result result, long end, int node, String value, String reason) implements RunLine {
     /** The process of every {@link #request()}. No client of a workload has it. */
     public static final int PROCESS = -1;
+    /** A region sends each {@link Kind#occasional() occasional} probe once in this many intervals. */
+    public static final int CYCLE = 5;
+    /** The reason of an old secret's read that found nothing. */
+    public static final String NOT_FOUND = "not found";
+    /** The reason of an old secret's read that found something else. */
+    public static final String WRONG_VALUE = "wrong value";
 
     /** What the request is for. */
     public enum Kind {
@@ -29,7 +36,32 @@ public record Probe(long t, String cluster, String trial, String client, Kind ki
         /** Verifies an acknowledged write or delete. Only the conclusion is recorded, not each attempt. */
         READ_BACK,
         /** Removes a key that was written only for this purpose. Its read-back must not find the key. */
-        DELETE
+        DELETE,
+        /** Reads a secret from before the cluster's first fault, and succeeds only with its value. */
+        OLD_READ,
+        /** Replaces the value of an existing key. */
+        UPDATE,
+        /** Logs in, and discards the token. */
+        LOGIN,
+        /** Logs in because the system has rejected the clients' token. The reason is the status of that rejection. */
+        SESSION,
+        /** Checks an endpoint or a recovery, or prepares a delete. It is part of no figure. */
+        CHECK;
+
+        /** Returns the kind that stands for all probes whose outages are found together with this one's. */
+        public Kind series() {
+            return this == OVERWRITE ? WRITE : this == OLD_READ ? READ : this;
+        }
+
+        /** Returns whether such probes have a downtime, but at a coarser resolution than writes and reads. */
+        public boolean occasional() {
+            return this == UPDATE || this == DELETE || this == LOGIN;
+        }
+
+        /** Returns whether such probes count toward write downtime. */
+        public boolean changesData() {
+            return series() == WRITE || this == UPDATE || this == DELETE;
+        }
     }
 
     /** How it ended. */
@@ -47,12 +79,23 @@ public record Probe(long t, String cluster, String trial, String client, Kind ki
         /** A read-back kept returning a value that nobody had written, although other keys were readable. */
         CORRUPTED,
         /** A read-back kept finding a deleted key, although reads had converged. */
-        RETURNED
+        RETURNED,
+        /** A read-back kept getting errors, although newer keys were readable at the same node. */
+        UNREADABLE
     }
 
     public Probe(long t, String cluster, String trial, String client, Kind kind, String key, boolean newConnection,
             Result result, long end, int node) {
-        this(t, cluster, trial, client, kind, key, newConnection, result, end, node, "");
+        this(t, cluster, trial, client, kind, key, newConnection, result, end, node, "", "");
+    }
+
+    /** Returns this probe with its outcome. */
+    public Probe ended(Result how, long when, int at, String why) {
+        return new Probe(t, cluster, trial, client, kind, key, newConnection, how, when, at, value, why);
+    }
+
+    public Probe withValue(String text) {
+        return new Probe(t, cluster, trial, client, kind, key, newConnection, result, end, node, text, reason);
     }
 
     public boolean writes() {
@@ -66,12 +109,12 @@ public record Probe(long t, String cluster, String trial, String client, Kind ki
 
     /** Returns whether this is one of the writes and reads that each region sends in every interval. */
     public boolean periodic() {
-        return kind != Kind.READ_BACK && kind != Kind.DELETE;
+        return kind.series() == Kind.WRITE || kind.series() == Kind.READ;
     }
 
     /** Returns this probe in the form that measurements and violations share with the workload's requests. */
     public Operation request() {
-        String op = writes() ? "put" : kind == Kind.DELETE ? "delete" : "get";
+        String op = kind == Kind.DELETE ? "delete" : kind.changesData() ? "put" : "get";
         return new Operation(t, cluster, trial, client, PROCESS, op, key,
                 writes() || result == Result.RETURNED ? key : value,
                 result == Result.FAILED ? Operation.Outcome.UNKNOWN : Operation.Outcome.OK, t, end, node, 0, 0,

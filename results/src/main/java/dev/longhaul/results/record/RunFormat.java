@@ -191,10 +191,12 @@ final class RunFormat {
         }
     }
 
-    /** Only a corrupted read-back has that key. */
+    /** Most probes have neither key. */
     private abstract static class ProbeKeys {
         @JsonInclude(JsonInclude.Include.NON_EMPTY)
         String value;
+        @JsonInclude(JsonInclude.Include.NON_EMPTY)
+        String reason;
     }
 
     /** Fixed timeouts are written as they always were. */

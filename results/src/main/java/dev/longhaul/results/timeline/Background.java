@@ -10,8 +10,7 @@ import java.util.stream.IntStream;
  * bad probes that the background rate cannot explain. A probe is bad if it failed, or hung while others succeeded.
  */
 final class Background {
-    /** A higher error rate is an outage, however long it lasts. */
-    private static final double MAX_RATE = 0.3;
+    private static final double MAX_RATE = Timeline.MAX_ERRORS;
 
     /** The natural logarithm of the odds against chance, about a million to one. */
     private static final double EVIDENCE = 14;
@@ -26,6 +25,11 @@ final class Background {
         return bad < least ? 0 : Math.min(MAX_RATE, (double) bad / probes);
     }
 
+    /** Returns whether a background rate can explain so many failures in a row. */
+    static boolean explains(double rate, long failures) {
+        return rate > 0 && failures * -Math.log(rate) < EVIDENCE;
+    }
+
     /** Returns one region's writes or reads without the bad probes that a background rate explains. */
     static List<Operation> without(List<Operation> probes, double rate, Periods changes) {
         if (rate == 0) {
@@ -34,7 +38,7 @@ final class Background {
         BitSet chance = new BitSet();
         BitSet certain = new BitSet();
         for (PartialOutage.Burst burst : PartialOutage.bursts(probes, changes)) {
-            boolean unlikely = burst.explained() || burst.length() * -Math.log(rate) >= EVIDENCE;
+            boolean unlikely = burst.explained() || !explains(rate, burst.length());
             (unlikely ? certain : chance).set(burst.first(), burst.last() + 1);
         }
         clearDenseStretches(chance, certain, probes.size(), rate);

@@ -7,6 +7,7 @@ import dev.longhaul.results.measure.Span;
 import dev.longhaul.results.record.FaultRecord;
 import dev.longhaul.results.record.ManualStep;
 import dev.longhaul.results.record.Operation;
+import dev.longhaul.results.record.Probe;
 import dev.longhaul.results.record.TrialKind;
 import dev.longhaul.results.record.TrialRecord;
 import dev.longhaul.results.timeline.Cause.Type;
@@ -153,6 +154,35 @@ public final class Downtime {
         return regions().stream().filter(counted).flatMap(region -> region.connected.stream()).reduce(Wait::orLonger);
     }
 
+    /** Returns whether the probes also updated keys and read old secrets. */
+    public boolean updates() {
+        return has(Probe.Kind.UPDATE);
+    }
+
+    private boolean has(Probe.Kind kind) {
+        return regions().stream().anyMatch(region -> timeline.measures(region.client, kind));
+    }
+
+    /** Returns the longest login outage of any connected region; empty if logins were not measured. */
+    public Optional<Wait> logins() {
+        if (!has(Probe.Kind.LOGIN)) {
+            return Optional.empty();
+        }
+        return Optional.of(outages().stream().filter(one -> one.kind() == Probe.Kind.LOGIN && !one.is(Type.ISOLATION))
+                .map(this::length).reduce(Wait.ZERO, Wait::orLonger));
+    }
+
+    /** Returns the longest wait of any connected region for any kind of request. The RTO limits it. */
+    public Optional<Wait> longest() {
+        return longest(any -> true).map(wait -> wait.orLonger(logins().orElse(Wait.ZERO)));
+    }
+
+    /** Returns the downtime that one of the trial's outages stands for. */
+    public Wait length(Outage outage) {
+        return measure(outage, Series.during(requests(outage.client(), outage.writes()),
+                new Span(window.from(), Long.MAX_VALUE)));
+    }
+
     /** Returns the region with the longest write or read downtime. */
     public Optional<Region> worst(boolean writes) {
         return regions().stream().filter(region -> region.writes == writes && !region.downtime().isEmpty())
@@ -162,7 +192,7 @@ public final class Downtime {
     /** Returns the sum of one region's outages while it was connected, or 0 without probes. */
     public long total(String client, boolean writes) {
         return outages().stream()
-                .filter(outage -> outage.client().equals(client) && outage.writes() == writes
+                .filter(outage -> outage.client().equals(client) && outage.stops(writes)
                         && !outage.is(Type.ISOLATION))
                 .map(outage -> measure(outage, requests(client, writes))).filter(wait -> !wait.untold())
                 .mapToLong(Wait::least).sum();
@@ -171,7 +201,7 @@ public final class Downtime {
     /** Returns the longest wait that an operator step caused in any region. */
     public Wait of(ManualStep step, boolean writes) {
         return outages().stream()
-                .filter(outage -> outage.writes() == writes && outage.cause().step().equals(Optional.of(step)))
+                .filter(outage -> outage.stops(writes) && outage.cause().step().equals(Optional.of(step)))
                 .map(outage -> measure(outage, requests(outage.client(), writes))).filter(wait -> !wait.untold())
                 .reduce(Wait.ZERO, Wait::orLonger);
     }
@@ -182,8 +212,10 @@ public final class Downtime {
                 .filter(one -> one.writes() && !isolates(one.client()))).values().stream()
                 .mapToLong(own -> own.stream().filter(one -> !one.failed()).mapToLong(Operation::end).min()
                         .orElse(Long.MAX_VALUE));
-        return LongStream.concat(firstWrites, outages().stream().filter(one -> one.writes() && one.is(Type.FAULT))
-                .mapToLong(outage -> outage.span().to())).max().orElse(Long.MAX_VALUE);
+        return LongStream.concat(firstWrites,
+                outages().stream().filter(one -> one.kind() == Probe.Kind.WRITE && one.is(Type.FAULT))
+                        .mapToLong(outage -> outage.span().to()))
+                .max().orElse(Long.MAX_VALUE);
     }
 
     /** Returns whether one of several faults struck while every client was isolated, so that nobody saw its effect. */
@@ -201,7 +233,7 @@ public final class Downtime {
             return own.stream().findFirst().flatMap(first -> Requests.longestWait(own, period, ours(first)));
         }
         return Optional.of(outages().stream()
-                .filter(outage -> outage.client().equals(client) && outage.writes() == writes
+                .filter(outage -> outage.client().equals(client) && outage.stops(writes)
                         && outage.span().overlap(period) > 0)
                 .map(outage -> outage.length().shortenedTo(outage.span().overlap(period))
                         .censoredIf(outage.span().to() > period.to()))
@@ -219,7 +251,7 @@ public final class Downtime {
         Operation first = own.get(0);
         List<Operation> after = Series.during(own, new Span(window.from(), Long.MAX_VALUE));
         Map<Boolean, List<Outage>> isolated = outages.stream()
-                .filter(outage -> outage.client().equals(first.client()) && outage.writes() == first.writes())
+                .filter(outage -> outage.client().equals(first.client()) && outage.stops(first.writes()))
                 .collect(Collectors.partitioningBy(outage -> outage.is(Type.ISOLATION)));
         List<Outage> connected = isolated.get(false);
         Function<Outage, Wait> wait = outage -> measure(outage, after);
@@ -233,11 +265,16 @@ public final class Downtime {
             Wait least = certain
                     ? Wait.longest(after.subList(0, 1), window.from(), Long.MAX_VALUE, ours(first))
                     : Wait.ZERO;
-            downtime = Optional.of(downtime.filter(longer -> longer.most() > least.most()).orElse(least));
+            Wait seen = downtime.orElse(Wait.ZERO);
+            downtime = Optional.of((seen.most() > least.most() ? seen : least).censoredIf(!seen.over())
+                    .within(seen.lower(), Math.max(seen.upper(), interval())));
         }
+        // A fault that Longhaul ended because writes had resumed cannot show that they did not.
+        boolean held = failover().isEmpty() || !resumed();
         return new Region(first.client(), first.writes(), downtime, apart,
                 connected.stream().max(Comparator.comparingLong(outage -> wait.apply(outage).most())),
-                connected.stream().filter(outage -> outlastsWindow(outage, after) && !wait.apply(outage).untold())
+                connected.stream()
+                        .filter(outage -> held && outlastsWindow(outage, after) && !wait.apply(outage).untold())
                         .mapToLong(outage -> window.to() - outage.span().from()).max().orElse(0));
     }
 

@@ -26,19 +26,21 @@ public final class LiveProbes {
     private record Region(List<Operation> answered, boolean hangs) {}
 
     /**
-     * @param probes the writes or the reads
+     * @param probes those of one series, from any regions
      * @param earlier the source of the background rates
      */
     public LiveProbes(Stream<Probe> probes, List<FaultRecord> faults, Optional<Timeline> earlier) {
         changes = new Periods(Causes.changes(faults));
-        regions = Requests.byClient(probes.map(Probe::request)).values().stream().map(own -> {
+        List<Probe> all = probes.toList();
+        regions = Requests.byClient(all.stream().map(Probe::request)).values().stream().map(own -> {
             List<Operation> known = answered(own);
             // If a probe has been open for much longer than the last success took, a new outage may have begun.
             Operation last = known.get(known.size() - 1);
             boolean hangs = known.size() < own.size() && own.get(own.size() - 1).t()
                     - own.get(known.size()).t() > Wait.IN_FLIGHT + 2 * (last.end() - last.t());
             List<Operation> unusual = Background.without(known,
-                    earlier.map(timeline -> timeline.rate(last.client(), last.writes())).orElse(0.0), changes);
+                    earlier.map(timeline -> timeline.rate(last.client(), all.get(0).kind().series())).orElse(0.0),
+                    changes);
             return new Region(unusual.isEmpty() ? known : unusual, hangs);
         }).toList();
     }
@@ -56,6 +58,11 @@ public final class LiveProbes {
     public long served() {
         return regions.stream().filter(region -> !region.answered.get(region.answered.size() - 1).failed()
                 && !region.hangs && open(region).findAny().isEmpty()).count();
+    }
+
+    /** Returns whether that is true of every region that has a probe. */
+    public boolean allServed() {
+        return served() == regions.size();
     }
 
     /** Returns the number of regions whose latest probe succeeded. */
@@ -79,7 +86,7 @@ public final class LiveProbes {
 
     /** Returns whether every region is served, and has been for long enough to separate one outage from the next. */
     public boolean isSteady() {
-        return served() == regions.size() && regions.stream().allMatch(region -> region.answered.stream()
+        return allServed() && regions.stream().allMatch(region -> region.answered.stream()
                 .skip(Math.max(0, region.answered.size() - PartialOutage.MIN_GAP)).noneMatch(Operation::failed));
     }
 

@@ -2,20 +2,45 @@ package dev.longhaul.results.timeline;
 
 import dev.longhaul.results.measure.Proportion;
 import dev.longhaul.results.measure.Span;
+import dev.longhaul.results.record.Probe;
 import java.util.Optional;
 import org.apiguardian.api.API;
 
 /**
- * A period in which one region's writes or reads failed, or got no response.
+ * A period in which one kind of request failed in one region, or got no response.
  *
+ * @param kind {@code READ} unless only old secrets were affected, and {@code WRITE} for the creation of keys
  * @param span from when the first affected probe was due until service resumed, or until the probes stopped
  * @param length the longest wait, or the whole span of a partial outage
- * @param failed the probes of the span that failed
+ * @param failed the probes of the span that failed, and the updates and deletes that failed along with them
  * @param partial the share of probes that failed or hung, unless all did
+ * @param reason the commonest among the failed probes; empty if the run did not record any
  */
 @API(status = API.Status.INTERNAL)
-public record Outage(String client, boolean writes, Span span, Wait length, long failed, Optional<Proportion> partial,
-        Cause cause) {
+public record Outage(String client, Probe.Kind kind, Span span, Wait length, long failed,
+        Optional<Proportion> partial, Cause cause, String reason) {
+    public boolean writes() {
+        return kind.changesData();
+    }
+
+    /** Returns whether this counts as write downtime, or else as read downtime. A login outage is neither. */
+    public boolean stops(boolean writes) {
+        return kind != Probe.Kind.LOGIN && writes() == writes;
+    }
+
+    /** Returns whether the server rejected the requests themselves, with a 4xx status. */
+    public boolean isRejection() {
+        return reason.matches("4\\d\\d\\b.*");
+    }
+
+    Outage including(Outage other) {
+        return new Outage(client, kind, span, length, failed + other.failed, partial, cause, reason);
+    }
+
+    Outage with(Wait other, Cause why) {
+        return new Outage(client, kind, span, other, failed, partial, why, reason);
+    }
+
     public boolean is(Cause.Type type) {
         return cause.type() == type;
     }

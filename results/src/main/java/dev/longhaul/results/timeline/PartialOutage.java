@@ -156,8 +156,8 @@ public record PartialOutage(long from, long to, Proportion failed, boolean over)
         long[] answers = later.stream().filter(probe -> !probe.failed()).mapToLong(Operation::end).sorted().toArray();
         boolean over = answers.length > 0
                 && later.size() >= Math.min(MAX_GAP, OUTLIER * successes(chain) / (chain.size() - 1));
-        Operation failure = probes.get(last);
-        long to = !failure.failed() ? Math.min(end, failure.end()) : over ? answers[0] : failure.t();
+        // Later successes end the outage, even if an earlier probe still waits for its answer.
+        long to = over ? answers[0] : probes.get(last).t();
         return new PartialOutage(probes.get(first).t(), to,
                 Proportion.of(last - first + 1 - successes(chain), last - first + 1), over);
     }

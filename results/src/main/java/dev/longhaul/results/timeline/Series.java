@@ -18,23 +18,25 @@ import java.util.function.Function;
 import java.util.stream.IntStream;
 import java.util.stream.LongStream;
 
-/** The probe writes or reads of one client region. Finds their outages and slow periods, but not the causes. */
+/** One kind of probe from one client region. Finds the outages and slow periods, but not their causes. */
 final class Series {
 
     private static final long MIN_PAUSE = 500_000_000;
     private static final int PAUSE_INTERVALS = 3;
     private static final int NEIGHBORS = 10;
-    private static final long MIN_SLOW = 3_000_000_000L;
+    static final long MIN_SLOW = 3_000_000_000L;
 
     final String client;
-    final boolean writes;
+    final Probe.Kind kind;
+    final long interval;
     /** The probes that were sent, in the order in which they were due. */
     final List<Operation> probes;
+    /** The same probes, with their kinds and reasons. */
+    final List<Probe> sent;
     /** When probes were due, whether or not Longhaul could keep up. */
     final Periods running;
     /** When probes were sent. */
     final Periods observed;
-    private final long interval;
 
     /**
      * An outage before its attribution.
@@ -58,10 +60,21 @@ final class Series {
     Series(List<Probe> due, long interval) {
         this.interval = interval;
         client = due.get(0).client();
-        writes = due.get(0).writes();
-        probes = due.stream().filter(Probe::measuresService).map(Probe::request).toList();
+        kind = due.get(0).kind().series();
+        sent = due.stream().filter(probe -> probe.result() != Probe.Result.SKIPPED).toList();
+        probes = sent.stream().map(Probe::request).toList();
         running = covered(due.stream().mapToLong(Probe::t).toArray());
         observed = covered(probes.stream().mapToLong(Operation::t).toArray());
+    }
+
+    /** An occasional probe counts from its first success, because the file or the token may not allow it at all. */
+    static Optional<Series> occasional(List<Probe> all, long probeInterval) {
+        List<Probe> due = all.stream().dropWhile(probe -> probe.result() != Probe.Result.OK).toList();
+        long[] gaps = IntStream.range(1, due.size()).mapToLong(at -> due.get(at).t() - due.get(at - 1).t()).sorted()
+                .toArray();
+        return gaps.length == 0
+                ? Optional.empty()
+                : Optional.of(new Series(due, Math.max(Probe.CYCLE * probeInterval, gaps[(gaps.length - 1) / 2])));
     }
 
     /** A longer pause between two probes is unobserved time. */
@@ -87,8 +100,13 @@ final class Series {
 
     /** Returns for how long a probe that was due at an instant may be under way in a healthy system. */
     long inFlight(long due) {
+        return Math.max(Wait.IN_FLIGHT, (kind.occasional() ? 0 : interval) + normalLatency(due));
+    }
+
+    /** Returns how long the slower probes took just before an instant. */
+    long normalLatency(long due) {
         int at = InOrder.before(probes, Operation::t, due);
-        return Math.max(Wait.IN_FLIGHT, normalWait(probes.subList(Math.max(0, at - NEIGHBORS), at)));
+        return normalWait(probes.subList(Math.max(0, at - NEIGHBORS), at)) - interval;
     }
 
     /** Returns the outages in order. They never overlap. */
@@ -202,7 +220,7 @@ final class Series {
                     boolean alsoKept = Arrays.stream(times, first, end).filter(time -> time > limit)
                             .count() > 2 * (end - first) / 3;
                     if (median > (alsoKept ? limit : limit + margin)) {
-                        found.add(new SlowPeriod(client, writes, span, median, end + 1 < times.length,
+                        found.add(new SlowPeriod(client, kind.changesData(), span, median, end + 1 < times.length,
                                 causes.apply(span)));
                     }
                 }

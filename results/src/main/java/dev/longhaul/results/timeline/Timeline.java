@@ -11,6 +11,7 @@ import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.Collections;
 import java.util.Comparator;
+import java.util.EnumMap;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -29,6 +30,8 @@ import org.apiguardian.api.API;
  */
 @API(status = API.Status.INTERNAL)
 public final class Timeline {
+    /** A higher error rate is an outage, however long it lasts. */
+    public static final double MAX_ERRORS = 0.3;
     private static final int MAX_ESTIMATES = 6;
     /** This many failures in a row are an outage, and no evidence of a background rate. */
     private static final int LONG_BURST = 4;
@@ -38,11 +41,18 @@ public final class Timeline {
     private static final long MIN_SLOWDOWN = 300_000_000;
     /** A forwarded write on a new connection takes this many more round trips if the leader moves far away. */
     private static final int SLOWDOWN_ROUND_TRIPS = 5;
+    private static final String UNAUTHORIZED = "401";
 
     final Causes causes;
     final Lateness lateness;
     private final long interval;
+    private final boolean logsIn;
+    private final List<Probe> endedSessions;
+    private final Map<Probe.Kind, String> unmeasured = new EnumMap<>(Probe.Kind.class);
+    private final List<Series> all;
     private final List<Outage> outages = new ArrayList<>();
+    /** The failures of occasional probes that belong to an outage of the region's writes. */
+    private final List<Outage> absorbed = new ArrayList<>();
     private final List<SlowPeriod> slow = new ArrayList<>();
     private final Map<List<Object>, Double> rates = new HashMap<>();
     private final Periods observed;
@@ -56,25 +66,37 @@ public final class Timeline {
         List<Probe> due = probes.stream().filter(Probe::periodic)
                 .sorted(Comparator.comparingLong(Probe::t)).toList();
         interval = interval(due);
-        List<Series> all = due.stream().filter(any -> interval > 0)
-                .collect(Collectors.groupingBy(probe -> probe.client() + probe.writes(), TreeMap::new,
-                        Collectors.toList()))
-                .values().stream().map(own -> new Series(own, interval)).toList();
-        observed = new Periods(all.stream().flatMap(series -> series.observed.spans()));
+        logsIn = probes.stream().anyMatch(one -> one.kind() == Probe.Kind.LOGIN || one.kind() == Probe.Kind.SESSION);
+        List<Series> periodic = interval == 0
+                ? List.of()
+                : bySeries(due.stream()).map(own -> new Series(own, interval)).toList();
+        // The periodic series come first, because their outages explain those of the others.
+        all = Stream.concat(periodic.stream(),
+                bySeries(probes.stream().filter(probe -> interval > 0 && probe.kind().occasional())
+                        .sorted(Comparator.comparingLong(Probe::t)))
+                        .flatMap(own -> Series.occasional(own, interval).stream()))
+                .toList();
+        endedSessions = probes.stream()
+                .filter(probe -> probe.kind() == Probe.Kind.SESSION && probe.result() == Probe.Result.OK).toList();
+        bySeries(probes.stream().filter(probe -> probe.kind().occasional()))
+                .filter(own -> own.size() > 1 && own.stream().noneMatch(probe -> probe.result() == Probe.Result.OK))
+                .forEach(own -> unmeasured.put(own.get(0).kind(), FailureReasons.commonest(own.stream())));
+        observed = new Periods(periodic.stream().flatMap(series -> series.observed.spans()));
         // The background rate decides what is an outage, and outages must be left out of that rate.
-        estimate(all, this::baseline, FEW_ERRORS);
+        estimate(this::baseline, FEW_ERRORS);
         int estimates = 0;
         do {
             outages.clear();
-            all.forEach(series -> series.outages(rate(series.client, series.writes), causes.changes, lateness)
+            absorbed.clear();
+            all.forEach(series -> series.outages(rate(series.client, series.kind), causes.changes, lateness)
                     .stream().flatMap(this::splitAtFault).forEach(found -> attribute(series, found)));
-        } while (++estimates < MAX_ESTIMATES && estimate(all, this::undisturbed, 1));
+        } while (++estimates < MAX_ESTIMATES && estimate(this::undisturbed, 1));
         outages.sort(Comparator.comparingLong(outage -> outage.span().from()));
         longest = outages.stream().mapToLong(outage -> outage.span().length()).max().orElse(0);
         List<Operation> rest = all.stream().flatMap(series -> outside(series).stream()).toList();
         background = Proportion.of(rest.stream().filter(Operation::failed).count(), rest.size());
         long margin = Math.max(MIN_SLOWDOWN, SLOWDOWN_ROUND_TRIPS * longestRtt);
-        all.forEach(series -> slow.addAll(series.slowPeriods(margin, down(series), span -> cause(series, span))));
+        periodic.forEach(series -> slow.addAll(series.slowPeriods(margin, down(series), span -> cause(series, span))));
     }
 
     /** Returns the timeline of a running cluster, from the probes that have ended and the faults of its trial. */
@@ -82,6 +104,11 @@ public final class Timeline {
         return new Timeline(probes, new Causes(nodes, List.of(), faults, List.of(), List.of(), List.of()),
                 Lateness.NONE,
                 longestRtt);
+    }
+
+    private static Stream<List<Probe>> bySeries(Stream<Probe> inOrder) {
+        return inOrder.collect(Collectors.groupingBy(probe -> probe.client() + probe.kind().series(), TreeMap::new,
+                Collectors.toList())).values().stream();
     }
 
     /** Clients may share a region, which shortens its interval. */
@@ -92,18 +119,19 @@ public final class Timeline {
     }
 
     /** Estimates the background rates from some probes of each series, and returns whether they have changed much. */
-    private boolean estimate(List<Series> all, Function<Series, List<Operation>> evidence, int leastErrors) {
+    private boolean estimate(Function<Series, List<Operation>> evidence, int leastErrors) {
         List<List<Operation>> probes = all.stream().map(evidence).toList();
         long[] bad = probes.stream().mapToLong(own -> PartialOutage.bursts(own, Periods.NONE).stream()
                 .mapToLong(PartialOutage.Burst::length).sum()).toArray();
-        double pooled = Background.rate(LongStream.of(bad).sum(), probes.stream().mapToLong(List::size).sum(),
-                leastErrors);
+        int periodic = (int) all.stream().filter(series -> !series.kind.occasional()).count();
+        double pooled = Background.rate(LongStream.of(bad).limit(periodic).sum(),
+                probes.stream().limit(periodic).mapToLong(List::size).sum(), leastErrors);
         boolean changed = false;
         for (int at = 0; at < bad.length; at++) {
             Series series = all.get(at);
             double rate = Math.max(pooled, Background.rate(bad[at], probes.get(at).size(), FEW_ERRORS));
-            changed |= Math.abs(rate - rate(series.client, series.writes)) > rate / 5;
-            rates.put(List.of(series.client, series.writes), rate);
+            changed |= Math.abs(rate - rate(series.client, series.kind)) > rate / 5;
+            rates.put(List.of(series.client, series.kind), rate);
         }
         return changed;
     }
@@ -130,12 +158,12 @@ public final class Timeline {
     }
 
     private Periods down(Series series) {
-        return new Periods(outages(series.client, series.writes).map(Outage::span));
+        return new Periods(outages(series).map(Outage::span));
     }
 
     /** A slow period that begins as an outage ends has the same cause. */
     private Cause cause(Series series, Span slowed) {
-        return outages(series.client, series.writes)
+        return outages(series)
                 .filter(outage -> Math.abs(slowed.from() - outage.span().to()) <= 2 * interval).map(Outage::cause)
                 .findFirst().orElseGet(() -> causes.of(slowed, slowed.from(), false, interval));
     }
@@ -156,9 +184,9 @@ public final class Timeline {
     private void attribute(Series series, Series.Found found) {
         Span span = found.span();
         Optional<FaultRecord> isolation = causes.isolation(series.client, span);
-        long blur = rate(series.client, series.writes) == 0
+        long blur = rate(series.client, series.kind) == 0
                 ? 0
-                : Math.min(span.length() / 2, (found.partial().isPresent() ? BLUR : FEW_ERRORS) * interval);
+                : Math.min(span.length() / 2, (found.partial().isPresent() ? BLUR : FEW_ERRORS) * series.interval);
         long inFlight = series.inFlight(span.from());
         long cut = isolation
                 .map(fault -> fault.t() - span.from() > Math.max(blur, inFlight) ? fault.t() : span.from())
@@ -170,14 +198,53 @@ public final class Timeline {
             Outage outage = outage(series, isolation.isEmpty() ? found : new Series.Found(connected, true),
                     causes.of(connected,
                             Math.max(span.from() + blur, Math.min(first.end(), span.from() + inFlight)),
-                            starting, interval));
+                            starting, series.interval));
             if (isNoticeable(outage, first)) {
-                outages.add(outage);
+                add(series, outage);
             }
         }
         isolation
-                .ifPresent(fault -> outages.add(outage(series, new Series.Found(new Span(cut, span.to()), found.over()),
+                .ifPresent(fault -> add(series, outage(series, new Series.Found(new Span(cut, span.to()), found.over()),
                         new Cause(Cause.Type.ISOLATION, fault.trial(), fault.inEffect()))));
+    }
+
+    /**
+     * Updates, deletes and logins mostly fail because the whole service is down. They have an outage of their own only
+     * if they also fail at other times, more often than chance explains.
+     */
+    private void add(Series series, Outage outage) {
+        if (!series.kind.occasional()) {
+            outages.add(outage);
+            return;
+        }
+        long margin = interval + series.inFlight(outage.span().from());
+        List<Outage> general = outages.stream().filter(other -> !other.kind().occasional()
+                && other.client().equals(series.client) && (other.writes() || !outage.writes())
+                && other.span().overlap(new Span(outage.span().from() - margin, outage.span().to() + margin)) > 0)
+                .toList();
+        Periods down = new Periods(general.stream().map(Outage::span));
+        long alone = Series.during(series.probes, outage.span()).stream()
+                .filter(probe -> probe.failed() || probe.end() - probe.t() > series.interval)
+                .filter(probe -> !down.touches(probe.t() - interval, probe.t() + margin)
+                        || !probe.failed() && !down.touches(probe.end() - margin, probe.end()))
+                .count();
+        double rate = rate(series.client, series.kind);
+        if (general.isEmpty() || alone > 1 && !Background.explains(rate, alone)) {
+            outages.add(outage);
+            return;
+        }
+        Outage main = general.stream().max(Comparator.comparingLong(one -> one.length().most())).orElseThrow();
+        Wait own = outage.length();
+        long shared = Math.min(own.least(), main.length().least());
+        // A single further failure proves no longer outage, but leaves it possible.
+        boolean doubt = alone == 1 && rate == 0;
+        if (doubt || !outage.writes()) {
+            outages.add(outage.with(new Wait(shared, shared, main.length().over(),
+                    Math.min(shared, main.length().lower()), doubt ? own.upper() : shared), main.cause()));
+        } else {
+            absorbed.add(outage);
+            outages.set(outages.indexOf(main), main.including(outage));
+        }
     }
 
     private Outage outage(Series series, Series.Found found, Cause cause) {
@@ -197,9 +264,17 @@ public final class Timeline {
         long unobserved = lastDue - measured.from() - series.observed.overlap(measured.from(), lastDue);
         long own = Math.max(unobserved, Math.max(causes.overload(cause, measured.from(), measured.to()),
                 lateness.of(series.probes.get(0).cluster(), series.client, measured.from(), measured.to())));
-        return new Outage(series.client, series.writes, found.span(),
-                new Wait(measured.length() - own, measured.length(), found.over()),
-                probes.stream().filter(Operation::failed).count(), found.partial(), cause);
+        OutageProbes seen = new OutageProbes(series, found);
+        long lower = Math.max(0, seen.lower(rate(series.client, series.kind)) - own);
+        // The coarse resolution of an occasional probe must not lengthen the downtime.
+        Wait length = (series.kind.occasional()
+                ? new Wait(lower, lower, found.over())
+                : new Wait(measured.length() - own, measured.length(), found.over()))
+                .within(lower, seen.upper(measured, cause.planned() ? cause.t() : Long.MIN_VALUE));
+        // An application would have logged in again, and the file has not told Longhaul how.
+        boolean ours = !logsIn && seen.reason().startsWith(UNAUTHORIZED);
+        return new Outage(series.client, seen.kind, found.span(), ours ? length.doubtful() : length,
+                probes.stream().filter(Operation::failed).count(), seen.partial(), cause, seen.reason());
     }
 
     /** Away from faults and heals, a lone failure is a background error, and a brief delay is only latency. */
@@ -208,6 +283,11 @@ public final class Timeline {
         boolean brief = outage.length().most() < Wait.IN_FLIGHT + interval;
         boolean provoked = causes.disturbed.at(from).isPresent()
                 || outage.cause().planned() && outage.cause().t() >= from - interval && first.failed();
+        if (outage.kind().occasional()) {
+            // A few slow answers are latency.
+            return provoked && first.failed()
+                    || outage.length().lower() >= (outage.failed() > 1 ? Wait.IN_FLIGHT : Series.MIN_SLOW);
+        }
         if (!outage.length().over() && brief && !outage.is(Cause.Type.FAULT)) {
             return false;
         }
@@ -235,8 +315,31 @@ public final class Timeline {
         return InOrder.between(outages, outage -> outage.span().from(), from - longest, to);
     }
 
-    private Stream<Outage> outages(String client, boolean writes) {
-        return outages.stream().filter(outage -> outage.writes() == writes && outage.client().equals(client));
+    private Stream<Outage> outages(Series series) {
+        return Stream.concat(outages.stream(), absorbed.stream())
+                .filter(outage -> outage.kind().series() == series.kind && outage.client().equals(series.client));
+    }
+
+    /** Returns the reason for each kind of occasional probe that never succeeded in some region. */
+    public Map<Probe.Kind, String> unmeasured() {
+        return Collections.unmodifiableMap(unmeasured);
+    }
+
+    /** Returns the logins that clients needed because the system had ended their session. */
+    public List<Probe> endedSessions() {
+        return endedSessions;
+    }
+
+    /** Returns whether a region's probes of some kind have a downtime. */
+    public boolean measures(String client, Probe.Kind kind) {
+        return all.stream().anyMatch(series -> series.kind == kind && series.client.equals(client));
+    }
+
+    /** Returns how much longer than an outage of writes an outage must be watched, to prove the same length. */
+    public long margin(Outage outage) {
+        long step = all.stream().filter(one -> one.kind == outage.kind().series() && one.client.equals(outage.client()))
+                .mapToLong(series -> OutageProbes.step(outage.kind(), series)).findFirst().orElseThrow();
+        return step - interval + OutageProbes.chanceFailures(rate(outage.client(), outage.kind().series())) * step;
     }
 
     public List<SlowPeriod> slowPeriods() {
@@ -248,9 +351,9 @@ public final class Timeline {
         return background;
     }
 
-    /** Returns the share of one region's writes or reads that fail or hang by chance. */
-    double rate(String client, boolean writes) {
-        return rates.getOrDefault(List.of(client, writes), 0.0);
+    /** Returns the share of one series' probes that fail or hang by chance. */
+    double rate(String client, Probe.Kind series) {
+        return rates.getOrDefault(List.of(client, series), 0.0);
     }
 
     /** Returns for how long the probes ran from an instant on, until the next trial's fault or their next pause. */

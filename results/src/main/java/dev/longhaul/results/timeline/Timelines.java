@@ -19,11 +19,13 @@ import java.util.AbstractList;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.RandomAccess;
+import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
 import java.util.stream.Collectors;
@@ -179,10 +181,29 @@ public final class Timelines {
         String cluster = trial.cluster();
         RunHeader.WorldRecord topology = run.header().worlds().stream()
                 .filter(world -> world.name().equals(trial.cell().world())).findFirst().orElseThrow();
-        return new Timeline(seen,
+        return new Timeline(withoutLostSecrets(seen, probes.getOrDefault(cluster, List.of())),
                 new Causes(topology.nodes(), trials.getOrDefault(cluster, List.of(trial)), injected,
                         steps.getOrDefault(cluster, List.of()), stalls.getOrDefault(cluster, List.of()), seen),
                 ofProbes, 2 * topology.links().stream().mapToLong(RunHeader.LinkRecord::delay).max().orElse(0));
+    }
+
+    /** The loss of an old secret counts as a lost write. Its reads would otherwise look like an endless outage. */
+    private static List<Probe> withoutLostSecrets(List<Probe> seen, List<Probe> ofCluster) {
+        Set<String> lost = new HashSet<>();
+        for (Probe probe : ofCluster) {
+            if (probe.result() == Probe.Result.MISSING || probe.result() == Probe.Result.CORRUPTED) {
+                lost.add(probe.key());
+            } else if (probe.kind() == Probe.Kind.READ_BACK && probe.result() != Probe.Result.FAILED) {
+                lost.remove(probe.key());
+            }
+        }
+        return lost.isEmpty()
+                ? seen
+                : seen.stream().map(probe -> lost.contains(probe.key())
+                        && List.of(Probe.NOT_FOUND, Probe.WRONG_VALUE).contains(probe.reason())
+                                ? probe.ended(Probe.Result.OK, probe.end(), probe.node(), "")
+                                : probe)
+                        .toList();
     }
 
     /** A view, because a copy of a large run's probes would double its heap. */

@@ -11,16 +11,28 @@ import org.apiguardian.api.API;
 /**
  * The longest that a client waited in one trial, from the fault on: the figure that a recovery time objective limits.
  *
- * @param least what its requests prove, ns
+ * @param least the estimate, ns
  * @param most the same, including the time in which Longhaul was late or its host overloaded, ns
  * @param over whether it was served in the end
+ * @param lower what remains of {@code least} if the service was up whenever no probe showed otherwise, ns
+ * @param upper what {@code most} grows to if it was down whenever no probe showed otherwise, ns
  */
 @API(status = API.Status.INTERNAL)
-public record Wait(long least, long most, boolean over) {
+public record Wait(long least, long most, boolean over, long lower, long upper) {
     public static final Wait ZERO = new Wait(0, 0, true);
     private static final Wait NONE = new Wait(-1, -1, true);
     /** What began so shortly before the end may just not have been answered yet. */
     public static final long IN_FLIGHT = 1_000_000_000;
+
+    public Wait {
+        lower = Math.min(lower, least);
+        upper = Math.max(upper, most);
+    }
+
+    /** A wait that does not depend on the resolution of probes. */
+    public Wait(long least, long most, boolean over) {
+        this(least, most, over, least, most);
+    }
 
     /**
      * From the begin, and from each later moment at which an operation was due, until one that was due then or later
@@ -50,24 +62,31 @@ public record Wait(long least, long most, boolean over) {
 
     /** Returns the longer of two waits. It is a lower bound if either is. */
     public Wait orLonger(Wait other) {
-        return new Wait(Math.max(least, other.least), Math.max(most, other.most), over && other.over);
+        return new Wait(Math.max(least, other.least), Math.max(most, other.most), over && other.over,
+                Math.max(lower, other.lower), Math.max(upper, other.upper));
     }
 
+    /** Moves the start of the wait. An earlier start is an assumption, so it does not raise the lower bound. */
     Wait plus(long nanos) {
-        return new Wait(Math.max(0, least + nanos), Math.max(0, most + nanos), over);
+        return new Wait(Math.max(0, least + nanos), Math.max(0, most + nanos), over,
+                Math.max(0, lower + Math.min(0, nanos)), upper + Math.min(0, nanos));
+    }
+
+    Wait within(long lowerBound, long upperBound) {
+        return new Wait(least, most, over, lowerBound, upperBound);
     }
 
     Wait shortenedTo(long nanos) {
-        return new Wait(Math.min(least, nanos), Math.min(most, nanos), over);
+        return new Wait(Math.min(least, nanos), Math.min(most, nanos), over, lower, Math.min(upper, nanos));
     }
 
     /** Returns this wait as one that Longhaul itself may have caused. */
     public Wait doubtful() {
-        return new Wait(0, most, over);
+        return new Wait(0, most, over, 0, upper);
     }
 
     public Wait censoredIf(boolean unfinished) {
-        return new Wait(least, most, over && !unfinished);
+        return new Wait(least, most, over && !unfinished, lower, upper);
     }
 
     private Wait orLonger(long since, long until, boolean served, LongBinaryOperator own) {

@@ -48,7 +48,7 @@ class MaskingTest {
                     new ManualStep(1, "c1", "t1", secret, ManualStep.Purpose.PLANNED, ManualStep.By.COMMAND, 2, false,
                             secret, secret),
                     new Probe(1, "c1", "t1", "a", Probe.Kind.READ_BACK, "k", false, Probe.Result.CORRUPTED, 2, 0,
-                            secret))
+                            secret, ""))
                     .forEach(writer::accept);
         }
         new FailedTest("test", "expected " + secret).write(directory);

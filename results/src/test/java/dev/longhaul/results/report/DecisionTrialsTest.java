@@ -106,7 +106,7 @@ class DecisionTrialsTest {
         revoked(drill).fault("cut_off", 1, 150, 9000).invalid("the host was busy");
         assertFalse(cell(drill, "Revocation delay").contains("Objective met"));
         assertHas(cell(drill, "Revocation delay"), "One fault has no valid trial");
-        assertHas(firstScreen(page(drill.run())), "upgrades, deletes, revocation,");
+        assertHas(firstScreen(page(drill.run())), "deletes, revocation,");
 
         revoked(drill).fault("cut_off", 1, 150, 9000);
         assertHas(cell(drill, "Revocation delay"), "Objective met");

@@ -16,7 +16,7 @@ class SeriesTest {
     private static List<Long> outageStarts(String seconds) {
         List<Probe> probes = IntStream.range(0, seconds.length()).filter(at -> seconds.charAt(at) != ' ')
                 .mapToObj(at -> new Probe(at * SECOND, "c1", "t1", "us", Probe.Kind.WRITE, "key" + at, false,
-                        seconds.charAt(at) == '.' ? Probe.Result.OK : Probe.Result.FAILED, at * SECOND + 1, 0, ""))
+                        seconds.charAt(at) == '.' ? Probe.Result.OK : Probe.Result.FAILED, at * SECOND + 1, 0))
                 .toList();
         Periods faults = new Periods(IntStream.range(0, seconds.length()).filter(at -> seconds.charAt(at) == 'F')
                 .mapToObj(at -> new Span(at * SECOND - 2, at * SECOND - 1)));

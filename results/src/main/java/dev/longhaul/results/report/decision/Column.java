@@ -72,9 +72,18 @@ record Column(String key, String head, String section, Function<Product, Answer>
     }
 
     static List<Column> in(String section, Facts facts) {
-        return Stream.concat(headline(facts).stream(), Stream.of(of(Question.RUN, "cost", Product::machines),
-                new Column("traffic", "Inter-region traffic", "cost", Product::traffic)))
+        return Stream.of(headline(facts).stream(), ifMeasured(facts, Figures.LOGIN_DOWNTIME, "downtime"),
+                ifMeasured(facts, Figures.STALE_READ_AGE, "safety"),
+                Stream.of(of(Question.RUN, "cost", Product::machines),
+                        new Column("traffic", "Inter-region traffic", "cost", Product::traffic)))
+                .flatMap(columns -> columns)
                 .filter(column -> column.section.equals(section)).toList();
+    }
+
+    private static Stream<Column> ifMeasured(Facts facts, Figure figure, String section) {
+        return facts.analysis.cells().stream().anyMatch(one -> facts.figures(one.cell()).get(figure).measured())
+                ? Stream.of(new Column(figure.key(), figure.label(), section, product -> product.plain(figure)))
+                : Stream.empty();
     }
 
     /** Returns the heading, with what a reader must know before comparing the figures of these products. */

@@ -29,6 +29,7 @@ import dev.longhaul.results.report.tolerance.ToleranceSection;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.apiguardian.api.API;
 
 /** {@code decision.html}: which product to choose, for a reader who must defend the choice. */
@@ -89,15 +90,15 @@ public final class DecisionPage {
         verdicts(page.section("verdicts", "Verdicts"));
         Section downtime = page.section("downtime", "Downtime");
         DowntimeChart.of(facts, products).ifPresent(downtime::chart);
-        downtime.list(products.stream().flatMap(one -> new TimelineText(facts, one.cell()).cautions()).map(Prose::of)
-                .toList());
+        downtime.list(products.stream().map(one -> new TimelineText(facts, one.cell()))
+                .flatMap(text -> Stream.concat(text.cautions(), text.notes())).map(Prose::of).toList());
         downtime.grid(figures("downtime")).details("", DEFINITIONS)
                 .text("Downtime is the longest period after a fault in which a client had no successful request. "
                         + "Clients that could not reach a quorum are excluded. The table shows the median downtime "
                         + "over all trials. Where faults hit each node or service in turn, it shows the highest "
                         + "median of any target. If the downtimes are bimodal, the table shows their range "
-                        + "instead, because a median would mislead. The RTO applies to the longest write or read "
-                        + "downtime, not to the median.");
+                        + "instead, because a median would mislead. The RTO applies to the longest write, read or "
+                        + "login downtime, not to the median.");
         new Differences(facts, products).write(downtime);
         LeaderRegions.write(downtime, facts, products, references);
         new ToleranceSection(facts).addTo(page);
@@ -109,7 +110,7 @@ public final class DecisionPage {
                 .text("Revocation delay is how long any region still "
                         + "accepted a revoked token or served the old value of a rotated secret. A local read is "
                         + "answered by one node from its own copy of the data. The revocation objective does not apply "
-                        + "to local reads, because they are allowed to be stale. Split-brain is the longest period in "
+                        + "to local reads that a client must ask for. Split-brain is the longest period in "
                         + "which two nodes both claimed to be leader.");
         page.section("cost", "Latency and operations").grid(figures("cost")).note("Write latency depends on the "
                 + "regions of the client and the leader. The table gives the median write latency for the slowest "

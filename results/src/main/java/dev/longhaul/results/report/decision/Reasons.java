@@ -13,6 +13,7 @@ import dev.longhaul.results.evaluation.Status;
 import dev.longhaul.results.measure.summary.ScenarioFigures;
 import dev.longhaul.results.record.TrialKind;
 import dev.longhaul.results.report.page.ObjectiveText;
+import dev.longhaul.results.report.page.OutageText;
 import dev.longhaul.results.report.page.ServiceText;
 import dev.longhaul.results.report.page.TimelineText;
 import dev.longhaul.results.report.page.VerdictWords;
@@ -68,19 +69,25 @@ final class Reasons {
         return ServiceText.partial(product.choice().cell().targets(), fault, rto.observed())
                 .map(ServiceText::worstCase)
                 .orElseGet(() -> new TimelineText(product.facts(), product.cell()).partial(rto.observed())
-                        .orElse("Clients waited " + Words.longest(rto.observed())) + " " + product.after(fault));
+                        .orElse("Clients waited " + Words.longest(rto.observed())
+                                + new OutageText(product.facts(), product.cell()).waitedFor(fault))
+                        + " " + product.after(fault));
     }
 
     private static List<String> violations(Product product, boolean promoted) {
         Choice choice = product.choice();
+        long unreadable = product.facts().analysis.clients(product.cell()).stream()
+                .flatMap(clients -> clients.safety().violations().stream())
+                .filter(violation -> violation.kind() == Violation.Kind.UNREADABLE_VALUE).count();
         // Lost keys have a sentence of their own.
         long contradictions = choice.contradictions() - product.facts().analysis.clients(product.cell()).stream()
                 .flatMap(clients -> clients.safety().violations().stream())
-                .filter(violation -> violation.kind() == Violation.Kind.LOST_DATA).count();
+                .filter(violation -> violation.kind() == Violation.Kind.LOST_DATA).count() - unreadable;
         List<String> reasons = new ArrayList<>();
         long lost = choice.lost().writes();
         if (lost > 0) {
-            reasons.add(Words.count(lost, "acknowledged write was", "acknowledged writes were") + " lost.");
+            reasons.add(Words.count(lost, "acknowledged write was", "acknowledged writes were")
+                    + (unreadable > 0 ? " lost or left unreadable." : " lost."));
         }
         if (contradictions > 0) {
             reasons.add("Longhaul found " + Words.count(contradictions, "consistency violation",
@@ -118,7 +125,10 @@ final class Reasons {
         }
 
         if (!choice.outages(TrialKind.KILL).isEmpty()) {
-            return "A " + kill + " trial was too short to show whether the product meets the RTO.";
+            return product.assessment().confidence().claim(Criterion.RTO, TrialKind.KILL)
+                    .filter(claim -> claim.trials() > 0 && claim.observed().censoredCount() == 0).isPresent()
+                            ? "The bounds of the downtime after a " + kill + " lie on both sides of the RTO."
+                            : "A " + kill + " trial was too short to show whether the product meets the RTO.";
         }
         boolean invisible = !choice.seenToLead() && !choice.cell().leaderless()
                 && product.facts().analysis.trials().stream().anyMatch(t -> t.trial().cell().equals(product.cell()));

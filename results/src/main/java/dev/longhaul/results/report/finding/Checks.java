@@ -21,6 +21,7 @@ import dev.longhaul.results.record.TrialRecord;
 import dev.longhaul.results.report.page.DeadPod;
 import dev.longhaul.results.report.page.Facts;
 import dev.longhaul.results.report.page.ObjectiveText;
+import dev.longhaul.results.report.page.OutageText;
 import dev.longhaul.results.report.page.ServiceText;
 import dev.longhaul.results.report.page.TimelineText;
 import dev.longhaul.results.report.page.VerdictWords;
@@ -60,6 +61,7 @@ final class Checks {
     static List<Check> of(Subject subject) {
         Checks checks = new Checks(subject);
         checks.all.addAll(DataChecks.of(subject, checks.trials));
+        TimelineChecks.rejections(subject).ifPresent(checks.all::add);
         checks.all.addAll(TargetChecks.of(subject));
         checks.noRecovery();
         checks.verdict();
@@ -87,7 +89,8 @@ final class Checks {
     private void verdict() {
         long valid = trials.values().stream().filter(TrialRecord::valid).count();
         boolean failed = assessment.status().rejects();
-        if (failed && all.stream().allMatch(check -> check.problem().isEmpty())) {
+        if (failed && all.stream()
+                .allMatch(one -> one.problem().isEmpty() || one.name().equals(TimelineChecks.REJECTED))) {
             all.add(Check.of("verdict", Math.max(1, valid)).found("The cluster does not work in this topology",
                     Words.sentence(VerdictWords.reason(subject.facts(), choice.cell())) + ".",
                     "Place the voters so that a quorum survives the loss of any region, and set the election timeout "
@@ -138,6 +141,7 @@ final class Checks {
             return text.search().orElseThrow();
         }
         return partial(fault, waits).map(worst -> "Worst case: " + worst + ".").or(() -> text.incidental(fault::equals))
+                .or(() -> new OutageText(subject.facts(), subject.cell()).longest(fault::equals))
                 .orElse("Longest wait: " + Words.longest(waits) + ".");
     }
 
@@ -229,7 +233,7 @@ final class Checks {
         return check.found(
                 (worst.thing().equals("token") ? "Revoked token accepted" : "Old secret served")
                         + switch (worst.meanwhile()) {
-                            case NOTHING -> " without a fault";
+                            case NOTHING -> " in a connected region";
                             case CUT_OFF -> " during a partition";
                             case REGION_LOST -> " after a region loss";
                         },

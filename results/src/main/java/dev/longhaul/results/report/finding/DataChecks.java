@@ -47,23 +47,21 @@ final class DataChecks {
                         && lossy.stream().anyMatch(trial -> trial.trial().equals(one.trial())))
                 .findFirst();
         boolean corrupted = damage.filter(one -> one.kind() == Violation.Kind.CORRUPTED_VALUE).isPresent();
+        boolean unreadable = damage.filter(one -> one.kind() == Violation.Kind.UNREADABLE_VALUE).isPresent();
         Check lost = Check.of(Checks.name("lost-writes", kind), decided(loss, Safety.NOTHING_LOST, kind));
         all.add(lossy.isEmpty()
                 ? lost
                 : lost.found("Lost writes: " + subject.kind(kind),
                         Words.count(lossy.stream().mapToLong(TrialCheck::violations).sum(), "acknowledged write was",
-                                "acknowledged writes were") + (corrupted ? " lost or corrupted" : " lost")
+                                "acknowledged writes were")
+                                + (corrupted ? " lost or corrupted" : unreadable ? " lost or left unreadable" : " lost")
                                 + where(lossy, lost)
                                 + damage.map(one -> " " + Words.sentence(one.detail()) + ".").orElse("")
                                 + (subject.assessment().evaluation().result(Criterion.RPO).filter(CriterionResult::met)
                                         .isPresent()
                                                 ? " The loss is within the RPO."
                                                 : ""),
-                        corrupted
-                                ? "Find what changed the stored values, and make the system verify checksums."
-                                : "Acknowledge a write only after a second region has stored it, by synchronous "
-                                        + "replication or a quorum that spans regions. "
-                                        + "Never promote a replica that is behind."));
+                        lossRemedy(corrupted, unreadable)));
         List<CheckResult> others = safety.checks().stream().filter(one -> !one.name().equals(Safety.NOTHING_LOST))
                 .filter(one -> one.violations().stream().noneMatch(found -> found.kind() == Violation.Kind.LOST_DATA))
                 .toList();
@@ -81,6 +79,16 @@ final class DataChecks {
                                         + "new one serves, and read through the quorum."
                                 : "Fix the lost writes first, because a read that misses a lost write also fails "
                                         + "these checks. Fence the old leader before a new one serves."));
+    }
+
+    private static String lossRemedy(boolean corrupted, boolean unreadable) {
+        if (unreadable) {
+            return "Find why the nodes cannot read these keys, such as an encryption key that a standby lacks.";
+        }
+        return corrupted
+                ? "Find what changed the stored values, and make the system verify checksums."
+                : "Acknowledge a write only after a second region has stored it, by synchronous replication or a "
+                        + "quorum that spans regions. Never promote a replica that is behind.";
     }
 
     private Stream<TrialCheck> checked(List<CheckResult> results, TrialKind kind) {

@@ -2,13 +2,25 @@ package dev.longhaul.results.report.finding;
 
 import dev.longhaul.results.figure.Figures;
 import dev.longhaul.results.report.page.LoadText;
+import dev.longhaul.results.report.page.OutageText;
 import dev.longhaul.results.report.page.TimelineText;
 import java.util.List;
 import java.util.Optional;
 
 /** The checks for what the probes showed outside the failovers. Their names must never change. */
 final class TimelineChecks {
+    static final String REJECTED = "rejected-requests";
+
     private TimelineChecks() {
+    }
+
+    /** An outage of 4xx answers may be the file's fault, so this check precedes those that blame the product. */
+    static Optional<Check> rejections(Subject subject) {
+        OutageText text = new OutageText(subject.facts(), subject.cell());
+        return text.longest(any -> true).or(text::rejection)
+                .map(any -> check(REJECTED, subject.assessment().figures().disruptions().probed().count(),
+                        text.rejection(), "Requests were rejected",
+                        "Rule out the file’s requests, the token and the request rate before you ask the vendor."));
     }
 
     static List<Check> of(Subject subject) {

@@ -127,7 +127,8 @@ public final class ObjectiveText {
             default -> "longest delay " + worst + " (";
         } + switch (claim.outcome()) {
             case MISSED -> "missed in " + claim.misses() + " of " + trials;
-            case UNDECIDED -> (claim.discarded() > 0 ? "uncertain in " : "the end was not observed in ")
+            case UNDECIDED -> (claim.discarded() > 0 || claim.objective() == Criterion.RTO
+                    && claim.observed().censoredCount() == 0 ? "uncertain in " : "the end was not observed in ")
                     + claim.undecided() + " of " + trials;
             default -> trials;
         } + (claim.discarded() > 0 ? ", including " + claim.discarded() + " discarded)" : ")");

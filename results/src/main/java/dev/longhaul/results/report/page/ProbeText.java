@@ -10,6 +10,7 @@ import dev.longhaul.results.record.Cell;
 import dev.longhaul.results.record.Probe;
 import dev.longhaul.results.record.TrialCause;
 import dev.longhaul.results.timeline.Downtime;
+import dev.longhaul.results.timeline.Outage;
 import dev.longhaul.results.timeline.PartialOutage;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -32,6 +33,22 @@ public final class ProbeText {
     /** Returns the longest downtime, or "none". */
     public static String downtime(Sample times) {
         return times.longest() == 0 ? "none" : Words.longest(times);
+    }
+
+    /** Returns "reads of old secrets". */
+    public static String requests(Probe.Kind kind) {
+        return switch (kind) {
+            case OLD_READ -> "reads of old secrets";
+            case UPDATE -> "updates";
+            case DELETE -> "deletes";
+            case LOGIN -> "logins";
+            default -> kind.changesData() ? "writes" : "reads";
+        };
+    }
+
+    /** Returns " (mostly 503)", or nothing if the run has no reasons. */
+    public static String reason(Outage outage) {
+        return outage.reason().isEmpty() ? "" : " (mostly " + outage.reason() + ")";
     }
 
     /** Returns "50% failed". */

@@ -9,7 +9,9 @@ import dev.longhaul.results.measure.Sample;
 import dev.longhaul.results.measure.TargetTrial;
 import dev.longhaul.results.measure.TargetTrial.Target;
 import dev.longhaul.results.measure.Targets;
+import dev.longhaul.results.record.Probe;
 import dev.longhaul.results.record.TrialKind;
+import dev.longhaul.results.timeline.Outage;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
@@ -111,10 +113,13 @@ public final class ServiceText {
     /** Returns "no writes for over 45 s after the kill of lb". */
     public static String worstCase(TargetTrial worst) {
         String where = worst.stoppedSome() ? " from " + Words.list(worst.stopped()) : "";
+        String requests = ProbeText.requests(worst.outage().map(Outage::kind).orElse(Probe.Kind.WRITE));
         String writes = worst.partial()
-                .map(failed -> Numbers.percent(failed.share()) + " of writes" + where + " failed for ")
-                .orElse(worst.stoppedWrites() ? "no writes" + where + " for " : "writes waited ");
-        return (worst.writes().longest() == 0 ? "no write downtime" : writes + Words.longest(worst.writes()))
+                .map(failed -> Numbers.percent(failed.share()) + " of " + requests + where + " failed for ")
+                .orElse(worst.stoppedWrites() ? "no " + requests + where + " for " : requests + " waited ");
+        return (worst.writes().longest() == 0
+                ? "no write downtime"
+                : writes + Words.longest(worst.writes()) + worst.outage().map(ProbeText::reason).orElse(""))
                 + (worst.afterHeal() ? " after healing the " : " after the ") + fault(worst);
     }
 

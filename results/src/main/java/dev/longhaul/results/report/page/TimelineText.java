@@ -5,6 +5,7 @@ import dev.longhaul.results.figure.Disruptions;
 import dev.longhaul.results.figure.Figures;
 import dev.longhaul.results.measure.Sample;
 import dev.longhaul.results.record.Cell;
+import dev.longhaul.results.record.Probe;
 import dev.longhaul.results.record.Role;
 import dev.longhaul.results.record.RunEvent;
 import dev.longhaul.results.record.SystemRecord;
@@ -17,6 +18,7 @@ import dev.longhaul.results.timeline.SlowPeriod;
 import dev.longhaul.results.timeline.Wait;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Locale;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.function.Predicate;
@@ -45,9 +47,16 @@ public record TimelineText(Facts facts, Cell cell) {
 
     /** Returns the other warnings about this configuration. */
     public Stream<String> cautions() {
-        return Stream.of(unrecovered(), exit(), search(), incidental(any -> !cell.own()), spuriousElections(),
-                afterHeal(), unexplained(), discarded(), degraded(), background(), missedLeader(),
-                new LoadText(facts, cell).warning()).flatMap(Optional::stream).map(this::named);
+        return Stream.concat(new OutageText(facts, cell).cautions(),
+                Stream.of(unrecovered(), exit(), search(), incidental(any -> !cell.own()), spuriousElections(),
+                        afterHeal(), unexplained(), discarded(), degraded(), background(), missedLeader(),
+                        new LoadText(facts, cell).warning()).flatMap(Optional::stream))
+                .map(this::named);
+    }
+
+    /** Returns what is worth knowing about this configuration's outages, but no warning. */
+    public Stream<String> notes() {
+        return new OutageText(facts, cell).notes().map(this::named);
     }
 
     private String named(String sentence) {
@@ -101,8 +110,12 @@ public record TimelineText(Facts facts, Cell cell) {
     }
 
     private static String what(Outage outage) {
-        return (outage.writes() ? "write" : "read") + " outage of " + bounds(outage.length())
-                + outage.partial().map(failed -> " (" + ProbeText.partial(failed) + ")").orElse("");
+        String requests = outage.kind() == Probe.Kind.OLD_READ
+                ? "read outage of old secrets"
+                : outage.kind().name().toLowerCase(Locale.ROOT) + " outage";
+        return (outage.kind() == Probe.Kind.UPDATE ? "An " : "A ") + requests + " of " + bounds(outage.length())
+                + outage.partial().map(failed -> " (" + ProbeText.partial(failed) + ")").orElse("")
+                + ProbeText.reason(outage);
     }
 
     /** Returns "30% of reads failed for 90 s", if the longest of these downtimes was a partial outage. */
@@ -111,14 +124,14 @@ public record TimelineText(Facts facts, Cell cell) {
                 .filter(region -> region.connected().filter(wait -> wait.least() == downtimes.longest()).isPresent())
                 .findFirst().flatMap(Downtime.Region::worst)
                 .flatMap(outage -> outage.partial().map(failed -> Numbers.percent(failed.share()) + " of "
-                        + (outage.writes() ? "writes" : "reads") + " from " + outage.client() + " failed for "
-                        + Words.longest(downtimes)));
+                        + ProbeText.requests(outage.kind()) + " from " + outage.client() + " failed for "
+                        + Words.longest(downtimes) + ProbeText.reason(outage)));
     }
 
     public Optional<String> afterHeal() {
         List<Outage> late = seen().outages(Cause.Type.HEAL).stream()
                 .filter(outage -> outage.length().least() >= NOTABLE_OUTAGE).toList();
-        return late.stream().findFirst().map(worst -> "A " + what(worst) + " began "
+        return late.stream().findFirst().map(worst -> what(worst) + " began "
                 + Numbers.duration(Math.max(0, worst.span().from() - worst.cause().t())) + " after the heal"
                 + seen().trial(worst.cause()).map(trial -> " (" + where(trial) + ")").orElse("") + ". "
                 + Words.count(late.stream().map(one -> one.cause().trial()).distinct().count(), "trial", "trials")
@@ -172,13 +185,13 @@ public record TimelineText(Facts facts, Cell cell) {
 
     public Optional<String> unexplained() {
         return seen().outages(Cause.Type.UNKNOWN).stream().findFirst()
-                .map(worst -> "A " + what(worst) + " has no known cause. It began "
+                .map(worst -> what(worst) + " has no known cause. It began "
                         + Numbers.duration(worst.span().from()) + " into the run, in " + worst.client() + ".");
     }
 
     /** Names the worst discarded trial if it may have missed the RTO, or was worse than every valid trial. */
     public Optional<String> discarded() {
-        Function<Downtime, Wait> wait = trial -> trial.longest(any -> true).orElse(Wait.ZERO);
+        Function<Downtime, Wait> wait = trial -> trial.longest().orElse(Wait.ZERO);
         long valid = seen().trials().stream().filter(one -> one.trial().valid())
                 .mapToLong(one -> wait.apply(one).most()).max().orElse(0);
         long limit = Math.min(rto(), valid + NOTABLE_OUTAGE);

@@ -13,6 +13,7 @@ import dev.longhaul.results.record.Run;
 import dev.longhaul.results.record.SystemTrait;
 import dev.longhaul.results.record.TrialKind;
 import dev.longhaul.results.record.TrialRecord;
+import dev.longhaul.results.timeline.Downtime;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -47,6 +48,10 @@ public final class Untested {
             tested.put("upgrades", one -> !one.figures().procedures().isEmpty());
         }
         tested.put("lost writes", has(Figures.LOST_WRITES));
+        tested.put("old secrets",
+                one -> one.cell().yardstick() || one.figures().disruptions().probed().anyMatch(Downtime::updates));
+        tested.put("logins", has(Figures.LOGIN_DOWNTIME).or(one -> one.cell().yardstick()));
+
         tested.put("deletes", one -> checkedDeletes(facts.analysis.run(), one.cell()));
         tested.put("revocation",
                 one -> one.claims(Criterion.REVOCATION).stream().allMatch(claim -> claim.trials() > 0));

@@ -201,6 +201,7 @@ public final class VerdictWords {
             case SCHEDULES -> deciding.missed() ? "no recovery after a schedule" : "a schedule did not run as planned";
             case RECOVERS -> "the cluster did not recover: " + deciding.obstacle();
             case DOWNTIME_OBSERVED -> "too little downtime data to judge the RTO";
+            case WRITES_CHECKED -> "some acknowledged writes could not be read back";
             default -> ObjectiveText.result(deciding);
         };
     }

@@ -29,12 +29,13 @@ record ProbesSection(Configurations run) {
     private static final int SLICES = 60;
     private static final int MAX_ROWS = 100;
     private static final Comparator<Downtime> SEVERITY = Comparator
-            .comparingLong(trial -> trial.longest(any -> true).map(Wait::least).orElse(0L));
+            .comparingLong(trial -> trial.longest().map(Wait::least).orElse(0L));
 
     private record Row(long length, List<Object> cells) {}
 
     void write(Section section) {
         section.text(ProbeText.limits(run.facts()));
+        run.all().stream().flatMap(one -> new TimelineText(run.facts(), one.cell()).notes()).forEach(section::text);
         run.all().stream().flatMap(one -> run.figures(one).disruptions().probed()).sorted(SEVERITY.reversed())
                 .filter(trial -> trial.connected().stream().anyMatch(Operation::failed)).findFirst().map(this::chart)
                 .ifPresent(section::chart);
@@ -52,9 +53,9 @@ record ProbesSection(Configurations run) {
         Stream<Row> outages = seen
                 .outages(Cause.Type.FAULT, Cause.Type.HEAL, Cause.Type.STEP, Cause.Type.HOST, Cause.Type.UNKNOWN)
                 .stream().limit(MAX_ROWS).map(one -> new Row(one.length().most(), List.of(name, one.cause().trial(),
-                        one.client(), one.writes() ? "writes" : "reads", began(one.span(), one.cause()),
+                        one.client(), ProbeText.requests(one.kind()), began(one.span(), one.cause()),
                         Table.Cell.of(TimelineText.bounds(one.length()), one.length().most()),
-                        one.partial().map(ProbeText::partial).orElse("outage"))));
+                        one.partial().map(ProbeText::partial).orElse("outage") + ProbeText.reason(one))));
         return Stream.concat(outages, seen.slowPeriods().stream().limit(MAX_ROWS)
                 .map(one -> new Row(one.span().length(), List.of(name, one.cause().trial(), one.client(),
                         one.writes() ? "writes" : "reads", began(one.span(), one.cause()), Tables.longest(one.length()),

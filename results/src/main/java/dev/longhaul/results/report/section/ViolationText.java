@@ -46,6 +46,10 @@ public final class ViolationText {
             return Words.count(lost.size(), "acknowledged probe write was", "acknowledged probe writes were")
                     + " corrupted: " + lost.get(0).detail() + ".";
         }
+        if (lost.get(0).kind() == Violation.Kind.UNREADABLE_VALUE) {
+            return Words.count(lost.size(), "acknowledged probe write", "acknowledged probe writes")
+                    + " stayed unreadable: " + lost.get(0).detail() + ".";
+        }
         if (lost.get(0).kind() == Violation.Kind.DELETE_UNDONE) {
             return Words.count(lost.size(), "deleted key", "deleted keys") + " returned: " + lost.get(0).detail() + ".";
         }
@@ -74,6 +78,7 @@ public final class ViolationText {
             case OWN_WRITE_MISSED -> "Read-your-writes violated";
             case CORRUPTED_VALUE -> "Acknowledged values corrupted";
             case DELETE_UNDONE -> "Deleted keys returned";
+            case UNREADABLE_VALUE -> "Acknowledged values unreadable";
             case TWO_HOLDERS -> "Lock held by two clients";
         };
     }

@@ -3,6 +3,8 @@ package dev.longhaul.chaos.cluster;
 import dev.longhaul.chaos.engine.Launch;
 import dev.longhaul.chaos.fault.Effect;
 import dev.longhaul.chaos.workload.Answer;
+import dev.longhaul.chaos.workload.DeclaredKeys;
+import dev.longhaul.chaos.workload.Login;
 import dev.longhaul.chaos.workload.Transport;
 import dev.longhaul.chaos.workload.Wires;
 import dev.longhaul.results.record.ManualStep;
@@ -245,6 +247,18 @@ public interface Deployment {
     @API(status = API.Status.INTERNAL)
     default boolean canDelete() {
         return false;
+    }
+
+    /** Returns how clients log in, if they do. The first call may send requests. */
+    @API(status = API.Status.INTERNAL)
+    default Optional<Login> login() {
+        return Optional.empty();
+    }
+
+    /** Returns the keys that {@link #clients} use, if the system must know a key before its first value. */
+    @API(status = API.Status.INTERNAL)
+    default Optional<DeclaredKeys> declaredKeys() {
+        return Optional.empty();
     }
 
     /** Whether a read may be old by all that the system promises. */

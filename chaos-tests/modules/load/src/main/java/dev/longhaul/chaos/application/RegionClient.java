@@ -69,7 +69,7 @@ final class RegionClient {
         transport = host.transports().of(number, any -> {});
         transport.prepareForLoad(application.policy().lifetime());
         chooser = NodeChooser.of(host.site(), number, transport,
-                new NodeChooser.Search(CHECK_INTERVAL, CHECK_INTERVAL, any -> false),
+                new NodeChooser.Search(CHECK_INTERVAL, CHECK_INTERVAL, any -> false, CHECK_INTERVAL),
                 () -> nodelessSince = Long.MAX_VALUE);
     }
 
@@ -79,7 +79,7 @@ final class RegionClient {
             long overdue = now() - 4 * site.distances().get(node);
             if (overdue - HANGING > unansweredSince) {
                 unansweredSince = Long.MAX_VALUE;
-                chooser.lost(node);
+                chooser.failed(node, now());
             } else if (overdue - CHECK_INTERVAL > unansweredSince) {
                 chooser.doubt();
             }
@@ -167,7 +167,11 @@ final class RegionClient {
     boolean leave(int failed, long sent, Answer answer) {
         // An attempt from an outage can time out long after it.
         if (!closed && !chooser.learn(failed, answer.leader(), answer.term()) && lastServed[failed] <= sent) {
-            chooser.failed(failed, sent);
+            if (answer == Answer.NONE) {
+                chooser.failed(failed, sent);
+            } else {
+                chooser.erred(failed, sent);
+            }
         }
         return answer.leader() >= 0 && answer.leader() != failed;
     }

@@ -79,7 +79,8 @@ final class Client {
         // A load balancer closes idle connections, which is no reason to leave it.
         transport = transports.of(number, mine.fixed() ? node -> {} : this::lost);
         aim = NodeChooser.of(site, number, transport,
-                new NodeChooser.Search(searchPause(), LeaderAim.AVOID, transport::full), this::dispatchWaiting);
+                new NodeChooser.Search(searchPause(), LeaderAim.AVOID, transport::full, interval),
+                this::dispatchWaiting);
     }
 
     /** At full speed, a slow client would send a product far more status requests than operations. */

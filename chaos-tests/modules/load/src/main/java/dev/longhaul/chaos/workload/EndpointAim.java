@@ -1,16 +1,18 @@
 package dev.longhaul.chaos.workload;
 
 import dev.longhaul.chaos.workload.Transport.Call;
-import java.util.BitSet;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.IntPredicate;
+import java.util.function.Predicate;
+import java.util.stream.IntStream;
 
 /**
- * Stays with one endpoint until a request to it fails, and then moves to the next, like a driver with a list of hosts.
- * It never holds a request back and never repeats one, so the downtime that a client sees is the system's alone.
- * It returns to an earlier endpoint once that serves again. With a balancer, it always uses the first endpoint
- * that works.
+ * Stays with one endpoint until a request to it fails, like a driver with a list of hosts. It leaves an endpoint that
+ * does not answer at once, and one that answers with an error only for another that is known to answer. It returns to
+ * an earlier endpoint once that serves again. It never holds a request back and never repeats one, so the downtime
+ * that a client sees is the system's alone. With a balancer, it always uses the first endpoint that works.
  */
 final class EndpointAim implements NodeChooser {
     private static final long PAUSE = 1_000_000_000;
@@ -18,21 +20,47 @@ final class EndpointAim implements NodeChooser {
     /** A return to an endpoint that works only now and then would add failures of our own making. */
     private static final int GOOD_CHECKS = 3;
 
-    private final List<Integer> endpoints;
+    private final List<Endpoint> endpoints;
     private final Optional<IntPredicate> balancer;
     private final Transport transport;
     private final String key;
-    /** The positions of the endpoints that are being checked. */
-    private final BitSet checked = new BitSet();
+    private final long interval;
+    /** When the checks so far would have ended at a rate of one per interval. */
+    private long checksUntil = Long.MIN_VALUE;
     private boolean stopped;
-    private int current;
+    private Endpoint current;
+    /** Whether the client waits for another endpoint to answer. */
+    private boolean searching;
+    private int moves;
 
-    /** @param key begins the keys that the checks write */
-    EndpointAim(List<Integer> endpoints, Optional<IntPredicate> balancer, Transport transport, String key) {
+    private static final class Endpoint {
+        final int position;
+        final int node;
+        long answered = Long.MIN_VALUE;
+        /** Whether a request has gone unanswered since then. */
+        boolean dead;
+        /** The number of the move by which the client last left it. */
+        int left;
+        /** Whether a check is under way or scheduled. */
+        boolean busy;
+
+        Endpoint(int position, int node) {
+            this.position = position;
+            this.node = node;
+        }
+    }
+
+    /**
+     * @param key begins the keys of the checks
+     * @param interval the least mean nanoseconds between two checks
+     */
+    EndpointAim(List<Integer> nodes, Optional<IntPredicate> balancer, Transport transport, String key, long interval) {
         this.transport = transport;
         this.key = key;
         this.balancer = balancer;
-        this.endpoints = endpoints;
+        this.interval = interval;
+        endpoints = IntStream.range(0, nodes.size()).mapToObj(at -> new Endpoint(at, nodes.get(at))).toList();
+        current = endpoints.get(0);
     }
 
     @Override
@@ -42,12 +70,13 @@ final class EndpointAim implements NodeChooser {
     @Override
     public int node() {
         balancer.ifPresent(works -> {
-            int first = endpoints.stream().filter(works::test).findFirst().map(endpoints::indexOf).orElse(0);
+            Endpoint first = endpoints.stream().filter(one -> works.test(one.node)).findFirst()
+                    .orElse(endpoints.get(0));
             if (first != current) {
                 moveTo(first);
             }
         });
-        return endpoints.get(current);
+        return current.node;
     }
 
     @Override
@@ -63,52 +92,109 @@ final class EndpointAim implements NodeChooser {
     /** The late failures of an endpoint that the client has already left change nothing. */
     @Override
     public void lost(int node) {
-        if (balancer.isEmpty() && node == node()) {
-            int left = current;
-            current = (current + 1) % endpoints.size();
-            if (!checked.get(left)) {
-                checked.set(left);
-                transport.schedule(PAUSE, () -> check(left, 0));
+        if (balancer.isEmpty() && node == current.node) {
+            heard(current);
+            search();
+            next(this::answers).ifPresent(this::leaveFor);
+        }
+    }
+
+    @Override
+    public void erred(int node, long sent) {
+        lost(node);
+    }
+
+    @Override
+    public void failed(int node, long sent) {
+        if (balancer.isEmpty() && node == current.node) {
+            current.dead = true;
+            next(this::answers).or(() -> next(one -> !one.dead)).or(() -> next(one -> true)).ifPresent(this::leaveFor);
+            if (!answers(current)) {
+                search();
             }
         }
     }
 
-    /** A read-only replica answers reads too, so an endpoint must also accept a write. */
-    private void check(int position, int good) {
-        if (!stopped && position < current && good == GOOD_CHECKS) {
-            moveTo(position);
-        }
-        if (stopped || position >= current) {
-            checked.clear(position);
-            return;
-        }
-        String name = key + "-" + good;
-        send(position, new Call.Put(name, name, TIMEOUT), () -> send(position, new Call.Get(name, false, TIMEOUT),
-                () -> transport.schedule(PAUSE / 2, () -> check(position, good + 1))));
+    private boolean answers(Endpoint endpoint) {
+        return !endpoint.dead && endpoint.answered >= transport.now() - PAUSE;
     }
 
-    private void send(int position, Call call, Runnable served) {
-        transport.sendOnNewConnection(endpoints.get(position), call, TIMEOUT, new Transport.Exchange() {
+    /** Taking the endpoint that was left longest ago gives each its turn. */
+    private Optional<Endpoint> next(Predicate<Endpoint> eligible) {
+        return endpoints.stream().filter(one -> one != current && eligible.test(one))
+                .min(Comparator.comparingInt(one -> one.left));
+    }
+
+    private void leaveFor(Endpoint other) {
+        current.left = ++moves;
+        moveTo(other);
+        endpoints.subList(0, other.position).forEach(earlier -> later(earlier, PAUSE, () -> check(earlier, 0)));
+    }
+
+    private void moveTo(Endpoint other) {
+        current = other;
+        searching = false;
+        // A restarted node has forgotten these connections. Their resets would count against the product.
+        transport.closeIdle(other.node);
+    }
+
+    private void search() {
+        searching = true;
+        endpoints.stream().filter(one -> one != current && !answers(one))
+                .forEach(one -> later(one, 0, () -> check(one, 0)));
+    }
+
+    private void heard(Endpoint endpoint) {
+        endpoint.answered = transport.now();
+        endpoint.dead = false;
+    }
+
+    /** An endpoint has one check at a time. After a quiet period, each may get its first at once. */
+    private void later(Endpoint endpoint, long delay, Runnable check) {
+        if (!endpoint.busy && !stopped) {
+            endpoint.busy = true;
+            transport.schedule(delay, () -> {
+                checksUntil = Math.max(checksUntil, transport.now() - (endpoints.size() - 1) * interval) + interval;
+                transport.schedule(checksUntil - interval - transport.now(), check);
+            });
+        }
+    }
+
+    /** Any answer to a read shows that an endpoint runs. A replica answers reads too, so a return also needs writes. */
+    private void check(Endpoint endpoint, int passed) {
+        boolean earlier = endpoint.position < current.position;
+        if (stopped || !earlier && (!searching || endpoint == current)) {
+            endpoint.busy = false;
+            return;
+        }
+        String name = key + "-" + passed / 2;
+        Call call = passed % 2 == 0 ? new Call.Get(name, false, TIMEOUT) : new Call.Put(name, name, TIMEOUT);
+        transport.sendOnNewConnection(endpoint.node, call, TIMEOUT, new Transport.Exchange() {
             @Override
             public void answered(Answer answer) {
-                if (answer.done() && !stopped) {
-                    served.run();
-                } else {
-                    failed(true);
-                }
+                heard(endpoint);
+                checked(endpoint, answer.ofTheKey() ? passed + 1 : 0);
             }
 
             @Override
             public void failed(boolean sent) {
-                transport.schedule(PAUSE, () -> check(position, 0));
+                endpoint.dead = true;
+                checked(endpoint, 0);
             }
         });
     }
 
-    private void moveTo(int position) {
-        current = position;
-        // A restarted node has forgotten these connections. Their resets would count against the product.
-        transport.closeIdle(endpoints.get(position));
+    private void checked(Endpoint endpoint, int passed) {
+        endpoint.busy = false;
+        // An endpoint that has just failed must not take the turn of one that has yet to answer.
+        if (searching && endpoint != current && !endpoint.dead
+                && (endpoint.left <= current.left || endpoints.stream().allMatch(one -> one.dead || one.left > 0))) {
+            leaveFor(endpoint);
+        } else if (endpoint.position < current.position && passed == 2 * GOOD_CHECKS) {
+            moveTo(endpoint);
+        } else if (endpoint.position < current.position) {
+            later(endpoint, passed == 0 ? PAUSE : passed % 2 == 0 ? PAUSE / 2 : 0, () -> check(endpoint, passed));
+        }
     }
 
     @Override
@@ -117,6 +203,10 @@ final class EndpointAim implements NodeChooser {
 
     @Override
     public void served(int node) {
+        if (node == current.node) {
+            heard(current);
+            searching = false;
+        }
     }
 
     @Override

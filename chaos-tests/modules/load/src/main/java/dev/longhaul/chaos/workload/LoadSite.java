@@ -4,6 +4,7 @@ import dev.longhaul.regions.LinkId;
 import dev.longhaul.regions.NodeRole;
 import dev.longhaul.regions.World;
 import dev.longhaul.results.record.HistoryLine;
+import dev.longhaul.results.record.Probe;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -31,13 +32,21 @@ import org.apiguardian.api.API;
  *            as long as the distance explains
  * @param local all reads are of a node's own state, as far as the system promises
  * @param leaderless nobody ever leads: any answer of a node shows that it can be asked
+ * @param checks takes the requests that clients send besides their load; called on the clients' thread
  */
 public record LoadSite(String cluster, List<ClientSite> clients, LongSupplier now, Supplier<String> trial,
         IntSupplier leader, Consumer<HistoryLine> history, OptionalLong stay, boolean patient,
-        boolean local, boolean leaderless) {
+        boolean local, boolean leaderless, Consumer<Probe> checks) {
     /** As {@link #stay()}: clients wait until their own timeout, and return to a node once its status is good. */
     @API(status = API.Status.INTERNAL)
     public static final long WHILE_HEALTHY = Long.MAX_VALUE;
+
+    /** A site that does not record checks. */
+    public LoadSite(String cluster, List<ClientSite> clients, LongSupplier now, Supplier<String> trial,
+            IntSupplier leader, Consumer<HistoryLine> history, OptionalLong stay, boolean patient, boolean local,
+            boolean leaderless) {
+        this(cluster, clients, now, trial, leader, history, stay, patient, local, leaderless, check -> {});
+    }
 
     /** One that has a leader. */
     public LoadSite(String cluster, List<ClientSite> clients, LongSupplier now, Supplier<String> trial,

@@ -12,15 +12,17 @@ public interface NodeChooser {
      * @param pause between two status requests
      * @param avoid how long a leader that failed a request gets no other
      * @param full whether a status request to a node has to wait
+     * @param interval between two of the client's own requests, which its checks of endpoints do not outnumber
      */
-    record Search(long pause, long avoid, IntPredicate full) {}
+    record Search(long pause, long avoid, IntPredicate full, long interval) {}
 
     /** Returns the chooser that the system's clients use. It runs {@code found} when there is another node to ask. */
     static NodeChooser of(LoadSite site, int client, Transport transport, Search search,
             Runnable found) {
         LoadSite.ClientSite mine = site.clients().get(client);
         if (mine.fixed()) {
-            return new EndpointAim(mine.nearest(), mine.balancer(), transport, "endpoint-check-" + client);
+            return new EndpointAim(mine.nearest(), mine.balancer(), new RecordedTransport(transport, site, client),
+                    "endpoint-check-" + client, search.interval());
         }
         return site.stay().isPresent()
                 ? new NearestAim(transport, mine, site.leaderless(), site.staysWhileHealthy(), found)
@@ -45,6 +47,11 @@ public interface NodeChooser {
     /** A request that was sent at this time has failed. */
     default void failed(int node, long sent) {
         lost(node);
+    }
+
+    /** The node has answered a request that was sent at this time with an error. */
+    default void erred(int node, long sent) {
+        failed(node, sent);
     }
 
     /** A node that was just lost has refused a write for want of a leader: it still has its own state. */

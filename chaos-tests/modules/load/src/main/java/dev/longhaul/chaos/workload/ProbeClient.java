@@ -7,7 +7,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
-import java.util.function.ObjIntConsumer;
+import java.util.function.Consumer;
 
 /**
  * Sends the probes of one region. It chooses nodes as the workload's {@link Client} does and follows redirects, but it
@@ -21,6 +21,7 @@ final class ProbeClient {
     /** Enough for a redirect across the world. */
     private static final long MIN_WAIT = 1_000_000_000;
 
+    final int number;
     private final LoadSite site;
     private final LoadSite.ClientSite mine;
     private final Probes.Plan plan;
@@ -31,7 +32,11 @@ final class ProbeClient {
     private final long[] lastWritten;
     private boolean closed;
 
+    /** @param reason why the request failed, if the answer is not the expected one */
+    record Reply(Answer answer, int node, String reason) {}
+
     ProbeClient(int number, LoadSite site, Transport.Maker transports, Probes.Plan plan) {
+        this.number = number;
         this.site = site;
         this.plan = plan;
         mine = site.clients().get(number);
@@ -40,7 +45,8 @@ final class ProbeClient {
         // Each node gets a status request about once per interval.
         long pause = Math.max(Scouts.PAUSE, plan.interval() / (lastWritten.length + 1));
         chooser = NodeChooser.of(site, number, transport,
-                new NodeChooser.Search(pause, Math.min(LeaderAim.AVOID, plan.interval() / 2), node -> false),
+                new NodeChooser.Search(pause, Math.min(LeaderAim.AVOID, plan.interval() / 2), node -> false,
+                        plan.interval()),
                 this::sendWaiting);
     }
 
@@ -68,9 +74,14 @@ final class ProbeClient {
         });
     }
 
-    /** Sends a probe, and passes the answer and the node to {@code then}, unless this client is closed first. */
-    void send(Probe.Kind kind, String key, boolean newConnection, ObjIntConsumer<Answer> then) {
-        new Request(kind, key, newConnection, then).send();
+    /** Sends a probe whose value is its key. {@code then} gets the reply, unless this client is closed first. */
+    void send(Probe.Kind kind, String key, boolean newConnection, Consumer<Reply> then) {
+        send(kind, key, key, newConnection, then);
+    }
+
+    /** A {@code CHECK} is a write. */
+    void send(Probe.Kind kind, String key, String value, boolean newConnection, Consumer<Reply> then) {
+        new Request(kind, key, value, newConnection, then).send();
     }
 
     void close() {
@@ -83,38 +94,41 @@ final class ProbeClient {
         List.copyOf(waiting).stream().filter(waiting::remove).forEach(Request::send);
     }
 
-    private final class Request implements Transport.Exchange {
+    private final class Request extends ExplainedExchange {
         private final Probe.Kind kind;
         private final String key;
+        private final String value;
         private final boolean newConnection;
-        private final ObjIntConsumer<Answer> then;
+        private final Consumer<Reply> then;
         private final long lastChance = now()
                 + Math.max(MIN_WAIT, Math.min(plan.timeout(), WAIT_INTERVALS * plan.interval()));
         private final List<Handle> timers = new ArrayList<>();
         private int node = Belief.NOBODY;
         private long sent;
+        private long patience;
         private boolean done;
 
-        Request(Probe.Kind kind, String key, boolean newConnection, ObjIntConsumer<Answer> then) {
+        Request(Probe.Kind kind, String key, String value, boolean newConnection, Consumer<Reply> then) {
             this.kind = kind;
+            this.value = value;
             this.key = key;
             this.newConnection = newConnection;
             this.then = then;
         }
 
         private boolean writes() {
-            return kind == Probe.Kind.WRITE || kind == Probe.Kind.OVERWRITE || kind == Probe.Kind.DELETE;
+            return kind.changesData() || kind == Probe.Kind.CHECK;
         }
 
         void send() {
             cancelTimers();
-            boolean local = kind == Probe.Kind.READ && site.local() && site.stay().isPresent();
+            boolean local = kind.series() == Probe.Kind.READ && site.local() && site.stay().isPresent();
             int next = local ? chooser.nodeOfStaleReads() : chooser.node();
             if (closed || now() > lastChance) {
-                end(Answer.NONE);
+                end(Answer.NONE, explanationOr(NO_ENDPOINT));
             } else if (next == Belief.NOBODY) {
                 waiting.add(this);
-                timers.add(transport.schedule(lastChance - now(), () -> end(Answer.NONE)));
+                timers.add(transport.schedule(lastChance - now(), () -> end(Answer.NONE, explanationOr(NO_ENDPOINT))));
             } else {
                 sendTo(next);
             }
@@ -124,14 +138,15 @@ final class ProbeClient {
         private void sendTo(int next) {
             node = next;
             sent = now();
+            explain("");
             long distance = mine.distances().get(node);
             long handshake = newConnection ? HANDSHAKE_ROUND_TRIPS * distance : 0;
-            long patience = site.stay(plan.timeout()).orElse(plan.timeout()) + handshake;
+            patience = site.stay(plan.timeout()).orElse(plan.timeout()) + handshake;
             timers.add(transport.schedule(Client.SUSPICIOUS + 3 * distance / 2 + handshake, chooser::doubt));
-            timers.add(transport.schedule(plan.timeout() + handshake, () -> end(Answer.NONE)));
+            timers.add(transport.schedule(plan.timeout() + handshake, () -> end(Answer.NONE, explanationOr(TIMEOUT))));
             Call call = kind == Probe.Kind.DELETE
                     ? new Call.Delete(key, plan.timeout())
-                    : writes() ? new Call.Put(key, key, plan.timeout()) : new Call.Get(key, false, plan.timeout());
+                    : writes() ? new Call.Put(key, value, plan.timeout()) : new Call.Get(key, false, plan.timeout());
             if (newConnection) {
                 transport.sendOnNewConnection(node, call, patience, this);
             } else {
@@ -148,12 +163,13 @@ final class ProbeClient {
                 lastWritten[node] = writes() ? Math.max(lastWritten[node], sent) : lastWritten[node];
                 chooser.served(node);
             } else if (answer.kind() == Answer.Kind.NOT_LEADER && !mine.fixed()) {
+                explain(reason(answer));
                 redirect(answer);
                 return;
-            } else if (answer.kind() != Answer.Kind.REFUSED) {
-                leaveNode();
+            } else if (answer.kind() != Answer.Kind.REFUSED && isAboutNode() && mayLeave()) {
+                chooser.erred(node, sent);
             }
-            end(answer);
+            end(answer, reason(answer));
         }
 
         private void redirect(Answer answer) {
@@ -168,24 +184,29 @@ final class ProbeClient {
 
         @Override
         public void failed(boolean reached) {
-            leaveNode();
-            end(Answer.NONE);
+            if (mayLeave()) {
+                chooser.failed(node, sent);
+            }
+            end(Answer.NONE, reason(reached, now() - sent, patience));
+        }
+
+        /** A node may fail only updates or old secrets. Leaving it would turn that into an outage of everything. */
+        private boolean isAboutNode() {
+            return kind != Probe.Kind.UPDATE && kind != Probe.Kind.OLD_READ;
         }
 
         /** Requests from an outage can time out after it. Leaving the node then would prolong the outage. */
-        private void leaveNode() {
+        private boolean mayLeave() {
             // A system may forbid only deletes, which says nothing about the node.
-            if (kind != Probe.Kind.DELETE && lastWritten[node] <= sent) {
-                chooser.failed(node, sent);
-            }
+            return kind != Probe.Kind.DELETE && lastWritten[node] <= sent;
         }
 
-        private void end(Answer answer) {
+        private void end(Answer answer, String reason) {
             cancelTimers();
             waiting.remove(this);
             if (!done && !closed) {
                 done = true;
-                then.accept(answer, node);
+                then.accept(new Reply(answer, node, reason));
             }
         }
 

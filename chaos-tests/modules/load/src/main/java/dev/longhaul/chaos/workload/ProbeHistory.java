@@ -38,6 +38,8 @@ public final class ProbeHistory {
     public enum Fact {
         /** The probes have measured the background error rate. */
         BASELINE,
+        /** The cluster's first fault has been prepared, and the old secrets chosen. */
+        PREPARED,
         /** Latency did not return to normal within the time limit. */
         STAYS_SLOW,
         /** Reads were too slow for the latest read-back to run beside the probes. */

@@ -1,5 +1,6 @@
 package dev.longhaul.chaos.workload;
 
+import dev.longhaul.results.record.Probe;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashSet;
@@ -8,6 +9,9 @@ import java.util.List;
 import java.util.Random;
 import java.util.Set;
 import java.util.SplittableRandom;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.BooleanSupplier;
+import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
@@ -16,11 +20,19 @@ final class ProbeKeys {
     private static final int LETTERS = 26;
     private static final int SAMPLE = 8;
 
+    final OldSecrets old = new OldSecrets();
     private final String prefix;
     private final Set<String> unverified = new LinkedHashSet<>();
     private final Set<String> found = new LinkedHashSet<>();
     private final Set<String> missing = new LinkedHashSet<>();
     private final Set<String> deleted = new HashSet<>();
+    /** The keys that updates have created. */
+    private final Set<String> existing = new HashSet<>();
+    private final Set<String> unreadable = new HashSet<>();
+    private BooleanSupplier hasRoom = () -> true;
+    private final Set<List<Object>> served = ConcurrentHashMap.newKeySet();
+    private volatile boolean full;
+    private long updates;
     private int series;
     private int taken;
 
@@ -46,10 +58,51 @@ final class ProbeKeys {
                 + "-" + (number - number % decade + digits.get((int) (number % decade)));
     }
 
+    /** Returns one of the keys that a client keeps updating. */
+    String updated(int client, int number) {
+        return key("updated-" + client, number);
+    }
+
+    String nextValue(String key) {
+        return key + "." + updates++;
+    }
+
+    /** Returns whether a text is the value of some update of a key. */
+    static boolean isUpdate(String key, String text) {
+        return text.matches(Pattern.quote(key) + "\\.\\d{1,18}");
+    }
+
+    void created(String key) {
+        existing.add(key);
+    }
+
+    boolean exists(String key) {
+        return existing.contains(key);
+    }
+
+    void limitBy(BooleanSupplier room) {
+        hasRoom = room;
+    }
+
     /** Counts a new key, unless the cluster has reached its limit. */
     boolean take() {
-        taken = Math.min(taken, Probes.MAX_KEYS) + 1;
-        return taken <= Probes.MAX_KEYS;
+        full = taken >= Probes.MAX_KEYS || !hasRoom.getAsBoolean();
+        taken += full ? 0 : 1;
+        return !full;
+    }
+
+    /** Any thread may call this. */
+    boolean isFull() {
+        return full;
+    }
+
+    void served(Probe probe) {
+        served.add(List.of(probe.client(), probe.kind()));
+    }
+
+    /** Any thread may call this. */
+    boolean hasServed(String region, Probe.Kind kind) {
+        return served.contains(List.of(region, kind));
     }
 
     void acknowledged(String key) {
@@ -75,7 +128,20 @@ final class ProbeKeys {
         return unverified.contains(key);
     }
 
-    void verified(String key, boolean present) {
+    boolean wasUnreadable(String key) {
+        return unreadable.contains(key);
+    }
+
+    void verified(String key, Probe.Result result) {
+        boolean present = result == Probe.Result.OK || result == Probe.Result.LAGGED;
+        if (result == Probe.Result.UNREADABLE) {
+            unreadable.add(key);
+        } else {
+            unreadable.remove(key);
+        }
+        if (result == Probe.Result.MISSING || result == Probe.Result.CORRUPTED) {
+            old.lost(key);
+        }
         unverified.remove(key);
         (present ? missing : found).remove(key);
         (present ? found : missing).add(key);

@@ -4,16 +4,15 @@ import dev.longhaul.results.record.Probe;
 import dev.longhaul.results.record.Probe.Kind;
 import dev.longhaul.results.record.Probe.Result;
 import java.util.List;
-import java.util.NavigableMap;
-import java.util.TreeMap;
 import java.util.function.Consumer;
 
 /** The probes of one region: a write and a read in each interval. Runs on the probes' thread. */
 final class ProbeSeries {
     /** A probe that is later than this is skipped. */
-    private static final long MAX_DELAY = 100_000_000;
+    static final long MAX_DELAY = 100_000_000;
+    private static final String ERROR_TEXT = "error message as value";
     private static final long PROMPT = 1_000_000_000;
-    private static final int MAX_RECENT = 4000;
+
     private static final int OVERWRITTEN_KEYS = 100;
     /** A read asks for the key that was written this many intervals earlier. */
     private static final int READ_LAG = 5;
@@ -24,7 +23,7 @@ final class ProbeSeries {
     private final ProbeKeys keys;
     private final String name;
     private final Consumer<Probe> sink;
-    private final NavigableMap<Long, Probe> recent = new TreeMap<>();
+    private final RecentProbes recent = new RecentProbes();
     private volatile long lastServed = -1;
     private volatile double speed = 1;
     private long due;
@@ -55,8 +54,8 @@ final class ProbeSeries {
     }
 
     /** See {@link Probes#since}. Any thread may call this. */
-    synchronized List<Probe> since(long time) {
-        return List.copyOf(recent.tailMap(time).values());
+    List<Probe> since(long time) {
+        return recent.since(time);
     }
 
     void accelerate(double factor) {
@@ -77,20 +76,15 @@ final class ProbeSeries {
         }
         sendNext();
         // A system that fails or is slow gets no extra load, which could prolong its outage.
-        boolean healthy = client.now() - lastServed < PROMPT && !latestFailed();
+        boolean healthy = client.now() - lastServed < PROMPT && !recent.latestFailed();
         due += Math.round(plan.interval() / 2 / (healthy ? speed : 1));
         client.schedule(due - client.now(), this::issue);
-    }
-
-    private synchronized boolean latestFailed() {
-        return recent.descendingMap().values().stream().limit(2)
-                .anyMatch(probe -> probe.result() == Result.FAILED && probe.end() != Probes.OPEN);
     }
 
     private void sendNext() {
         long number = issued / 2;
         if (issued++ % 2 == 1) {
-            send(Kind.READ, keys.key(name, number < READ_LAG ? number : number - READ_LAG), number);
+            read(number);
         } else if (plan.writes() && keys.take()) {
             send(Kind.WRITE, keys.key(name, number), number);
         } else if (plan.writes()) {
@@ -98,30 +92,72 @@ final class ProbeSeries {
         }
     }
 
+    /**
+     * Of five reads, two ask for an old secret, and one for a key that some region keeps updating. The odd period gives
+     * each of them both new and open connections.
+     */
+    private void read(long number) {
+        String recentKey = keys.key(name, number < READ_LAG ? number : number - READ_LAG);
+        long slot = number % Probe.CYCLE;
+        if (!plan.application() || slot % 2 == 1) {
+            send(Kind.READ, recentKey, number);
+        } else if (slot == Probe.CYCLE - 1) {
+            send(Kind.READ, keys.updated((int) (number / Probe.CYCLE % site.clients().size()), 0), number);
+        } else {
+            keys.old.any().ifPresentOrElse(key -> send(Kind.OLD_READ, key, number),
+                    () -> send(Kind.READ, keys.old.candidate(client.number).orElse(recentKey), number));
+        }
+    }
+
     private void send(Kind kind, String key, long number) {
         Probe probe = new Probe(due, site.cluster(), site.trial().get(), client.region(), kind, key,
                 number % 2 == 1 || client.connectsEachTime(), Result.FAILED, Probes.OPEN, Belief.NOBODY);
         if (client.now() - due > MAX_DELAY) {
-            sink.accept(ended(probe, Result.SKIPPED, Belief.NOBODY));
+            sink.accept(probe.ended(Result.SKIPPED, client.now(), Belief.NOBODY, ""));
             return;
         }
         open++;
-        remember(probe);
-        client.send(kind, key, probe.newConnection(), (answer, node) -> {
-            boolean served = probe.writes() ? answer.done() : answer.ofTheKey() && !isErrorText(key, answer);
+        recent.put(probe);
+        client.send(kind, key, probe.newConnection(), reply -> {
+            String failure = failure(probe, reply);
+            boolean served = failure.isEmpty();
+            String body = reply.answer().body();
             if (served && kind == Kind.WRITE) {
                 keys.acknowledged(key);
+                if (plan.application()) {
+                    keys.old.acknowledged(key);
+                }
+            } else if (served && kind == Kind.READ && body.equals(key)) {
+                keys.old.found(key, client.number);
             }
             if (served && probe.writes() == plan.writes()) {
                 lastServed = Math.max(lastServed, probe.t());
             }
-            Probe result = ended(probe, served ? Result.OK : Result.FAILED, node);
+            Probe result = (served && kind == Kind.READ && ProbeKeys.isUpdate(key, body)
+                    ? probe.withValue(body)
+                    : probe)
+                    .ended(served ? Result.OK : Result.FAILED, client.now(), reply.node(), failure);
             sink.accept(result);
-            remember(result);
+            recent.put(result);
             if (--open == 0 && whenDrained != null) {
                 whenDrained.run();
             }
         });
+    }
+
+    /** Returns why a probe has failed, or nothing if it was served. */
+    private String failure(Probe probe, ProbeClient.Reply reply) {
+        Answer answer = reply.answer();
+        if (probe.writes() ? !answer.done() : !answer.ofTheKey()) {
+            return reply.reason();
+        }
+        if (probe.kind() != Kind.OLD_READ || answer.done() && answer.body().equals(probe.key())) {
+            return !probe.writes() && isErrorText(probe.key(), answer) ? ERROR_TEXT : "";
+        }
+        if (ReadBack.isAbsent(answer)) {
+            return Probe.NOT_FOUND;
+        }
+        return WrongValues.mayBeValue(probe.key(), answer.body()) ? Probe.WRONG_VALUE : ERROR_TEXT;
     }
 
     /** Some clients print an error and exit with 0, so that the text looks like a value. */
@@ -130,15 +166,4 @@ final class ProbeSeries {
                 && !WrongValues.mayBeValue(key, answer.body());
     }
 
-    private Probe ended(Probe probe, Result result, int node) {
-        return new Probe(probe.t(), probe.cluster(), probe.trial(), probe.client(), probe.kind(), probe.key(),
-                probe.newConnection(), result, client.now(), node);
-    }
-
-    private synchronized void remember(Probe probe) {
-        recent.put(probe.t(), probe);
-        if (recent.size() > MAX_RECENT) {
-            recent.pollFirstEntry();
-        }
-    }
 }

@@ -16,6 +16,7 @@ import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.apiguardian.api.API;
 
 /**
@@ -28,6 +29,10 @@ public final class Probes {
     public static final int MAX_KEYS = 50_000;
     /** The end of a probe that has no answer yet. */
     public static final long OPEN = LiveProbes.OPEN;
+    /** The declared keys last for a trial of this many seconds. Later probes overwrite a few keys. */
+    private static final int DECLARED_SECONDS = 300;
+    /** The probes leave this many declared keys to the workload, the checks and their own overwrites. */
+    private static final int SPARE_KEYS = 200;
 
     private final Supplier<LoadSite> sites;
     private final Supplier<Transport.Maker> transports;
@@ -36,13 +41,16 @@ public final class Probes {
     private final ProbeKeys keys;
     private final List<ProbeClient> clients = new ArrayList<>();
     private final List<ProbeSeries> series = new CopyOnWriteArrayList<>();
+    private final List<OccasionalProbes> occasional = new CopyOnWriteArrayList<>();
     private final ProbeHistory history = new ProbeHistory();
     private LoadSite site;
     private Plan plan;
     private volatile boolean running;
     private BooleanSupplier hostIsBusy = () -> false;
-    private boolean canDelete;
-    private Optional<ProbeDeletes> deletes = Optional.empty();
+    private Requests requests = new Requests(false, Optional.empty(), Optional.empty());
+
+    /** What a system offers or needs besides writes and reads. */
+    public record Requests(boolean deletes, Optional<Login> login, Optional<DeclaredKeys> declared) {}
 
     /**
      * What each region sends.
@@ -50,13 +58,21 @@ public final class Probes {
      * @param rate writes per second, and as many reads
      * @param timeout in nanoseconds
      * @param writes false for reads only
+     * @param application whether the probes also read old secrets, update keys and log in
+     * @param damage a key that stays unreadable for this many nanoseconds is damaged; 0 if no key is judged so
      */
-    public record Plan(double rate, long timeout, boolean writes) {
+    public record Plan(double rate, long timeout, boolean writes, boolean application, long damage) {
         /** Bounds the open requests of a region. */
         private static final int MAX_TIMEOUT_INTERVALS = 100;
 
         public Plan {
             timeout = Math.min(timeout, Math.round(MAX_TIMEOUT_INTERVALS * 1e9 / rate));
+            application &= writes;
+        }
+
+        /** A plan that only creates, reads and deletes keys. */
+        public Plan(double rate, long timeout, boolean writes) {
+            this(rate, timeout, writes, false, 0);
         }
 
         /** Returns the nanoseconds between two writes of a region. */
@@ -91,10 +107,15 @@ public final class Probes {
         return this;
     }
 
-    /** Adds deletes to probes that write, if the system has that operation. Call this method before they start. */
-    public Probes deleting(boolean supported) {
-        canDelete = supported;
+    /** Call this method before the probes start. */
+    public Probes with(Requests offered) {
+        requests = offered;
+        offered.declared().ifPresent(declared -> keys.limitBy(() -> declared.left() > SPARE_KEYS));
         return this;
+    }
+
+    public boolean isHostBusy() {
+        return hostIsBusy.getAsBoolean();
     }
 
     /** Returns what the cluster's earlier trials have shown. */
@@ -113,19 +134,40 @@ public final class Probes {
     /** Starts probing. The regions take turns within each interval. */
     public void start(Plan wanted) {
         plan = wanted;
+        requests.declared().ifPresent(declared -> declared.reserve(SPARE_KEYS + DeclaredKeys.BATCH + Math.round(
+                DECLARED_SECONDS * sites.get().clients().size() * wanted.rate() * (1 + 1.0 / Probe.CYCLE))));
         connect();
         running = true;
         thread.execute(() -> clients.forEach(client -> {
+            long delay = wanted.interval() * series.size() / clients.size();
+            keys.old.require(site);
             ProbeSeries next = new ProbeSeries(client, site, wanted, keys, sink);
-            next.start(wanted.interval() * series.size() / clients.size());
+            next.start(delay);
+            OccasionalProbes others = new OccasionalProbes(client, site, wanted, keys, requests, sink);
+            others.start(delay + wanted.interval() / 4);
+            occasional.add(others);
             series.add(next);
         }));
-        if (canDelete && wanted.writes()) {
-            thread.execute(() -> {
-                deletes = Optional.of(new ProbeDeletes(List.copyOf(clients), site, wanted, keys, sink));
-                deletes.get().start();
-            });
-        }
+    }
+
+    /** Returns whether an old secret exists, and each region has tried every kind of probe. */
+    public boolean isPrepared() {
+        return keys.old.isReady() && occasional.stream().allMatch(OccasionalProbes::isTried);
+    }
+
+    /** Returns whether there are enough keys to choose the old secrets from. */
+    public boolean hasEnoughKeys() {
+        return keys.old.isEnough();
+    }
+
+    /** Chooses the old secrets. Call this method once, just before the cluster's first fault. */
+    public void chooseOldSecrets() {
+        thread.execute(keys.old::choose);
+    }
+
+    /** Returns a client's transport that records its requests as checks. */
+    public Transport recorded(Transport transport, int client) {
+        return new RecordedTransport(transport, sites.get(), client);
     }
 
     private void connect() {
@@ -151,9 +193,25 @@ public final class Probes {
                 .collect(Collectors.toSet());
     }
 
-    /** Returns the latest probes that were due since a time. One without an answer has failed at {@link #OPEN}. */
+    /** Returns the latest writes and reads since a time. One without an answer has failed at {@link #OPEN}. */
     public List<Probe> since(long time) {
         return series.stream().flatMap(region -> region.since(time).stream()).toList();
+    }
+
+    /** Returns whether a kind of occasional probe has ever succeeded in a region, and is still being sent. */
+    public boolean hasServed(String region, Probe.Kind kind) {
+        return plan.application() && keys.hasServed(region, kind) && (kind != Probe.Kind.DELETE || !keys.isFull());
+    }
+
+    /** Like {@link #since}, for the updates, deletes and logins. */
+    public List<Probe> occasionalSince(long time) {
+        return occasional.stream().flatMap(region -> region.since(time)).toList();
+    }
+
+    /** Reads the old secrets back, so that lost ones leave the probes. */
+    public CompletableFuture<Void> verifyOldSecrets(long patience) {
+        return CompletableFuture.supplyAsync(() -> readBack(keys.old.all(), patience), thread)
+                .thenCompose(Function.identity());
     }
 
     /**
@@ -180,10 +238,11 @@ public final class Probes {
     }
 
     private CompletableFuture<Void> drain() {
-        deletes.ifPresent(ProbeDeletes::stop);
-        return CompletableFuture.allOf(series.stream().map(region -> {
+        Stream<Consumer<Runnable>> all = Stream.concat(series.stream().map(region -> region::stop),
+                occasional.stream().map(region -> region::stop));
+        return CompletableFuture.allOf(all.map(stop -> {
             CompletableFuture<Void> drained = new CompletableFuture<>();
-            region.stop(() -> drained.complete(null));
+            stop.accept(() -> drained.complete(null));
             return drained;
         }).toArray(CompletableFuture[]::new));
     }
@@ -210,9 +269,10 @@ public final class Probes {
     }
 
     private void disconnect() {
-        history.add(since(0));
+        history.add(Stream.concat(since(0).stream(), occasionalSince(0).stream()).toList());
         clients.forEach(ProbeClient::close);
         clients.clear();
         series.clear();
+        occasional.clear();
     }
 }

@@ -22,7 +22,7 @@ import java.util.stream.IntStream;
 /**
  * Reads acknowledged probe writes back, in rounds. Replication lag is not loss, so a key is missing only if a region
  * misses it several times after newer marker keys have become readable there. The same holds for a
- * wrong value, and for a deleted key that is found. Runs on the probes' thread.
+ * wrong value, for a deleted key that is found, and for a key whose reads fail. Runs on the probes' thread.
  */
 final class ReadBack {
     private static final long PAUSE = 500_000_000;
@@ -36,6 +36,10 @@ final class ReadBack {
     private static final int REREADS_WHILE_WAITING = 32;
     /** On a busy host, a region reads about this many keys in each pause. */
     private static final int READERS_PER_PAUSE = 6;
+    /** Keys that still fail after this long are compared with markers. */
+    private static final long LASTING_ERRORS = 3_000_000_000L;
+    /** A background error must not leave the markers incomplete. */
+    private static final int MARKER_ATTEMPTS = 3;
     private static final int MISSES = 3;
     /** Reads that have shown lag may miss a key by chance. */
     private static final int MISSES_AFTER_LAG = 20;
@@ -54,11 +58,16 @@ final class ReadBack {
     private final List<Set<String>> markers = new ArrayList<>();
     private final CompletableFuture<Void> done = new CompletableFuture<>();
     private final WrongValues wrong = new WrongValues();
+    private final UnreadableKeys unreadable;
     private boolean lagged;
+    private boolean failing;
     private boolean readsAll;
     private long patience;
+    private long started;
     private long deadline;
     private long lastProgress;
+    /** When a key was last suspected of damage. */
+    private long lastSuspect;
     private int rounds;
     private int waitingRounds;
     private int unreadInRound;
@@ -72,13 +81,15 @@ final class ReadBack {
         this.plan = plan;
         this.keys = keys;
         this.sink = sink;
+        unreadable = new UnreadableKeys(plan.damage(), keys);
     }
 
     /** Starts reading. The read-back gives up after {@code limit} nanoseconds without progress. */
     CompletableFuture<Void> start(Collection<String> wanted, long limit) {
         patience = limit;
-        lastProgress = now();
-        deadline = now() + MAX_DURATION;
+        started = now();
+        lastProgress = started;
+        deadline = started + MAX_DURATION;
         include(wanted);
         round();
         return done;
@@ -118,18 +129,20 @@ final class ReadBack {
     private void writeMarkers() {
         String series = keys.nextSeries("marker");
         markers.add(new LinkedHashSet<>());
-        IntStream.range(0, MARKER_WRITERS).forEach(first -> writeMarker(series, first));
+        IntStream.range(0, MARKER_WRITERS).forEach(first -> writeMarker(series, first, failing ? MARKER_ATTEMPTS : 1));
     }
 
-    private void writeMarker(String series, int number) {
+    private void writeMarker(String series, int number, int attempts) {
         String marker = keys.key(series, number);
         running++;
-        region(number % MARKER_WRITERS).client.send(Kind.WRITE, marker, false, (answer, node) -> {
-            if (answer.done()) {
+        region(number % MARKER_WRITERS).client.send(Kind.WRITE, marker, false, reply -> {
+            if (reply.answer().done()) {
                 markers.get(markers.size() - 1).add(marker);
                 if (number + MARKER_WRITERS < MARKERS) {
-                    writeMarker(series, number + MARKER_WRITERS);
+                    writeMarker(series, number + MARKER_WRITERS, failing ? MARKER_ATTEMPTS : 1);
                 }
+            } else if (attempts > 1 && !markers.get(markers.size() - 1).isEmpty()) {
+                writeMarker(series, number, attempts - 1);
             }
             requestEnded();
         });
@@ -140,18 +153,21 @@ final class ReadBack {
             return;
         }
         boolean open = !unread.isEmpty() || regions.stream().anyMatch(region -> !region.misses.isEmpty());
+        failing = plan.damage() > 0 && now() - started >= LASTING_ERRORS
+                && unread.stream().anyMatch(unanswered::contains);
+        boolean down = failing && !markers.isEmpty() && markers.stream().allMatch(Set::isEmpty);
         // However slow the system is, the first markers get written, read and used.
-        boolean stuck = now() - lastProgress > patience
-                && (waitingRounds > 2 || regions.stream().noneMatch(Region::waitsForMarkers));
+        boolean stuck = now() - Math.max(lastProgress, lastSuspect) > patience
+                && (waitingRounds > 2 || down || regions.stream().noneMatch(Region::waitsForMarkers));
         if (open && !stuck && now() < deadline) {
             region(0).client.schedule(PAUSE, this::round);
             return;
         }
         // A key that no reader reached keeps the result of its earlier read-back, if it had one.
         unread.stream().filter(unanswered::contains)
-                .forEach(key -> region(0).record(key, Result.FAILED, now(), Belief.NOBODY, ""));
+                .forEach(key -> region(0).record(key, Result.FAILED, now(), Belief.NOBODY, "", ""));
         regions.forEach(region -> region.misses.keySet()
-                .forEach(key -> region.record(key, Result.FAILED, now(), Belief.NOBODY, "")));
+                .forEach(key -> region.record(key, Result.FAILED, now(), Belief.NOBODY, "", "")));
         done.complete(null);
     }
 
@@ -163,18 +179,31 @@ final class ReadBack {
         private final Set<String> seenMarkers = new HashSet<>();
         private final Deque<String> due = new ArrayDeque<>();
         private boolean converged;
+        /** Whether the region has read a whole set of markers, so that no shard is down. */
+        private boolean healthy;
+        /** The node that returned a marker in this round or the one before; otherwise nobody. */
+        private int witness = Belief.NOBODY;
+        private int witnessed;
 
         Region(ProbeClient client) {
             this.client = client;
         }
 
         boolean waitsForMarkers() {
-            return !converged && !misses.isEmpty();
+            return !converged && !misses.isEmpty() || failing && !healthy;
         }
 
         void beginRound() {
             converged = markers.stream().anyMatch(set -> !set.isEmpty() && seenMarkers.containsAll(set));
+            if (!healthy && markers.stream().anyMatch(set -> set.size() >= MARKERS && seenMarkers.containsAll(set))) {
+                healthy = true;
+                lastSuspect = failing ? now() : lastSuspect;
+            }
+            witness = witnessed < rounds - 1 ? Belief.NOBODY : witness;
             due.clear();
+            if (failing && healthy) {
+                due.add(seenMarkers.iterator().next());
+            }
             if (waitsForMarkers()) {
                 markers.stream().flatMap(Set::stream).filter(key -> !seenMarkers.contains(key)).forEach(due::add);
             }
@@ -197,30 +226,58 @@ final class ReadBack {
         /** A reader that gets an error rests until the next round, and leaves the keys to the others. */
         void readNext() {
             boolean first = due.isEmpty();
+            while (first && unreadInRound > 0 && !unreadable.isDue(unread.element(), now())) {
+                unreadInRound--;
+                unread.add(unread.remove());
+                lastSuspect = witness == Belief.NOBODY ? lastSuspect : now();
+
+            }
             if (first && unreadInRound-- <= 0 || now() >= deadline) {
                 return;
             }
             running++;
             String key = first ? unread.remove() : due.remove();
             long begun = now();
-            client.send(Kind.READ_BACK, key, false, (answer, node) -> {
+            // The errors of a healthy node are no reason to leave it.
+            client.send(first && witness != Belief.NOBODY ? Kind.OLD_READ : Kind.READ_BACK, key, false, reply -> {
+                Answer answer = reply.answer();
+                int node = reply.node();
                 boolean present = answer.done() && answer.body().equals(key);
                 boolean absent = isAbsent(answer);
                 if (present || absent || answer.done() && WrongValues.mayBeValue(key, answer.body())) {
                     if (included.contains(key)) {
                         String value = present || absent ? "" : WrongValues.shortened(answer.body());
                         decide(key, keys.isDeleted(key) ? absent : present, value)
-                                .ifPresent(result -> record(key, result, begun, node, value));
+                                .ifPresent(result -> record(key, result, begun, node, value, ""));
                     } else if (present) {
                         seenMarkers.add(key);
+                        witness = failing && healthy ? node : Belief.NOBODY;
+                        witnessed = rounds;
+
                     }
                     readSoon(1 + plan.readers(site) / READERS_PER_PAUSE);
                 } else if (first) {
-                    unanswered.add(key);
-                    unread.add(key);
+                    failed(key, begun, reply);
                 }
                 requestEnded();
             });
+        }
+
+        private void failed(String key, long begun, ProbeClient.Reply reply) {
+            boolean suspect = witness != Belief.NOBODY && reply.node() == witness && !reply.answer().done();
+            if (suspect && unreadable.failed(key, now())) {
+                lastProgress = now();
+                // The reads of a deleted key may fail by design.
+                record(key, keys.isDeleted(key) ? Result.FAILED : Result.UNREADABLE, begun, reply.node(), "",
+                        reply.reason());
+            } else {
+                unanswered.add(key);
+                unread.add(key);
+            }
+            if (suspect) {
+                lastSuspect = now();
+                readSoon(1);
+            }
         }
 
         /**
@@ -258,12 +315,12 @@ final class ReadBack {
             return Optional.of(keys.isDeleted(key) ? Result.RETURNED : Result.MISSING);
         }
 
-        void record(String key, Result result, long begun, int node, String value) {
+        void record(String key, Result result, long begun, int node, String value, String reason) {
             if (result != Result.FAILED) {
-                keys.verified(key, result == Result.OK || result == Result.LAGGED);
+                keys.verified(key, result);
             }
             sink.accept(new Probe(begun, site.cluster(), site.trial().get(), client.region(), Kind.READ_BACK, key,
-                    false, result, now(), node, value));
+                    false, result, now(), node, value, reason));
         }
     }
 }

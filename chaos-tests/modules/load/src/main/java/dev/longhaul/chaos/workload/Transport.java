@@ -79,6 +79,11 @@ public interface Transport {
 
         /** Not answered: the connection broke, patience ended, or it was given up. {@code sent}: the node may have got it. */
         void failed(boolean sent);
+
+        /** Says why the request is about to fail, such as "409 from write[3]". It has no text of the response. */
+        @API(status = API.Status.INTERNAL)
+        default void explain(String reason) {
+        }
     }
 
     /** What is asked of a node. */

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.longhaul.results.measure.Span;
 import dev.longhaul.results.record.FaultRecord;
+import dev.longhaul.results.record.Probe;
 import dev.longhaul.results.timeline.Cause;
 import dev.longhaul.results.timeline.Outage;
 import dev.longhaul.results.timeline.Wait;
@@ -23,9 +24,11 @@ class ProbeHistoryTest {
         history.add(new FaultRecord(1, "c1", "t1", fault, "leader", List.of(0), 1, 2, 20 * SECOND, 21 * SECOND, ""));
         history.rejoined(30 * SECOND);
         history.rejoined(90 * SECOND);
-        return history.hadLateOutage(List.of(new Outage(client, true, new Span(from * SECOND, (from + 3) * SECOND),
-                new Wait(3 * SECOND, 3 * SECOND, true), 15, Optional.empty(),
-                new Cause(Cause.Type.HEAL, "t1", 20 * SECOND, Optional.empty()))), NODES);
+        return history.hadLateOutage(
+                List.of(new Outage(client, Probe.Kind.WRITE, new Span(from * SECOND, (from + 3) * SECOND),
+                        new Wait(3 * SECOND, 3 * SECOND, true), 15, Optional.empty(),
+                        new Cause(Cause.Type.HEAL, "t1", 20 * SECOND, Optional.empty()), "")),
+                NODES);
     }
 
     @ParameterizedTest

@@ -199,7 +199,7 @@ final class ComposeProof {
         if (!file.leaderAt().isEmpty() && !eventually(CONVERGENCE, () -> {
             leaders.clear();
             for (Endpoint target : cluster.candidates()) {
-                if (cluster.claimsLeadership(target).orElse(false)) {
+                if (cluster.leader.claimsLeadership(target).orElse(false)) {
                     leaders.add(cluster.label(target));
                 }
             }

@@ -37,10 +37,10 @@ import java.util.stream.Stream;
 final class ComposeReader {
     static final List<String> KEYS = List.of(ComposeFile.KEY, "name", "title", "variables", "profiles", "images",
             "topology", "regions", "jobs", "without", "shared", "failover", "clients", "setup", "write", "read",
-            "delete", "leader", "category", "directory", ApplicationForms.KEY, NamedProcedures.KEY,
+            "delete", Declaration.KEY, "leader", "category", "directory", ApplicationForms.KEY, NamedProcedures.KEY,
             KubernetesPlacement.KEY);
     static final String[] CLIENTS = {"connect", "tls", "headers", "jdbc", "libraries", "vendored", "program", "image",
-            "environment", "copy"};
+            "environment", "copy", ClientSetup.EXPIRED};
     private static final String DEFAULT_TOPOLOGY = "us-eu-ap";
     private static final long SECOND = 1_000_000_000;
     private static final long DEFAULT_FAILOVER = 15 * SECOND;
@@ -122,8 +122,10 @@ final class ComposeReader {
         List<Endpoint> leaderAt = requests.leaderTargets();
         ComposeStack stack = placement.stack(service -> images(service).get(0));
         long failover = failover();
+        ClientSetup setup = ClientSetup.read(file, clients, secrets, requests.steps());
         Stream<Ask> asks = Stream.of(operations.values().stream().flatMap(Operation::asks),
                 requests.steps().stream().map(SetUpStep::ask),
+                setup.declaration().stream().map(declaration -> declaration.step().ask()),
                 requests.leader().stream().map(Poll::ask)).flatMap(each -> each);
         Set<String> methods = asks.map(Ask::method).collect(Collectors.toSet());
         String name = name();
@@ -142,7 +144,7 @@ final class ComposeReader {
                         Map.copyOf(values),
                         stack.services().stream().collect(Collectors.toMap(ComposeService::name, this::images)))),
                 Procedures.only(ApplicationForms.read(file, spots, clients, write.ask(), secrets),
-                        NamedProcedures.read(file)),
+                        NamedProcedures.read(file), setup),
                 Forms.optional(file, "category", file::text).orElse(""))
                 .in(path.getParent());
     }

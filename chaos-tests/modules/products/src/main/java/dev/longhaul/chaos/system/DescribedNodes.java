@@ -1,5 +1,6 @@
 package dev.longhaul.chaos.system;
 
+import dev.longhaul.chaos.cluster.ClusterFailure;
 import dev.longhaul.chaos.cluster.DataStore;
 import dev.longhaul.chaos.cluster.Deployment;
 import dev.longhaul.chaos.cluster.Ground;
@@ -9,6 +10,8 @@ import dev.longhaul.chaos.cluster.Withdrawable;
 import dev.longhaul.chaos.simulation.Observer;
 import dev.longhaul.chaos.system.Ask.HttpAsked;
 import dev.longhaul.chaos.workload.Answer;
+import dev.longhaul.chaos.workload.DeclaredKeys;
+import dev.longhaul.chaos.workload.Login;
 import dev.longhaul.chaos.workload.Transport;
 import dev.longhaul.chaos.workload.Transport.Call;
 import dev.longhaul.chaos.workload.Wires;
@@ -41,6 +44,8 @@ abstract class DescribedNodes implements Deployment {
     private final ApplicationSetup application = new ApplicationSetup(this);
     private final RememberedValues remembered = new RememberedValues();
     private final Leaderships leaderships = new Leaderships();
+    private final Optional<DeclaredKeys> keys;
+    private ClientLogin login;
     private volatile Optional<RunNotes> notes = Optional.empty();
 
     /** @param trust verifies the nodes' certificates; if empty, requests do not use TLS */
@@ -54,6 +59,7 @@ abstract class DescribedNodes implements Deployment {
                 Optional.of(ground)));
         setUp = new ClusterSetUp(system, names, nodes, connector);
         store = new DescribedStore(this);
+        keys = system.procedures().clients().declaration().map(declaration -> declaration.keysOf(this));
     }
 
     /** Returns the watch of a node's latest process, or nothing if Longhaul did not start the node. */
@@ -239,7 +245,42 @@ abstract class DescribedNodes implements Deployment {
 
     @Override
     public Transport.Maker clients(Wires wires) {
-        return connector.clients(wires, dialect());
+        Transport.Maker transports = connector.clients(wires, dialect());
+        return keys.map(declared -> declared.over(transports)).orElse(transports);
+    }
+
+    @Override
+    public Optional<DeclaredKeys> declaredKeys() {
+        return keys;
+    }
+
+    /** Returns a request with a declared key, if the system needs one. This may send a declaration. */
+    Call declared(Call call) {
+        if (call instanceof Call.Write) {
+            keys.ifPresent(declared -> declared.reserve(1));
+        }
+        return keys.map(declared -> declared.apply(call)).orElse(call);
+    }
+
+    @Override
+    public synchronized Optional<Login> login() {
+        List<List<SetUpStep>> steps = Logins.of(system.setUp());
+        if (login == null && !steps.isEmpty()) {
+            login = ClusterFailure.whileDoing("checking the login", () -> new ClientLogin(this, steps));
+        }
+        return Optional.ofNullable(login);
+    }
+
+    /** Returns the nodes to which the first client region connects. */
+    List<Integer> clientEndpoints() {
+        List<Integer> all = IntStream.range(0, nodes.size()).boxed().toList();
+        return endpoints(0, all).orElse(all);
+    }
+
+    /** Returns where a login can be sent at this moment. */
+    List<ClientLogin.Recipient> recipients(SetUpStep step) {
+        return IntStream.range(0, nodes.size()).mapToObj(node -> new ClientLogin.Recipient(names.label(node), node,
+                names.of(node), (asked, within) -> send(node, asked, within))).toList();
     }
 
     @Override

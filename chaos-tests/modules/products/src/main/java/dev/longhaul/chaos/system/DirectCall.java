@@ -21,7 +21,7 @@ final class DirectCall {
         this.cluster = cluster;
         this.node = node;
         this.call = call;
-        run = cluster.dialect().start(call);
+        run = cluster.dialect().start(cluster.declared(call));
         deadline = System.nanoTime() + timeout.toNanos();
     }
 

@@ -102,7 +102,8 @@ final class KubernetesDeployment extends ProjectDeployment implements RunningPla
     }
 
     /** The pods that a target means at this moment, with their nodes. */
-    private Stream<Endpoint> resolve(Endpoint target) {
+    @Override
+    Stream<Endpoint> resolve(Endpoint target) {
         return target.isPod() ? platform.pods(target.pod()).stream().map(target::at) : Stream.of(target);
     }
 

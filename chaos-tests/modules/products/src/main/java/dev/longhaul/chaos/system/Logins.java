@@ -4,20 +4,40 @@ import dev.longhaul.chaos.cluster.ClusterFailure;
 import dev.longhaul.text.Warnings;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.Lock;
+import java.util.concurrent.locks.ReentrantLock;
 
 /** Repeats the setup steps that have {@code every}. An expired token would otherwise count as the product's outage. */
 final class Logins {
-    private final List<Thread> threads = new CopyOnWriteArrayList<>();
+    private final Set<Thread> threads = ConcurrentHashMap.newKeySet();
+    /** Lets one renewal run at a time. */
+    private final Lock renewal = new ReentrantLock();
+
+    interface Task {
+        void run() throws InterruptedException;
+    }
 
     void start(DescribedNodes cluster) {
-        of(cluster.system.setUp()).forEach(login -> {
-            Thread thread = new Thread(() -> repeat(cluster, login), "longhaul-login");
-            thread.setDaemon(true);
-            threads.add(thread);
-            thread.start();
-        });
+        of(cluster.system.setUp()).forEach(login -> inBackground(() -> repeat(cluster, login)));
+    }
+
+    /** Runs a task until it ends, or the cluster does. */
+    void inBackground(Task task) {
+        Thread thread = new Thread(() -> {
+            try {
+                task.run();
+            } catch (InterruptedException ended) {
+                // The cluster has ended.
+            } finally {
+                threads.remove(Thread.currentThread());
+            }
+        }, "longhaul-login");
+        thread.setDaemon(true);
+        threads.add(thread);
+        thread.start();
     }
 
     /** Adjacent steps with one interval are one login if the later ones depend on the earlier ones. */
@@ -36,26 +56,27 @@ final class Logins {
         return all.stream().filter(login -> login.get(0).every() > 0).toList();
     }
 
-    private static void repeat(DescribedNodes cluster, List<SetUpStep> login) {
-        try {
-            long pause = login.get(0).every();
-            while (true) {
-                TimeUnit.NANOSECONDS.sleep(pause);
-                pause = renew(cluster, login) ? login.get(0).every() : TimeUnit.SECONDS.toNanos(1);
-            }
-        } catch (InterruptedException ended) {
-            // The cluster has ended.
+    private static void repeat(DescribedNodes cluster, List<SetUpStep> login) throws InterruptedException {
+        long pause = login.get(0).every();
+        while (true) {
+            TimeUnit.NANOSECONDS.sleep(pause);
+            pause = renew(cluster, login) ? login.get(0).every() : TimeUnit.SECONDS.toNanos(1);
         }
     }
 
     /** Returns false if the login has failed. The first login is left to the setup. */
     static boolean renew(DescribedNodes cluster, List<SetUpStep> login) throws InterruptedException {
-        for (SetUpStep step : login) {
-            if (!renew(cluster, step)) {
-                return false;
+        cluster.logins.renewal.lockInterruptibly();
+        try {
+            for (SetUpStep step : login) {
+                if (!renew(cluster, step)) {
+                    return false;
+                }
             }
+            return true;
+        } finally {
+            cluster.logins.renewal.unlock();
         }
-        return true;
     }
 
     static boolean renew(DescribedNodes cluster, SetUpStep step) throws InterruptedException {

@@ -18,11 +18,13 @@ import org.apiguardian.api.API;
  * @param application what applications ask of it
  * @param named lists of operator steps, as written
  * @param placement how supporting processes get their roles before each trial
+ * @param clients how clients declare keys and notice the end of a session
  */
 @API(status = API.Status.INTERNAL)
 public record Procedures(Optional<Transfer> transfer, Filling filling, Optional<Snapshots> snapshots,
-        Supplier<DescribedApplication> application, Map<String, Fields> named, Optional<Placement> placement) {
-    static final Procedures NONE = only(() -> DescribedApplication.PLAIN, Map.of());
+        Supplier<DescribedApplication> application, Map<String, Fields> named, Optional<Placement> placement,
+        ClientSetup clients) {
+    static final Procedures NONE = only(() -> DescribedApplication.PLAIN, Map.of(), ClientSetup.NONE);
 
     /**
      * A leadership transfer.
@@ -36,13 +38,15 @@ public record Procedures(Optional<Transfer> transfer, Filling filling, Optional<
     /** A command for the first process of a kind. */
     public record Placement(String kind, List<Template> run) {}
 
-    static Procedures only(Supplier<DescribedApplication> application, Map<String, Fields> named) {
-        return new Procedures(Optional.empty(), Filling.NONE, Optional.empty(), application, named, Optional.empty());
+    static Procedures only(Supplier<DescribedApplication> application, Map<String, Fields> named, ClientSetup clients) {
+        return new Procedures(Optional.empty(), Filling.NONE, Optional.empty(), application, named, Optional.empty(),
+                clients);
     }
 
     /** Returns every request of these procedures. */
     Stream<SetUpStep> steps() {
-        return transfer.stream().flatMap(steps -> Stream.concat(steps.target().stream(), Stream.of(steps.leader())));
+        return Stream.concat(clients.declaration().stream().map(Declaration::step),
+                transfer.stream().flatMap(steps -> Stream.concat(steps.target().stream(), Stream.of(steps.leader()))));
     }
 
     /** Returns the requests that load and move a fill. */

@@ -12,7 +12,6 @@ import dev.longhaul.chaos.workload.Transport.Call;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -21,12 +20,12 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.FutureTask;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
-import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** A cluster that its own files start. This class runs the setup steps, keeps the logs and explains failures. */
 abstract class ProjectDeployment extends DescribedNodes {
@@ -38,7 +37,7 @@ abstract class ProjectDeployment extends DescribedNodes {
 
     final ComposeFile file;
     final RunningProject project;
-    private final AtomicLong terms = new AtomicLong();
+    final LeaderRequest leader = new LeaderRequest(this);
     private final FutureTask<Void> steps = new FutureTask<>(() -> {
         runSteps();
         return null;
@@ -192,28 +191,8 @@ abstract class ProjectDeployment extends DescribedNodes {
         }
     }
 
-    boolean mayLead(int node) {
-        return file.leaderAt().stream().anyMatch(target -> target.node() == node || target.isPod());
-    }
-
-    /** Sends the leader request to a service, or to the pods that run on it; empty if that is inconclusive. */
-    Optional<Boolean> claimsLeadership(int node) throws InterruptedException {
-        List<Optional<Boolean>> claims = new ArrayList<>();
-        for (Endpoint target : candidates()) {
-            if (node == target.node()) {
-                claims.add(claimsLeadership(target));
-            }
-        }
-        return Optional.of(claims.contains(Optional.of(true)))
-                .filter(leads -> leads || !claims.contains(Optional.empty()));
-    }
-
     boolean setupEnded() {
         return steps.isDone();
-    }
-
-    long nextTerm() {
-        return terms.incrementAndGet();
     }
 
     boolean isReadable(int node) {
@@ -236,23 +215,6 @@ abstract class ProjectDeployment extends DescribedNodes {
         readable = file.allEndpoints();
     }
 
-    /** Sends the leader request; empty if the service does not respond. */
-    Optional<Boolean> claimsLeadership(Endpoint target) throws InterruptedException {
-        Poll poll = system.roles().polls().get(0);
-        Map<String, String> values = variables(target);
-        if (!poll.ask().names().allMatch(values::containsKey)) {
-            // The setup has failed before it could keep a secret.
-            return Optional.empty();
-        }
-        HttpAsked asked = poll.ask().with(values);
-        try {
-            return Optional.of(poll.when().holds(SetupTrace.check(names, "leader at " + label(target), asked,
-                    () -> send(target, asked, Duration.ofSeconds(1))), values));
-        } catch (IOException silent) {
-            return Optional.empty();
-        }
-    }
-
     void runSteps() throws InterruptedException {
         run(step -> true, "setup failed", this::allRun);
         names.trace().ifPresent(SetupTrace::begin);
@@ -271,6 +233,20 @@ abstract class ProjectDeployment extends DescribedNodes {
             throw new SystemFailure(place("setup failed", index) + ": none of the step's services is running");
         }
         ask(step, targets, place("setup failed", index), () -> targets.stream().allMatch(runs));
+    }
+
+    @Override
+    List<ClientLogin.Recipient> recipients(SetUpStep step) {
+        return file.steps().get(step.indexIn(system.setUp())).stream().flatMap(this::resolve)
+                .filter(target -> target.node() >= 0 && project.state(target.node()) != State.STOPPED)
+                .map(target -> new ClientLogin.Recipient(label(target), target.node(), variables(target),
+                        (asked, within) -> send(target, asked, within)))
+                .toList();
+    }
+
+    /** Returns the running places that a step's target stands for. */
+    Stream<Endpoint> resolve(Endpoint target) {
+        return Stream.of(target);
     }
 
     @Override

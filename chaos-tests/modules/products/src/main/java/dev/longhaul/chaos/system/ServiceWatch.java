@@ -94,7 +94,7 @@ final class ServiceWatch {
         }
         ifCurrent(() -> {
             told.answered(System.nanoTime());
-            if (cluster.mayLead(node)) {
+            if (cluster.leader.mayLead(node)) {
                 observe(this::pollLeadership);
             }
         });
@@ -127,14 +127,14 @@ final class ServiceWatch {
         long interval = cluster.system.roles().polls().get(0).every();
         for (; process.alive(); TimeUnit.NANOSECONDS.sleep(interval)) {
             if (cluster.setupEnded()) {
-                cluster.claimsLeadership(node).ifPresent(leads -> ifCurrent(() -> claims(leads)));
+                cluster.leader.claimsLeadership(node).ifPresent(leads -> ifCurrent(() -> claims(leads)));
             }
         }
     }
 
     private void claims(boolean leads) {
         if (leads != term > 0) {
-            long claimed = leads ? cluster.nextTerm() : term;
+            long claimed = leads ? cluster.leader.nextTerm() : term;
             told.event(System.nanoTime(), (t, name, trial, id) -> new RoleChanged(t, name, trial, id,
                     leads ? Role.Leader : Role.Follower, claimed));
             term = leads ? claimed : 0;

@@ -80,12 +80,17 @@ final class StepTransport extends EventLoopTransport {
         private final boolean newConnections;
         private Handle current = () -> {};
         private boolean canceled;
+        private final Operation.Kind kind;
+        /** Why the latest request has failed, without its place. */
+        private String reason = "";
+        private int place;
 
         Attempt(int node, Call call, long patience, Exchange exchange, boolean newConnections) {
             this.node = node;
             this.exchange = exchange;
             this.newConnections = newConnections;
             run = dialect.start(call);
+            kind = Dialect.kind(call);
             deadline = now() + patience;
         }
 
@@ -98,14 +103,33 @@ final class StepTransport extends EventLoopTransport {
         public void answered(Answer outcome) {
             long left = deadline - now();
             if (!run.hasNext()) {
+                explainOutcome(outcome);
                 exchange.answered(outcome);
             } else if (canceled || ended || left <= 0) {
                 failed(false);
             } else {
                 Transport next = all.get(run.step().ask().protocol());
+                place = run.index() + 1;
+                reason = "";
                 current = newConnections
                         ? next.sendOnNewConnection(node, run, left, this)
                         : next.send(node, run, left, this);
+            }
+        }
+
+        @Override
+        public void explain(String why) {
+            reason = why;
+        }
+
+        private void explainOutcome(Answer outcome) {
+            String status = outcome.httpStatus() > 0 ? Integer.toString(outcome.httpStatus()) : reason;
+            if (!status.isEmpty()) {
+                exchange.explain(status + " from " + switch (kind) {
+                    case GET, STALE_GET -> "read";
+                    case DELETE -> "delete";
+                    default -> "write";
+                } + "[" + place + "]");
             }
         }
 

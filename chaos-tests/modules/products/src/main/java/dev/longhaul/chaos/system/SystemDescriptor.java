@@ -201,7 +201,7 @@ public record SystemDescriptor(String name, String title, String version, String
         return new SystemDescriptor(as, another, itsVersion, itsLicence, tried, processes, lists, secrets, timing,
                 ready, setUp, new RoleSources(roles.log(), roles.polls(), true, roles.leaderless()), operations, tokens,
                 connect, program.map(ClientProgram::onHost), requirements.toAsk(), List.of(), stay, spots, Map.of(),
-                Optional.empty(), Procedures.only(procedures.application(), Map.of()), category);
+                Optional.empty(), Procedures.only(procedures.application(), Map.of(), procedures.clients()), category);
     }
 
     /** In which clients ask. */

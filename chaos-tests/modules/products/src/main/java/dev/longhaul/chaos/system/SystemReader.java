@@ -26,13 +26,15 @@ final class SystemReader {
     static final List<Statuses> GOOD = List.of(new Statuses(200, 299));
     static final List<String> KEYS = List.of("title", "version", "licence", "tried", "links", "processes", "lists",
             "secrets", "timeouts", "ready", "setup", NodeRoleSetup.KEY, "roles", "clients", "tokens", "steps",
-            "transfer", "placement", Filling.KEY, Snapshots.KEY, "category", ApplicationForms.KEY, NamedProcedures.KEY);
+            "transfer", "placement", Filling.KEY, Snapshots.KEY, "category", ApplicationForms.KEY, NamedProcedures.KEY,
+            Declaration.KEY);
     static final List<String> STEP = Stream.of(RequestForms.ASK, RequestForms.CONDITION,
             List.of("at", "restart", "restored", "within", "keep", "every", "if")).flatMap(List::stream).toList();
     private static final List<String> OPERATION = Stream.concat(RequestForms.ASK.stream(),
             Stream.of("reads", "shipped", "answers", "like")).toList();
     private static final List<String> KINDS = Stream.of(Kind.values()).map(Kind::text).toList();
-    private static final String[] CLIENTS = {"headers", "operations", "answers", "connect", "program", "libraries",
+    private static final String[] CLIENTS = {"headers", ClientSetup.EXPIRED, "operations", "answers", "connect",
+            "program", "libraries",
             "vendored", "tls", "routing", "stay", "keys"};
     /** In {@code connect}: host and port of a node. */
     static final String ADDRESS = "address";
@@ -103,7 +105,8 @@ final class SystemReader {
                 connect(), program(), requirements,
                 manual.read(fields),
                 stay(), spots, nodeRoles, Optional.empty(),
-                procedures(ofNodes, agreed, manual), Forms.optional(fields, "category", fields::text).orElse(""));
+                procedures(ofNodes, agreed, manual, setUp),
+                Forms.optional(fields, "category", fields::text).orElse(""));
         for (Protocol protocol : system.protocols()) {
             protocol.needed().filter(needed -> !fields.fields("clients", CLIENTS).has(needed.key()))
                     .ifPresent(needed -> {
@@ -208,14 +211,16 @@ final class SystemReader {
                 meanings(use, known())), step(tokens.fields("revoke", STEP.toArray(String[]::new))));
     }
 
-    private Procedures procedures(Set<String> ofNodes, Set<String> secretsOfSetUp, ManualForms manual) {
+    private Procedures procedures(Set<String> ofNodes, Set<String> secretsOfSetUp, ManualForms manual,
+            List<SetUpStep> setUp) {
         Set<String> known = new LinkedHashSet<>(ofNodes);
         known.addAll(secretsOfSetUp);
         return new Procedures(Forms.optional(fields, "transfer", this::transfer), Filling.read(fields, known),
                 SnapshotForms.read(fields, known),
                 ApplicationForms.read(fields, spots, fields.fields("clients", CLIENTS),
                         operations().get(Kind.PUT).ask(), secretsOfSetUp),
-                NamedProcedures.read(fields), manual.placement(fields));
+                NamedProcedures.read(fields), manual.placement(fields),
+                ClientSetup.read(fields, fields.fields("clients", CLIENTS), secretsOfSetUp, setUp));
     }
 
     private Procedures.Transfer transfer(String key) {

@@ -4,12 +4,15 @@ import com.sun.net.httpserver.HttpExchange;
 import dev.longhaul.chaos.compose.ComposeProject;
 import dev.longhaul.chaos.compose.init.Drafts;
 import dev.longhaul.chaos.workload.Answer;
+import dev.longhaul.chaos.workload.ClientSessions;
+import dev.longhaul.chaos.workload.LoadSite;
 import dev.longhaul.chaos.workload.Transport;
 import dev.longhaul.chaos.workload.Transport.Call;
 import dev.longhaul.chaos.workload.Wires;
 import dev.longhaul.regions.Fields;
 import dev.longhaul.regions.World;
 import dev.longhaul.regions.Yaml;
+import dev.longhaul.results.record.Probe;
 import io.netty.channel.EventLoopGroup;
 import io.netty.channel.MultiThreadIoEventLoopGroup;
 import io.netty.channel.nio.NioIoHandler;
@@ -19,19 +22,23 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BiFunction;
+import java.util.function.Consumer;
 
 /** Sends the requests of a Compose project's file to a local server, through the clients' own transport. */
 final class MockedProject implements AutoCloseable {
     static final long TIMEOUT = TimeUnit.SECONDS.toNanos(30);
 
     final List<String> requests = new CopyOnWriteArrayList<>();
+    final List<String> reasons = new CopyOnWriteArrayList<>();
     final DescribedNodes cluster;
     private final MadeUpStore server = new MadeUpStore();
     private final EventLoopGroup loop = new MultiThreadIoEventLoopGroup(1, NioIoHandler.newFactory());
+    private Optional<ClientSessions> sessions = Optional.empty();
 
     MockedProject(ComposeProject project, String text, BiFunction<HttpExchange, String, String> product)
             throws IOException {
@@ -51,12 +58,16 @@ final class MockedProject implements AutoCloseable {
         Fields file = Fields.of("f", "", Yaml.parse("f", text), ComposeReader.KEYS);
         Fields clients = file.fields("clients", ComposeReader.CLIENTS);
         ComposePlacement placement = new ComposePlacement(file, project, World.load("us-eu-ap"));
-        ComposeRequests own = new ComposeRequests(file, clients, placement, new HashSet<>(),
+        Set<String> secrets = new HashSet<>();
+        ComposeRequests own = new ComposeRequests(file, clients, placement, secrets,
                 placement.connect(clients).get(ComposeFile.ANY_REGION));
         SystemDescriptor base = SystemFiles.load("etcd");
         return new SystemDescriptor("safe", "", "", "", false, base.processes(), Map.of(), Map.of(), Optional.empty(),
                 base.ready(), own.steps(), base.roles(), own.operations(), Optional.empty(), Optional.empty(),
-                Optional.empty(), Requirements.NONE, List.of(), OptionalLong.empty(), base.spots());
+                Optional.empty(), Requirements.NONE, List.of(), OptionalLong.empty(), base.spots(), Map.of(),
+                Optional.empty(), Procedures.only(() -> DescribedApplication.PLAIN, Map.of(),
+                        ClientSetup.read(file, clients, secrets, own.steps())),
+                "");
     }
 
     /** Sends each step once. */
@@ -76,15 +87,31 @@ final class MockedProject implements AutoCloseable {
 
     /** Each call comes from a new client. */
     String send(Call call) {
-        Transport client = cluster.clients(new Wires(loop.next(), System::nanoTime, List.of(cluster.nodes)))
-                .of(0, node -> {});
+        Transport.Maker plain = cluster.clients(new Wires(loop.next(), System::nanoTime, List.of(cluster.nodes)));
+        Transport client = sessions.map(all -> all.over(plain)).orElse(plain).of(0, node -> {});
         CompletableFuture<String> outcome = new CompletableFuture<>();
-        loop.execute(() -> client.send(0, call, TIMEOUT, into(outcome)));
+        loop.execute(() -> client.send(0, call, TIMEOUT, into(outcome, reasons::add)));
         return outcome.orTimeout(TIMEOUT, TimeUnit.NANOSECONDS).join();
     }
 
+    /** Makes later calls log in again, as those of a run do. */
+    void keepSessions(Consumer<Probe> logins) {
+        sessions = Optional.of(new ClientSessions(cluster.login().orElseThrow(),
+                new LoadSite("c1", List.of(new LoadSite.ClientSite("us", List.of(0L))), System::nanoTime, () -> "t1",
+                        () -> 0, line -> {}, OptionalLong.empty(), true, false, true, logins)));
+    }
+
     static Transport.Exchange into(CompletableFuture<String> outcome) {
+        return into(outcome, reason -> {});
+    }
+
+    private static Transport.Exchange into(CompletableFuture<String> outcome, Consumer<String> reasons) {
         return new Transport.Exchange() {
+            @Override
+            public void explain(String reason) {
+                reasons.accept(reason);
+            }
+
             @Override
             public void answered(Answer answer) {
                 outcome.complete((answer.kind() + " " + answer.body()).strip());

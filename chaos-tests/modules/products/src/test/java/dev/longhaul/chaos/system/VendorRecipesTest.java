@@ -47,7 +47,7 @@ class VendorRecipesTest {
             if (policyLoads.incrementAndGet() == 2) {
                 return "409 concurrent policy load";
             }
-            secrets.putIfAbsent(Drafts.parse(body).get(0).asText(), "");
+            Drafts.parse(body).forEach(name -> secrets.putIfAbsent(name.asText(), ""));
             return "201 {}";
         } else if (request.startsWith("POST")) {
             return secrets.replace(variable, body) == null ? "404 {}" : "201 ";
@@ -116,12 +116,16 @@ class VendorRecipesTest {
             safe.setUp(
                     Map.of("conjurctl account create longhaul", "Public Key: x\nAPI key for admin: 3ahcddy39rcxzh\n"));
 
+            safe.cluster.declaredKeys().ifPresent(keys -> keys.reserve(150));
+            int loads = policyLoads.get();
+
             assertThat(List.of(safe.put("a", "1"), safe.put("b", "2"), safe.put("a", "\"3\""))).containsOnly("DONE");
             assertThat(Stream.of("a", "b", "c").map(safe::get)).containsExactly("DONE \"3\"", "DONE 2", "ABSENT");
             if (deletes) {
                 assertThat(safe.send(new Call.Delete("a", 0))).isEqualTo("DONE");
                 assertThat(safe.get("a")).isEqualTo("ABSENT");
             }
+            assertThat(policyLoads).as("no request of a client loads a policy").hasValue(loads);
             secrets.clear();
             assertThat(safe.get("b")).as("a lost write").isEqualTo("ABSENT");
         }

@@ -80,7 +80,7 @@ final class ClusterRecorder implements RunSink {
         synchronized (this) {
             if (line instanceof RunEvent event) {
                 keep(event);
-            } else if (line instanceof Probe probe && probe.periodic()
+            } else if (line instanceof Probe probe && (probe.periodic() || probe.kind().occasional())
                     && probes.size() < MOST_WRITES) {
                 probes.add(probe);
             } else if (line instanceof Access access) {

@@ -157,8 +157,9 @@ public final class Summary {
     }
 
     private static String limits(Facts facts, boolean brief) {
-        return Stream.concat(TimelineText.warnings(facts).stream(),
-                Stream.of(brief ? ProbeText.warnings(facts) : ProbeText.limits(facts)))
+        return Stream.of(TimelineText.warnings(facts).stream(),
+                facts.featured().stream().flatMap(one -> new TimelineText(facts, one.cell()).notes()),
+                Stream.of(brief ? ProbeText.warnings(facts) : ProbeText.limits(facts))).flatMap(lines -> lines)
                 .filter(text -> !text.isEmpty()).map(text -> TerminalText.paragraph(text) + NEWLINE)
                 .collect(Collectors.joining());
     }

@@ -8,6 +8,7 @@ import dev.longhaul.chaos.fault.Effect;
 import dev.longhaul.chaos.fault.Fault;
 import dev.longhaul.chaos.fault.Target;
 import dev.longhaul.chaos.random.Streams;
+import dev.longhaul.chaos.scenario.FirstProbes;
 import dev.longhaul.chaos.scenario.RunConfig;
 import dev.longhaul.chaos.scenario.SystemChoice;
 import dev.longhaul.chaos.scenario.Trials;
@@ -91,6 +92,7 @@ public final class SystemTry {
                     world.nodes().size() + " nodes started, completed setup, and served a write and a read in "
                             + Numbers.duration(backend.now() - begun));
             long cap = new Trials(timeouts, world, true).leaderWait();
+            FirstProbes.show(cluster, config, told, warned);
             if (!system.packaging().has(SystemTrait.SERVICE_FAULTS)) {
                 return lose(cluster, cap);
             }

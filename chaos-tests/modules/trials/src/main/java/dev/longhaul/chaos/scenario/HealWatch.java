@@ -9,6 +9,7 @@ import dev.longhaul.results.record.FaultRecord;
 import dev.longhaul.results.record.Probe;
 import dev.longhaul.results.timeline.Cause;
 import dev.longhaul.results.timeline.LiveProbes;
+import dev.longhaul.results.timeline.Outage;
 import dev.longhaul.results.timeline.PartialOutage;
 import dev.longhaul.results.timeline.SlowPeriod;
 import dev.longhaul.results.timeline.Timeline;
@@ -17,6 +18,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.function.BooleanSupplier;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.apiguardian.api.API;
 
@@ -86,16 +88,20 @@ public final class HealWatch {
         pause(cluster);
     }
 
-    /** Measures a new cluster's background error rate, and lets any outage end, so that no fault is blamed for it. */
-    void beforeFault(Trials trials) {
+    /**
+     * Measures a new cluster's background error rate.
+     *
+     * @param check runs if some probes have failed
+     */
+    void measureBaseline(Trials trials, Runnable check) {
         if (!history.has(Fact.BASELINE)) {
             history.note(Fact.BASELINE);
             poll(trials.watch(), () -> baseline().count() >= BASELINE);
             if (baseline().anyMatch(probe -> probe.result() == Probe.Result.FAILED)) {
+                check.run();
                 poll(PATIENCE / 2, () -> baseline().count() >= BASELINE_WITH_ERRORS);
             }
         }
-        awaitSteady(trials.faultLimit());
     }
 
     private Stream<Probe> baseline() {
@@ -114,7 +120,13 @@ public final class HealWatch {
         cluster.advanceTo(
                 Math.max(cluster.now(), rejoined + (planned > 0 || !hadLateOutage() ? planned : trials.watch())));
         boolean wasDown = history.has(Fact.STAYS_DOWN);
-        boolean steady = awaitSteady(Math.max(PATIENCE, trials.rtoWait()));
+        long deadline = cluster.now() + Math.max(PATIENCE, trials.rtoWait());
+        if (!wasDown && poll(deadline - cluster.now(), () -> isSteady() || missesOldSecrets(trials))
+                && missesOldSecrets(trials)) {
+            ProbeWatch.await(cluster, probes.verifyOldSecrets(ProbeWatch.READ_BACK_PATIENCE));
+            deadline = cluster.now() + PATIENCE;
+        }
+        boolean steady = awaitSteady(deadline - cluster.now());
         if (steady && !history.has(Fact.STAYS_SLOW)
                 && !poll(PATIENCE, 3 * POLL, () -> timeline().slowPeriods().stream().allMatch(this::hasEnded))) {
             history.note(Fact.STAYS_SLOW);
@@ -123,8 +135,28 @@ public final class HealWatch {
         return steady || wasDown;
     }
 
+    /** Old secrets that are gone for longer than the RTO may be lost, and no wait would bring them back. */
+    private boolean missesOldSecrets(Trials trials) {
+        return open(timeline(), List.of()).anyMatch(outage -> outage.kind() == Probe.Kind.OLD_READ
+                && List.of(Probe.NOT_FOUND, Probe.WRONG_VALUE).contains(outage.reason())
+                && cluster.now() - outage.span().from() > trials.rtoWait());
+    }
+
+    /** Returns whether some kind of request still fails without exception, and has missed the RTO. */
+    boolean staysDown(Trials trials) {
+        return open(timeline(), List.of())
+                .anyMatch(one -> one.partial().isEmpty() && one.length().lower() > trials.rtoWait());
+    }
+
+    /** Returns whether an outage of these kinds, or else of any, has been watched for {@code length} and goes on. */
+    boolean hasLasted(List<FaultRecord> active, long length, Probe.Kind... kinds) {
+        Timeline seen = timeline(active);
+        return open(seen, active).anyMatch(outage -> (kinds.length == 0 || List.of(kinds).contains(outage.kind()))
+                && outage.span().from() + seen.margin(outage) + length <= cluster.now());
+    }
+
     /**
-     * Completes the watch if reads are slow or the system needs a very low rate, and returns whether it did. The probes
+     * Completes the watch if reads are slow or the system gets a low rate, and returns whether it did. The probes
      * must then stop: they could write faster than the read-back reads, and both together could overload the system.
      */
     boolean yieldsToReadBack() {
@@ -134,7 +166,7 @@ public final class HealWatch {
             history.note(Fact.SLOW_READS);
         } else {
             history.forget(Fact.SLOW_READS);
-            if (probes.plan().rate() >= 1) {
+            if (probes.plan().rate() >= (probes.plan().damage() > 0 ? ProbeRate.PRODUCT : 1)) {
                 return false;
             }
         }
@@ -165,7 +197,8 @@ public final class HealWatch {
         return history.hadLateOutage(timeline().outages(), cluster.world().nodes());
     }
 
-    private boolean awaitSteady(long patience) {
+    /** Lets any outage end, so that no fault is blamed for it. */
+    boolean awaitSteady(long patience) {
         boolean steady = history.has(Fact.STAYS_DOWN) ? isSteady() : poll(patience, this::isSteady) || awaitProof();
         if (steady) {
             history.forget(Fact.STAYS_DOWN);
@@ -180,7 +213,8 @@ public final class HealWatch {
         Probes.Plan plan = probes.plan();
         long from = cluster.now() - plan.timeout() - plan.interval();
         poll(PartialOutage.MAX_GAP * plan.interval(), () -> isSteady()
-                || since(from).anyMatch(probe -> probe.result() == Probe.Result.FAILED && probe.end() != Probes.OPEN));
+                || since(from).anyMatch(
+                        probe -> counts(probe) && probe.result() == Probe.Result.FAILED && probe.end() != Probes.OPEN));
         return isSteady();
     }
 
@@ -193,16 +227,30 @@ public final class HealWatch {
 
     private boolean isSteady(Optional<Timeline> background) {
         long since = cluster.now() - 2L * PartialOutage.MAX_GAP * probes.plan().interval() - probes.plan().timeout();
-        List<Probe> recent = since(since).toList();
-        return Stream.of(true, false).allMatch(writes -> new LiveProbes(
-                recent.stream().filter(probe -> probe.writes() == writes), history.faults(), background).isSteady());
+        // Three successes in a row of each occasional probe would take too long.
+        return since(since).filter(this::counts).collect(Collectors.groupingBy(probe -> probe.kind().series()))
+                .entrySet().stream().allMatch(series -> {
+                    LiveProbes live = new LiveProbes(series.getValue().stream(), history.faults(), background);
+                    return series.getKey().occasional() ? live.allServed() : live.isSteady();
+                });
     }
 
-    /** Returns when the oldest outage began that has not ended. Isolation counts once it has been healed. */
+    private boolean counts(Probe probe) {
+        return probe.periodic() || probes.hasServed(probe.client(), probe.kind());
+    }
+
+    /**
+     * Returns when the oldest outage began that has not ended, or a later time if its probes prove less. Isolation
+     * counts once it has been healed.
+     */
     OptionalLong openSince(List<FaultRecord> active) {
-        return timeline(active).outages().stream()
-                .filter(outage -> !outage.length().over() && (active.isEmpty() || !outage.is(Cause.Type.ISOLATION)))
-                .mapToLong(outage -> outage.span().from()).min();
+        Timeline seen = timeline(active);
+        return open(seen, active).mapToLong(outage -> outage.span().from() + seen.margin(outage)).min();
+    }
+
+    private static Stream<Outage> open(Timeline seen, List<FaultRecord> active) {
+        return seen.outages().stream()
+                .filter(outage -> !outage.length().over() && (active.isEmpty() || !outage.is(Cause.Type.ISOLATION)));
     }
 
     void healed(FaultRecord fault) {
@@ -227,8 +275,8 @@ public final class HealWatch {
     }
 
     private Stream<Probe> since(long time) {
-        return Stream.concat(history.earlier().stream().filter(probe -> probe.t() >= time),
-                probes.since(time).stream());
+        return Stream.of(history.earlier(), probes.since(time), probes.occasionalSince(time)).flatMap(List::stream)
+                .filter(probe -> probe.t() >= time);
     }
 
     private boolean poll(long patience, BooleanSupplier goal) {

@@ -40,6 +40,14 @@ public record LoadLevel(double probeRate, double clientRate) {
         return 2 * probeRate + clientRate;
     }
 
+    /**
+     * Returns what remains for checks. The {@link LoadSearch} tests twice the request rate, and the occasional probes
+     * add less than one request to an interval.
+     */
+    double spareRate() {
+        return probeRate + clientRate;
+    }
+
     /** Returns the trials with these rates. */
     public Trials applyTo(Trials trials) {
         if (equals(of(trials))) {

@@ -8,7 +8,7 @@ import java.util.stream.Stream;
 /** Parses {@code -Dprobe.rate}, and chooses a default that is a light load for the systems under test. */
 final class ProbeRate {
     private static final int BUILT_IN = 10;
-    private static final int PRODUCT = 5;
+    static final int PRODUCT = 5;
     /** For requests that start a process: commands, and SQL on a new connection. */
     private static final int COSTLY = 2;
     private static final double MIN = 0.25;

@@ -4,8 +4,10 @@ import dev.longhaul.chaos.cluster.Cluster;
 import dev.longhaul.chaos.cluster.Service;
 import dev.longhaul.chaos.fault.Effect;
 import dev.longhaul.chaos.workload.Load;
+import dev.longhaul.chaos.workload.ProbeHistory.Fact;
 import dev.longhaul.chaos.workload.Probes;
 import dev.longhaul.results.record.FaultRecord;
+import dev.longhaul.results.record.Probe;
 import dev.longhaul.results.timeline.LiveProbes;
 import dev.longhaul.results.timeline.PartialOutage;
 import dev.longhaul.results.timeline.Timeline;
@@ -29,9 +31,13 @@ public final class ProbeWatch {
     private static final double CONFIRMING_RATE = 30;
     private static final double MIN_ACCELERATED_RATE = 5;
     private static final double MAX_ACCELERATION = 3;
+    /** The first fault waits this many cycles for an old secret, and for each kind of probe to succeed. */
+    private static final int PREPARATION_CYCLES = 3;
+    /** It waits this long for a few dozen old secrets. */
+    private static final long FILL_TIME = 12 * Trials.SECOND;
     private static final long MAX_ACCELERATED_TIME = 4 * Trials.SECOND;
     /** A read-back gives up after this long without progress. */
-    private static final long READ_BACK_PATIENCE = 30 * Trials.SECOND;
+    static final long READ_BACK_PATIENCE = 30 * Trials.SECOND;
     /** Enough to show a loss, where reads are unlikely to work. */
     private static final long BRIEF_PATIENCE = 5 * Trials.SECOND;
 
@@ -41,6 +47,8 @@ public final class ProbeWatch {
     private CompletableFuture<Void> finished;
     /** Set if the probes go on after the trial. */
     private Optional<HealWatch> watch = Optional.empty();
+    /** Set until a product's first fault. */
+    private Optional<FirstProbes> first = Optional.empty();
     /** The source of the background error rates. */
     private Optional<Timeline> baseline = Optional.empty();
     /** The start of a fault during which writes did not resume. */
@@ -75,13 +83,31 @@ public final class ProbeWatch {
             finished = null;
             running = cluster.probes();
             running.ifPresent(probes -> probes.start(wanted));
+            first = running.filter(probes -> wanted.application() && !probes.history().has(Fact.PREPARED))
+                    .map(probes -> new FirstProbes(cluster, probes));
         }
+    }
+
+    /** See {@link FirstProbes#require}. Does nothing after the cluster's first fault. */
+    void requireService() {
+        first.ifPresent(FirstProbes::require);
     }
 
     /** Keeps the probes running after this trial. Call it just before the first fault. */
     void keepWatching(Trials trials) {
         watch = HealWatch.of(cluster);
-        watch.ifPresent(one -> one.beforeFault(trials));
+        watch.ifPresent(one -> one.measureBaseline(trials, this::requireService));
+        if (first.isPresent()) {
+            poll(first.get().begun + FILL_TIME, running.orElseThrow()::hasEnoughKeys);
+            poll(cluster.now() + PREPARATION_CYCLES * Probe.CYCLE * plan.interval() + plan.timeout(),
+                    running.orElseThrow()::isPrepared);
+        }
+        watch.ifPresent(one -> one.awaitSteady(trials.faultLimit()));
+        if (first.isPresent()) {
+            running.orElseThrow().chooseOldSecrets();
+            running.orElseThrow().history().note(Fact.PREPARED);
+            first = Optional.empty();
+        }
         baseline = watch.map(HealWatch::timeline);
     }
 
@@ -115,7 +141,8 @@ public final class ProbeWatch {
         Function<Boolean, LiveProbes> seen = writes -> live(effect.inEffect(), fault, writes);
         Predicate<Boolean> served = writes -> seen.apply(writes).served() == regions;
         BooleanSupplier resumed = () -> regions == 0 || kinds().map(seen)
-                .allMatch(live -> live.served() == regions && (!mayBePartial || live.confirmed()));
+                .allMatch(live -> live.served() == regions && (!mayBePartial || live.confirmed()))
+                && unserved(effect.inEffect(), fault).findAny().isEmpty();
         poll(deadline, () -> kinds().allMatch(served));
         if (mayBePartial && plan.rate() >= MIN_ACCELERATED_RATE) {
             // A longer partition costs twice, because TCP then backs off for longer.
@@ -130,9 +157,12 @@ public final class ProbeWatch {
         }
         // At a low rate, the time limit can come before the probes have shown either answer.
         poll(cluster.now() + overtime(),
-                () -> resumed.getAsBoolean() || seen.apply(plan.writes()).isDown());
+                () -> resumed.getAsBoolean() || kinds().map(seen).anyMatch(LiveProbes::isDown)
+                        || watch.filter(one -> one.hasLasted(fault, rtoWait)).isPresent());
         awaitCertainty(effect.inEffect(), List.of(effect));
-        boolean back = served.test(plan.writes());
+        boolean back = served.test(plan.writes())
+                && watch.filter(one -> one.hasLasted(fault, rtoWait, Probe.Kind.UPDATE,
+                        Probe.Kind.DELETE)).isEmpty();
         unresumedSince = back ? OptionalLong.empty() : OptionalLong.of(effect.inEffect());
         return back;
     }
@@ -167,6 +197,17 @@ public final class ProbeWatch {
                 .collect(Collectors.toSet());
         return new LiveProbes(running.orElseThrow().since(since).stream()
                 .filter(probe -> probe.writes() == writes && connected.contains(probe.client())), faults, baseline);
+    }
+
+    /** Returns the kinds of occasional probe that worked before a fault, but have not succeeded everywhere since. */
+    private Stream<Probe.Kind> unserved(long since, List<FaultRecord> faults) {
+        List<Probe> seen = running.orElseThrow().occasionalSince(since);
+        return Stream.of(Probe.Kind.values()).filter(Probe.Kind::occasional).filter(kind -> {
+            Set<String> regions = cluster.world().clients().stream().filter(region -> connected(region, faults)
+                    && running.orElseThrow().hasServed(region, kind)).collect(Collectors.toSet());
+            return new LiveProbes(seen.stream().filter(one -> one.kind() == kind && regions.contains(one.client())),
+                    faults, baseline).served() < regions.size();
+        });
     }
 
     private boolean connected(String region, List<FaultRecord> faults) {

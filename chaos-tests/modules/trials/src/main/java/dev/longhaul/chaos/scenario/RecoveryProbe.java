@@ -4,6 +4,7 @@ import dev.longhaul.chaos.cluster.Cluster;
 import dev.longhaul.chaos.cluster.ClusterView;
 import dev.longhaul.chaos.cluster.ClusterView.NodeView;
 import dev.longhaul.chaos.workload.Answer;
+import dev.longhaul.chaos.workload.Probes;
 import dev.longhaul.chaos.workload.Transport;
 import dev.longhaul.chaos.workload.Transport.Call;
 import dev.longhaul.chaos.workload.Workload;
@@ -12,8 +13,13 @@ import dev.longhaul.regions.NodeRole;
 import dev.longhaul.regions.World;
 import dev.longhaul.results.record.Role;
 import dev.longhaul.results.record.RunEvent;
+import java.util.BitSet;
 import java.util.Comparator;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Optional;
+import java.util.OptionalDouble;
+import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.IntFunction;
 import java.util.stream.IntStream;
@@ -23,7 +29,8 @@ import java.util.stream.IntStream;
  * clients cannot show either, because they move to a node that works.
  *
  * <p>The probe runs on the clients' thread, so it keeps time while the trial's thread is busy with the heal. It writes
- * one key for each node, and its requests stay out of the history.
+ * a few keys for each node, and its requests stay out of the history. If clients can use only some endpoints, no
+ * request can single out a node, and the cluster's probes answer for their regions instead.
  */
 final class RecoveryProbe {
     private static final int KEYS = 32;
@@ -31,6 +38,8 @@ final class RecoveryProbe {
     /** The interval grows with the wait, up to this length, so that the probe does not overload a struggling system. */
     private static final long LONGEST_INTERVAL = 250_000_000;
     private static final int WAIT_PER_INTERVAL = 10;
+    /** A write can be followed by one at the leader, or by a local read. */
+    private static final int REQUESTS_PER_ATTEMPT = 2;
     /** A slower client's interval would otherwise be reported as the recovery time. */
     private static final long RESOLUTION = Trials.SECOND;
     /** A node that the fault did not hit gets this long to answer before the next attempt. */
@@ -41,6 +50,11 @@ final class RecoveryProbe {
     private final boolean followersReport;
     private final boolean readsLocally;
     private final List<NodeCheck> nodes;
+    /** The requests per second and region that a product's load leaves room for; empty for the built-in node. */
+    private final OptionalDouble spareRate;
+    private final Optional<Probes> probes;
+    /** The shared endpoints that have an open request. */
+    private final Set<Integer> busyEndpoints = new HashSet<>();
     /** Whether a follower has accepted a write. */
     private boolean forwards;
     private volatile boolean stopped;
@@ -49,8 +63,11 @@ final class RecoveryProbe {
      * @param hit the nodes that return from the fault
      * @param followersReport whether the system's followers name their leader
      */
-    RecoveryProbe(Cluster cluster, List<Integer> hit, boolean followersReport, boolean readsLocally) {
+    RecoveryProbe(Cluster cluster, List<Integer> hit, boolean followersReport, boolean readsLocally,
+            OptionalDouble spareRate) {
         this.cluster = cluster;
+        this.spareRate = spareRate;
+        probes = spareRate.isPresent() ? cluster.probes() : Optional.empty();
         this.hit = hit;
         this.followersReport = followersReport;
         this.readsLocally = readsLocally;
@@ -99,7 +116,10 @@ final class RecoveryProbe {
         private final int id;
         private Transport transport;
         private List<Integer> entries;
+        private int client;
         private int attempts;
+        /** The numbers of the keys that have an open write. */
+        private final BitSet writing = new BitSet();
         private String keyPrefix;
         /** A follower may never have the latest write yet, so reads ask for the first. */
         private String firstWritten;
@@ -117,8 +137,9 @@ final class RecoveryProbe {
         }
 
         void start(String name, Workload workload, Transport connections) {
-            transport = connections;
-            entries = cluster.entries(nearestClient(id), id);
+            client = nearestClient(id);
+            transport = probes.map(all -> all.recorded(connections, client)).orElse(connections);
+            entries = cluster.entries(client, id);
             keyPrefix = workload.keyPrefix() + name + "-n" + id + "-";
             timeout = workload.opTimeout();
             interval = Math.max(SHORTEST_INTERVAL, Math.round(Trials.SECOND / workload.rate()));
@@ -136,18 +157,39 @@ final class RecoveryProbe {
                 return;
             }
             long grown = Math.min(LONGEST_INTERVAL, (transport.now() - begun) / WAIT_PER_INTERVAL);
-            transport.schedule(Math.max(Math.min(RESOLUTION, interval), grown), this::attempt);
+            Optional<Probes> answering = probes.filter(Probes::isRunning).filter(all -> sharesEndpoints());
+            if (answering.isPresent()) {
+                transport.schedule(Math.max(SHORTEST_INTERVAL, grown), this::attempt);
+                if (answering.get().servedSince(begun).contains(cluster.world().clients().get(client))) {
+                    written("");
+                }
+                return;
+            }
+            transport.schedule(Math.max(Math.max(Math.min(RESOLUTION, interval), grown), pace()), this::attempt);
             if (transport.now() < busyUntil) {
                 return;
             }
             if (!isWitness()) {
                 // Slow writes to one key would queue up behind each other, until all of them time out.
-                String key = keyPrefix + attempts % KEYS;
+                String key = keyPrefix + (spareRate.isPresent() ? writing.nextClearBit(0) : attempts) % KEYS;
                 send(entries.get(attempts++ % entries.size()), put(key), answer -> answered(key, answer));
             } else if (follows()) {
                 served = transport.now();
                 rejoined = served;
             }
+        }
+
+        private boolean sharesEndpoints() {
+            return !entries.equals(List.of(id));
+        }
+
+        /** Returns the pause with which the checks of a region share its spare rate. */
+        private long pace() {
+            long pending = nodes.stream().filter(node -> nearestClient(node.id) == client && node.rejoined == 0)
+                    .count();
+            return spareRate.isEmpty()
+                    ? 0
+                    : Math.round(pending * REQUESTS_PER_ATTEMPT * Trials.SECOND / spareRate.getAsDouble());
         }
 
         private Call put(String key) {
@@ -208,9 +250,16 @@ final class RecoveryProbe {
         }
 
         private void send(int node, Call call, Consumer<Answer> then) {
-            if (node == RunEvent.NO_LEADER || transport.full(node)) {
+            if (node == RunEvent.NO_LEADER || transport.full(node) || sharesEndpoints() && !busyEndpoints.add(node)) {
                 return;
             }
+            int key = writing.nextClearBit(0);
+            writing.set(key);
+            Runnable ended = () -> {
+                busyUntil = 0;
+                writing.clear(key);
+                busyEndpoints.remove(node);
+            };
             busyUntil = hit.contains(id) ? 0 : transport.now() + PATIENCE;
             if (interval > RESOLUTION && node == cluster.view().leader()) {
                 // Such a client was chosen for a leader that is easily overloaded.
@@ -219,7 +268,7 @@ final class RecoveryProbe {
             transport.send(node, call, timeout, new Transport.Exchange() {
                 @Override
                 public void answered(Answer answer) {
-                    busyUntil = 0;
+                    ended.run();
                     if (!stopped && rejoined == 0) {
                         then.accept(answer);
                     }
@@ -227,7 +276,7 @@ final class RecoveryProbe {
 
                 @Override
                 public void failed(boolean sent) {
-                    busyUntil = 0;
+                    ended.run();
                 }
             });
         }

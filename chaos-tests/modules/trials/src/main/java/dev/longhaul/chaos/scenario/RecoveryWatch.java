@@ -16,6 +16,7 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalDouble;
 import java.util.function.IntToLongFunction;
 import java.util.stream.IntStream;
 import java.util.stream.LongStream;
@@ -100,7 +101,10 @@ final class RecoveryWatch {
     }
 
     private Optional<RecoveryProbe> startProbe(String name, Optional<Load> load) {
-        RecoveryProbe next = new RecoveryProbe(cluster, returned(), followersReport, trials.traits().readsLocally());
+        RecoveryProbe next = new RecoveryProbe(cluster, returned(), followersReport, trials.traits().readsLocally(),
+                trials.isBuiltIn() || cluster.backend().name().equals(Backend.SIMULATED)
+                        ? OptionalDouble.empty()
+                        : OptionalDouble.of(LoadLevel.of(trials).spareRate()));
         return load.filter(clients -> mayWrite)
                 .filter(clients -> clients.alongside((workload, ways) -> next.start(name, workload, ways)))
                 .map(clients -> next);

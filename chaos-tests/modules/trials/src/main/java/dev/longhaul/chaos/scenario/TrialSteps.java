@@ -7,7 +7,6 @@ import dev.longhaul.chaos.fault.Effect;
 import dev.longhaul.chaos.fault.Fault;
 import dev.longhaul.chaos.fault.Target;
 import dev.longhaul.chaos.workload.Load;
-import dev.longhaul.chaos.workload.Probes;
 import dev.longhaul.chaos.workload.Workload;
 import dev.longhaul.results.record.RunEvent;
 import dev.longhaul.results.record.TrialCause;
@@ -124,7 +123,10 @@ final class TrialSteps implements SchedulePlayer.Hands {
             watch.afterFailedHeal(trials);
         } else if (!watch.afterHeal(trials, Math.max(live, rejoined), plannedWatch)) {
             outcome.retireCluster();
-            outcome.reason("requests still failed when the watch after the heal reached its time limit");
+            boolean down = outcome.outcome() == Outcome.OK && !trials.isBuiltIn() && watch.staysDown(trials)
+                    && faults.effects().stream().noneMatch(cluster::needsOperator);
+            outcome.fail(down ? Outcome.NOT_RECOVERED : outcome.outcome(),
+                    "requests still failed when the watch after the heal reached its time limit");
         }
         watch.timeline().outages().stream().filter(outage -> outage.writes() && outage.cause().planned()
                 && outage.length().least() >= Trials.SECOND).forEach(recovery::extendBy);
@@ -191,7 +193,13 @@ final class TrialSteps implements SchedulePlayer.Hands {
      * @return whether the cluster is ready for the trial
      */
     boolean warm(Workload workload) {
-        return trials.clients() == Clients.NONE ? warm() : warm(probes.beside(cluster.start(workload)));
+        return trials.clients() == Clients.NONE ? warm() : warm(start(workload));
+    }
+
+    private Load start(Workload workload) {
+        clients = Optional.of(probes.beside(cluster.start(workload)));
+        probes.requireService();
+        return clients();
     }
 
     /** Like {@link #warm(Workload)} for a trial with faults. Also starts the probes, and lets a new cluster settle. */
@@ -208,7 +216,7 @@ final class TrialSteps implements SchedulePlayer.Hands {
                 return false;
             }
         }
-        if (!warmForDisturbances(workload)) {
+        if (!warmWithProbes(workload, true)) {
             return false;
         }
         long lead = cluster.now() + trials.probeLead();
@@ -223,8 +231,12 @@ final class TrialSteps implements SchedulePlayer.Hands {
 
     /** Like {@link #warmForFaults}, without the application and without the watch after the heal. */
     boolean warmForDisturbances(Workload workload) {
+        return warmWithProbes(workload, false);
+    }
+
+    private boolean warmWithProbes(Workload workload, boolean forFaults) {
         if (trials.clients() == Clients.WORKING) {
-            probes.start(new Probes.Plan(trials.probeRate(), workload.opTimeout(), mayWrite(workload)));
+            probes.start(trials.probes(workload, mayWrite(workload), forFaults));
         }
         if (!mayWrite(workload)) {
             recovery.forbidWrites();

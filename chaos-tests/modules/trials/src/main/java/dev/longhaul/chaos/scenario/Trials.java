@@ -3,6 +3,7 @@ package dev.longhaul.chaos.scenario;
 import dev.longhaul.chaos.scenario.TrialType.Request;
 import dev.longhaul.chaos.scenario.TrialType.Stage;
 import dev.longhaul.chaos.schedule.Schedule;
+import dev.longhaul.chaos.workload.Probes;
 import dev.longhaul.chaos.workload.Workload;
 import dev.longhaul.raft.ElectionTimer;
 import dev.longhaul.regions.LinkId;
@@ -212,6 +213,12 @@ public record Trials(Timeouts timeouts, World world, Clients clients, Workload w
         return applies && clients == Clients.WORKING
                 ? objective(Goals.RTO).orElse(Goals.of(Map.of()).service()) + SECOND + 2 * resolution
                 : 0;
+    }
+
+    /** Returns what the probes of a trial send. Only a product's faults get all of an application's requests. */
+    Probes.Plan probes(Workload load, boolean writes, boolean faults) {
+        return new Probes.Plan(probeRate(), load.opTimeout(), writes, faults && isRealProduct(),
+                isRealProduct() ? Math.max(rtoWait(), MIN_RECOVERY_WAIT) : 0);
     }
 
     /** Returns how long a trial waits after a heal before it says that the cluster did not recover. */

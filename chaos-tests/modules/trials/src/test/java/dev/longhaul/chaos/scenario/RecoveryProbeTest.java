@@ -15,6 +15,7 @@ import dev.longhaul.regions.World;
 import dev.longhaul.results.record.Timeouts;
 import java.util.Comparator;
 import java.util.List;
+import java.util.OptionalDouble;
 import java.util.PriorityQueue;
 import java.util.Queue;
 import org.junit.jupiter.api.Test;
@@ -39,7 +40,7 @@ class RecoveryProbeTest {
             cluster.advanceTo(5 * SECOND);
             int leader = cluster.view().leader();
             SlowTransport transport = new SlowTransport(leader);
-            new RecoveryProbe(cluster, List.of((leader + 1) % 3), true, false).start("t1",
+            new RecoveryProbe(cluster, List.of((leader + 1) % 3), true, false, OptionalDouble.empty()).start("t1",
                     Workload.writes(clientRate, ""),
                     client -> transport);
             transport.drain();

@@ -13,7 +13,9 @@ import dev.longhaul.chaos.cluster.SystemUnderTest;
 import dev.longhaul.chaos.cluster.Withdrawable;
 import dev.longhaul.chaos.cluster.Withdrawals;
 import dev.longhaul.chaos.random.Streams;
+import dev.longhaul.chaos.workload.ClientSessions;
 import dev.longhaul.chaos.workload.CpuTicks;
+import dev.longhaul.chaos.workload.DeclaredKeys;
 import dev.longhaul.chaos.workload.HostLoad;
 import dev.longhaul.chaos.workload.Load;
 import dev.longhaul.chaos.workload.LoadSite;
@@ -38,11 +40,15 @@ import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /** What clusters in real time have in common: a clock that is waited for, what is known of the nodes, and clients that reach them by addresses. */
 public abstract class RealTimeCluster implements Cluster {
+    /** The declared keys cover a workload of this many seconds, unless it has fewer keys. */
+    private static final int DECLARED_SECONDS = 300;
+
     private final RealTimeBackend<?> backend;
     private final World world;
     private final Streams streams;
@@ -54,6 +60,7 @@ public abstract class RealTimeCluster implements Cluster {
     private EventLoop applicationThread;
     private EventLoop probeThread;
     private Probes probes;
+    private ClientSessions sessions;
     private boolean settled;
     private boolean closed;
 
@@ -161,9 +168,11 @@ public abstract class RealTimeCluster implements Cluster {
     @Override
     public final Load start(Workload workload) {
         journal.check();
+        long keys = Math.min(workload.keys(), Math.round(DECLARED_SECONDS * workload.rate()) + 1) * clients().size();
+        deployment().declaredKeys().ifPresent(declared -> declared.reserve(keys + DeclaredKeys.BATCH));
         Streams draws = streams.named("load " + (loads.size() + 1));
         Load load = OpenLoopLoad.start(backend.mark() + id + "-l" + (loads.size() + 1), site(), addresses(),
-                this::reached, workload.withKeyPrefix(backend.mark() + workload.keyPrefix()),
+                inSession(), workload.withKeyPrefix(backend.mark() + workload.keyPrefix()),
                 client -> draws.named("client " + client).generator());
         loads.add(load);
         return load;
@@ -172,7 +181,16 @@ public abstract class RealTimeCluster implements Cluster {
     private LoadSite site() {
         return new LoadSite(id, clients(), backend::now, journal::trial, () -> journal.view().leader(),
                 journal::publish, deployment().stay(), deployment().answersLate(), deployment().readsLocally(),
-                journal.view().isLeaderless());
+                journal.view().isLeaderless(), journal::publish);
+    }
+
+    /** Returns how clients reach the nodes, and log in again if they must. */
+    private synchronized Function<Wires, Transport.Maker> inSession() {
+        if (sessions == null) {
+            sessions = deployment().login().map(login -> new ClientSessions(login, site())).orElse(null);
+        }
+        Optional<ClientSessions> shared = Optional.ofNullable(sessions);
+        return wires -> shared.map(all -> all.over(reached(wires))).orElseGet(() -> reached(wires));
     }
 
     @Override
@@ -180,7 +198,9 @@ public abstract class RealTimeCluster implements Cluster {
         if (probes == null && !closed) {
             probeThread = OpenLoopLoad.thread(id + "-probes").next();
             probes = new Probes(this::site, () -> transports(probeThread), task -> runOn(probeThread, task),
-                    backend.mark(), journal::publish).deleting(deployment().canDelete())
+                    backend.mark(), journal::publish)
+                    .with(new Probes.Requests(deployment().canDelete(), deployment().login(),
+                            deployment().declaredKeys()))
                     .yielding(() -> deployment().answersLate() && HostLoad.isSaturated());
         }
         return Optional.ofNullable(probes);
@@ -208,7 +228,7 @@ public abstract class RealTimeCluster implements Cluster {
     }
 
     private Transport.Maker transports(EventLoop thread) {
-        return reached(
+        return inSession().apply(
                 new Wires(thread, backend::now, addresses(), clients().stream().map(ClientSite::region).toList()));
     }
 

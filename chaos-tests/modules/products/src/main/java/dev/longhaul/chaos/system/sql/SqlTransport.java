@@ -181,6 +181,10 @@ final class SqlTransport extends EventLoopTransport {
                 if (said == null) {
                     exchange.failed(sent);
                 } else {
+                    // The body of an error begins with its SQLSTATE.
+                    if (said.body().matches("(?s)[0-9A-Z]{5} .*")) {
+                        exchange.explain("SQLSTATE " + said.body().substring(0, said.body().indexOf(' ')));
+                    }
                     exchange.answered(dialect.answer(call, node.id, said.status(), said.body()));
                 }
             }

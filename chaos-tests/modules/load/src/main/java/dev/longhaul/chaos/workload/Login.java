@@ -1,0 +1,25 @@
+package dev.longhaul.chaos.workload;
+
+import java.util.List;
+import java.util.function.Consumer;
+import org.apiguardian.api.API;
+
+/** How the clients of one cluster log in. A login passes its failure to {@code done} on any thread, or "" if none. */
+@API(status = API.Status.INTERNAL)
+public interface Login {
+    /** Returns whether a response with this HTTP status may mean that the session has ended. */
+    boolean endsSession(int status);
+
+    /** Logs in, so that all later requests use the new token. */
+    void renew(Consumer<String> done);
+
+    /** Returns whether a further login leaves the clients' session intact. */
+    boolean canProbe();
+
+    /**
+     * Logs in within {@code timeout} nanoseconds, and discards the token.
+     *
+     * @param nearest the nodes that the client prefers
+     */
+    void probe(List<Integer> nearest, long timeout, Consumer<String> done);
+}

@@ -1,0 +1,159 @@
+package dev.longhaul.chaos.system;
+
+import dev.longhaul.chaos.workload.Login;
+import dev.longhaul.chaos.workload.Transport;
+import dev.longhaul.text.Warnings;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
+import java.util.stream.IntStream;
+
+/** The logins that clients send beside the scheduled {@link Logins}. Like setup steps, they bypass the links. */
+final class ClientLogin implements Login {
+    private static final Duration CHECK_TIMEOUT = Duration.ofSeconds(10);
+
+    private final DescribedNodes cluster;
+    private final List<List<SetUpStep>> logins;
+    /** The recipients that have an open request, or whose latest one failed. A login tries them last. */
+    private final Set<String> avoided = ConcurrentHashMap.newKeySet();
+    private final boolean canProbe;
+
+    /** One place to which a setup step can go. */
+    record Recipient(String label, int node, Map<String, String> variables, Sender sender) {}
+
+    interface Sender {
+        HttpAnswer send(Ask.HttpAsked asked, Duration within) throws IOException, InterruptedException;
+    }
+
+    ClientLogin(DescribedNodes cluster, List<List<SetUpStep>> logins) throws InterruptedException {
+        this.cluster = cluster;
+        this.logins = logins;
+        canProbe = logins.stream().noneMatch(ClientLogin::replacesItsCredential) && keepsSession();
+        if (!canProbe) {
+            Warnings.add("the login downtime of " + cluster.system.name() + " is not measured, because a further login"
+                    + " would end the clients' session.");
+        }
+    }
+
+    /** A refresh token may be valid only once. */
+    private static boolean replacesItsCredential(List<SetUpStep> login) {
+        return IntStream.range(0, login.size()).anyMatch(at -> login.get(at).ask().secrets()
+                .anyMatch(name -> keeps(login.subList(at, login.size()), name) && !keeps(login.subList(0, at), name)));
+    }
+
+    private static boolean keeps(List<SetUpStep> steps, String name) {
+        return steps.stream().anyMatch(step -> step.captures().containsKey(name));
+    }
+
+    /** Some systems allow each user only one session. */
+    private boolean keepsSession() throws InterruptedException {
+        if (isRejected() || !logIn(List.of(), CHECK_TIMEOUT.toNanos()).isEmpty() || !isRejected()) {
+            return true;
+        }
+        renewAll();
+        return false;
+    }
+
+    private boolean isRejected() throws InterruptedException {
+        try {
+            Heard read = new DirectCall(cluster, cluster.clientEndpoints().get(0),
+                    new Transport.Call.Get("longhaul-unwritten", false, CHECK_TIMEOUT.toNanos()), CHECK_TIMEOUT).send();
+            return !read.said().ofTheKey() && endsSession(read.answer().status());
+        } catch (IOException silent) {
+            return false;
+        }
+    }
+
+    @Override
+    public boolean endsSession(int status) {
+        return cluster.system.procedures().clients().expired().holds(HttpAnswer.of(status, ""), Map.of());
+    }
+
+    @Override
+    public boolean canProbe() {
+        return canProbe;
+    }
+
+    @Override
+    public void renew(Consumer<String> done) {
+        cluster.logins.inBackground(() -> done.accept(renewAll() ? "" : "error"));
+    }
+
+    private boolean renewAll() throws InterruptedException {
+        for (List<SetUpStep> login : logins) {
+            if (!Logins.renew(cluster, login)) {
+                return false;
+            }
+        }
+        return true;
+    }
+
+    @Override
+    public void probe(List<Integer> nearest, long timeout, Consumer<String> done) {
+        cluster.logins.inBackground(() -> done.accept(logIn(nearest, timeout)));
+    }
+
+    /** Sends each step until one recipient accepts it, and returns why the login failed, or nothing. */
+    private String logIn(List<Integer> nearest, long timeout) throws InterruptedException {
+        long deadline = System.nanoTime() + timeout;
+        Map<String, String> kept = new HashMap<>();
+        SetupBranches branches = new SetupBranches(cluster.system.setUp());
+        for (SetUpStep step : logins.stream().flatMap(List::stream).toList()) {
+            String failure = branches.skips(step) ? "" : send(step, nearest, deadline, kept, branches);
+            if (!failure.isEmpty()) {
+                return failure;
+            }
+        }
+        return "";
+    }
+
+    private String send(SetUpStep step, List<Integer> nearest, long deadline, Map<String, String> kept,
+            SetupBranches branches) throws InterruptedException {
+        Set<String> last = Set.copyOf(avoided);
+        List<Recipient> recipients = cluster.recipients(step).stream()
+                .sorted(Comparator.comparing((Recipient one) -> last.contains(one.label))
+                        .thenComparing(one -> nearest.contains(one.node) ? nearest.indexOf(one.node) : nearest.size()))
+                .toList();
+        String status = "";
+        String silence = "no endpoint";
+        for (Recipient recipient : recipients) {
+            long left = deadline - System.nanoTime();
+            if (left < TimeUnit.MILLISECONDS.toNanos(1)) {
+                break;
+            }
+            Map<String, String> values = new HashMap<>(recipient.variables);
+            values.putAll(kept);
+            avoided.add(recipient.label);
+            try {
+                HttpAnswer answer = recipient.sender.send(step.ask().with(values), Duration.ofNanos(left));
+                if (branches.accept(step, answer, accept(step, answer, values, kept), values)) {
+                    avoided.remove(recipient.label);
+                    return "";
+                }
+                status = answer.status() + " from setup[" + (step.indexIn(cluster.system.setUp()) + 1) + "]";
+            } catch (IOException silent) {
+                silence = System.nanoTime() >= deadline ? "timeout" : "refused";
+            }
+        }
+        return status.isEmpty() ? silence : status;
+    }
+
+    private boolean accept(SetUpStep step, HttpAnswer answer, Map<String, String> values, Map<String, String> kept) {
+        if (!step.until().holds(answer, values)
+                || step.captures().values().stream().anyMatch(capture -> capture.from(answer).isEmpty())) {
+            return false;
+        }
+        step.captures().forEach((name, capture) -> {
+            Redaction.register(capture.from(answer));
+            kept.put(ClusterNames.SECRET + name, capture.from(answer));
+        });
+        return true;
+    }
+}

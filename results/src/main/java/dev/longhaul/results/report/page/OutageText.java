@@ -1,0 +1,115 @@
+package dev.longhaul.results.report.page;
+
+import dev.longhaul.results.chart.Numbers;
+import dev.longhaul.results.figure.Disruptions;
+import dev.longhaul.results.record.Cell;
+import dev.longhaul.results.record.Probe;
+import dev.longhaul.results.record.TrialKind;
+import dev.longhaul.results.record.TrialRecord;
+import dev.longhaul.results.timeline.Cause;
+import dev.longhaul.results.timeline.Downtime;
+import dev.longhaul.results.timeline.Outage;
+import dev.longhaul.results.timeline.Wait;
+import java.util.Comparator;
+import java.util.EnumMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+import org.apiguardian.api.API;
+
+/** The sentences that say which requests failed, and why. The console, the pages and the findings share them. */
+@API(status = API.Status.INTERNAL)
+public record OutageText(Facts facts, Cell cell) {
+    private static final long NOTABLE = 1_000_000_000;
+
+    private record Found(TrialRecord trial, Outage outage, Wait length) {
+        boolean isOfWritesOrReads() {
+            return outage.kind() == Probe.Kind.WRITE || outage.kind() == Probe.Kind.READ;
+        }
+    }
+
+    private Disruptions seen() {
+        return facts.figures(cell).disruptions();
+    }
+
+    /** Older runs have no reasons, and the built-in node's only reason is its election. */
+    private Optional<Found> find(Predicate<TrialKind> kinds) {
+        return seen().probed().filter(trial -> kinds.test(trial.trial().kind()) && !cell.yardstick())
+                .flatMap(trial -> trial.outages().stream().filter(outage -> outage.cause().planned())
+                        .map(outage -> new Found(trial.trial(), outage, trial.length(outage))))
+                .max(Comparator.comparingLong((Found one) -> one.length.most()).thenComparing(Found::isOfWritesOrReads))
+                .filter(found -> !found.outage.reason().isEmpty());
+    }
+
+    /** Names the longest outage of some kinds of trial, with its requests, its bounds and its reason. */
+    public Optional<String> longest(Predicate<TrialKind> kinds) {
+        return find(kinds).map(this::describe);
+    }
+
+    private String describe(Found found) {
+        Wait length = found.length;
+        String bounds = Numbers.duration(length.lower()) + " to " + Numbers.duration(length.upper());
+        return "Longest outage: " + ProbeText.requests(found.outage.kind()) + " from " + found.outage.client()
+                + " failed for " + Words.longest(length.upperBound()) + ProbeText.reason(found.outage) + " in trial "
+                + found.trial.trial() + ", " + Words.kind(found.trial.kind(), facts.header(), cell) + "."
+                + (length.over() ? " The probes bound it at " + bounds + "." : "");
+    }
+
+    /** Returns " for updates (mostly 503)", for the longest outage after a kind of fault. */
+    public String waitedFor(TrialKind fault) {
+        return find(fault::equals)
+                .map(found -> " for " + ProbeText.requests(found.outage.kind()) + ProbeText.reason(found.outage))
+                .orElse("");
+    }
+
+    /** The tables of downtime do not show an outage of other requests, or how near its bounds are to the RTO. */
+    private boolean isSurprising(Found found) {
+        return !found.isOfWritesOrReads() && found.length.most() >= NOTABLE
+                || found.length.upper() > facts.evaluation().assessment(cell).goals().service();
+    }
+
+    /** Returns the warnings. */
+    Stream<String> cautions() {
+        return Stream.of(rejection(), find(any -> true).filter(this::isSurprising).map(this::describe), unmeasured())
+                .flatMap(Optional::stream);
+    }
+
+    /** Returns what is worth knowing, but no warning. */
+    Stream<String> notes() {
+        return Stream.of(find(any -> true).filter(found -> !isSurprising(found)).map(this::describe), sessions())
+                .flatMap(Optional::stream);
+    }
+
+    /** Names the longest outage in which the server mostly answered with a 4xx status. */
+    public Optional<String> rejection() {
+        return seen().outages(Cause.Type.FAULT, Cause.Type.HEAL, Cause.Type.STEP, Cause.Type.UNKNOWN).stream()
+                .filter(outage -> outage.isRejection() && outage.length().most() >= NOTABLE).findFirst()
+                .map(outage -> "The server rejected " + ProbeText.requests(outage.kind()) + " for "
+                        + Words.longest(outage.length().upperBound()) + ProbeText.reason(outage) + ". "
+                        + (outage.length().untold()
+                                ? "This does not count against the product. Add a login with 'every' to the file."
+                                : "Check the requests, the token and the rate first."));
+    }
+
+    private Optional<String> unmeasured() {
+        Map<Probe.Kind, String> kinds = new EnumMap<>(Probe.Kind.class);
+        seen().timelines().forEach(timeline -> kinds.putAll(timeline.unmeasured()));
+        List<String> names = kinds.entrySet().stream().map(kind -> ProbeText.requests(kind.getKey())
+                + (kind.getValue().isEmpty() ? "" : " (" + kind.getValue() + ")")).toList();
+        return names.isEmpty()
+                ? Optional.empty()
+                : Optional.of("Not measured, because they failed from the start: " + Words.list(names) + ".");
+    }
+
+    private Optional<String> sessions() {
+        List<Probe> logins = seen().timelines().stream().flatMap(timeline -> timeline.endedSessions().stream())
+                .filter(login -> seen().trials().stream().map(Downtime::trial)
+                        .anyMatch(trial -> trial.trial().equals(login.trial()) && trial.phases().from() <= login.t()))
+                .toList();
+        return logins.stream().findFirst().map(first -> "A fault ended the clients’ sessions in "
+                + Words.count(logins.stream().map(Probe::trial).distinct().count(), "trial", "trials") + " (status "
+                + first.reason() + "). Longhaul logged in again, and applications must do the same.");
+    }
+}

@@ -1,0 +1,138 @@
+package dev.longhaul.results.timeline;
+
+import dev.longhaul.results.measure.InOrder;
+import dev.longhaul.results.measure.Proportion;
+import dev.longhaul.results.measure.Span;
+import dev.longhaul.results.record.Operation;
+import dev.longhaul.results.record.Probe;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/** What the probes of one outage show: which requests failed, why, and the bounds of its length. */
+final class OutageProbes {
+    /** Fewer bursts of failures may be separate outages. */
+    private static final int BURSTS_OF_PARTIAL = 5;
+    /** The chance that background errors or lucky probes move one end of an outage beyond its bound. */
+    private static final double RISK = 0.001;
+    private static final int MORE_OLD_FAILURES = 3;
+    private static final double NEARLY_ALL = 0.9;
+    /** The most intervals between two reads of old secrets. */
+    private static final int OLD_READ_STEP = 3;
+
+    final Probe.Kind kind;
+    private final Series series;
+    private final Series.Found found;
+    private final List<Probe> due;
+    /** Those of the affected kind. */
+    private final List<Operation> affected;
+    private final long latency;
+
+    OutageProbes(Series series, Series.Found found) {
+        this.series = series;
+        this.found = found;
+        // A partial outage without an end lasts until its last failure is due.
+        due = InOrder.between(series.sent, Probe::t, found.span().from(), found.span().to() + 1);
+        kind = hitsOldSecrets() ? Probe.Kind.OLD_READ : series.kind;
+        affected = due.stream().filter(this::isAffected).map(Probe::request).toList();
+        latency = series.normalLatency(found.span().from());
+    }
+
+    private boolean hitsOldSecrets() {
+        long old = failures().filter(probe -> probe.kind() == Probe.Kind.OLD_READ).count();
+        long recent = failures().count() - old;
+        return old > 1 && (recent == 0 && due.stream().anyMatch(probe -> probe.kind() == Probe.Kind.READ)
+                || old >= recent + MORE_OLD_FAILURES
+                        && old >= NEARLY_ALL * due.stream().filter(one -> one.kind() == Probe.Kind.OLD_READ).count());
+    }
+
+    private boolean isAffected(Probe probe) {
+        return kind != Probe.Kind.OLD_READ || probe.kind() == kind;
+    }
+
+    private Stream<Probe> failures() {
+        return due.stream().filter(probe -> probe.result() == Probe.Result.FAILED);
+    }
+
+    /** Returns the most nanoseconds between two probes of a kind. */
+    static long step(Probe.Kind kind, Series series) {
+        return kind == Probe.Kind.OLD_READ ? OLD_READ_STEP * series.interval : series.interval;
+    }
+
+    /** Returns how many failures at one end of an outage may be background errors. */
+    static long chanceFailures(double rate) {
+        return rate == 0 ? 0 : (long) (Math.log(RISK) / Math.log(rate));
+    }
+
+    /** Returns the share of the affected requests that failed or hung, unless all did. */
+    Optional<Proportion> partial() {
+        if (kind != Probe.Kind.OLD_READ || found.partial().isEmpty()) {
+            return found.partial();
+        }
+        List<PartialOutage.Burst> bursts = PartialOutage.bursts(affected, Periods.NONE);
+        return bursts.size() < 2
+                ? Optional.empty()
+                : Optional.of(Proportion.of(bursts.stream().mapToLong(PartialOutage.Burst::length).sum(),
+                        bursts.get(bursts.size() - 1).last() - bursts.get(0).first() + 1));
+    }
+
+    String reason() {
+        return failures().findAny().isEmpty() ? "no response" : FailureReasons.commonest(failures());
+    }
+
+    /** Returns for how long the probes prove that the outage lasted. */
+    long lower(double backgroundRate) {
+        long proven = Math.max(proven(Series.during(affected, found.longest()), found.longest().to()),
+                found.partial().isPresent() ? provenByBursts() : 0);
+        return Math.max(0, proven - (found.over() ? 2 : 1) * chanceFailures(backgroundRate) * step(kind, series));
+    }
+
+    /** A failure proves an outage when it is due. A probe that hangs proves one until its answer ends it. */
+    private long proven(List<Operation> probes, long served) {
+        // A client that has moved to a distant node is slower than before, but served.
+        List<Operation> bad = probes.stream()
+                .filter(one -> one.failed() || one.end() - one.t() > latency + Wait.IN_FLIGHT).toList();
+        if (bad.isEmpty()) {
+            return 0;
+        }
+        long since = Math.min(bad.get(0).end(), bad.get(0).t() + latency);
+        return bad.stream().mapToLong(one -> one.failed() || one.end() > served ? one.t() : one.end() - latency).max()
+                .orElseThrow() - since;
+    }
+
+    private long provenByBursts() {
+        List<PartialOutage.Burst> bursts = PartialOutage.bursts(affected, Periods.NONE);
+        long longest = 0;
+        int first = 0;
+        for (int at = 0; at < bursts.size(); at++) {
+            PartialOutage.Burst burst = bursts.get(at);
+            boolean recovered = at > 0 && bursts.size() < BURSTS_OF_PARTIAL && affected.get(burst.first()).t()
+                    - affected.get(bursts.get(at - 1).last()).t() > Wait.IN_FLIGHT;
+            first = at == 0 || recovered ? burst.first() : first;
+            longest = Math.max(longest,
+                    proven(affected.subList(first, burst.last() + 1), Long.MIN_VALUE));
+        }
+        return longest;
+    }
+
+    /**
+     * Returns the most that the outage can have lasted: from the probe before it until the success after it.
+     *
+     * @param measured the period of its estimate
+     * @param earliest when its cause began
+     */
+    long upper(Span measured, long earliest) {
+        long step = step(kind, series);
+        long luck = partial().filter(failed -> failed.share() < 1)
+                .map(failed -> (long) (step * Math.log(RISK) / Math.log(1 - failed.share()))).orElse(0L);
+        long before = InOrder.between(series.sent, Probe::t, measured.from() - Series.pause(step), measured.from())
+                .stream().filter(this::isAffected).mapToLong(Probe::t).max().orElse(measured.from() - step);
+        long lastFailure = failures().mapToLong(Probe::t).max().orElse(measured.from());
+        long after = kind != Probe.Kind.OLD_READ
+                ? measured.to()
+                : InOrder.between(series.sent, Probe::t, lastFailure + 1, lastFailure + Series.pause(step)).stream()
+                        .filter(this::isAffected).mapToLong(Probe::end).findFirst().orElse(measured.to());
+        return Math.max(after, measured.to()) + (found.over() ? luck : 0)
+                - Math.max(before - luck, Math.min(earliest, measured.from()));
+    }
+}
