@@ -14,6 +14,7 @@ import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 import java.util.zip.GZIPOutputStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -124,6 +125,18 @@ class RecordingsTest {
         assertEquals(534_500, world.oneWay().get(new RegionPair("a", "b")));
         assertEquals(1_395_000, world.oneWay().get(new RegionPair("a", "c")));
         assertEquals(360_750, world.oneWay().get(new RegionPair("b", "c")));
+    }
+
+    /** Release 51251dbc recorded these files on loopback. A relay held a-c for 1.5 s, and b was stopped for 0.8 s. */
+    @Test
+    void releasedRecordingsInFormat2KeepTheirFigures() {
+        World world = World.load("src/test/resources/recordings/format-2/sites.yaml");
+        assertEquals(List.of("LINK_SILENCE ac 0-1524", "PAUSE b 795-826"), events(world));
+        assertEquals(List.of("SILENCE abc 21", "SILENCE a 21", "SILENCE b 21", "SILENCE c 21", "LINK_SILENCE ab 21",
+                "LINK_SILENCE ac 21", "LINK_SILENCE bc 21", "PAUSE a 22", "DISK_STALL a 22", "PAUSE b 22",
+                "DISK_STALL b 22", "PAUSE c 22", "DISK_STALL c 22"), places(world));
+        assertEquals(List.of(92_500L, 265_250L, 85_750L), Stream.of(new RegionPair("a", "b"), new RegionPair("a", "c"),
+                new RegionPair("b", "c")).map(world.oneWay()::get).toList());
     }
 
     @Test
