@@ -90,12 +90,27 @@ public final class InstallationFile {
                     "'" + like + "' sets sysctls, which Longhaul cannot apply to an existing cluster."
                             + " Set them on the cluster's hosts, and use a descriptor without them.");
         }
+        refuseCommands(like, descriptor);
         DescribedSystem installed = new DescribedSystem(descriptor.installed(name, fields.text("title"),
                 fields.text("version"), fields.has("licence") ? fields.text("licence") : descriptor.licence()),
                 List.of());
         return new InstalledSystem(installed, secrets(descriptor), nodes(), runbooks(), trust(descriptor),
                 Stream.of("nodes", "faults").filter(fields::has).collect(Collectors.toMap(key -> key,
                         key -> Digest.of(fields.value(key)), Digest::concat, TreeMap::new)));
+    }
+
+    /** Commands run in Longhaul's containers, and never on the host. */
+    private void refuseCommands(String like, SystemDescriptor descriptor) {
+        descriptor.operations().values().stream().flatMap(Operation::asks)
+                .filter(ask -> ask.protocol().startsProcesses()).map(Ask::method).sorted().findFirst()
+                .ifPresent(method -> {
+                    throw fields.error("like", method + " does not work with an existing cluster, because commands run"
+                            + " in Longhaul's containers. Use a client program, HTTP or SQL in '" + like + "'.");
+                });
+        if (descriptor.program().isPresent() && descriptor.protocols().stream().anyMatch(Protocol::startsProcesses)) {
+            throw fields.error("like", "RUN and EXEC do not work with an existing cluster. Remove the steps and polls"
+                    + " that use them from '" + like + "', and prepare the cluster yourself.");
+        }
     }
 
     /** Empty where nodes are asked without TLS. */

@@ -40,6 +40,23 @@ class InstallationFileTest {
                 end: by hand
                 recovery: [{step: promote Dublin, run: sh promote.sh}]
             """;
+    private static final String COMMANDS = """
+            title: A store
+            version: "1.0"
+            licence: MIT
+            processes:
+              store: {images: [none], ports: {peer: nodes, api: clients}, command: [none]}
+            timeouts: {usual: 300 ms}
+            ready: {ask: GET /leader}
+            roles: {polls: [{ask: GET /leader, every: 50 ms, leader: /name}]}
+            links: packets
+            clients:
+              program: {command: [/bin/sh], images: [none]}
+              operations:
+                status: {ask: GET /leader, answers: [{status: 200, is: done, leader: itself}]}
+                put: {ask: PUT /key, body: "${key}${value}", answers: [{status: 200, is: done}]}
+                get: {ask: GET /key, answers: [{status: 200, is: done, value: /value}, {status: 404, is: absent}]}
+            """;
 
     @TempDir
     private Path folder;
@@ -77,6 +94,29 @@ class InstallationFileTest {
         assertTrue(deployed(openbao).readsLocally());
         assertFalse(deployed(etcd).readsLocally());
         assertFalse(SystemFiles.load("openbao").readsLocally());
+    }
+
+    @ParameterizedTest
+    @CsvSource({"RUN", "EXEC"})
+    void aCommandLineClientIsRefused(String method) throws IOException {
+        Files.writeString(folder.resolve("cli.yaml"), COMMANDS.replace("get: {ask: GET", "get: {ask: " + method));
+
+        String message = assertThrows(ProfileException.class, () -> read(WHOLE.replace("openbao", "./cli.yaml")))
+                .getMessage();
+
+        assertTrue(message.contains("trial.yaml:1:"), message);
+        assertTrue(message.contains(method + " does not work with an existing cluster"), message);
+        assertTrue(message.contains("client program"), message);
+    }
+
+    @Test
+    void aCommandInTheSetupIsRefusedWithItsOwnFix() throws IOException {
+        Files.writeString(folder.resolve("cli.yaml"), COMMANDS + "setup: [{ask: EXEC init}]\n");
+
+        String message = assertThrows(ProfileException.class, () -> read(WHOLE.replace("openbao", "./cli.yaml")))
+                .getMessage();
+
+        assertTrue(message.contains("Remove the steps and polls that use them from './cli.yaml'"), message);
     }
 
     private static Deployment deployed(InstalledSystem system) {
