@@ -65,7 +65,7 @@ final class CellMeasures {
         }
         long links = result.error().links();
         if (leaderless || TrialError.small(links, cell.timeouts().least())) {
-            QuietTime.of(trial, result.fault()).ifPresent(span -> quiet.accept(run, span));
+            QuietTime.of(run, result).ifPresent(span -> quiet.accept(run, span));
         }
         if (links == 0 || TrialError.small(links, leastWrite(trial))) {
             writes.accept(run, trial);
@@ -119,7 +119,7 @@ final class CellMeasures {
         List<Takeover> exact = new ArrayList<>();
         Sample others = Sample.EMPTY;
         for (TrialResult trial : timed) {
-            long error = trial.error().ofElection();
+            long error = trial.handedOver() ? 0 : trial.error().ofElection();
             if (error > 0 || !simulated) {
                 others = others.plus(
                         times(List.of(trial.takeover().orElseThrow())).within(error).from(trial.trial(), header));

@@ -45,6 +45,8 @@ final class ClusterRun {
     final WorldRecord world;
     /** Whether no node ever leads: all that is about leaders says nothing of it. */
     final boolean leaderless;
+    /** Whether the user's commands injected its faults. */
+    final boolean existing;
     final FollowerTimer timer;
     final List<TrialRecord> trials;
     final List<RunEvent> events;
@@ -76,6 +78,7 @@ final class ClusterRun {
         this.cell = trials.get(0).cell();
         this.world = world;
         this.leaderless = fold.leaderless;
+        this.existing = run.header().existingCluster(cell);
         this.timer = fold.timer;
         this.trials = trials;
         this.faults = sorted(lines.faults(), BY_FAULT);

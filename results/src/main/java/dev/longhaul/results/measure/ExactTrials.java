@@ -16,7 +16,7 @@ public final class ExactTrials {
     public static List<TrialResult> ofLeader(List<TrialResult> trials) {
         List<TrialResult> timed = trials.stream().filter(r -> r.takeover().isPresent()).toList();
         return exact(timed, timed.stream().mapToLong(r -> r.takeover().orElseThrow().total()),
-                r -> r.decisiveError().ofElection());
+                r -> r.replacedAtOnce() ? 0 : r.decisiveError().ofElection());
     }
 
     /** Of these the ones that have a time to a first write, and tell it well enough. */

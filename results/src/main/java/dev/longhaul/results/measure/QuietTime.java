@@ -51,6 +51,15 @@ final class QuietTime {
         return fault.isEmpty() || trial.kind().movesData() ? Optional.empty() : span(phases.warm(), fault.get().t());
     }
 
+    /** The same, but an election that a user's fault command has caused is no part of the steady state. */
+    static Optional<Span> of(ClusterRun run, TrialResult result) {
+        Optional<Span> whole = of(result.trial(), result.fault());
+        return run.existing && result.fault().isPresent()
+                && result.takeover().filter(one -> !one.censored() && one.total() == 0).isPresent()
+                        ? whole.flatMap(span -> span(span.from(), Math.min(span.to(), result.fault().get().planned())))
+                        : whole;
+    }
+
     private static Optional<Span> span(long from, long to) {
         return from > 0 && to > from ? Optional.of(new Span(from, to)) : Optional.empty();
     }

@@ -1,5 +1,7 @@
 package dev.longhaul.results.measure;
 
+import org.apiguardian.api.API;
+
 /**
  * What followed one fault (or one cold start): from the fault to the next recognised leader. Stamps are ns since the run's origin.
  *
@@ -10,9 +12,16 @@ package dev.longhaul.results.measure;
  * @param censoredAt where observation ended without such a leader; 0 where there was one
  * @param leader the recognised leader, -1 if none
  * @param term of that leader, 0 if none
+ * @param handedOver whether that leader took over while the node that was being stopped still answered
  */
 public record Takeover(long inEffect, long candidacy, long firstLeader, long recognised, long censoredAt, int leader,
-        long term) {
+        long term, @API(status = API.Status.INTERNAL) boolean handedOver) {
+    /** One without a handover. */
+    public Takeover(long inEffect, long candidacy, long firstLeader, long recognised, long censoredAt, int leader,
+            long term) {
+        this(inEffect, candidacy, firstLeader, recognised, censoredAt, leader, term, false);
+    }
+
     public boolean censored() {
         return recognised == 0;
     }

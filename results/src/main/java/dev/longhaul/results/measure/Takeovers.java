@@ -33,10 +33,11 @@ final class Takeovers {
         long inEffect = cold ? trial.phases().from() : fault.get().inEffect();
         long since = cold ? trial.t() : inEffect;
         List<Integer> targets = cold ? List.of() : fault.get().nodes();
-        long oldTerm = 0;
-        for (Observation.Recognised leader : run.found.recognised) {
-            oldTerm = leader.t() < since ? Math.max(oldTerm, leader.term()) : oldTerm;
+        Optional<Takeover> early = cold || !run.existing ? Optional.empty() : duringCommand(run, fault.get());
+        if (early.isPresent()) {
+            return early;
         }
+        long oldTerm = termBefore(run, since);
         long limit = limit(trial, inEffect);
         Observation.Recognised next = next(run.found.recognised, since, oldTerm, limit);
         if (next == null) {
@@ -48,6 +49,28 @@ final class Takeovers {
         long candidacy = chain(roles, since, firstLeader);
         return Optional.of(new Takeover(inEffect, Math.max(inEffect, candidacy), Math.max(inEffect, firstLeader), end,
                 0, next.leader(), next.term()));
+    }
+
+    /**
+     * A user's command may stop a leader in an orderly way, and polls notice a stop only with the first missing reply.
+     * So the successor can be known before the fault is in effect.
+     */
+    private static Optional<Takeover> duringCommand(ClusterRun run, FaultRecord fault) {
+        long inEffect = fault.inEffect();
+        long oldTerm = termBefore(run, fault.planned());
+        return InOrder.between(run.found.recognised, Observation.Recognised::t, fault.planned(), inEffect).stream()
+                .reduce((earlier, later) -> later)
+                .filter(next -> next.term() > oldTerm && !fault.nodes().contains(next.leader()))
+                .map(next -> new Takeover(inEffect, inEffect, inEffect, inEffect, 0, next.leader(), next.term(),
+                        next.t() < fault.t() && !fault.nature().onLinks()));
+    }
+
+    private static long termBefore(ClusterRun run, long time) {
+        long term = 0;
+        for (Observation.Recognised leader : run.found.recognised) {
+            term = leader.t() < time ? Math.max(term, leader.term()) : term;
+        }
+        return term;
     }
 
     /** Null if there is none. */

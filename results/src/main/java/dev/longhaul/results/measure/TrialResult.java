@@ -52,8 +52,24 @@ public record TrialResult(TrialRecord trial, Optional<FaultRecord> fault, Option
 
     /** Whether it counts, and was exact enough for a time to a leader by itself; {@link ExactTrials} looks at all of them together. */
     public boolean exact() {
-        return trial.valid() && (hasNoLeaders() || decisiveError().leavesTimeToLeader(trial.cell().timeouts(),
-                takeover.map(Takeover::total).orElse(0L)));
+        return trial.valid()
+                && (hasNoLeaders() || replacedAtOnce() || decisiveError().leavesTimeToLeader(trial.cell().timeouts(),
+                        takeover.map(Takeover::total).orElse(0L)));
+    }
+
+    /** Whether the leader handed over before it stopped. Time to leader is then 0, whenever exactly it stopped. */
+    @API(status = API.Status.INTERNAL)
+    public boolean handedOver() {
+        return takeover.isPresent() && takeover.get().handedOver();
+    }
+
+    /**
+     * Whether the successor led when the fault was confirmed, and sooner than any election timeout could have made it.
+     * No error is small beside a time of 0, but leaving such trials out would keep only the slow ones.
+     */
+    boolean replacedAtOnce() {
+        boolean zero = fault.isPresent() && takeover.filter(one -> !one.censored() && one.total() == 0).isPresent();
+        return handedOver() || zero && decisiveError().ofElection() < trial.cell().timeouts().least();
     }
 
     /** Whether it lost a node of a system in which nobody leads: each other such fault has a time to the next leader, if only a censored one. */

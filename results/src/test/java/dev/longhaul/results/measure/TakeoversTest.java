@@ -24,6 +24,8 @@ import dev.longhaul.results.record.TrialKind;
 import dev.longhaul.results.record.TrialRecord;
 import dev.longhaul.results.record.TrialRecord.Outcome;
 import dev.longhaul.results.record.TrialRecord.Phases;
+import dev.longhaul.results.report.page.Facts;
+import dev.longhaul.results.report.page.ProbeText;
 
 class TakeoversTest {
     /** Node 0 leads term 1 from 110 ms, and a fault hits it at 500 ms. */
@@ -161,6 +163,45 @@ class TakeoversTest {
         assertTrue(cell.recovery(TrialKind.CUT_OFF).orElseThrow().timeToLeader().isEmpty());
     }
 
+    @Test
+    void aLeaderThatHandsOverDuringTheKillCommandIsReplacedAtOnce() throws IOException {
+        Analysis analysis = stoppedByCommand(900, 1000);
+
+        assertEquals(1, analysis.trials().get(0).takeover().orElseThrow().leader());
+        Sample times = analysis.cell(analysis.trials().get(0).trial().cell()).orElseThrow().timeToLeader();
+        assertEquals(1, times.observedCount());
+        assertEquals(0, times.median().orElseThrow().value());
+        assertTrue(ProbeText.warnings(new Facts(analysis)).contains("handed over"));
+        CellResult cell = analysis.cell(analysis.trials().get(0).trial().cell()).orElseThrow();
+        assertEquals(0, cell.quiet().elections().events());
+    }
+
+    @Test
+    void aSuccessorThatIsPolledBeforeTheFirstMissingReplyProvesNoHandover() throws IOException {
+        Analysis analysis = stoppedByCommand(715, 750);
+
+        Takeover found = analysis.trials().get(0).takeover().orElseThrow();
+        assertFalse(found.censored());
+        assertEquals(0, found.total());
+        assertEquals(1, analysis.cell(analysis.trials().get(0).trial().cell()).orElseThrow().timeToLeader().n());
+        assertFalse(ProbeText.warnings(new Facts(analysis)).contains("handed over"));
+    }
+
+    @Test
+    void aSuccessorDuringALongCommandOfUnknownEffectGivesNoTime() throws IOException {
+        assertFalse(stoppedByCommand(500, 1500).trials().get(0).exact());
+    }
+
+    /** The command starts at 500 ms, and node 1 is recognized at 740 ms. */
+    private Analysis stoppedByCommand(long lastReply, long firstMissing) throws IOException {
+        header = RunReader.header(Path.of("src/test/resources/stored-runs/existing-cluster"));
+        return measured(TrialKind.KILL, BEFORE + AFTER,
+                List.of(new FaultRecord(lastReply * MS, "c", "t", "kill", "leader", List.of(0), 500 * MS,
+                        firstMissing * MS, 2000 * MS, 2000 * MS, "n0 stopped responding")),
+                new Phases(60 * MS, 200 * MS, firstMissing * MS, 2000 * MS, 2000 * MS, 2000 * MS, 2000 * MS + 1),
+                10_000);
+    }
+
     private Analysis struck(long smear) {
         return measured(TrialKind.CUT_OFF, BEFORE + AFTER, List.of(cut("t", smear)),
                 new Phases(60 * MS, 200 * MS, 500 * MS, 2000 * MS, 2000 * MS, 2000 * MS, 2000 * MS + 1), 10_000);
@@ -202,7 +243,7 @@ class TakeoversTest {
 
     private Analysis measured(TrialKind kind, String story, List<FaultRecord> faults, Phases phases, long cap,
             Outcome outcome) {
-        Cell cell = new Cell("w", Story.TIMEOUTS, "none");
+        Cell cell = new Cell(header.worlds().get(0).name(), Story.TIMEOUTS, "none");
         TrialRecord trial = new TrialRecord(50 * MS, "c", "t", cell, "processes", kind, List.of(), 1, cap * MS, phases,
                 outcome, true, "", 0, List.of(), List.of(), List.of());
         return Analysis.of(Run.of(Path.of("run"), header).withTrials(List.of(trial)).withEvents(Story.events(story))

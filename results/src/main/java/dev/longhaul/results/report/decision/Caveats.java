@@ -10,6 +10,7 @@ import dev.longhaul.results.measure.summary.ScenarioFigures;
 import dev.longhaul.results.record.RunHeader;
 import dev.longhaul.results.record.SystemRecord;
 import dev.longhaul.results.report.page.Facts;
+import dev.longhaul.results.report.page.HandoverText;
 import dev.longhaul.results.report.page.LoadText;
 import dev.longhaul.results.report.page.ProbeText;
 import dev.longhaul.results.report.page.Prose;
@@ -167,7 +168,8 @@ final class Caveats {
     }
 
     private Prose cautions() {
-        List<String> all = favorites.stream().flatMap(one -> new TimelineText(facts, one.cell()).cautions()).toList();
+        List<String> all = favorites.stream().flatMap(one -> Stream.concat(HandoverText.of(facts, one.cell()),
+                new TimelineText(facts, one.cell()).cautions())).toList();
         Prose text = Prose.of(all.stream().limit(MOST_CAUTIONS).collect(Collectors.joining(" ")));
         return all.size() <= MOST_CAUTIONS
                 ? text

@@ -130,6 +130,7 @@ public final class ProbeText {
         long limited = facts.analysis.run().trials().stream().filter(one -> one.cause() == TrialCause.CLIENT_LIMITED)
                 .count();
         List<String> sentences = new ArrayList<>();
+        facts.analysis.cells().forEach(one -> HandoverText.of(facts, one.cell()).forEach(sentences::add));
         if (skipped > 0) {
             sentences.add("Longhaul could not keep up, and skipped " + Words.count(skipped, "probe", "probes")
                     + ". The same overload can lengthen the measured downtime.");

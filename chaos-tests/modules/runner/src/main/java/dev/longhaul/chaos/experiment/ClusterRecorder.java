@@ -220,7 +220,7 @@ final class ClusterRecorder implements RunSink {
         }
         return isLeaderless(result.trial())
                 ? served(result, own)
-                : result.takeover().map(ClusterRecorder::takeover).orElse("no failover") + error(result);
+                : result.takeover().map(any -> takeover(result)).orElse("no failover") + error(result);
     }
 
     private static String transfer(TransferRecord transfer) {
@@ -289,12 +289,16 @@ final class ClusterRecorder implements RunSink {
                 .orElse(isolated ? "all clients were isolated with the failed node" : "no client writes");
     }
 
-    private static String takeover(Takeover takeover) {
+    private static String takeover(TrialResult result) {
+        Takeover takeover = result.takeover().orElseThrow();
         if (takeover.censored()) {
             return "no leader within " + Console.time(takeover.total());
         }
         if (takeover.total() <= 0) {
-            return "leader elected before the last node started";
+            return result.trial().kind() == TrialKind.COLD_START
+                    ? "leader elected before the last node started"
+                    : "leader n" + takeover.leader()
+                            + (takeover.handedOver() ? " after a handover" : " before the fault was confirmed");
         }
         String whole = "leader n" + takeover.leader() + " after " + Console.time(takeover.total());
         return takeover.candidacy() == 0
@@ -306,7 +310,7 @@ final class ClusterRecorder implements RunSink {
 
     /** " ± 104 ms" where that is more than 1 % of the time; and why, where it is too much. */
     private static String error(TrialResult result) {
-        long error = result.takeover().isEmpty() ? 0 : result.error().ofElection();
+        long error = result.takeover().isEmpty() || result.handedOver() ? 0 : result.error().ofElection();
         if (!result.exact()) {
             return ", " + NotCounted.inexact(result.trial());
         }
