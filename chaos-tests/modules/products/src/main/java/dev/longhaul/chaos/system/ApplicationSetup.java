@@ -53,6 +53,7 @@ final class ApplicationSetup {
         for (String name : wanted) {
             NamedOperation operation = described.operations.get(name);
             if (operation != null && prepared.putIfAbsent(name, operation) == null) {
+                serverValues().add(operation.keep().keySet());
                 // A setup that fails halfway needs its teardown too.
                 for (int step = operation.teardown().size() - 1; step >= 0 && isExisting(); step--) {
                     teardown.push(operation.teardown().get(step));
@@ -82,6 +83,10 @@ final class ApplicationSetup {
 
     Map<String, String> renewed() {
         return cluster.names.renewed();
+    }
+
+    ServerValues serverValues() {
+        return cluster.names.serverValues();
     }
 
     /** Remembers how to undo a successful request. */

@@ -1,6 +1,10 @@
 package dev.longhaul.chaos.system;
 
+import dev.longhaul.chaos.system.Template.Slot;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.stream.Stream;
 import org.apiguardian.api.API;
 
@@ -13,11 +17,37 @@ import org.apiguardian.api.API;
  * @param body empty for none
  */
 public record Ask(String method, Template path, Map<String, Template> headers, Template body) {
-    /** The request with these values. */
+    /** Takes one variable of a request, its place there, and its filtered value. */
+    interface ValueFunction<T> {
+        T apply(Slot slot, ValuePlace place, String value);
+    }
+
+    /** The request with these values, unchanged. {@link ServerValues#request} also guards those from a server. */
     public HttpAsked with(Map<String, String> values) {
+        return with(values, Set.of(), (slot, place, value) -> value);
+    }
+
+    /** The same, but a function supplies the text of the chosen variables. */
+    HttpAsked with(Map<String, String> values, Set<String> chosen, ValueFunction<String> insert) {
         Map<String, String> filled = new java.util.LinkedHashMap<>();
-        headers.forEach((name, value) -> filled.put(name, value.with(values).strip()));
-        return new HttpAsked(method, path.with(values), filled, body.with(values));
+        headers.forEach((name, text) -> filled.put(name, text.with(values, chosen,
+                (slot, value) -> insert.apply(slot, ValuePlaces.inHeader(name, slot), value)).strip()));
+        return new HttpAsked(method,
+                path.with(values, chosen, (slot, value) -> insert.apply(slot, ValuePlaces.inTarget(this, slot), value)),
+                filled,
+                body.with(values, chosen, (slot, value) -> insert.apply(slot, ValuePlaces.inBody(this, slot), value)));
+    }
+
+    /** Applies a function to each of the chosen variables, without building the request. */
+    <T> List<T> mapValues(Map<String, String> values, Set<String> chosen, ValueFunction<T> function) {
+        List<T> all = new ArrayList<>();
+        headers.forEach((name, text) -> text.forEachValue(values, chosen,
+                (slot, value) -> all.add(function.apply(slot, ValuePlaces.inHeader(name, slot), value))));
+        path.forEachValue(values, chosen,
+                (slot, value) -> all.add(function.apply(slot, ValuePlaces.inTarget(this, slot), value)));
+        body.forEachValue(values, chosen,
+                (slot, value) -> all.add(function.apply(slot, ValuePlaces.inBody(this, slot), value)));
+        return all;
     }
 
     Protocol protocol() {

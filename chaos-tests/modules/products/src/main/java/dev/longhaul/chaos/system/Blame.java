@@ -109,6 +109,9 @@ record Blame(SystemDescriptor system, Function<HttpAnswer, String> shown, ToIntF
     }
 
     private static String taken(Heard heard) {
+        if (!heard.problem().isEmpty()) {
+            return "but " + heard.problem();
+        }
         return heard.meaning() < 0
                 ? "which matches no entry under 'answers'"
                 : "which the descriptor maps to '" + heard.said().kind().name().toLowerCase(Locale.ROOT) + "'";

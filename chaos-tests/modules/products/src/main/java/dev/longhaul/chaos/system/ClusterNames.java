@@ -3,6 +3,7 @@ package dev.longhaul.chaos.system;
 import dev.longhaul.chaos.cluster.ClusterFailure;
 import dev.longhaul.chaos.cluster.Ground;
 import dev.longhaul.chaos.cluster.SystemUnderTest.Port;
+import dev.longhaul.chaos.system.Ask.HttpAsked;
 import dev.longhaul.regions.NodeRole;
 import dev.longhaul.regions.Yaml;
 import dev.longhaul.results.record.Timeouts;
@@ -44,6 +45,7 @@ final class ClusterNames {
     private final Set<String> everKept = ConcurrentHashMap.newKeySet();
     private final Map<Integer, Integer> replacements = new ConcurrentHashMap<>();
     private final Map<String, String> renewed = new ConcurrentHashMap<>();
+    private final ServerValues serverValues = new ServerValues();
     private volatile Optional<Boolean> shortLog = Optional.empty();
     private volatile Optional<SetupTrace> trace = Optional.empty();
 
@@ -71,7 +73,17 @@ final class ClusterNames {
         other.secrets.putAll(secrets);
         other.replacements.putAll(replacements);
         other.everKept.addAll(everKept);
+        other.serverValues.add(serverValues.names());
         return other;
+    }
+
+    ServerValues serverValues() {
+        return serverValues;
+    }
+
+    /** Fills in a request. See {@link ServerValues#request}. */
+    HttpAsked request(Ask ask, Map<String, String> values) {
+        return serverValues.request(ask, values);
     }
 
     SetupBranches branches() {

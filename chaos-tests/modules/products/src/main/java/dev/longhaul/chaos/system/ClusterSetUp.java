@@ -163,14 +163,14 @@ final class ClusterSetUp {
             return;
         }
         int node = candidates.get(0);
-        HttpAsked asked = step.ask().with(variables.apply(node));
+        HttpAsked asked = names.request(step.ask(), variables.apply(node));
         long begun = System.nanoTime();
         String last = "none";
         int status = 0;
         long limit = step.within();
         for (long left = step.within(); left > 0; left = step.within() - (System.nanoTime() - begun)) {
             Map<String, String> values = variables.apply(node);
-            asked = step.ask().with(values);
+            asked = names.request(step.ask(), values);
             try {
                 Optional<HttpAnswer> unexpected = attempt(step, node, values, left);
                 if (unexpected.isEmpty()) {
@@ -212,7 +212,7 @@ final class ClusterSetUp {
     /** Returns the response, unless it ends the step. */
     private Optional<HttpAnswer> attempt(SetUpStep step, int node, Map<String, String> values, long left)
             throws IOException, InterruptedException {
-        HttpAsked asked = step.ask().with(values);
+        HttpAsked asked = names.request(step.ask(), values);
         try {
             HttpAnswer answer = sender.send(node, asked,
                     Duration.ofNanos(Math.min(left, step.every() > 0 ? LONGEST_LOGIN : LONGEST_REQUEST)));

@@ -178,7 +178,7 @@ final class DescribedDeployment extends DescribedNodes {
         Map<String, String> values = new HashMap<>(pollValues.computeIfAbsent(node, names::of));
         values.putAll(names.secrets());
         try {
-            return Optional.of(connector.poll(nodes.get(node), poll.ask().with(values), within))
+            return Optional.of(connector.poll(nodes.get(node), names.request(poll.ask(), values), within))
                     .filter(answer -> poll.when().holds(answer, values));
         } catch (IOException silent) {
             return Optional.empty();

@@ -159,7 +159,7 @@ class DescribedOperator implements OperatorRequests {
     private Optional<String> send(SetUpStep step, int node, Map<String, String> values, Duration timeout)
             throws InterruptedException {
         try {
-            HttpAnswer answer = ask(node, step.ask().with(values), timeout);
+            HttpAnswer answer = ask(node, names.request(step.ask(), values), timeout);
             if (step.accept(answer, values, names)) {
                 return Optional.empty();
             }

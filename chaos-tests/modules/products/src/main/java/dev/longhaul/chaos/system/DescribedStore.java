@@ -77,7 +77,7 @@ final class DescribedStore implements DataStore {
         values.put("entries", entries.entrySet().stream()
                 .map(entry -> batch.each().with(Map.of("key", entry.getKey(), "value", entry.getValue())))
                 .collect(Collectors.joining(batch.between())));
-        HttpAsked request = batch.ask().with(values);
+        HttpAsked request = cluster.names.request(batch.ask(), values);
         succeeded(leader, "a batch of keys", cluster.send(leader, request, timeout));
     }
 
@@ -87,7 +87,7 @@ final class DescribedStore implements DataStore {
         Filling.Extra extra = procedures.filling().extras().get(name);
         Map<String, String> values = cluster.names.of(leader);
         values.put("index", Long.toString(index));
-        HttpAsked request = extra.ask().with(values);
+        HttpAsked request = cluster.names.request(extra.ask(), values);
         HttpAnswer answer = cluster.send(leader, request, timeout);
         if (extra.exists().filter(text -> text.matcher(answer.body()).find()).isEmpty()) {
             succeeded(leader, cluster.shown(request), answer);
@@ -136,7 +136,7 @@ final class DescribedStore implements DataStore {
 
     @Override
     public long applied(int node, Duration timeout) throws IOException, InterruptedException {
-        HttpAsked request = snapshots().applied().with(cluster.names.of(node));
+        HttpAsked request = cluster.names.request(snapshots().applied(), cluster.names.of(node));
         HttpAnswer answer = succeeded(node, cluster.shown(request), cluster.send(node, request, timeout));
         if (answer.number(snapshots().index()) <= 0) {
             throw new IOException(cluster.names.label(node) + " reported no index at " + snapshots().index());
@@ -182,7 +182,7 @@ final class DescribedStore implements DataStore {
     @Override
     public void backup(int leader, Path file, Duration timeout) throws IOException, InterruptedException {
         Snapshots.Restore restore = snapshots().restore().orElseThrow();
-        HttpAsked request = restore.backup().with(cluster.names.of(leader));
+        HttpAsked request = cluster.names.request(restore.backup(), cluster.names.of(leader));
         try (InputStream in = cluster.connector.download(cluster.nodes.get(leader), request, timeout);
                 OutputStream out = Files.newOutputStream(file)) {
             if (restore.chunks().isPresent()) {
@@ -220,7 +220,7 @@ final class DescribedStore implements DataStore {
         ask(restore.before(), step -> cluster.setUp.ask(step, "did not get ready for the backup", () -> true));
         if (restore.upload().isPresent()) {
             int node = cluster.names.firstVoter();
-            HttpAsked request = restore.upload().get().with(cluster.names.of(node));
+            HttpAsked request = cluster.names.request(restore.upload().get(), cluster.names.of(node));
             succeeded(node, cluster.shown(request),
                     cluster.connector.upload(cluster.nodes.get(node), request, file, timeout));
         }

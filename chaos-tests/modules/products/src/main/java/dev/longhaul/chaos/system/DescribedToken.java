@@ -36,7 +36,7 @@ record DescribedToken(Tokens tokens, DescribedNodes cluster) implements Withdraw
     public Answer use(int node, String name, Duration patience) throws InterruptedException {
         Map<String, String> values = cluster.names.of(node);
         try {
-            HttpAnswer answer = cluster.send(node, tokens.use().ask().with(values), patience);
+            HttpAnswer answer = cluster.send(node, cluster.names.request(tokens.use().ask(), values), patience);
             return tokens.use().answers().stream().filter(one -> one.when().holds(answer, values)).findFirst()
                     .map(meaning -> switch (meaning.is()) {
                         case DONE -> Answer.HONOURED;

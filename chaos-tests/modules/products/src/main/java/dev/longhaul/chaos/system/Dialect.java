@@ -23,6 +23,7 @@ public final class Dialect {
     private final ToIntFunction<String> nodes;
     private final Optional<ApplicationSetup> named;
     private final RememberedValues memory;
+    private final ServerValues serverValues;
 
     /**
      * @param values what the set-up has left, by name
@@ -36,6 +37,7 @@ public final class Dialect {
             Optional<ApplicationSetup> named, RememberedValues memory) {
         this.memory = memory;
         this.named = named;
+        serverValues = named.map(ApplicationSetup::serverValues).orElseGet(ServerValues::new);
         this.operations = operations;
         this.values = Map.copyOf(values);
         this.nodes = nodes;
@@ -58,9 +60,10 @@ public final class Dialect {
      */
     public HttpAsked request(Call call) {
         if (call instanceof RequestRun run) {
-            return run.request();
+            return serverValues.requestOrStandIn(run.step().ask(), run.values());
         }
-        return (call instanceof Call.Named one ? declared(one).ask() : operation(call).ask()).with(values(call));
+        return serverValues.requestOrStandIn(
+                call instanceof Call.Named one ? declared(one).ask() : operation(call).ask(), values(call));
     }
 
     /** What a node's answer to the call says. */
@@ -80,15 +83,29 @@ public final class Dialect {
         if (call instanceof RequestRun run) {
             return run.accept(node, said);
         }
+        Map<String, String> known = values(call);
         if (!(call instanceof Call.Named one)) {
-            return firstMatch(operation(call).answers(), said, values(call), node);
+            Operation plain = operation(call);
+            return judge(plain, List.of(plain.ask()), known, firstMatch(plain.answers(), said, known, node)).outcome();
         }
         NamedOperation operation = declared(one);
-        Answer answer = operation.complete(firstMatch(operation.answers(), said, values(call), node), said);
+        Answer answer = operation.complete(serverValues.judge(one.operation(), List.of(operation.ask()), known,
+                firstMatch(operation.answers(), said, known, node), false).outcome(), said);
         if (answer.done()) {
             named.orElseThrow().succeeded(operation, said);
         }
         return answer;
+    }
+
+    ServerValues serverValues() {
+        return serverValues;
+    }
+
+    /** See {@link ServerValues#judge}. */
+    ServerValues.Judgment judge(Operation operation, List<Ask> sent, Map<String, String> known, Answer outcome) {
+        boolean reads = operation.kind() == Kind.GET || operation.kind() == Kind.STALE_GET;
+        // A local read may rightly miss every new key, so it shares the evidence of the other reads.
+        return serverValues.judge((reads ? Kind.GET : operation.kind()).name(), sent, known, outcome, reads);
     }
 
     private NamedOperation declared(Call.Named call) {

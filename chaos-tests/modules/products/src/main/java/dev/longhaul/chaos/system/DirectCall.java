@@ -46,7 +46,7 @@ final class DirectCall {
 
     private Heard send(Optional<String> title) throws IOException, InterruptedException {
         boolean list = cluster.system.operations().get(Dialect.kind(call)).steps().size() > 1;
-        Heard last = new Heard(node, call, request, HttpAnswer.of(404, ""), run.outcome(), -1, "");
+        Heard last = new Heard(node, call, request, HttpAnswer.of(404, ""), run.outcome(), -1, "", "");
         while (run.hasNext()) {
             HttpAsked asked = run.request();
             String step = list ? "[" + (run.index() + 1) + "]" : "";
@@ -57,7 +57,8 @@ final class DirectCall {
                             () -> hideKept(exchange(asked)));
             int meaning = run.meaning(response);
             Answer outcome = run.accept(node, response);
-            last = new Heard(node, call, title.isEmpty() ? "" : request(), response, outcome, meaning, step);
+            last = new Heard(node, call, title.isEmpty() ? "" : request(), response, outcome, meaning, step,
+                    run.problem());
             if (!run.hasNext() && !outcome.ofTheKey()) {
                 cluster.names.trace().ifPresent(trace -> trace.rejected(asked, response));
             }

@@ -9,8 +9,10 @@ import dev.longhaul.chaos.workload.Transport.Call;
  * @param asked the request, without headers and body
  * @param meaning number of the answer that holds, from 0, those for all operations last; -1 where none does
  * @param step the position of the request in its list, such as {@code [2]}; empty for a single request
+ * @param problem see {@link RequestRun#problem}
  */
-record Heard(int node, Call call, String asked, HttpAnswer answer, Answer said, int meaning, String step) {
+record Heard(int node, Call call, String asked, HttpAnswer answer, Answer said, int meaning, String step,
+        String problem) {
     boolean done() {
         return said.kind() == Answer.Kind.DONE;
     }

@@ -198,7 +198,7 @@ final class Recognition {
 
     /** What is wrong with a node's answer to a poll; empty if it names a node. */
     private Optional<String> misread(int node, Poll poll) throws InterruptedException {
-        HttpAsked asked = poll.ask().with(cluster.names.of(node));
+        HttpAsked asked = cluster.names.request(poll.ask(), cluster.names.of(node));
         HttpAnswer answer;
         try {
             answer = cluster.send(node, asked, PATIENCE);

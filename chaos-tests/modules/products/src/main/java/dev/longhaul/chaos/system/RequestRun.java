@@ -4,7 +4,9 @@ import dev.longhaul.chaos.system.Ask.HttpAsked;
 import dev.longhaul.chaos.workload.Answer;
 import dev.longhaul.chaos.workload.Belief;
 import dev.longhaul.chaos.workload.Transport.Call;
+import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
@@ -21,6 +23,7 @@ final class RequestRun implements Call.Step {
     private final Map<String, String> values;
     private final Map<String, String> recalled;
     private final Map<String, String> remembered;
+    private final List<Ask> sent = new ArrayList<>();
     private int index = -1;
     private int responses;
     /** What {@code if} tests: the latest response that failed, or whose request has no {@code if}. */
@@ -70,7 +73,11 @@ final class RequestRun implements Call.Step {
     }
 
     HttpAsked request() {
-        return step().ask().with(values);
+        return dialect.serverValues().request(step().ask(), values);
+    }
+
+    Map<String, String> values() {
+        return values;
     }
 
     boolean hasBegun() {
@@ -86,6 +93,7 @@ final class RequestRun implements Call.Step {
     /** Takes the response to the current request, moves on, and returns the outcome so far. */
     Answer accept(int node, HttpAnswer response) {
         responses++;
+        sent.add(step().ask());
         latest = dialect.firstMatch(step().answers(), response, values, node);
         if (!latest.done() || step().when().isEmpty()) {
             tested = response;
@@ -96,6 +104,11 @@ final class RequestRun implements Call.Step {
             step().captures().forEach((name, capture) -> keep(name, capture.from(response).strip()));
         }
         advance();
+        if (!hasNext()) {
+            ServerValues.Judgment judged = dialect.judge(operation, sent, values, latest);
+            latest = judged.outcome();
+            problem = problem.isEmpty() ? judged.doubt() : problem;
+        }
         if (!hasNext() && latest.done()) {
             complete();
         }
@@ -103,6 +116,7 @@ final class RequestRun implements Call.Step {
     }
 
     private void keep(String name, String value) {
+        dialect.serverValues().add(List.of(name));
         if (step().remembered().contains(name)) {
             remembered.put(name, value);
         }

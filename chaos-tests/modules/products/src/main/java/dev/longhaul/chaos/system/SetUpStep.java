@@ -56,6 +56,7 @@ public record SetUpStep(At at, boolean restart, boolean restored, Ask ask, Condi
         boolean matches = until.holds(answer, values) && captures.values().stream()
                 .allMatch(capture -> every == 0 && capture.pointer().isPresent() || !capture.from(answer).isEmpty());
         if (matches) {
+            names.serverValues().add(captures.keySet().stream().map(ClusterNames.SECRET::concat).toList());
             captures.forEach((name, capture) -> names.keep(name, capture.from(answer)));
         }
         return names.branches().accept(this, answer, matches, values);

@@ -83,8 +83,10 @@ final class SetupTrace {
         if (step.captures().isEmpty()) {
             transcript.note(title(step, recipient) + ": done earlier");
         } else {
-            transcript.show(new Exchange(title(step, recipient) + ": done earlier", step.ask().with(values.get()),
-                    Optional.of(earlier), true, kept(step, earlier)), names);
+            transcript.show(
+                    new Exchange(title(step, recipient) + ": done earlier", names.request(step.ask(), values.get()),
+                            Optional.of(earlier), true, kept(step, earlier)),
+                    names);
         }
         return true;
     }

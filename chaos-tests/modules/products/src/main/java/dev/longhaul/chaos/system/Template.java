@@ -8,6 +8,9 @@ import java.util.Base64;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
+import java.util.function.BiConsumer;
+import java.util.function.BiFunction;
 import java.util.function.UnaryOperator;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -19,8 +22,10 @@ import java.util.stream.Stream;
  * @param text as the descriptor has it
  */
 public record Template(String text, List<Part> parts) {
+    /** The filter that puts a server's value into a request unchanged. */
+    static final String RAW = "raw";
     private static final Pattern NAME = Pattern.compile("\\$\\{([^}|]*)(?:\\|([^}]*))?}");
-    private static final Map<String, UnaryOperator<String>> SPELLINGS = Map.of("base64",
+    private static final Map<String, UnaryOperator<String>> SPELLINGS = Map.of(RAW, value -> value, "base64",
             value -> Base64.getEncoder().encodeToString(value.getBytes(StandardCharsets.UTF_8)), "json", Template::json,
             "sh", Template::shellWord, "sql", value -> value.replace("'", "''"), "url",
             value -> URLEncoder.encode(value, StandardCharsets.UTF_8).replace("+", "%20"));
@@ -29,9 +34,31 @@ public record Template(String text, List<Part> parts) {
     private sealed interface Part {
         record Words(String text) implements Part {}
 
-        record Name(String name, UnaryOperator<String> spelling) implements Part {}
+        record Name(String name, String filters, UnaryOperator<String> spelling) implements Part {}
 
         record Encoded(Template inner, UnaryOperator<String> spelling) implements Part {}
+    }
+
+    /**
+     * One occurrence of a variable.
+     *
+     * @param filters as written, each after its bar
+     * @param before the text before it, with a placeholder for each variable
+     * @param isLast whether only white space follows
+     */
+    record Slot(String name, String filters, String before, boolean isLast) {
+        /** The last filter; empty if there is none. */
+        String filter() {
+            return filters.substring(filters.lastIndexOf('|') + 1);
+        }
+
+        String text() {
+            return "${" + name + filters + "}";
+        }
+
+        String textWith(String filter) {
+            return "${" + name + filters + "|" + filter + "}";
+        }
     }
 
     /**
@@ -46,7 +73,8 @@ public record Template(String text, List<Part> parts) {
         int end = 0;
         while (name.find()) {
             parts.add(new Part.Words(text.substring(end, name.start())));
-            parts.add(new Part.Name(known(name.group(1), known), spelling(name.group(2))));
+            parts.add(new Part.Name(known(name.group(1), known), name.group(2) == null ? "" : "|" + name.group(2),
+                    spelling(name.group(2))));
             end = name.end();
         }
         parts.add(new Part.Words(text.substring(end)));
@@ -72,17 +100,27 @@ public record Template(String text, List<Part> parts) {
         if (name == null) {
             return UnaryOperator.identity();
         }
+        int bar = name.indexOf('|');
+        if (bar >= 0) {
+            return spelling(name.substring(0, bar)).andThen(spelling(name.substring(bar + 1)))::apply;
+        }
         if (!SPELLINGS.containsKey(name)) {
             throw new IllegalArgumentException("unknown encoding '" + name + "'"
-                    + Nearest.hint(name, SPELLINGS.keySet()) + " (valid encodings: base64, json, sh, sql, url)");
+                    + Nearest.hint(name, SPELLINGS.keySet()) + " (valid encodings: base64, json, raw, sh, sql, url)");
         }
         return SPELLINGS.get(name);
     }
 
     /** The text with these values; a known name without one is a fault of the caller. */
     public String with(Map<String, String> values) {
+        return with(values, Set.of(), (slot, value) -> value);
+    }
+
+    /** The same, but a function supplies the text of the chosen variables, given their filtered values. */
+    String with(Map<String, String> values, Set<String> chosen, BiFunction<Slot, String, String> insert) {
         StringBuilder filled = new StringBuilder();
-        for (Part part : parts) {
+        for (int index = 0; index < parts.size(); index++) {
+            Part part = parts.get(index);
             if (part instanceof Part.Words words) {
                 filled.append(words.text());
             } else if (part instanceof Part.Name name) {
@@ -90,12 +128,33 @@ public record Template(String text, List<Part> parts) {
                 if (value == null) {
                     throw new IllegalStateException("the variable ${" + name.name() + "} has no value yet");
                 }
-                filled.append(name.spelling().apply(value));
+                String spelled = name.spelling().apply(value);
+                filled.append(chosen.contains(name.name()) ? insert.apply(slot(name, index), spelled) : spelled);
             } else if (part instanceof Part.Encoded encoded) {
                 filled.append(encoded.spelling().apply(encoded.inner().with(values)));
             }
         }
         return filled.toString();
+    }
+
+    /** Visits the chosen variables that have a value, as {@link #with} would, without building the text. */
+    void forEachValue(Map<String, String> values, Set<String> chosen, BiConsumer<Slot, String> visit) {
+        for (int index = 0; index < parts.size(); index++) {
+            if (parts.get(index) instanceof Part.Name name && chosen.contains(name.name())
+                    && values.containsKey(name.name())) {
+                visit.accept(slot(name, index), name.spelling().apply(values.get(name.name())));
+            }
+        }
+    }
+
+    private Slot slot(Part.Name name, int index) {
+        return new Slot(name.name(), name.filters(), outline(0, index), outline(index + 1, parts.size()).isBlank());
+    }
+
+    private String outline(int from, int to) {
+        StringBuilder outline = new StringBuilder();
+        parts.subList(from, to).forEach(part -> outline.append(part instanceof Part.Words words ? words.text() : "0"));
+        return outline.toString();
     }
 
     /** A JSON object whose only field is this text as a string. */

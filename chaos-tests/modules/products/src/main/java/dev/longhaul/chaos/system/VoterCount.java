@@ -41,7 +41,8 @@ record VoterCount(DescribedNodes cluster, SetUpStep step, JsonPointer list, int 
         return ClusterFailure.whileDoing("counting the voters", () -> {
             for (int node = 0; node < cluster.nodes.size(); node++) {
                 try {
-                    int found = cluster.send(node, step.ask().with(cluster.names.of(node)), TIMEOUT).at(list).size();
+                    int found = cluster.send(node, cluster.names.request(step.ask(), cluster.names.of(node)), TIMEOUT)
+                            .at(list).size();
                     if (found > 0) {
                         return Optional.of(found);
                     }

@@ -118,7 +118,7 @@ class ClientProgramTest {
         HttpAnswer said = HttpAnswer.of(200, "{\"id\":3,\"is\":\"done\"}");
         Call status = new Call.Status();
         Heard heard = new Heard(0, status, "PROGRAM status", said,
-                dialect.answer(status, 0, said.status(), said.body()), dialect.start(status).meaning(said), "");
+                dialect.answer(status, 0, said.status(), said.body()), dialect.start(status).meaning(said), "", "");
 
         String told = new Blame(read(SYSTEM), HttpAnswer::body, ClusterNames::nodeIn).nobodyLeads(List.of(heard), 0)
                 .getMessage();

@@ -45,6 +45,7 @@ final class InstalledCluster extends RealTimeCluster {
         this.backend = backend;
         this.installation = installation;
         deployment = installation.system().deploy(installation.ground(), options, streams);
+        deployment.reportTo(journal().observer(id()));
         faults = new RunbookFaults(id(), world, installation, operator, backend::now, journal(), this::contact,
                 streams.named("faults").generator());
     }
