@@ -68,6 +68,7 @@ abstract class DescribedNodes implements Deployment {
     @Override
     public void reportTo(Observer given) {
         observer = Optional.of(given);
+        names.serverValues().onFailure(given::failed);
     }
 
     /** A restarted node that needs a request, such as an unseal, would need an operator in production. */
@@ -126,7 +127,7 @@ abstract class DescribedNodes implements Deployment {
     @Override
     public boolean answers(int node, Duration patience) {
         try {
-            send(node, system.ready().ask().with(names.of(node)), patience);
+            send(node, names.request(system.ready().ask(), names.of(node)), patience);
             return true;
         } catch (IOException silent) {
             return false;

@@ -244,7 +244,7 @@ abstract class ProjectDeployment extends DescribedNodes {
             // The setup has failed before it could keep a secret.
             return Optional.empty();
         }
-        HttpAsked asked = poll.ask().with(values);
+        HttpAsked asked = names.request(poll.ask(), values);
         try {
             return Optional.of(poll.when().holds(SetupTrace.check(names, "leader at " + label(target), asked,
                     () -> send(target, asked, Duration.ofSeconds(1))), values));
