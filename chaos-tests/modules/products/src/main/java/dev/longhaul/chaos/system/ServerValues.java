@@ -50,7 +50,6 @@ final class ServerValues {
     private final Map<List<String>, Evidence> evidence = new HashMap<>();
     private final Set<String> warned = ConcurrentHashMap.newKeySet();
     private volatile Consumer<ClusterFailure> onFailure = any -> {};
-    private volatile boolean stopped;
 
     /** Declares that the cluster chooses the values of these variables. */
     void add(Collection<String> variables) {
@@ -126,12 +125,12 @@ final class ServerValues {
         String doubt = "";
         for (Ask ask : asks) {
             for (Use use : ask.mapValues(values, names, this::use)) {
-                if (weigh(operation, ask, use, outcome, missed) && missed) {
+                if (use.text == null || weigh(operation, ask, use, outcome, missed) && missed) {
                     doubt = describe(use) + ". " + advice(use);
                 }
             }
         }
-        return new Judgment(stopped || !doubt.isEmpty() ? Answer.NONE : outcome, doubt);
+        return new Judgment(doubt.isEmpty() ? outcome : Answer.NONE, doubt);
     }
 
     /** Returns whether the value is still in doubt. */
@@ -160,7 +159,6 @@ final class ServerValues {
     }
 
     private String stop(String message) {
-        stopped = true;
         onFailure.accept(new ClusterFailure(message));
         return message;
     }

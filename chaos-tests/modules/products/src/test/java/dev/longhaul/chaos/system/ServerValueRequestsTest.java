@@ -69,6 +69,7 @@ class ServerValueRequestsTest implements Deployment.Observer {
         assertThat(List.of(readBack("ab", "200 v"), readBack("a/b", "404 ."), readBack("c/d", "404 ."),
                 readBack("e/f", "404 ."))).containsExactly("DONE v", "UNKNOWN", "UNKNOWN", "UNKNOWN");
         assertThat(failures).singleElement().asString().contains("GET /s/${id}", "'/'", "${id|url}");
+        assertThat(readBack("cd", "200 v")).as("requests until the test has ended are no outage").isEqualTo("DONE v");
     }
 
     @Test
