@@ -47,7 +47,7 @@ final class LeaderRequest {
             // The setup has failed before it could keep a secret.
             return Optional.empty();
         }
-        HttpAsked asked = poll.ask().with(values);
+        HttpAsked asked = cluster.names.request(poll.ask(), values);
         try {
             return Optional
                     .of(poll.when().holds(SetupTrace.check(cluster.names, "leader at " + cluster.label(target), asked,
