@@ -90,10 +90,12 @@ class ApplicationRequestsTest {
 
     @Test
     void updatesThatNeverResumeFailTheProduct() {
-        ProgramRun run = afterFailover(Effect.UPDATES_DOWN, 3600);
+        ProgramRun run = run(Program.of(FAILOVER, atFault(Effect.UPDATES_DOWN, 3600), atFault(Effect.LOGINS_DOWN, 30))
+                .with(Feature.LOGINS), 10);
 
         assertThat(run.assessment().status()).isEqualTo(Status.FAIL);
         assertThat(longest(run).over()).isFalse();
+        assertThat(text(run)).contains("Longest outage: updates", "Logins failed for");
     }
 
     @Test

@@ -266,8 +266,12 @@ public final class Downtime {
                     ? Wait.longest(after.subList(0, 1), window.from(), Long.MAX_VALUE, ours(first))
                     : Wait.ZERO;
             Wait seen = downtime.orElse(Wait.ZERO);
+            // The built-in node cannot serve without its leader, so its outage certainly begins with the fault.
+            long proven = hasLeader && failover().isPresent() && trial.cell().own()
+                    ? Math.max(seen.lower(), provenSinceFault(after))
+                    : seen.lower();
             downtime = Optional.of((seen.most() > least.most() ? seen : least).censoredIf(!seen.over())
-                    .within(seen.lower(), Math.max(seen.upper(), interval())));
+                    .within(proven, Math.max(seen.upper(), interval())));
         }
         // A fault that Longhaul ended because writes had resumed cannot show that they did not.
         boolean held = failover().isEmpty() || !resumed();
@@ -276,6 +280,18 @@ public final class Downtime {
                 connected.stream()
                         .filter(outage -> held && outlastsWindow(outage, after) && !wait.apply(outage).untold())
                         .mapToLong(outage -> window.to() - outage.span().from()).max().orElse(0));
+    }
+
+    /** A probe that fails proves an outage until it was due, and one that waits until shortly before its answer. */
+    private long provenSinceFault(List<Operation> after) {
+        Operation first = after.get(0);
+        long usual = requests(first.client(), first.writes()).stream()
+                .filter(one -> !one.failed() && one.end() < window.from()).mapToLong(one -> one.end() - one.t()).max()
+                .orElse(0);
+        long served = after.stream().filter(one -> !one.failed()).mapToLong(Operation::end).min().orElse(first.t());
+        long lastFailure = after.stream().takeWhile(Operation::failed).mapToLong(Operation::t).max().orElse(0);
+        boolean waited = !first.failed() && served - first.t() > usual;
+        return Math.max(lastFailure, waited ? served - usual : window.from()) - window.from();
     }
 
     /** Returns whether the probes ran when the trial's window began. */

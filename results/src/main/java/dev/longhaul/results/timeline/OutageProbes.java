@@ -27,8 +27,11 @@ final class OutageProbes {
     /** Those of the affected kind. */
     private final List<Operation> affected;
     private final long latency;
+    private final long detour;
 
-    OutageProbes(Series series, Series.Found found) {
+    /** @param detour what a request may take longer than before, if the client has moved to a distant node */
+    OutageProbes(Series series, Series.Found found, long detour) {
+        this.detour = detour;
         this.series = series;
         this.found = found;
         // A partial outage without an end lasts until its last failure is due.
@@ -89,14 +92,15 @@ final class OutageProbes {
 
     /** A failure proves an outage when it is due. A probe that hangs proves one until its answer ends it. */
     private long proven(List<Operation> probes, long served) {
-        // A client that has moved to a distant node is slower than before, but served.
+
         List<Operation> bad = probes.stream()
-                .filter(one -> one.failed() || one.end() - one.t() > latency + Wait.IN_FLIGHT).toList();
+                .filter(one -> one.failed() || one.end() - one.t() > latency + detour).toList();
         if (bad.isEmpty()) {
             return 0;
         }
         long since = Math.min(bad.get(0).end(), bad.get(0).t() + latency);
-        return bad.stream().mapToLong(one -> one.failed() || one.end() > served ? one.t() : one.end() - latency).max()
+        return bad.stream()
+                .mapToLong(one -> one.failed() || one.end() > served ? one.t() : one.end() - latency - detour).max()
                 .orElseThrow() - since;
     }
 

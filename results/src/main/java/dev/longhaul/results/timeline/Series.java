@@ -170,7 +170,10 @@ final class Series {
     private boolean standsOut(List<Operation> sent, int first, Span wait, long silence) {
         int next = InOrder.before(sent, Operation::t, wait.to());
         long before = normalWait(sent.subList(Math.max(0, first - NEIGHBORS), first));
-        return silence > before + Wait.IN_FLIGHT && first > 0 || wait.length() > Math.max(before,
+        // A client that returns to a slower endpoint gets no answer for a while, although nothing is down.
+        boolean stayed = first > 0
+                && (sent.get(first - 1).failed() || sent.get(first - 1).node() == sent.get(first).node());
+        return silence > before + Wait.IN_FLIGHT && stayed || wait.length() > Math.max(before,
                 normalWait(sent.subList(next, Math.min(sent.size(), next + NEIGHBORS))));
     }
 

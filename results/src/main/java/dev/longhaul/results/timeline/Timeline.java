@@ -46,6 +46,7 @@ public final class Timeline {
     final Causes causes;
     final Lateness lateness;
     private final long interval;
+    private final long detour;
     private final boolean logsIn;
     private final List<Probe> endedSessions;
     private final Map<Probe.Kind, String> unmeasured = new EnumMap<>(Probe.Kind.class);
@@ -63,6 +64,8 @@ public final class Timeline {
     Timeline(List<Probe> probes, Causes causes, Lateness lateness, long longestRtt) {
         this.causes = causes;
         this.lateness = lateness;
+        // One round trip opens the connection, one carries the request, and the node may forward it.
+        detour = 3 * longestRtt;
         List<Probe> due = probes.stream().filter(Probe::periodic)
                 .sorted(Comparator.comparingLong(Probe::t)).toList();
         interval = interval(due);
@@ -70,16 +73,21 @@ public final class Timeline {
         List<Series> periodic = interval == 0
                 ? List.of()
                 : bySeries(due.stream()).map(own -> new Series(own, interval)).toList();
+        // Earlier releases recorded no checks, and could not tell a failed delete from that of an absent key.
+        boolean older = probes.stream().noneMatch(probe -> probe.kind() == Probe.Kind.CHECK)
+                && probes.stream().filter(probe -> probe.kind().occasional())
+                        .allMatch(probe -> probe.kind() == Probe.Kind.DELETE && probe.reason().isEmpty());
         // The periodic series come first, because their outages explain those of the others.
         all = Stream.concat(periodic.stream(),
-                bySeries(probes.stream().filter(probe -> interval > 0 && probe.kind().occasional())
+                bySeries(probes.stream().filter(probe -> interval > 0 && !older && probe.kind().occasional())
                         .sorted(Comparator.comparingLong(Probe::t)))
                         .flatMap(own -> Series.occasional(own, interval).stream()))
                 .toList();
         endedSessions = probes.stream()
                 .filter(probe -> probe.kind() == Probe.Kind.SESSION && probe.result() == Probe.Result.OK).toList();
         bySeries(probes.stream().filter(probe -> probe.kind().occasional()))
-                .filter(own -> own.size() > 1 && own.stream().noneMatch(probe -> probe.result() == Probe.Result.OK))
+                .filter(own -> own.size() > 1 && own.stream().filter(probe -> probe.result() == Probe.Result.OK)
+                        .count() <= (older ? own.size() / 2 : 0))
                 .forEach(own -> unmeasured.put(own.get(0).kind(), FailureReasons.commonest(own.stream())));
         observed = new Periods(periodic.stream().flatMap(series -> series.observed.spans()));
         // The background rate decides what is an outage, and outages must be left out of that rate.
@@ -264,7 +272,7 @@ public final class Timeline {
         long unobserved = lastDue - measured.from() - series.observed.overlap(measured.from(), lastDue);
         long own = Math.max(unobserved, Math.max(causes.overload(cause, measured.from(), measured.to()),
                 lateness.of(series.probes.get(0).cluster(), series.client, measured.from(), measured.to())));
-        OutageProbes seen = new OutageProbes(series, found);
+        OutageProbes seen = new OutageProbes(series, found, detour);
         long lower = Math.max(0, seen.lower(rate(series.client, series.kind)) - own);
         // The coarse resolution of an occasional probe must not lengthen the downtime.
         Wait length = (series.kind.occasional()
@@ -320,7 +328,10 @@ public final class Timeline {
                 .filter(outage -> outage.kind().series() == series.kind && outage.client().equals(series.client));
     }
 
-    /** Returns the reason for each kind of occasional probe that never succeeded in some region. */
+    /**
+     * Returns the reason for each kind of occasional probe that never succeeded in some region.
+     * It is empty for the deletes of an earlier release that mostly failed.
+     */
     public Map<Probe.Kind, String> unmeasured() {
         return Collections.unmodifiableMap(unmeasured);
     }
@@ -335,11 +346,12 @@ public final class Timeline {
         return all.stream().anyMatch(series -> series.kind == kind && series.client.equals(client));
     }
 
-    /** Returns how much longer than an outage of writes an outage must be watched, to prove the same length. */
+    /** Returns by how much an outage's lower bound can fall short, beyond the resolution of writes. */
     public long margin(Outage outage) {
         long step = all.stream().filter(one -> one.kind == outage.kind().series() && one.client.equals(outage.client()))
                 .mapToLong(series -> OutageProbes.step(outage.kind(), series)).findFirst().orElseThrow();
-        return step - interval + OutageProbes.chanceFailures(rate(outage.client(), outage.kind().series())) * step;
+        return step - interval + 2 * detour
+                + OutageProbes.chanceFailures(rate(outage.client(), outage.kind().series())) * step;
     }
 
     public List<SlowPeriod> slowPeriods() {

@@ -130,7 +130,7 @@ class DecisionScreenTest {
                 "Condition To decide, measure",
                 "tuned: Saves 4 s after the worst fault, but its short timeouts are unproven",
                 "Low confidence: 3 trials", "Not tested Region loss, leader partition,",
-                "tolerance of network silences");
+                "network silences");
         Stream.of("-D", "far-copy", "1000-2000", "timeouts differ")
                 .forEach(jargon -> assertFalse(firstScreen(page).contains(jargon), jargon));
     }

@@ -16,6 +16,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.apiguardian.api.API;
 
@@ -24,7 +25,7 @@ import org.apiguardian.api.API;
 public record OutageText(Facts facts, Cell cell) {
     private static final long NOTABLE = 1_000_000_000;
 
-    private record Found(TrialRecord trial, Outage outage, Wait length) {
+    private record Found(Downtime downtime, Outage outage, Wait length) {
         boolean isOfWritesOrReads() {
             return outage.kind() == Probe.Kind.WRITE || outage.kind() == Probe.Kind.READ;
         }
@@ -34,11 +35,15 @@ public record OutageText(Facts facts, Cell cell) {
         return facts.figures(cell).disruptions();
     }
 
+    private static Stream<Found> outages(Downtime trial) {
+        return trial.outages().stream().filter(outage -> outage.cause().planned())
+                .map(outage -> new Found(trial, outage, trial.length(outage)));
+    }
+
     /** Older runs have no reasons, and the built-in node's only reason is its election. */
     private Optional<Found> find(Predicate<TrialKind> kinds) {
         return seen().probed().filter(trial -> kinds.test(trial.trial().kind()) && !cell.yardstick())
-                .flatMap(trial -> trial.outages().stream().filter(outage -> outage.cause().planned())
-                        .map(outage -> new Found(trial.trial(), outage, trial.length(outage))))
+                .flatMap(OutageText::outages)
                 .max(Comparator.comparingLong((Found one) -> one.length.most()).thenComparing(Found::isOfWritesOrReads))
                 .filter(found -> !found.outage.reason().isEmpty());
     }
@@ -50,11 +55,27 @@ public record OutageText(Facts facts, Cell cell) {
 
     private String describe(Found found) {
         Wait length = found.length;
-        String bounds = Numbers.duration(length.lower()) + " to " + Numbers.duration(length.upper());
+        TrialRecord trial = found.downtime.trial();
+        String lower = length.lower() == 0 ? "0" : Numbers.duration(length.lower());
         return "Longest outage: " + ProbeText.requests(found.outage.kind()) + " from " + found.outage.client()
                 + " failed for " + Words.longest(length.upperBound()) + ProbeText.reason(found.outage) + " in trial "
-                + found.trial.trial() + ", " + Words.kind(found.trial.kind(), facts.header(), cell) + "."
-                + (length.over() ? " The probes bound it at " + bounds + "." : "");
+                + trial.trial() + ", " + Words.kind(trial.kind(), facts.header(), cell) + "."
+                + (length.over() ? " Its bounds are " + lower + " and " + Numbers.duration(length.upper()) + "." : "")
+                + others(found);
+    }
+
+    /** Names the other kinds of request that failed in the same trial for longer than its writes and reads. */
+    private static String others(Found longest) {
+        long usual = outages(longest.downtime).filter(Found::isOfWritesOrReads).mapToLong(one -> one.length.most())
+                .max().orElse(0);
+        Map<Probe.Kind, Found> kinds = new EnumMap<>(Probe.Kind.class);
+        outages(longest.downtime)
+                .filter(one -> one.outage.kind() != longest.outage.kind() && one.length.most() > usual + NOTABLE)
+                .forEach(one -> kinds.merge(one.outage.kind(), one,
+                        (first, next) -> next.length.most() > first.length.most() ? next : first));
+        return kinds.values().stream().map(one -> " " + Words.sentence(ProbeText.requests(one.outage.kind()))
+                + " failed for " + Words.longest(one.length.upperBound()) + ProbeText.reason(one.outage) + ".")
+                .collect(Collectors.joining());
     }
 
     /** Returns " for updates (mostly 503)", for the longest outage after a kind of fault. */
@@ -96,8 +117,12 @@ public record OutageText(Facts facts, Cell cell) {
     private Optional<String> unmeasured() {
         Map<Probe.Kind, String> kinds = new EnumMap<>(Probe.Kind.class);
         seen().timelines().forEach(timeline -> kinds.putAll(timeline.unmeasured()));
-        List<String> names = kinds.entrySet().stream().map(kind -> ProbeText.requests(kind.getKey())
-                + (kind.getValue().isEmpty() ? "" : " (" + kind.getValue() + ")")).toList();
+        if (kinds.containsValue("")) {
+            return Optional.of("Most deletes failed. This run is from an earlier release, which did not record why, so"
+                    + " they do not count as downtime. Repeat the run.");
+        }
+        List<String> names = kinds.entrySet().stream()
+                .map(kind -> ProbeText.requests(kind.getKey()) + " (" + kind.getValue() + ")").toList();
         return names.isEmpty()
                 ? Optional.empty()
                 : Optional.of("Not measured, because they failed from the start: " + Words.list(names) + ".");

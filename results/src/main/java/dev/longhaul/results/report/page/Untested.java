@@ -48,14 +48,16 @@ public final class Untested {
             tested.put("upgrades", one -> !one.figures().procedures().isEmpty());
         }
         tested.put("lost writes", has(Figures.LOST_WRITES));
-        tested.put("old secrets",
-                one -> one.cell().yardstick() || one.figures().disruptions().probed().anyMatch(Downtime::updates));
-        tested.put("logins", has(Figures.LOGIN_DOWNTIME).or(one -> one.cell().yardstick()));
+        // A run that lacks old secrets has no logins either, which needs no entry of its own.
+        Predicate<Assessment> old = one -> one.cell().yardstick()
+                || one.figures().disruptions().probed().anyMatch(Downtime::updates);
+        tested.put("old secrets", old);
+        tested.put("logins", has(Figures.LOGIN_DOWNTIME).or(one -> one.cell().yardstick()).or(old.negate()));
 
         tested.put("deletes", one -> checkedDeletes(facts.analysis.run(), one.cell()));
         tested.put("revocation",
                 one -> one.claims(Criterion.REVOCATION).stream().allMatch(claim -> claim.trials() > 0));
-        tested.put("tolerance of network silences",
+        tested.put("network silences",
                 has(Figures.TOLERANCE).or(one -> facts.header().leaderless(one.cell())
                         && !facts.header().has(one.cell(), SystemTrait.HIDDEN_ELECTIONS)));
         tested.put("peak load", ran(TrialKind.THROUGHPUT));

@@ -184,6 +184,8 @@ final class ReadBack {
         /** The node that returned a marker in this round or the one before; otherwise nobody. */
         private int witness = Belief.NOBODY;
         private int witnessed;
+        /** The readers that an error has stopped in this round. */
+        private int resting;
 
         Region(ProbeClient client) {
             this.client = client;
@@ -200,6 +202,7 @@ final class ReadBack {
                 lastSuspect = failing ? now() : lastSuspect;
             }
             witness = witnessed < rounds - 1 ? Belief.NOBODY : witness;
+            resting = 0;
             due.clear();
             if (failing && healthy) {
                 due.add(seenMarkers.iterator().next());
@@ -223,7 +226,7 @@ final class ReadBack {
             });
         }
 
-        /** A reader that gets an error rests until the next round, and leaves the keys to the others. */
+        /** A reader that gets an error rests until another one succeeds, and leaves the keys to the others. */
         void readNext() {
             boolean first = due.isEmpty();
             while (first && unreadInRound > 0 && !unreadable.isDue(unread.element(), now())) {
@@ -256,6 +259,11 @@ final class ReadBack {
 
                     }
                     readSoon(1 + plan.readers(site) / READERS_PER_PAUSE);
+                    if (resting > 0 && plan.damage() > 0) {
+                        // The errors were those of single keys.
+                        resting--;
+                        readNext();
+                    }
                 } else if (first) {
                     failed(key, begun, reply);
                 }
@@ -277,6 +285,8 @@ final class ReadBack {
             if (suspect) {
                 lastSuspect = now();
                 readSoon(1);
+            } else {
+                resting++;
             }
         }
 

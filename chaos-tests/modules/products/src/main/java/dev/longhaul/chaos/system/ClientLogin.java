@@ -132,7 +132,8 @@ final class ClientLogin implements Login {
             values.putAll(kept);
             avoided.add(recipient.label);
             try {
-                HttpAnswer answer = recipient.sender.send(cluster.names.request(step.ask(), values), Duration.ofNanos(left));
+                HttpAnswer answer = recipient.sender.send(cluster.names.request(step.ask(), values),
+                        Duration.ofNanos(left));
                 if (branches.accept(step, answer, accept(step, answer, values, kept), values)) {
                     avoided.remove(recipient.label);
                     return "";

@@ -84,6 +84,8 @@ final class StepTransport extends EventLoopTransport {
         /** Why the latest request has failed, without its place. */
         private String reason = "";
         private int place;
+        /** The latest failure within the list. That of its first request usually only chooses a branch. */
+        private String earlier = "";
 
         Attempt(int node, Call call, long patience, Exchange exchange, boolean newConnections) {
             this.node = node;
@@ -103,12 +105,17 @@ final class StepTransport extends EventLoopTransport {
         public void answered(Answer outcome) {
             long left = deadline - now();
             if (!run.hasNext()) {
-                explainOutcome(outcome);
+                if (!failure(outcome).isEmpty()) {
+                    exchange.explain(failure(outcome) + earlier);
+                }
                 exchange.answered(outcome);
             } else if (canceled || ended || left <= 0) {
                 failed(false);
             } else {
                 Transport next = all.get(run.step().ask().protocol());
+                if (place > 1 && !outcome.done() && !failure(outcome).isEmpty()) {
+                    earlier = " after " + failure(outcome);
+                }
                 place = run.index() + 1;
                 reason = "";
                 current = newConnections
@@ -122,15 +129,13 @@ final class StepTransport extends EventLoopTransport {
             reason = why;
         }
 
-        private void explainOutcome(Answer outcome) {
+        private String failure(Answer outcome) {
             String status = outcome.httpStatus() > 0 ? Integer.toString(outcome.httpStatus()) : reason;
-            if (!status.isEmpty()) {
-                exchange.explain(status + " from " + switch (kind) {
-                    case GET, STALE_GET -> "read";
-                    case DELETE -> "delete";
-                    default -> "write";
-                } + "[" + place + "]");
-            }
+            return status.isEmpty() ? "" : status + " from " + switch (kind) {
+                case GET, STALE_GET -> "read";
+                case DELETE -> "delete";
+                default -> "write";
+            } + "[" + place + "]";
         }
 
         @Override

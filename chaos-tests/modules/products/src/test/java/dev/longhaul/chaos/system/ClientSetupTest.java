@@ -125,11 +125,12 @@ class ClientSetupTest {
                 write:
                   - {ask: "PUT /${key}", body: "${value}"}
                   - {ask: POST /busy}
+                  - {if: 409, ask: GET /absent}
                 read: {ask: "GET /${key}"}
                 """);
 
         assertThat(safe.put("a", "1")).isEqualTo("UNKNOWN");
-        assertThat(safe.reasons).containsExactly("409 from write[2]");
+        assertThat(safe.reasons).containsExactly("404 from write[3] after 409 from write[2]");
     }
 
     @Test
