@@ -35,6 +35,21 @@ class SeriesTest {
         assertEquals(List.of(3L, 30L), outageStarts("...x.x.x.x.         ..........Fxxx......"));
     }
 
+    /** Returns the number of outages if latencies rise from 0.3 s to 2.5 s, with or without a change of node. */
+    private static int outagesAtRise(int laterNode) {
+        List<Probe> probes = IntStream.range(0, 60)
+                .mapToObj(at -> new Probe(at * SECOND / 2, "c1", "t1", "ap", Probe.Kind.WRITE, "key" + at, false,
+                        Probe.Result.OK, at * SECOND / 2 + (at < 20 ? 3 : 25) * SECOND / 10, at < 20 ? 0 : laterNode))
+                .toList();
+        return new Series(probes, SECOND / 2).outages(0, Periods.NONE, Lateness.NONE).size();
+    }
+
+    @Test
+    void aReturnToASlowerEndpointIsNoOutage() {
+        assertEquals(0, outagesAtRise(2));
+        assertEquals(1, outagesAtRise(0));
+    }
+
     /** Returns the number of slow periods if latencies rise from 10 ms, in a topology with an RTT of 200 ms. */
     private static int slowPeriods(long keptMillis, long newMillis) {
         List<Probe> probes = IntStream.range(0, 60)

@@ -11,6 +11,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.RejectedExecutionException;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -132,9 +133,16 @@ final class OccasionalProbes {
 
     private void logIn(Login how) {
         Probe probe = begin(Kind.LOGIN, "", "");
+        AtomicBoolean ended = new AtomicBoolean();
+        Consumer<String> once = failure -> {
+            if (!ended.getAndSet(true)) {
+                end(probe, Belief.NOBODY, failure);
+            }
+        };
+        client.schedule(plan.timeout(), () -> once.accept(ExplainedExchange.TIMEOUT));
         how.probe(site.clients().get(client.number).nearest(), plan.timeout(), failure -> {
             try {
-                client.schedule(0, () -> end(probe, Belief.NOBODY, failure));
+                client.schedule(0, () -> once.accept(failure));
             } catch (RejectedExecutionException stopped) {
                 // The cluster has closed during the login.
             }

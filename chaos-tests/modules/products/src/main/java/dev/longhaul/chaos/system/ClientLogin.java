@@ -1,5 +1,6 @@
 package dev.longhaul.chaos.system;
 
+import dev.longhaul.chaos.cluster.ClusterFailure;
 import dev.longhaul.chaos.workload.Login;
 import dev.longhaul.chaos.workload.Transport;
 import dev.longhaul.text.Warnings;
@@ -17,6 +18,7 @@ import java.util.stream.IntStream;
 
 /** The logins that clients send beside the scheduled {@link Logins}. Like setup steps, they bypass the links. */
 final class ClientLogin implements Login {
+    private static final String ERROR = "error";
     private static final Duration CHECK_TIMEOUT = Duration.ofSeconds(10);
 
     private final DescribedNodes cluster;
@@ -40,6 +42,13 @@ final class ClientLogin implements Login {
             Warnings.add("the login downtime of " + cluster.system.name() + " is not measured, because a further login"
                     + " would end the clients' session.");
         }
+    }
+
+    /** An existing cluster has only the secrets that its file supplies. */
+    static boolean hasCredentials(DescribedNodes cluster, List<List<SetUpStep>> logins) {
+        List<SetUpStep> steps = logins.stream().flatMap(List::stream).toList();
+        return IntStream.range(0, steps.size()).allMatch(at -> steps.get(at).ask().secrets().allMatch(
+                name -> cluster.secrets().containsKey(name) || keeps(steps.subList(0, at), name)));
     }
 
     /** A refresh token may be valid only once. */
@@ -83,7 +92,7 @@ final class ClientLogin implements Login {
 
     @Override
     public void renew(Consumer<String> done) {
-        cluster.logins.inBackground(() -> done.accept(renewAll() ? "" : "error"));
+        inBackground(() -> renewAll() ? "" : ERROR, done);
     }
 
     private boolean renewAll() throws InterruptedException {
@@ -97,7 +106,19 @@ final class ClientLogin implements Login {
 
     @Override
     public void probe(List<Integer> nearest, long timeout, Consumer<String> done) {
-        cluster.logins.inBackground(() -> done.accept(logIn(nearest, timeout)));
+        inBackground(() -> logIn(nearest, timeout), done);
+    }
+
+    /** Clients wait for the result, so there is one whatever happens. */
+    private void inBackground(ClusterFailure.Blocking<String> attempt, Consumer<String> done) {
+        cluster.logins.inBackground(() -> {
+            String failure = ERROR;
+            try {
+                failure = attempt.call();
+            } finally {
+                done.accept(failure);
+            }
+        });
     }
 
     /** Sends each step until one recipient accepts it, and returns why the login failed, or nothing. */

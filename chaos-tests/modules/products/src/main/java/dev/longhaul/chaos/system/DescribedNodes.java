@@ -266,7 +266,7 @@ abstract class DescribedNodes implements Deployment {
     @Override
     public synchronized Optional<Login> login() {
         List<List<SetUpStep>> steps = Logins.of(system.setUp());
-        if (login == null && !steps.isEmpty()) {
+        if (login == null && !steps.isEmpty() && ClientLogin.hasCredentials(this, steps)) {
             login = ClusterFailure.whileDoing("checking the login", () -> new ClientLogin(this, steps));
         }
         return Optional.ofNullable(login);

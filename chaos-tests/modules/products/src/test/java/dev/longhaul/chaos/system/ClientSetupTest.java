@@ -120,6 +120,18 @@ class ClientSetupTest {
     }
 
     @Test
+    void aLoginWithoutItsCredentialIsNotSent() throws IOException {
+        safe = new MockedProject(MockedProject.of("safe"), HEAD + CLIENTS + REQUESTS + """
+                setup:
+                  - {ask: POST /init, keep: {KEY: body}}
+                  - {ask: POST /login, body: "${secret.KEY}", keep: {TOKEN: body}, every: 1 h}
+                """, this::serve);
+
+        assertThat(safe.cluster.login()).isEmpty();
+        assertThat(safe.requests).isEmpty();
+    }
+
+    @Test
     void aReasonHasTheStatusAndThePlaceButNoText() throws Exception {
         start(CLIENTS + LOGIN + """
                 write:
