@@ -167,9 +167,11 @@ class RecordingAcceptance {
         List<Tolerance> tolerances = FigureSet.of(searched).values().stream()
                 .filter(figures -> figures.result().cell().system().equals(one.product.system()))
                 .flatMap(figures -> figures.tolerances().reported().stream()).toList();
-        Forecast forecast = Forecast.of(withCalmPeriods(one), tolerances, any -> Sample.EMPTY, false).orElseThrow();
-        Estimate expected = forecast.elections(one.second.length);
-        Interval predicted = forecast.count(one.second.length);
+        double stretch = 1 + (double) CALM * one.first.episodes.size() / one.first.length;
+        Forecast forecast = Forecast.of(withCalmPeriods(one, stretch), tolerances, any -> Sample.EMPTY, false)
+                .orElseThrow();
+        Estimate expected = forecast.elections(stretch * one.second.length);
+        Interval predicted = forecast.count(stretch * one.second.length);
         System.out.printf("Forecast for %s: %.1f elections expected, 95%% predictive interval %.0f to %.0f, %d logged"
                 + " in %d s; blind spots: %s%n", one.product.system(), expected.value(), predicted.low(),
                 predicted.high(), one.second.elections, one.second.length / SECOND, forecast.blindSpots());
@@ -178,8 +180,12 @@ class RecordingAcceptance {
         assertThat((double) one.second.elections).as(one.product.system()).isBetween(predicted.low(), predicted.high());
     }
 
-    /** The test skips the calm between episodes. Without it, the forecast would take them all for one. */
-    private static WorldRecord withCalmPeriods(Recorded one) {
+    /**
+     * The test skips the calm between episodes. Without it, the forecast would take them all for one.
+     *
+     * @param stretch by what factor the calm prolongs a half
+     */
+    private static WorldRecord withCalmPeriods(Recorded one, double stretch) {
         WorldRecord topology = WorldRecords.of(World.load(one.firstTopology.toString()));
         UnaryOperator<Long> delayed = start -> {
             assertThat(start).as("the recorders' clock").isCloseTo(one.first.episodes.get(0), within(CALM));
@@ -188,7 +194,7 @@ class RecordingAcceptance {
         return topology.exposedTo(topology.disturbances().stream().map(series -> new Series(series.kind(),
                 series.sites(), series.bins().stream().map(bin -> new Bin(bin.shortest(), bin.longest(), bin.count(),
                         bin.starts().stream().map(delayed).toList())).toList(),
-                series.period(), true, series.source(), series.resolution())).toList(), List.of());
+                (long) (stretch * series.period()), true, series.source(), series.resolution())).toList(), List.of());
     }
 
     private static void compare(List<Event> injected, World world) {

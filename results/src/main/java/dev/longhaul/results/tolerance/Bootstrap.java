@@ -4,14 +4,18 @@ import dev.longhaul.results.record.ExposureRecord.FailureRate;
 import dev.longhaul.results.record.ExposureRecord.Kind;
 import dev.longhaul.results.record.ExposureRecord.Series;
 import dev.longhaul.results.record.RunHeader.WorldRecord;
+import dev.longhaul.results.tolerance.Chain.Part;
 import dev.longhaul.results.tolerance.Episode.Hit;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.OptionalLong;
 import java.util.SplittableRandom;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.DoubleSupplier;
+import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -34,6 +38,8 @@ final class Bootstrap {
     private final LeaderWalk walk;
     private final Chain failure;
     private final double failures;
+    /** The sum of the episodes, whatever their order. */
+    private final Chain independent;
     private final Sum seen;
     private final Map<Long, Sum> unseen = new ConcurrentHashMap<>();
 
@@ -49,28 +55,73 @@ final class Bootstrap {
         walk = new LeaderWalk(new Effects(topology), series, tolerances);
         failure = walk.failure();
         failures = Math.max(RESTARTS, topology.failures().stream().mapToDouble(FailureRate::perYear).sum());
-        seen = sum(Episode.of(series, walk::isRelevant));
+        List<Episode> episodes = Episode.of(series, walk::isRelevant);
+        Chronology chronology = new Chronology(episodes.stream().filter(one -> one.start().isPresent()).toList(),
+                series);
+        List<Chain> plain = chains(episodes, Uncertain.BEST);
+        independent = total(episodes, plain);
+        // An order that may be an artifact of the sources counts only if it adds elections.
+        boolean ordered = chronology.isSimultaneous() || elections(independent) < elections(
+                total(episodes, inOrder(episodes, plain, chronology)));
+        seen = sum(episodes, chains -> ordered ? inOrder(episodes, chains, chronology) : chains);
     }
 
-    private Sum sum(List<Episode> all) {
-        Sum sum = new Sum(Stream.generate(this::empty).limit(Uncertain.BEST + 1).toList(),
-                Stream.generate(this::empty).limit(DRAWS).toList());
-        for (Episode episode : all) {
-            Series source = series.get(episode.hits().get(0).series());
-            double perYear = Forecast.YEAR / source.period();
-            DoubleSupplier weight = source.measured()
-                    ? GammaDistribution.of(episode.count(), 1)
-                            .createSampler(new SplittableRandom(episode.seed())::nextLong)::sample
-                    : episode::count;
-            for (int variant = 0; variant <= Uncertain.BEST; variant++) {
-                Chain one = walk.through(episode.hits(), variant);
-                sum.variants.get(variant).add(one, perYear * episode.count());
-                for (int draw = variant; draw < DRAWS && variant != Uncertain.BEST; draw += Uncertain.VARIANTS) {
-                    sum.draws.get(draw).add(one, perYear * weight.getAsDouble());
+    private List<Chain> chains(List<Episode> episodes, int variant) {
+        Map<List<Hit>, Chain> known = new HashMap<>();
+        return episodes.stream().map(one -> known.computeIfAbsent(one.hits(), hits -> walk.through(hits, variant)))
+                .toList();
+    }
+
+    /** Scales each timed episode's chain by where the earlier episodes have left the leader. */
+    private List<Chain> inOrder(List<Episode> episodes, List<Chain> chains, Chronology chronology) {
+        int untimed = (int) episodes.stream().filter(one -> one.start().isEmpty()).count();
+        double[][] presence = chronology.presence(chains.subList(untimed, chains.size()),
+                total(episodes.subList(0, untimed), chains).add(failure, failures),
+                total(episodes, chains).add(failure, failures).stationary());
+        return IntStream.range(0, chains.size())
+                .mapToObj(at -> at < untimed ? chains.get(at) : chains.get(at).times(presence[at - untimed])).toList();
+    }
+
+    private double elections(Chain total) {
+        return empty().add(total, 1).add(failure, failures).mean(Part.ELECTIONS);
+    }
+
+    private Chain total(List<Episode> episodes, List<Chain> chains) {
+        Chain total = empty();
+        for (int at = 0; at < episodes.size(); at++) {
+            total.add(chains.get(at), perYear(episodes.get(at)) * episodes.get(at).count());
+        }
+        return total;
+    }
+
+    private Sum sum(List<Episode> episodes, UnaryOperator<List<Chain>> order) {
+        Sum sum = new Sum(new ArrayList<>(), Stream.generate(this::empty).limit(DRAWS).toList());
+        List<DoubleSupplier> weights = episodes.stream().map(this::weight).toList();
+        for (int variant = 0; variant <= Uncertain.BEST; variant++) {
+            List<Chain> chains = order.apply(chains(episodes, variant));
+            sum.variants.add(total(episodes, chains));
+            for (int draw = variant; draw < DRAWS && variant != Uncertain.BEST; draw += Uncertain.VARIANTS) {
+                for (int at = 0; at < episodes.size(); at++) {
+                    sum.draws.get(draw).add(chains.get(at), perYear(episodes.get(at)) * weights.get(at).getAsDouble());
                 }
             }
         }
         return sum;
+    }
+
+    private DoubleSupplier weight(Episode episode) {
+        return source(episode).measured()
+                ? GammaDistribution.of(episode.count(), 1)
+                        .createSampler(new SplittableRandom(episode.seed())::nextLong)::sample
+                : episode::count;
+    }
+
+    private double perYear(Episode episode) {
+        return Forecast.YEAR / source(episode).period();
+    }
+
+    private Series source(Episode episode) {
+        return series.get(episode.hits().get(0).series());
     }
 
     private Chain empty() {
@@ -79,7 +130,13 @@ final class Bootstrap {
 
     private Sum unseen(long length) {
         return unseen.computeIfAbsent(length, any -> sum(IntStream.range(listed, length == 0 ? 0 : series.size())
-                .mapToObj(place -> new Episode(List.of(new Hit(place, 0, length, length)), UNSEEN)).toList()));
+                .mapToObj(at -> new Episode(List.of(new Hit(at, 0, length, length)), UNSEEN, OptionalLong.empty()))
+                .toList(), UnaryOperator.identity()));
+    }
+
+    /** Returns the yearly elections of a leader that is back at one site before each episode. */
+    double pinned(int site) {
+        return independent.get(site, Part.ELECTIONS);
     }
 
     /** Half an unseen silence moves the leader at no cost. Otherwise a site that was calm by luck would keep it. */

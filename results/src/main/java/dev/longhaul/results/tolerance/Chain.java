@@ -48,6 +48,17 @@ final class Chain {
         return add(other, weight, PARTS);
     }
 
+    /** Returns a copy in which each site's row has a factor. */
+    Chain times(double[] factors) {
+        Chain product = new Chain(rows.length);
+        for (int site = 0; site < rows.length; site++) {
+            for (int at = 0; at < rows[site].length; at++) {
+                product.rows[site][at] = factors[site] * rows[site][at];
+            }
+        }
+        return product;
+    }
+
     private Chain add(Chain other, double weight, int firstColumn) {
         for (int site = 0; site < rows.length; site++) {
             for (int at = firstColumn; at < rows[site].length; at++) {
@@ -61,14 +72,37 @@ final class Chain {
     double mean(Part... parts) {
         double[] shares = stationary();
         double sum = 0;
-        double total = 0;
         for (int site = 0; site < rows.length; site++) {
-            total += shares[site];
             for (Part part : parts) {
                 sum += shares[site] * get(site, part);
             }
         }
-        return sum / total;
+        return sum;
+    }
+
+    /** Returns the chance of each site to have the leader after the single episode that this chain describes. */
+    double[] move(double[] before) {
+        double[] after = new double[rows.length];
+        for (int from = 0; from < rows.length; from++) {
+            for (int to = 0; to < rows.length; to++) {
+                after[to] += before[from] * rows[from][PARTS + to];
+            }
+        }
+        return after;
+    }
+
+    /**
+     * Returns the same after a time at this chain's rates. That time is taken as exponential, so the result is the
+     * long-run state of a chain that restarts once in it.
+     */
+    double[] drift(double[] before, double time) {
+        Chain restarting = new Chain(rows.length).addMoves(this, time);
+        for (int from = 0; from < rows.length; from++) {
+            for (int to = 0; to < rows.length; to++) {
+                restarting.addMove(from, to, before[to]);
+            }
+        }
+        return restarting.stationary();
     }
 
     /** Draws the elections of a period, by following one leader from its first site. */
@@ -101,8 +135,11 @@ final class Chain {
         return mean > 0 ? burst * PoissonDistribution.of(mean / burst).createSampler(random::nextLong).sample() : 0;
     }
 
-    /** The Grassmann-Taksar-Heyman algorithm never subtracts, so rates of very different sizes stay accurate. */
-    private double[] stationary() {
+    /**
+     * Returns each site's long-run share of the time. The Grassmann-Taksar-Heyman algorithm never subtracts, so rates
+     * of very different sizes stay accurate.
+     */
+    double[] stationary() {
         double[][] rates = new double[rows.length][];
         Arrays.setAll(rates, site -> Arrays.copyOfRange(rows[site], PARTS, PARTS + rows.length));
         for (int last = rows.length - 1; last > 0; last--) {
@@ -116,10 +153,15 @@ final class Chain {
         }
         double[] shares = new double[rows.length];
         shares[0] = 1;
+        double total = 1;
         for (int site = 1; site < rows.length; site++) {
             for (int from = 0; from < site; from++) {
                 shares[site] += shares[from] * rates[from][site];
             }
+            total += shares[site];
+        }
+        for (int site = 0; site < rows.length; site++) {
+            shares[site] /= total;
         }
         return shares;
     }

@@ -7,6 +7,7 @@ import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.OptionalLong;
 import java.util.SplittableRandom;
 import java.util.function.Predicate;
 import java.util.stream.LongStream;
@@ -15,10 +16,10 @@ import java.util.stream.LongStream;
  * Disturbances that follow each other closely. The first may move the leader away from the others, and together they
  * are only one observation.
  *
- * @param count how often this sequence occurred
+ * @param count how often it occurred; 1 if it has a start
  */
-record Episode(List<Hit> hits, double count) {
-    private static final double GAP = 60e9;
+record Episode(List<Hit> hits, double count, OptionalLong start) {
+    static final double GAP = 60e9;
     /** Trouble that never ends would otherwise be a single observation. */
     private static final double MAX_LENGTH = 3600e9;
 
@@ -29,19 +30,21 @@ record Episode(List<Hit> hits, double count) {
         }
     }
 
-    /** Joins the relevant disturbances. One without a time is an episode by itself. */
+    /** Joins the relevant disturbances, in order. Those without a time come first, and each is an episode by itself. */
     static List<Episode> of(List<Series> all, Predicate<Hit> relevant) {
-        Map<List<Hit>, Double> counts = new LinkedHashMap<>();
+        Map<Hit, Double> counts = new LinkedHashMap<>();
         List<Hit> timed = new ArrayList<>();
         for (int series = 0; series < all.size(); series++) {
             for (Bin bin : all.get(series).bins()) {
                 Hit hit = new Hit(series, 0, bin.shortest(), bin.longest());
                 if (relevant.test(hit)) {
                     bin.starts().forEach(start -> timed.add(hit.at(start)));
-                    counts.merge(List.of(hit), bin.count() - bin.starts().size(), Double::sum);
+                    counts.merge(hit, bin.count() - bin.starts().size(), Double::sum);
                 }
             }
         }
+        List<Episode> episodes = new ArrayList<>(counts.entrySet().stream().filter(one -> one.getValue() > 0)
+                .map(one -> new Episode(List.of(one.getKey()), one.getValue(), OptionalLong.empty())).toList());
         timed.sort(Comparator.comparingLong(Hit::start));
         int next = 0;
         while (next < timed.size()) {
@@ -53,15 +56,14 @@ record Episode(List<Hit> hits, double count) {
                 hits.add(one.at(one.start - begun));
                 end = Math.max(end, (double) one.start + one.longest);
             }
-            counts.merge(hits, 1.0, Double::sum);
+            episodes.add(new Episode(hits, 1, OptionalLong.of(begun)));
         }
-        return counts.entrySet().stream().filter(one -> one.getValue() > 0)
-                .map(one -> new Episode(one.getKey(), one.getValue())).toList();
+        return episodes;
     }
 
     /** Returns the same number for the same episode in every configuration. */
     long seed() {
         return hits.stream().flatMapToLong(hit -> LongStream.of(hit.series, hit.start + hit.shortest, hit.longest))
-                .reduce(0, (hash, part) -> new SplittableRandom(hash + part).nextLong());
+                .reduce(start.orElse(0), (hash, part) -> new SplittableRandom(hash + part).nextLong());
     }
 }

@@ -135,7 +135,7 @@ public final class Forecast {
     /** Returns the worst site at which to pin the leader, with its elections a month. */
     public Map.Entry<String, Double> pinned() {
         return IntStream.range(0, bootstrap.sites().size())
-                .mapToObj(at -> Map.entry(bootstrap.sites().get(at), best.get(at, Part.ELECTIONS) * MONTH / YEAR))
+                .mapToObj(at -> Map.entry(bootstrap.sites().get(at), bootstrap.pinned(at) * MONTH / YEAR))
                 .max(Map.Entry.comparingByValue()).orElseThrow();
     }
 

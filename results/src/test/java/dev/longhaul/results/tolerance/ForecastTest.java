@@ -16,6 +16,7 @@ import dev.longhaul.results.record.Measurement.Injection;
 import dev.longhaul.results.record.Measurement.Injection.Winner;
 import dev.longhaul.results.record.RunHeader.WorldRecord;
 import dev.longhaul.results.record.TrialKind;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -129,10 +130,54 @@ class ForecastTest {
                 30 * DAY, true, "")).toList();
         Estimate elections = forecast(bursts, SHORT, SECOND).elections(30 * DAY);
 
-        assertThat(elections.value()).isCloseTo(4, within(0.01));
+        // The bursts visit the sites in turn, so two of three hit the leader.
+        assertThat(elections.value()).isCloseTo(8, within(0.5));
         assertThat(elections.high() / elections.low()).isBetween(3.0, 7.0);
         assertThat(forecast(eachSite(30 * DAY, true, new Bin(SECOND, SECOND, 40)), SHORT, SECOND).overestimates())
                 .singleElement().asString().contains("bursts");
+    }
+
+    /** One silence at each of some minutes of every day. */
+    private static Series nightly(String site, int firstDay, int days, int... minutes) {
+        List<Long> starts = IntStream.range(firstDay, firstDay + days).boxed()
+                .flatMap(day -> IntStream.of(minutes).mapToObj(minute -> day * DAY + minute * 60 * SECOND)).toList();
+        return new Series(Kind.SILENCE, List.of(site), List.of(new Bin(3 * SECOND, 3 * SECOND, starts.size(), starts)),
+                days * DAY, true, "");
+    }
+
+    @Test
+    void silencesThatVisitTheSitesInTurnDeposeTheLeaderTwiceANight() {
+        Forecast forecast = forecast(List.of(nightly("a", 0, 30, 0), nightly("b", 0, 30, 10), nightly("c", 0, 30, 20)),
+                SHORT, SECOND);
+
+        // The winner's site is next, or next but one, so the leader meets two of three silences.
+        assertThat(forecast.elections(DAY).value()).isCloseTo(2, within(0.02));
+        assertThat(forecast.elections(DAY).low()).isBetween(1.4, 2.0);
+        assertThat(forecast.pinned().getValue()).isCloseTo(Forecast.MONTH / DAY, withinPercentage(2));
+    }
+
+    @Test
+    void aLeaderThatHasLeftMissesTheRestOfASitesSilences() {
+        Forecast forecast = forecast(List.of(nightly("a", 0, 30, 0, 5, 10, 15), nightly("b", 0, 30, 60, 65, 70, 75),
+                nightly("c", 0, 30, 120, 125, 130, 135)), SHORT, SECOND);
+
+        assertThat(forecast.elections(DAY).value()).isCloseTo(2, within(0.02));
+    }
+
+    @Test
+    void sitesThatWereRecordedOneAfterAnotherAreNotTakenForCalmInBetween() {
+        Forecast forecast = forecast(List.of(nightly("a", 0, 30, 0), nightly("b", 30, 30, 0), nightly("c", 60, 30, 0)),
+                SHORT, SECOND);
+
+        assertThat(forecast.elections(DAY).value()).isCloseTo(1, within(0.02));
+    }
+
+    @Test
+    void frequentSilencesWithoutTimesShuffleTheLeaderBetweenRecordedOnes() {
+        List<Series> series = new ArrayList<>(eachSite(DAY, false, new Bin(SECOND, SECOND, 100)));
+        series.addAll(List.of(nightly("a", 0, 30, 0), nightly("b", 0, 30, 480), nightly("c", 0, 30, 960)));
+
+        assertThat(forecast(series, SHORT, SECOND).elections(DAY).value()).isCloseTo(101, within(0.1));
     }
 
     @ParameterizedTest

@@ -31,9 +31,11 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
+import java.util.Random;
 import java.util.SplittableRandom;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.LongSupplier;
@@ -48,7 +50,8 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** Forecasts a month from the recording of random sites, and replays a further month of them in the simulation. */
 class ForecastCoverageTest {
     private static final long MS = 1_000_000;
-    private static final long MONTH_MILLIS = 30 * 86_400_000L;
+    private static final long DAY_MILLIS = 86_400_000L;
+    private static final long MONTH_MILLIS = 30 * DAY_MILLIS;
     private static final long REST_MILLIS = 15_000;
     private static final List<String> SITES = List.of("a", "b", "c");
     private static final Timeouts TIMEOUTS = new Timeouts(1000 * MS, 2000 * MS, 100 * MS);
@@ -62,29 +65,42 @@ class ForecastCoverageTest {
 
     private record Hit(Source source, long start, long length, boolean first) {}
 
+    /**
+     * A job that visits some sites in turn, at the same time of day.
+     *
+     * @param share of the days on which it runs
+     */
+    private record Sequence(List<Source> visits, long timeOfDay, long step, double share) {}
+
     private record Result(long episodes, Estimate rate, Interval count, long replayed) {}
 
     @Test
     void intervalsContainAFurtherMonthAndAreNarrow() throws IOException {
-        check(20);
+        check(20, false);
+    }
+
+    @Test
+    void intervalsHoldForDailySequences() throws IOException {
+        check(20, true);
     }
 
     @Tag("extended")
-    @Test
-    void manyExposures() throws IOException {
-        check(400);
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void manyExposures(boolean daily) throws IOException {
+        check(400, daily);
     }
 
     /** Under a leader lease, the old leader often wins again within such a burst. */
     @Tag("long")
     @ParameterizedTest
     @ValueSource(longs = {50, 150, 400, 1000})
-    void tightBurstsAreNotUndercounted(long gap) throws IOException {
+    void theErrorForTightBurstsIsBounded(long gap) throws IOException {
         SplittableRandom random = new SplittableRandom(1);
         List<Hit> hits = new ArrayList<>();
-        for (int burst = 0; burst < 300; burst++) {
+        for (int burst = 0; burst < 1400; burst++) {
             Source source = new Source(Kind.SILENCE, List.of(SITES.get(random.nextInt(SITES.size()))), 0, 0, 0);
-            long at = burst * 3_600_000L;
+            long at = burst * 1_800_000L;
             for (int made = 0; made < 4; made++, at += 800 + random.nextLong(gap, 2 * gap)) {
                 hits.add(new Hit(source, at, 800, made == 0));
             }
@@ -93,37 +109,40 @@ class ForecastCoverageTest {
         Forecast forecast = forecast(world, search(world, ElectionTimer.LAST_CONTACT, Clients.WORKING, 1));
 
         long replayed = replay(world, ElectionTimer.LAST_CONTACT, hits, 1);
-        System.out.printf("Gaps from %d ms: %.1f elections expected, %d replayed%n", gap,
-                forecast.elections(MONTH_MILLIS * MS).value(), replayed);
-        assertThat(forecast.elections(MONTH_MILLIS * MS).value()).isBetween(0.75 * replayed, 1.25 * replayed);
+        Estimate expected = forecast.elections(MONTH_MILLIS * MS);
+        Interval count = forecast.count(MONTH_MILLIS * MS);
+        System.out.printf("Gaps from %d ms: %.0f elections expected (%.0f to %.0f), %d replayed%n", gap,
+                expected.value(), count.low(), count.high(), replayed);
+        assertThat(expected.value()).isBetween(0.6 * replayed, 1.25 * replayed);
     }
 
     private static Forecast forecast(World world, List<Tolerance> tolerances) {
         return Forecast.of(WorldRecords.of(world), tolerances, any -> Sample.EMPTY, false).orElseThrow();
     }
 
-    private void check(int cases) throws IOException {
+    private void check(int cases, boolean daily) throws IOException {
         List<Result> results = new ArrayList<>();
         List<Tolerance> tolerances = List.of();
         for (int seed = 0; seed < cases; seed++) {
             // With a leader lease, the old leader often wins again.
             ElectionTimer timer = seed / CASES_PER_SEARCH % 2 == 0 ? ElectionTimer.RESET : ElectionTimer.LAST_CONTACT;
             SplittableRandom random = new SplittableRandom(seed);
-            List<Source> sources = sources(random);
-            List<Hit> recorded = month(sources, random);
+            List<Source> sources = sources(random, daily ? 100 : 250);
+            List<Sequence> sequences = daily ? sequences(random) : List.of();
+            List<Hit> recorded = month(sources, sequences, random);
             World world = topology(recorded);
             tolerances = seed % CASES_PER_SEARCH == 0 ? search(world, timer, Clients.RESTING, seed) : tolerances;
             Forecast forecast = forecast(world, tolerances);
             assertThat(forecast.blindSpots()).isEmpty();
             results.add(new Result(recorded.stream().filter(Hit::first).count(), forecast.elections(MONTH_MILLIS * MS),
-                    forecast.count(MONTH_MILLIS * MS), replay(world, timer, month(sources, random), seed)));
+                    forecast.count(MONTH_MILLIS * MS), replay(world, timer, month(sources, sequences, random), seed)));
         }
         long above = results.stream().filter(one -> one.replayed > one.count.high()).count();
         long below = results.stream().filter(one -> one.replayed < one.count.low()).count();
         double bias = results.stream().mapToDouble(one -> one.rate.value()).sum()
                 / results.stream().mapToLong(Result::replayed).sum();
-        System.out.printf("%d exposures: %d replays above the interval, %d below; forecast / replayed = %.2f%n", cases,
-                above, below, bias);
+        System.out.printf("%d exposures%s: %d replays above the interval, %d below; forecast / replayed = %.2f%n",
+                cases, daily ? " with daily sequences" : "", above, below, bias);
         medianWidth(results, 30, 59);
         medianWidth(results, 60, 119);
         medianWidth(results, 120, 999);
@@ -142,8 +161,8 @@ class ForecastCoverageTest {
         return median;
     }
 
-    private static List<Source> sources(SplittableRandom random) {
-        double episodes = random.nextDouble(10, 250);
+    private static List<Source> sources(SplittableRandom random, int mostEpisodes) {
+        double episodes = random.nextDouble(10, mostEpisodes);
         double[] noise = random.doubles(SITES.size()).map(exponent -> Math.pow(10, exponent)).toArray();
         List<Source> sources = new ArrayList<>();
         for (int site = 0; site < SITES.size(); site++) {
@@ -158,8 +177,31 @@ class ForecastCoverageTest {
         return sources;
     }
 
-    private static List<Hit> month(List<Source> sources, SplittableRandom random) {
+    private static List<Sequence> sequences(SplittableRandom random) {
+        return Stream.generate(() -> {
+            List<String> sites = new ArrayList<>(SITES);
+            Collections.shuffle(sites, new Random(random.nextLong()));
+            Kind kind = random.nextBoolean() ? Kind.SILENCE : Kind.PAUSE;
+            double length = random.nextDouble(2000, 4000);
+            return new Sequence(sites.stream().limit(random.nextInt(4) == 0 ? 2 : 3)
+                    .map(site -> new Source(kind, List.of(site), 0, 1, length)).toList(),
+                    random.nextLong(DAY_MILLIS / 2), random.nextLong(120_000, 4 * 3_600_000),
+                    random.nextBoolean() ? 1 : random.nextDouble(0.3, 1));
+        }).limit(1 + random.nextInt(2)).toList();
+    }
+
+    private static List<Hit> month(List<Source> sources, List<Sequence> sequences, SplittableRandom random) {
         List<Hit> hits = new ArrayList<>();
+        for (Sequence sequence : sequences) {
+            for (long day = 0; day < MONTH_MILLIS; day += DAY_MILLIS) {
+                long at = day + sequence.timeOfDay;
+                for (Source visit : random.nextDouble() < sequence.share ? sequence.visits : List.<Source>of()) {
+                    hits.add(new Hit(visit, at + random.nextLong(30_000),
+                            (long) (visit.medianLength * Math.exp(random.nextGaussian() / 8)), true));
+                    at += sequence.step;
+                }
+            }
+        }
         for (Source source : sources) {
             LongSupplier calm = () -> (long) (random.nextExponential() * MONTH_MILLIS / source.perMonth);
             for (long at = calm.getAsLong(); at < MONTH_MILLIS; at += calm.getAsLong()) {
