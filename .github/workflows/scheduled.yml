@@ -55,7 +55,7 @@ jobs:
           OFFICIAL_IMAGES: "true"
       - name: Upload the test reports and runs
         if: failure()
-        uses: actions/upload-artifact@v4
+        uses: actions/upload-artifact@v6
         with:
           name: reports-${{ matrix.part }}
           path: |

@@ -44,7 +44,7 @@ jobs:
       - run: mvn -B -ntp verify -Dcontainers=${{ matrix.containers }}
       - name: Upload the test reports
         if: failure()
-        uses: actions/upload-artifact@v4
+        uses: actions/upload-artifact@v6
         with:
           name: test-reports-${{ matrix.os }}-${{ matrix.java }}
           path: "**/target/*-reports/"

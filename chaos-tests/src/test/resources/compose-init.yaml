@@ -407,17 +407,18 @@ barbican on galera, and on a store that cannot be checked:
   project:
     name: p
     services:
-      api: {image: barbican, scale: 3, environment: {DB: "mysql://db:3306/x", LOCKS: "https://etcd:2379"}}
+      api: {image: barbican, scale: 3, environment: {DB: "mysql://db:3306/x", LOCKS: "https://etcd:2379"}, configs: [{source: paste}]}
       db: {image: mariadb-galera, scale: 3, environment: {MARIADB_ROOT_PASSWORD: hunter2}}
       etcd: {image: etcd, scale: 3, environment: {ETCD_LISTEN_CLIENT_URLS: "https://0.0.0.0:2379"}}
-  has: {/failover: 20 s, /leader: null, /setup/0/ask: wsrep_cluster_size, /clients/libraries: mariadb}
+    configs: {paste: {content: "/v1: barbican_api\n"}}
+  has: {/clients/headers: X-Project-Id, /failover: 20 s, /leader: null, /setup/0/ask: wsrep_cluster_size, /clients/libraries: mariadb}
   asks: [only when etcd]
 
-barbican with keystone:
+barbican uses keystone unless its configuration says otherwise:
   project:
     name: p
     services:
-      api: {image: barbican, scale: 3, environment: {OS_KEYSTONE_AUTHTOKEN__AUTH_URL: "http://keystone:5000"}}
+      api: {image: barbican, scale: 3}
       keystone: {image: keystone}
   has: {/clients/headers: X-Auth-Token, /setup/0/keep: X-Subject-Token}
   refused: secret.TODO

@@ -104,7 +104,8 @@ class VendorRecipesTest {
     @ParameterizedTest
     @CsvSource({"conjur, false, true", "infisical, true, true", "barbican, true, false"})
     void theDraftCreatesUpdatesAndReadsASecret(String image, boolean deletes, boolean untried) throws Exception {
-        ComposeProject project = MockedProject.of(image);
+        ComposeProject project = Drafts.project(Drafts.parse("{name: p, services: {safe: {image: " + image
+                + ", scale: 3, configs: [{source: paste}]}}, configs: {paste: {content: '/v1: barbican_api'}}}"));
         String draft = Drafts.of(project).text();
         assertThat(draft).contains("\ncategory: secrets manager\n");
         assertThat(draft.contains("not run against the product")).isEqualTo(untried);

@@ -65,7 +65,7 @@
   listen: (?:--bind|socket)[ =]+[\d.]*:(\d+)
   template: barbican.txt
   facts:
-    keystone: {find: '(?im)^/v1\W+barbican.api.keystone|keystone_authtoken'}
+    unauthenticated: {find: '(?m)^/v1\W+barbican_api\s*$'}
 
 - name: Conjur OSS
   role: PRODUCT
