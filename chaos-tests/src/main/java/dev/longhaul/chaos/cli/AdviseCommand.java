@@ -1,9 +1,12 @@
 package dev.longhaul.chaos.cli;
 
-import dev.longhaul.chaos.advice.Advice;
-import dev.longhaul.chaos.advice.ConfigurationAdvice;
+import dev.longhaul.chaos.advice.AdviceReport;
+import dev.longhaul.chaos.advice.AdviceRequest;
 import dev.longhaul.chaos.advice.CurrentSettings;
 import dev.longhaul.chaos.cluster.Backend;
+import dev.longhaul.chaos.compose.ComposeProject;
+import dev.longhaul.chaos.compose.init.ProjectSettings;
+import dev.longhaul.chaos.engine.EngineException;
 import dev.longhaul.chaos.experiment.OutputDirectory;
 import dev.longhaul.chaos.experiment.TopologyText;
 import dev.longhaul.chaos.scenario.RunConfig;
@@ -11,10 +14,11 @@ import dev.longhaul.chaos.scenario.RunProperties;
 import dev.longhaul.chaos.scenario.Setting;
 import dev.longhaul.chaos.scenario.Settings;
 import dev.longhaul.chaos.system.ConfigurationFile;
-import dev.longhaul.regions.World;
 import dev.longhaul.results.chart.Picture;
 import dev.longhaul.results.report.page.AtomicFile;
 import dev.longhaul.results.report.page.Document;
+import dev.longhaul.text.BadFile;
+import dev.longhaul.text.Warnings;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -35,7 +39,8 @@ import picocli.CommandLine.Parameters;
 /** {@code longhaul advise}: which failures a topology survives, what to change, and which timeouts to set. */
 @Command(name = "advise", mixinStandardHelpOptions = true, description = {
         "Shows which site and link losses a topology survives, and recommends a layout and timeouts.",
-        "The command uses only simulation, and takes some seconds for each topology."}, footer = {
+        "The command starts no container, and takes some seconds for each topology.",
+        "It prints one screen, and writes the details to advice.html and advice.json."}, footer = {
                 "  longhaul advise --regions us-eu-ap",
                 "  longhaul advise --regions my-topology.yaml",
                 "  longhaul advise vault.hcl --regions us-eu-ap",
@@ -56,7 +61,7 @@ final class AdviseCommand implements Callable<Integer>, Flags.TakesProperties {
             .withZone(ZoneOffset.UTC);
 
     @Parameters(paramLabel = "FILE", arity = "0..1", description = "A product's configuration file, such as vault.hcl,"
-            + " etcd.conf.yml or patroni.yml, whose timing settings are checked.")
+            + " etcd.conf.yml or patroni.yml, or a Compose file. Its timing settings are checked.")
     private Optional<Path> file = Optional.empty();
 
     @Mixin
@@ -84,21 +89,24 @@ final class AdviseCommand implements Callable<Integer>, Flags.TakesProperties {
         properties.given.remove(TIMEOUTS.name());
         RunConfig config = properties.run(Map.of(), Map.of("cluster", Backend.SIMULATED), SEED.read(properties.given));
         runs.ifPresent(directory -> Writable.directory("--runs", directory));
-        Optional<ConfigurationAdvice> own = CurrentSettings.of(file.map(ConfigurationFile::read), timeouts)
-                .map(settings -> new ConfigurationAdvice(settings, topologyOptions()));
-        boolean once = own.isPresent() && !own.get().usesTopology();
-        boolean first = true;
-        for (World world : once ? config.worlds().subList(0, 1) : config.worlds()) {
-            System.out.print(first ? "" : System.lineSeparator());
-            List<String> topology = world.builtIn() ? List.of() : TopologyText.lines(world);
-            Document page = own.isPresent()
-                    ? own.get().give(world, config.seed(), aggressive, topology, System.out::println)
-                    : Advice.give(world, config.seed(), aggressive, topology, System.out::println);
-            System.out.println();
-            System.out.println(write(page, runs.orElse(Path.of(RUNS))));
-            first = false;
-        }
+        Optional<CurrentSettings> settings = CurrentSettings.of(file.map(AdviseCommand::read), timeouts);
+        AdviceReport report = AdviceReport.of(new AdviceRequest(settings, config.worlds(), topologyOptions(),
+                config.seed(), aggressive, Warnings.all(), TopologyText::lines));
+        report.console().forEach(System.out::println);
+        System.out.println(write(report.page(), report.json(), runs.orElse(Path.of(RUNS))));
         return 0;
+    }
+
+    private static ConfigurationFile read(Path file) {
+        if (!ConfigurationFile.isCompose(file)) {
+            return ConfigurationFile.read(file);
+        }
+        try {
+            return ProjectSettings.read(file,
+                    ComposeProject.load(new ComposeProject.Source(List.of(file), Map.of(), List.of())));
+        } catch (EngineException rejected) {
+            throw new BadFile(rejected.getMessage() + ". Or pass the product's own configuration file, or --timeouts.");
+        }
     }
 
     private String topologyOptions() {
@@ -109,10 +117,10 @@ final class AdviseCommand implements Callable<Integer>, Flags.TakesProperties {
     }
 
     /**
-     * Writes the page into a new directory, and returns a line that says where. The console has the answer
-     * without the page, so a read-only working directory is no error.
+     * Writes the page and advice.json into a new directory, and returns a line that says where. The console has the
+     * answer without them, so a read-only working directory is no error.
      */
-    static String write(Document page, Path parent) throws IOException {
+    static String write(Document page, String json, Path parent) throws IOException {
         Optional<String> problem = OutputDirectory.problem(parent);
         if (problem.isPresent()) {
             return "No page was written: " + problem.get() + ". Choose another directory with --runs DIR.";
@@ -125,6 +133,7 @@ final class AdviseCommand implements Callable<Integer>, Flags.TakesProperties {
         for (Picture picture : page.pictures()) {
             AtomicFile.write(directory.resolve(Document.file(picture)), picture.file());
         }
+        AtomicFile.write(directory.resolve("advice.json"), json);
         Path file = directory.resolve("advice.html");
         AtomicFile.write(file, page.html());
         return "page: " + file.toAbsolutePath().normalize();

@@ -37,12 +37,11 @@ class PastedSettingsIT {
     @TempDir
     private Path folder;
 
-    /** The indented lines that follow an instruction, as a user would copy them from the console. */
+    /** The text that follows an instruction, as a user would copy it from the console. */
     private String printedAfter(String instruction, int rtt, boolean aggressive) {
-        List<String> lines = TimeoutAdviceTest.console(TimeoutAdviceTest.advice(TimeoutAdviceTest.topology(folder,
-                "[a, b, c]", "{a: {b: %d, c: %1$d}, b: {c: %1$d}}".formatted(rtt)), aggressive));
-        return String.join("\n", lines.stream().dropWhile(line -> !line.contains(instruction)).skip(1)
-                .takeWhile(line -> line.startsWith(" ".repeat(4))).toList());
+        return Reports.of(TimeoutAdviceTest.topology(folder, "[a, b, c]",
+                "{a: {b: %d, c: %1$d}, b: {c: %1$d}}".formatted(rtt)), aggressive).console().stream()
+                .filter(line -> line.contains(instruction)).findFirst().orElseThrow().split(instruction)[1];
     }
 
     private static GenericContainer<?> container(String system, String ready, List<String> command) {
@@ -60,7 +59,7 @@ class PastedSettingsIT {
 
     @Test
     void etcdTakesTheFlags() {
-        String command = "/usr/local/bin/etcd --data-dir=/tmp/etcd" + printedAfter("every etcd member", 150, false);
+        String command = "/usr/local/bin/etcd --data-dir=/tmp/etcd" + printedAfter("every member:", 150, false);
 
         try (GenericContainer<?> etcd = container("etcd", "ready to serve", List.of(command.split(" +")))) {
             etcd.start();
@@ -71,9 +70,8 @@ class PastedSettingsIT {
     }
 
     @Test
-    void openBaoTakesTheBlock() throws IOException, InterruptedException {
-        // The comment in the printed block stands for the keys that the user already has.
-        String storage = printedAfter("OpenBao and Vault:", 40, true).replaceFirst("#.*", "$0\npath = \"/tmp\"");
+    void openBaoTakesTheLine() throws IOException, InterruptedException {
+        String storage = "storage \"raft\" {\npath = \"/tmp\"\n" + printedAfter("\"raft\" block:", 40, true) + "\n}";
 
         try (GenericContainer<?> bao = container("openbao", "server started",
                 List.of("bao", "server", "-config=/bao.hcl"))) {

@@ -2,10 +2,17 @@ package dev.longhaul.chaos.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import dev.longhaul.chaos.Schemas;
 import dev.longhaul.results.report.page.Document;
+import java.io.ByteArrayOutputStream;
 import java.io.IOException;
+import java.io.PrintStream;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -19,8 +26,8 @@ class AdviseCommandTest {
 
     @Test
     void eachPageGetsANewDirectory() throws IOException {
-        String first = AdviseCommand.write(new Document("", "First"), directory);
-        String second = AdviseCommand.write(new Document("", "Second"), directory);
+        String first = AdviseCommand.write(new Document("", "First"), "{}", directory);
+        String second = AdviseCommand.write(new Document("", "Second"), "{}", directory);
 
         assertThat(Path.of(first.substring("page: ".length()))).hasFileName("advice.html").content().contains("First");
         assertThat(Path.of(second.substring("page: ".length()))).content().contains("Second");
@@ -30,29 +37,62 @@ class AdviseCommandTest {
     void aDirectoryThatCannotBeWrittenIsAnErrorOnlyIfTheUserChoseIt() throws IOException {
         Path file = Files.createFile(directory.resolve("file"));
 
-        assertThat(AdviseCommand.write(new Document("", "Any"), file)).startsWith("No page was written")
+        assertThat(AdviseCommand.write(new Document("", "Any"), "{}", file)).startsWith("No page was written")
                 .endsWith("--runs DIR.");
         assertThat(BadUsageTest.errors("advise", "--regions", "three-az", "--runs", file.toString())).singleElement()
                 .asString().contains("is not a directory");
     }
 
-    @Test
-    void adviceThatUsesNoTopologyIsGivenOnce() throws IOException {
-        Path file = Files.writeString(directory.resolve("patroni.yml"), "loop_wait: 10\nttl: 30\nretry_timeout: 10");
+    /** Runs the command, checks its screen and the schema of its JSON, and returns that. */
+    private JsonNode advise(String name, String text, String... options) throws IOException {
         Path runs = directory.resolve("runs");
-
-        assertThat(new CommandLine(new AdviseCommand()).execute(file.toString(), "--runs", runs.toString())).isZero();
+        String[] arguments = Stream.concat(Stream.of(Files.writeString(directory.resolve(name), text).toString(),
+                "--runs", runs.toString()), Stream.of(options)).toArray(String[]::new);
+        PrintStream console = System.out;
+        ByteArrayOutputStream printed = new ByteArrayOutputStream();
+        System.setOut(new PrintStream(printed, true, StandardCharsets.UTF_8));
+        try {
+            assertThat(new CommandLine(new AdviseCommand()).execute(arguments)).isZero();
+        } finally {
+            System.setOut(console);
+        }
+        assertThat(printed.toString(StandardCharsets.UTF_8).lines()).hasSizeLessThanOrEqualTo(25);
         assertThat(runs.toFile().list()).hasSize(1);
+        Path written = runs.toFile().listFiles()[0].toPath();
+        assertThat(Schemas.checkDirectory(written)).containsExactly("advice.json");
+        return new ObjectMapper().readTree(written.resolve("advice.json").toFile());
+    }
+
+    @Test
+    void arithmeticNeedsOnlyOneExample() throws IOException {
+        JsonNode advice = advise("patroni.yml", "loop_wait: 10\nttl: 30\nretry_timeout: 30");
+
+        assertThat(advice.get("topologies")).hasSize(1);
+        assertThat(advice.at("/topologies/0/products/0/recommended/values/ttl").asInt()).isEqualTo(70);
+    }
+
+    @Tag("long")
+    @Test
+    void theJsonOfASimulationFollowsItsSchema() throws IOException {
+        Path sites = Files.writeString(directory.resolve("sites.yaml"), """
+                title: t
+                source: assumed
+                nodes: [a, b, c]
+                roundTrips: {a: {b: 9, c: 9}, b: {c: 9}}
+                local: {roundTrip: 0.3, source: assumed}
+                failures: {leaderKill: 4, source: assumed}
+                disturbances: [{kind: silence, length: 800ms, perDay: 6}]
+                """);
+
+        assertThat(advise("vault.hcl", "storage raft { performance_multiplier = 1 }", "--regions", sites.toString())
+                .at("/topologies/0/products/0/current/elections_per_month/value").asDouble()).isBetween(175.0, 190.0);
     }
 
     @Tag("extended")
     @Test
-    void aFileWithoutATopologyIsJudgedInTheThreeDefaultOnes() throws IOException {
-        Path file = Files.writeString(directory.resolve("etcd.env"), "ETCD_ELECTION_TIMEOUT=2000");
-        Path runs = directory.resolve("runs");
-
-        assertThat(new CommandLine(new AdviseCommand()).execute(file.toString(), "--runs", runs.toString())).isZero();
-        assertThat(runs.toFile().list()).hasSize(3);
+    void aFileWithoutATopologyIsJudgedInThreeExamples() throws IOException {
+        assertThat(advise("etcd.env", "ETCD_ELECTION_TIMEOUT=2000").findValuesAsText("example"))
+                .containsExactly("true", "true", "true");
     }
 
     @ParameterizedTest

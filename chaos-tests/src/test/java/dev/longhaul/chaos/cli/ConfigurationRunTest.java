@@ -12,6 +12,7 @@ import dev.longhaul.chaos.system.SystemFiles;
 import dev.longhaul.results.evaluation.Baseline;
 import dev.longhaul.results.evaluation.RunEvaluation;
 import dev.longhaul.results.record.RunEvent;
+import dev.longhaul.text.Warnings;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.io.PrintStream;
@@ -66,6 +67,7 @@ class ConfigurationRunTest {
                     + "true in etcd",
             "ETCD_ELECTION_TIMEOUT=900 ETCD_UNSAFE_NO_FSYNC=1 | cluster=simulated | the simulation "
                     + "ignores it",
+            "docker run etcd:v3.4.15 etcd --election-timeout=900 | | Version 3.4.15 runs without pre-vote, but etcd",
             "bootstrap_expect = 5 | | The cluster size is 5 in your file, but 3",
             "tickTime=2000 | | ZooKeeper runs standalone",
             "election-timeout: 900 | systems=etcd,vault | vault takes no setting from your file"})
@@ -110,6 +112,17 @@ class ConfigurationRunTest {
         Map<String, String> all = new TreeMap<>(given);
         all.put("regions", "us-eu-ap");
         return new RunCommand().config(new RunProperties(all), 1);
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', value = {"consul | all | true", "consul | checkquorum,stickiness | false",
+            "vault | all | false"})
+    void thePlanSaysIfOnlyTheSimulationHasPreVote(String system, String protection, boolean differs) {
+        List<String> warnings = new ArrayList<>();
+        Warnings.collecting(warnings::add,
+                () -> config(Map.of("systems", system, "cluster", "simulated", "protection", protection)));
+
+        assertThat(warnings.stream().anyMatch(text -> text.contains("The simulation has pre-vote"))).isEqualTo(differs);
     }
 
     @Test

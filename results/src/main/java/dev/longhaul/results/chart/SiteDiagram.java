@@ -8,7 +8,6 @@ import org.apiguardian.api.API;
 /** Draws sites as boxes on a ring, with their nodes by role and the RTT of each link. */
 @API(status = API.Status.INTERNAL)
 public final class SiteDiagram {
-    private static final String ID = "site-diagram";
     private static final String TITLE = "Sites, nodes and RTTs";
     private static final double BOX_WIDTH = 150;
     private static final double LINE = 14;
@@ -73,7 +72,7 @@ public final class SiteDiagram {
     }
 
     /** @param rtt between two sites by name, in ns; NaN if no link joins them */
-    public static Picture of(List<Site> sites, ToDoubleBiFunction<String, String> rtt) {
+    public static Picture of(String id, List<Site> sites, ToDoubleBiFunction<String, String> rtt) {
         SiteDiagram diagram = new SiteDiagram(sites);
         double[][] at = diagram.places();
         Table table = new Table("Site", "Other site", "RTT");
@@ -92,7 +91,7 @@ public final class SiteDiagram {
         }
         String description = String.join("; ", sites.stream()
                 .map(site -> site.name() + ": " + String.join(", ", site.contents())).toList()) + ".";
-        return new Picture(ID, TITLE, description, diagram.frame.close(ID, TITLE, description), sites.size() > 4,
+        return new Picture(id, TITLE, description, diagram.frame.close(id, TITLE, description), sites.size() > 4,
                 table);
     }
 

@@ -44,7 +44,7 @@ public record Effects(WorldRecord topology) {
     }
 
     /** Returns the disturbance that a leader in one site experiences. A paused follower counts as a silent one. */
-    Optional<DisturbanceKind> of(Series series, String leader) {
+    public Optional<DisturbanceKind> of(Series series, String leader) {
         boolean hit = series.sites().contains(leader);
         Predicate<String> others = site -> !site.equals(leader) && series.sites().contains(site);
         return switch (series.kind()) {

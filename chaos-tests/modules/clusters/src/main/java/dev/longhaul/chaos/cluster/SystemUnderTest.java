@@ -10,6 +10,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
+import org.apiguardian.api.API;
 
 /** A system that clusters can be made of: Longhaul's own node, or somebody else's product. It keeps nothing; each cluster is a {@link Deployment}. */
 public interface SystemUnderTest {
@@ -78,18 +79,22 @@ public interface SystemUnderTest {
         return Set.of(NodeRole.VOTER);
     }
 
+    /** Returns the topology's roles that are not among {@link #nodeRoles()}. */
+    @API(status = API.Status.INTERNAL)
+    default List<NodeRole> missingRoles(World world) {
+        return world.roles().stream().distinct().filter(role -> !nodeRoles().contains(role)).toList();
+    }
+
     /** @throws IllegalArgumentException if the topology gives a node a role that is not among {@link #nodeRoles()} */
     default void requireRoles(World world) {
-        for (NodeRole role : world.roles()) {
-            if (!nodeRoles().contains(role)) {
-                List<Integer> nodes = world.nodesWith(role);
-                throw new IllegalArgumentException(name() + " has no " + role.text() + " role that Longhaul can set up,"
-                        + " but topology " + world.name() + " gives that role to node" + (nodes.size() > 1 ? "s " : " ")
-                        + nodes.stream().map(String::valueOf).collect(Collectors.joining(", ")) + ". Remove '"
-                        + (role.votes() ? "witnesses" : "nonVoters") + "' from the topology to run with voters"
-                        + " instead, or choose a system that has the role, such as the built-in Raft node. See"
-                        + " docs/reference/systems.md#node-roles.");
-            }
+        for (NodeRole role : missingRoles(world)) {
+            List<Integer> nodes = world.nodesWith(role);
+            throw new IllegalArgumentException(name() + " has no " + role.text() + " role that Longhaul can set up,"
+                    + " but topology " + world.name() + " gives that role to node" + (nodes.size() > 1 ? "s " : " ")
+                    + nodes.stream().map(String::valueOf).collect(Collectors.joining(", ")) + ". Remove '"
+                    + (role.votes() ? "witnesses" : "nonVoters") + "' from the topology to run with voters"
+                    + " instead, or choose a system that has the role, such as the built-in Raft node. See"
+                    + " docs/reference/systems.md#node-roles.");
         }
     }
 

@@ -31,13 +31,15 @@ public final class ConfigurationFile {
     private final Path file;
     private final TuningReading reading;
     private final Tuning tuning;
-    private final List<Tuning> otherProducts;
+    private final List<String> doubts;
+    private final boolean project;
 
-    private ConfigurationFile(Path file, TuningReading reading, List<Tuning> otherProducts) {
+    private ConfigurationFile(Path file, TuningReading reading, List<String> doubts, boolean project) {
+        this.project = project;
         this.file = file;
         this.reading = reading;
         tuning = reading.tuning();
-        this.otherProducts = otherProducts;
+        this.doubts = doubts;
         try {
             if (!isRefused()) {
                 timeouts();
@@ -49,7 +51,9 @@ public final class ConfigurationFile {
 
     /** @throws BadFile if the file is not a known product's, is malformed, or is a template */
     public static ConfigurationFile read(Path file) {
-        return find(file).orElseThrow(() -> unknown(file));
+        return find(file).orElseThrow(() -> isCompose(file)
+                ? new BadFile(file + ": this is a Compose file. Run 'longhaul init " + word(file.toString()) + "'.")
+                : unknown(file));
     }
 
     /** Like {@link #read}, but empty for a file that may be one of Longhaul's own. */
@@ -63,19 +67,29 @@ public final class ConfigurationFile {
             throw unknown(file);
         }
         return products.stream().findFirst().map(product -> new ConfigurationFile(file,
-                TuningReading.ofFiles(product, List.of(source)), products.subList(1, products.size())));
+                TuningReading.ofFiles(product, List.of(source)), products.stream().skip(1)
+                        .map(other -> "The file also configures " + other.title() + ". To check that part, pass it as"
+                                + " a file of its own.")
+                        .toList(),
+                false));
+    }
+
+    /** For settings that were read from a project's files. */
+    public static ConfigurationFile ofProject(Path file, TuningReading reading, List<String> doubts) {
+        return new ConfigurationFile(file, reading, doubts, true);
+    }
+
+    public static boolean isCompose(Path file) {
+        return FileKinds.isCompose(source(file));
     }
 
     private static Source source(Path file) {
         return new Source(file.toString(), TextFile.read(file, Yaml.MOST_BYTES));
     }
 
-    private static BadFile unknown(Path file) {
-        FileKinds.requireReadable(source(file));
-        return new BadFile(file + ": this is not a server configuration of OpenBao, Vault, Consul, etcd, Patroni,"
-                + " ZooKeeper or Sentinel. Pass the file, flags or variables that the server reads, the output of"
-                + " 'helm template', or the settings themselves, as in --timeouts election-timeout=2500. For a"
-                + " topology, use --regions FILE. For a Compose project, use 'longhaul init'.");
+    /** Returns the error for a file in which Longhaul finds no settings. */
+    public static BadFile unknown(Path file) {
+        return UnreadFile.error(source(file));
     }
 
     /** For commands that expect another kind of file, and whose errors could quote a credential from this one. */
@@ -100,6 +114,11 @@ public final class ConfigurationFile {
 
     public Path file() {
         return file;
+    }
+
+    /** Whether the file is a Compose file. */
+    public boolean isProject() {
+        return project;
     }
 
     public TuningReading reading() {
@@ -127,19 +146,21 @@ public final class ConfigurationFile {
                     : " is not set" + (value == 0 ? "" : ", so it is " + value);
             lines.add(found == null
                     ? name + absent
-                    : "line " + found.line() + ": " + found.text() + " (default: " + usual + ")");
+                    : place(found) + ": " + found.text() + " (default: " + usual + ")");
         });
         lines.addAll(reading.others().lines());
         lines.add("Closest system: " + reading.system() + " (" + SystemFiles.load(reading.system()).title() + ")");
         return lines;
     }
 
+    /** Where a setting stands: its line, or for a project its file or service. */
+    public String place(TuningReading.Found found) {
+        return found.source().equals(file.toString()) ? "line " + found.line() : found.place();
+    }
+
     /** Doubts about the file, whatever its timeouts are. */
     public List<String> doubts() {
-        return Stream.of(reading.warnings().stream(), reading.conflicts().stream(),
-                otherProducts.stream().map(other -> "The file also configures " + other.title() + ". To check that"
-                        + " part, pass it as a file of its own."))
-                .flatMap(texts -> texts).toList();
+        return Stream.of(reading.warnings(), reading.conflicts(), doubts).flatMap(List::stream).toList();
     }
 
     /** Doubts, assumed values and broken rules. */

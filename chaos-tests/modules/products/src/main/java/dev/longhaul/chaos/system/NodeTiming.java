@@ -53,7 +53,7 @@ public record NodeTiming(Tuning tuning, Timeouts shipped, Map<String, Long> valu
     public static Optional<OtherSettings> others(SystemDescriptor system, Tuning product) {
         try {
             return system.timing().flatMap(Timing::settings).filter(own -> own.tuning.title().equals(product.title()))
-                    .map(own -> read(product, system.processes(), "", List.of()).others());
+                    .map(own -> read(product, system.processes(), "", List.of()).others().inVersion(system.version()));
         } catch (BadFile unclear) {
             return Optional.empty();
         }

@@ -87,21 +87,25 @@ final class Commands {
         } else if (first.text().equals("ExecStart=") && words.size() == 1) {
             // A systemd drop-in replaces the command in this way.
             found.entries.removeIf(Entry::isFlag);
+            found.fact("partial", first);
         } else if (!prints) {
             arguments(words, scope);
         }
     }
 
     private void arguments(List<Source> words, Object scope) {
-        boolean own = words.get(0).text().startsWith("-") || has(words, "(?:.*[/=])?(?:" + syntax.dialect().program()
-                + ")") || words.stream().anyMatch(word -> isOwn(word.text().replaceFirst("^--?", "--")));
+        boolean program = has(words, "(?:.*[/=])?(?:" + syntax.dialect().program() + ")");
+        boolean flags = words.stream().anyMatch(word -> isOwn(word.text().replaceFirst("^--?", "--")));
+        boolean own = words.get(0).text().startsWith("-") || program || flags;
         // A tool that restores a snapshot takes the server's flags, and a container engine has its own --name.
         own &= !has(words, "restore");
+        found.complete |= own && syntax.flags() && program && (flags || words.get(0).text().startsWith("ExecStart="));
         boolean engine = has(words, "(?:.*[/=])?(?:docker|podman)");
         boolean assigns = ASSIGNMENT.matcher(words.get(0).text()).matches() || has(words, BEFORE_ASSIGNMENT);
         for (int index = 0; index < words.size(); index++) {
             Source word = words.get(index);
             String next = index + 1 < words.size() ? words.get(index + 1).text() : "-";
+            Images.tag(syntax.dialect(), word.text()).ifPresent(tag -> found.fact("tag", word.with(tag)));
             if (FLAG.matcher(word.text()).matches()) {
                 YamlTree flag = pair(word);
                 if (index + 1 < words.size() && takesValue(word.text(), next)) {

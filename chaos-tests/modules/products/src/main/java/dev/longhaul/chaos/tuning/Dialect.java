@@ -11,6 +11,7 @@ import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -18,7 +19,8 @@ import java.util.stream.Stream;
  * {@code common.yaml} describes its keys.
  */
 record Dialect(List<Condition> files, Pattern program, String variablePrefix, Pattern members, Pattern identity,
-        List<Wrapper> wrappers, List<Check> checks, List<Selector> systems, List<Compared> compared) {
+        List<Wrapper> wrappers, List<Check> checks, List<Selector> systems, List<Compared> compared,
+        List<Selector> locks, List<PreVote.Declared> preVote, Pattern product) {
     private static final Map<String, Dialect> LOADED = new ConcurrentHashMap<>();
     private static final String COMMON = "common";
 
@@ -33,6 +35,7 @@ record Dialect(List<Condition> files, Pattern program, String variablePrefix, Pa
         DATA,
         IMPORTS,
         FACT,
+        IMAGE,
         OTHER,
         IGNORED
     }
@@ -51,7 +54,8 @@ record Dialect(List<Condition> files, Pattern program, String variablePrefix, Pa
         }
     }
 
-    record Wrapper(Pattern at, Check check, String read, String fallback, Content content, String name) {}
+    record Wrapper(Pattern at, Check check, String read, String fallback, Content content, String name,
+            Map<String, String> keys) {}
 
     record Check(Condition when, Optional<Remark> remark) {}
 
@@ -86,9 +90,17 @@ record Dialect(List<Condition> files, Pattern program, String variablePrefix, Pa
                 Pattern.compile(file.text("members")), Pattern.compile(file.text("identity")),
                 Stream.concat(list(file, "wrappers", Dialect::wrapper).stream(), shared.stream()).toList(),
                 list(file, "checks", Dialect::check),
-                list(file, "systems", item -> new Selector(item.text("system"), Condition.of(item.text("when")))),
+                list(file, "systems", Dialect::selector),
                 list(file, "compared", item -> new Compared(item.key(), list(item, "in", YamlTree::text),
-                        item.text("default"), item.text("affects"), item.text("only"))));
+                        item.text("default"), item.text("affects"), item.text("only"))),
+                list(file, "locks", Dialect::selector),
+                list(file, "preVote", item -> new PreVote.Declared(item.text("product"), item.text("since"),
+                        item.text("setting"), item.text("enabled"), item.text("settingSince"))),
+                Pattern.compile("(?i)" + file.text("product")));
+    }
+
+    private static Selector selector(YamlTree item) {
+        return new Selector(item.text("system"), Condition.of(item.text("when")));
     }
 
     private static <T> List<T> list(YamlTree node, String key, Function<YamlTree, T> reader) {
@@ -97,7 +109,8 @@ record Dialect(List<Condition> files, Pattern program, String variablePrefix, Pa
 
     private static Wrapper wrapper(YamlTree item) {
         return new Wrapper(Pattern.compile("(?:.*\\.)?(?:" + item.text("at") + ")"), check(item), item.text("read"),
-                item.text("default"), Content.valueOf(item.text("as").toUpperCase(Locale.ROOT)), item.text("name"));
+                item.text("default"), Content.valueOf(item.text("as").toUpperCase(Locale.ROOT)), item.text("name"),
+                list(item, "keys", key -> key).stream().collect(Collectors.toMap(YamlTree::key, YamlTree::text)));
     }
 
     private static Check check(YamlTree item) {

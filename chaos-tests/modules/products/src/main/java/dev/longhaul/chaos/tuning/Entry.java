@@ -62,7 +62,7 @@ record Entry(List<String> path, String value, Source source, int line, String pr
     }
 
     String place() {
-        return source.name() + ":" + line;
+        return source.place(line);
     }
 
     BadFile error(String message) {

@@ -29,6 +29,12 @@ public final class FileKinds {
         }
     }
 
+    /** Whether it is a Compose file, and none of Longhaul's own. */
+    public static boolean isCompose(Source source) {
+        return isProject(source)
+                && !Pattern.compile("(?m)^\"?" + OWN_KEYS + "\"?[ \\t]*:").matcher(source.text()).find();
+    }
+
     /** @throws BadFile if the file is malformed or a template, which may hide the keys that identify its product */
     public static void requireReadable(Source source) {
         if (YamlTree.isLikely(source)) {

@@ -20,11 +20,57 @@ public final class OtherSettings {
     private final Tuning tuning;
     private final Dialect dialect;
     private final List<Entry> entries;
+    private final Optional<String> version;
 
+    /** Of several versions, the oldest counts. */
     OtherSettings(Tuning tuning, List<Entry> entries) {
+        this(tuning, entries, entries.stream().filter(entry -> entry.key().equals("@tag"))
+                .flatMap(entry -> Images.version(entry.value()).stream()).min(PreVote.VERSIONS));
+    }
+
+    private OtherSettings(Tuning tuning, List<Entry> entries, Optional<String> version) {
         this.tuning = tuning;
         this.entries = entries;
+        this.version = version;
         dialect = tuning.syntax.dialect();
+    }
+
+    /** Returns the same settings in another version of the product. */
+    public OtherSettings inVersion(String text) {
+        return new OtherSettings(tuning, entries, Images.version(text));
+    }
+
+    /** The version of the image, if the sources show it. */
+    public Optional<String> version() {
+        return version;
+    }
+
+    /** Empty if the product does not use Raft. */
+    public Optional<PreVote> preVote() {
+        return declaredPreVote().map(declared -> declared.in(version, given(declared.setting())));
+    }
+
+    Optional<PreVote.Declared> declaredPreVote() {
+        return dialect.preVote().stream().filter(declared -> declared.isFor(system())).findFirst();
+    }
+
+    /** The value of a setting that can change a result, if the sources have it. */
+    public Optional<String> given(String name) {
+        return dialect.compared().stream().filter(setting -> setting.name().equals(name) && entry(setting).isPresent())
+                .findFirst().map(this::value);
+    }
+
+    /** The product that holds the leader's lock, if that is another one and the sources name it. */
+    public Optional<String> lock() {
+        return dialect.locks().stream().filter(selector -> selector.when().holds(entries)).findFirst()
+                .map(Dialect.Selector::system);
+    }
+
+    /** A setting that turns pre-vote off is compared like any other. */
+    private Stream<String> lacksPreVote(String other) {
+        return preVote().filter(own -> own.state() == PreVote.State.TOO_OLD).stream()
+                .map(own -> "Version " + version.orElseThrow() + " runs without pre-vote, but " + other
+                        + " has it. This affects elections after a partition.");
     }
 
     /** The name of the shipped descriptor that is closest to this configuration. */
@@ -59,32 +105,45 @@ public final class OtherSettings {
         }).orElse(setting.usual());
     }
 
+    /** The name of each setting of the sources that can change a result. */
+    public List<String> names() {
+        return dialect.compared().stream().filter(setting -> entry(setting).isPresent()).map(Compared::name).toList();
+    }
+
+    /** Returns the line that turns pre-vote on, if the sources have one that turns it off. */
+    Optional<String> preVoteLine() {
+        return declaredPreVote().flatMap(declared -> dialect.compared().stream()
+                .filter(setting -> setting.name().equals(declared.setting())).findFirst().flatMap(this::entry)
+                .map(entry -> entry.place() + ": " + TuningReading.written(entry.prefix(), declared.enabled())));
+    }
+
     /** Each setting of the sources that can change a result, with its line. */
     public List<String> lines() {
-        return dialect.compared().stream().flatMap(setting -> entry(setting).stream().map(entry -> "line "
-                + entry.line() + ": " + setting.name() + " is " + value(setting) + " (default: " + setting.usual()
+        return dialect.compared().stream().flatMap(setting -> entry(setting).stream().map(entry -> (entry
+                .line() == 0 ? "" : "line " + entry.line() + ": ") + setting.name() + " is " + value(setting)
+                + " (default: " + setting.usual()
                 + ")")).toList();
     }
 
     /** Returns a sentence for each setting that can change a result, and that a tested system has otherwise. */
     public List<String> differences(OtherSettings tested, String system) {
-        return dialect.compared().stream()
+        return Stream.concat(dialect.compared().stream()
                 .filter(setting -> system().startsWith(setting.only()) && !value(setting).equals(tested.value(setting)))
                 .map(setting -> setting.name() + " is " + value(setting)
                         + (entry(setting).isPresent() || !PRINTABLE.matcher(setting.usual()).matches()
                                 ? " in your file"
                                 : " by default")
                         + ", but " + tested.value(setting) + " in " + system + ". This affects " + setting.affects()
-                        + ".")
-                .toList();
+                        + "."),
+                lacksPreVote(system).filter(any -> tested.preVote().filter(PreVote::isOff).isEmpty())).toList();
     }
 
     /** Returns a sentence for each such setting that is not at its default. */
     public List<String> unsimulated() {
-        return dialect.compared().stream().filter(setting -> !value(setting).equals(setting.usual()))
+        return Stream.concat(dialect.compared().stream().filter(setting -> !value(setting).equals(setting.usual()))
                 .map(setting -> setting.name() + " is " + value(setting) + " in your file, but the simulation ignores"
-                        + " it. It affects " + setting.affects() + ".")
-                .toList();
+                        + " it. It affects " + setting.affects() + "."),
+                lacksPreVote("the simulation")).toList();
     }
 
     /** The size of the cluster, if the sources give one number or list its members. */

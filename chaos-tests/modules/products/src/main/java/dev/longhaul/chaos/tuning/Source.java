@@ -44,6 +44,11 @@ public final class Source {
                 : name + "='" + value.replace("'", "'\\''") + "'");
     }
 
+    /** Returns the same text at a place that has no line numbers. */
+    public Source at(String place) {
+        return new Source(place, text, 0, false);
+    }
+
     /**
      * Returns a text inside this one.
      *
@@ -108,6 +113,10 @@ public final class Source {
     }
 
     BadFile error(int line, String message) {
-        return new BadFile(name + ":" + line + ": " + message);
+        return new BadFile(place(line) + ": " + message);
+    }
+
+    String place(int line) {
+        return line == 0 ? name : name + ":" + line;
     }
 }

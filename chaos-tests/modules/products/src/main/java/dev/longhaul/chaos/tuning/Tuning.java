@@ -20,6 +20,9 @@ import org.apiguardian.api.API;
 public final class Tuning {
     static final List<String> RANGE = List.of("min", "max", "heartbeat");
     private static final long MILLISECOND = 1_000_000;
+    /** A setting's name says more about a file than a product's, unless it is as short as ttl. */
+    private static final int SETTING_WEIGHT = 10;
+    private static final int SHORT_NAME = 3;
     private static final long LONGEST_MILLIS = 3_600_000;
 
     final Syntax syntax;
@@ -82,6 +85,25 @@ public final class Tuning {
     /** Whether the sources have this product's file, flags or variables, in any wrapper. */
     public boolean recognizes(List<Source> sources) {
         return new Unwrapper(this, sources, true).recognized;
+    }
+
+    /** Names a system's versions that have no pre-vote by default, as in "etcd before 3.5". */
+    public Optional<String> versionsWithoutPreVote(String system) {
+        return syntax.dialect().preVote().stream().filter(declared -> declared.isFor(system)).findFirst()
+                .map(declared -> declared.product() + " before " + declared.since());
+    }
+
+    /** Whether an image has this product's name. */
+    public boolean isImage(String image) {
+        return syntax.dialect().product().matcher(Images.name(image)).find();
+    }
+
+    /** Returns how often a file's name and text have this product's name, or that of one of its settings. */
+    public long mentions(Source source) {
+        String text = source.name().replaceAll(".*[/\\\\]", "") + "\n" + source.text();
+        String letters = letters(text);
+        return syntax.dialect().product().matcher(text).results().count() + SETTING_WEIGHT * knobs.keySet().stream()
+                .map(Tuning::letters).filter(name -> name.length() > SHORT_NAME && letters.contains(name)).count();
     }
 
     /** Returns the name of the timing setting that the product takes from an entry. */

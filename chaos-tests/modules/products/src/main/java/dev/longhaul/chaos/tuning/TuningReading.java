@@ -33,6 +33,7 @@ public final class TuningReading {
     private final Map<String, Found> found = new LinkedHashMap<>();
     private final Set<Remark> remarks = new LinkedHashSet<>();
     private final Set<String> warnings = new LinkedHashSet<>();
+    private final boolean complete;
 
     /**
      * A setting where it was read.
@@ -41,7 +42,7 @@ public final class TuningReading {
      */
     public record Found(String source, int line, String prefix, long value) {
         public String place() {
-            return source + ":" + line;
+            return line == 0 ? source : source + ":" + line;
         }
 
         public String text() {
@@ -49,20 +50,20 @@ public final class TuningReading {
         }
     }
 
-    private TuningReading(Tuning tuning, List<Source> sources, boolean strict) {
+    /** @param strict whether the sources are the user's own, who can act on an error or a warning */
+    private TuningReading(Tuning tuning, Source first, Unwrapper contents, boolean strict) {
         this.tuning = tuning;
+        this.contents = contents;
         syntax = tuning.syntax;
-        contents = new Unwrapper(tuning, sources, strict);
-        if (strict && !contents.errors.isEmpty()) {
-            throw contents.errors.get(0);
-        }
         entries = applied();
+        complete = contents.complete && entries.stream().noneMatch(entry -> entry.key().equals("@partial"))
+                || entries.stream().anyMatch(entry -> entry.key().equals("@complete")) || !strict;
         others = new OtherSettings(tuning, entries);
         syntax.dialect().checks().stream().filter(check -> check.when().holds(entries))
                 .forEach(check -> check.remark().ifPresent(remarks::add));
         remarks.addAll(contents.remarks);
         if (strict) {
-            refuseUnusable(sources.get(0));
+            refuseUnusable(first);
             warnings.addAll(texts(Effect.WARNING));
             warnOfSeveralClusters();
         }
@@ -77,7 +78,11 @@ public final class TuningReading {
      * @throws BadFile if one is malformed, if a setting is not clear, or if the settings do not govern failover
      */
     public static TuningReading ofFiles(Tuning tuning, List<Source> sources) {
-        return new TuningReading(tuning, sources, true);
+        Unwrapper contents = new Unwrapper(tuning, sources, true);
+        if (!contents.errors.isEmpty()) {
+            throw contents.errors.get(0);
+        }
+        return new TuningReading(tuning, sources.get(0), contents, true);
     }
 
     /**
@@ -86,7 +91,21 @@ public final class TuningReading {
      * @throws BadFile if a setting is not clear
      */
     public static TuningReading ofContainer(Tuning tuning, List<Source> sources) {
-        return new TuningReading(tuning, sources, false);
+        return new TuningReading(tuning, sources.get(0), new Unwrapper(tuning, sources, false), false);
+    }
+
+    /**
+     * Reads a user's Compose service as {@link #ofContainer} does, with the checks of {@link #ofFiles}.
+     *
+     * @param sources the last one stands for the service in messages
+     * @param images its image, and the base images
+     */
+    public static TuningReading ofService(Tuning tuning, List<Source> sources, List<String> images, int members) {
+        Source service = sources.get(sources.size() - 1);
+        Unwrapper contents = new Unwrapper(tuning, sources, false);
+        images.forEach(image -> contents.visit("image", YamlTree.leaf("image", "", service.with(image))));
+        contents.fact("members", service.with(String.valueOf(members)));
+        return new TuningReading(tuning, service, contents, true);
     }
 
     /** Returns the entries without those that the product ignores or that others override. */
@@ -102,7 +121,12 @@ public final class TuningReading {
         Predicate<Entry> ignored = option.and(entry -> onlyFile.isPresent());
         contents.entries.stream().filter(ignored).filter(entry -> tuning.setBy(entry).isPresent()).findFirst()
                 .ifPresent(entry -> warnings.add(entry.place() + ": " + ignores));
-        return withoutOverridden(contents.entries.stream().filter(ignored.negate()).toList());
+        Predicate<Entry> overwritten = entry -> contents.ownKeys.containsKey(entry.name())
+                && entry.prefix().contains(entry.name()) && tuning.setBy(entry).isPresent();
+        contents.entries.stream().filter(overwritten).limit(MAX_MENTIONS)
+                .forEach(entry -> warnings.add(entry.place() + ": " + entry.name() + " has no effect here, because the"
+                        + " operator overwrites it. Set " + contents.ownKeys.get(entry.name()) + " instead."));
+        return withoutOverridden(contents.entries.stream().filter(ignored.or(overwritten).negate()).toList());
     }
 
     private static List<Entry> withoutOverridden(List<Entry> all) {
@@ -252,25 +276,55 @@ public final class TuningReading {
 
     /** The values of all settings, before the product adjusts them. */
     public Map<String, Long> values() {
+        return values(Map.of());
+    }
+
+    /** The same, with some values in place of those of the sources. */
+    public Map<String, Long> values(Map<String, Long> given) {
+        Map<String, Long> values = withDefaults();
+        values.putAll(given);
+        return Assumptions.thatStart(tuning, values, tuning.knobs.keySet().stream()
+                .filter(name -> isUnknown(name) && !given.containsKey(name)).collect(Collectors.toSet()));
+    }
+
+    private Map<String, Long> withDefaults() {
+        boolean onlyFile = contents.hasFile && texts(Effect.UNKNOWN).isEmpty();
         Map<String, Long> values = new LinkedHashMap<>();
         tuning.knobs.forEach((name, knob) -> values.put(name, Optional.ofNullable(found.get(name)).map(Found::value)
                 .or(() -> remarks.stream().flatMap(remark -> Stream.ofNullable(remark.assumed().get(name))).findFirst())
-                .orElse(contents.hasFile && !isUnknown(name) ? knob.absent() : knob.usual())));
+                .orElse(onlyFile ? knob.absent() : knob.usual())));
         return values;
     }
 
     /** Whether the sources lack a setting, and something that they do not show may supply it. */
     public boolean isUnknown(String name) {
-        return !found.containsKey(name) && !texts(Effect.UNKNOWN).isEmpty();
+        return !found.containsKey(name) && !(complete && texts(Effect.UNKNOWN).isEmpty());
     }
 
     /** Says which values are assumed, why, and how to supply them. */
     public Optional<String> assumption() {
-        Map<String, Long> assumed = values();
-        assumed.keySet().removeIf(name -> !isUnknown(name));
+        return assumption(Map.of()).map(text -> text + " Add the real values to the file, or " + direct());
+    }
+
+    /** Says which values besides the given ones are assumed, and why. */
+    public Optional<String> assumption(Map<String, Long> given) {
+        Map<String, Long> assumed = values(given);
+        assumed.keySet().removeIf(name -> !isUnknown(name) || given.containsKey(name));
+        boolean usual = withDefaults().entrySet().containsAll(assumed.entrySet());
+        List<String> reasons = texts(Effect.UNKNOWN);
         return Optional.of(assumed).filter(values -> !values.isEmpty()).map(values -> "Longhaul assumes "
-                + Terms.text(values).replace("+", " and ") + ". " + String.join(" ", texts(Effect.UNKNOWN))
-                + " Add the real values to the file, or " + direct());
+                + Terms.text(values).replace("+", " and ")
+                + (usual
+                        ? ". "
+                        : ", since the default does not fit your other values. ")
+                + (reasons.isEmpty()
+                        ? "The file may be only a part of the configuration."
+                        : String.join(" ", reasons)));
+    }
+
+    /** Whether a chart or an operator applies the settings. */
+    public boolean isOperated() {
+        return !contents.home.isEmpty();
     }
 
     /** Settings that stand where the product ignores them, and other doubts. */
@@ -311,14 +365,25 @@ public final class TuningReading {
         return changes;
     }
 
-    private static String written(String prefix, long value) {
+    /** Returns the instruction that turns pre-vote on. The product must have a setting for it. */
+    public String preVoteChange() {
+        PreVote.Declared declared = others.declaredPreVote().orElseThrow();
+        return others.preVoteLine().orElseGet(() -> written(addition(declared.setting()), declared.enabled()));
+    }
+
+    static String written(String prefix, Object value) {
         return prefix + value + (prefix.endsWith("\"") ? "\"" : "");
     }
 
     private String addition(String name) {
+        if (contents.ownKeys.containsKey(name)) {
+            return "add under " + contents.ownKeys.get(name).replaceFirst("\\.(?=\\w+$)", ": ") + ": ";
+        }
         Optional<Entry> flag = entries.stream().filter(entry -> entry.isFlag() && syntax.flags())
                 .reduce((first, later) -> later);
-        List<String> variables = tuning.knobs.get(name).variables();
+        List<String> variables = tuning.knobs.containsKey(name)
+                ? tuning.knobs.get(name).variables()
+                : List.of(syntax.variable(name).substring(1));
         String add = "add " + home(syntax.blocks().get(0)) + ": ";
         if (contents.hasFile || variables.isEmpty() && !syntax.flags()) {
             boolean json = entries.stream().anyMatch(entry -> entry.prefix().startsWith("\""));

@@ -31,6 +31,10 @@ final class Unwrapper {
     final List<BadFile> errors = new ArrayList<>();
     boolean recognized;
     boolean hasFile;
+    /** Whether a source is the product's own file, or has its whole command. A wrapper may be only a part. */
+    boolean complete;
+    /** The paths of the keys with which an operator overwrites some settings. */
+    final Map<String, String> ownKeys = new HashMap<>();
     /** The block that the user's file leaves out of its paths; empty if there is none. */
     String omitted = "";
     /** The key or flag under which a wrapper has the settings; empty if there is none. */
@@ -98,7 +102,7 @@ final class Unwrapper {
             boolean own = format.hasBlocks()
                     ? format == Format.HCL || !yaml
                     : !yaml && !SHELL.matcher(source.text()).find();
-            if ((own || dialect.files().isEmpty()) && document(source, format.parse(source))) {
+            if ((own || dialect.files().isEmpty()) && ownFile(source, format.parse(source))) {
                 return malformed;
             }
         } catch (BadFile invalid) {
@@ -109,7 +113,7 @@ final class Unwrapper {
                 documents(source);
                 return Optional.empty();
             } catch (BadFile invalid) {
-                if (!format.hasBlocks() && source.directive().isEmpty() && document(source, format.parse(source))) {
+                if (!format.hasBlocks() && source.directive().isEmpty() && ownFile(source, format.parse(source))) {
                     return Optional.empty();
                 }
                 malformed = malformed.filter(json -> source.text().startsWith("{")).or(() -> Optional.of(invalid));
@@ -148,7 +152,7 @@ final class Unwrapper {
         });
         strays.forEach(item -> unreferenced.add(item.value()));
         for (YamlTree root : source.yaml().children()) {
-            if (syntax.format() != Format.YAML || root.isList() || !document(source, root.entries())) {
+            if (syntax.format() != Format.YAML || root.isList() || !ownFile(source, root.entries())) {
                 visit("", root);
             }
         }
@@ -172,6 +176,12 @@ final class Unwrapper {
         remarks.add(new Remark(Effect.WARNING, "No server references the ConfigMap's " + kind + " in line "
                 + item.line() + ". Longhaul " + (ignored ? "ignores it." : "assumes that it applies.")
                 + " Check the server's " + key + ".", Map.of()));
+    }
+
+    private boolean ownFile(Source source, List<Entry> keys) {
+        boolean own = document(source, keys);
+        complete |= own && nesting == 1;
+        return own;
     }
 
     /** Takes the keys if they are those of the product's own file, and returns whether they are. */
@@ -219,6 +229,7 @@ final class Unwrapper {
                     .orElse(YamlTree.leaf("", "", node.value().with(wrapper.fallback())));
             fact("wrapper", node.value().with(path));
             apply(wrapper.content(), wrapper.name(), join(path, wrapper.read()), inner);
+            wrapper.keys().forEach((name, key) -> ownKeys.put(name, join(path, key)));
             descend(path, node);
         }
     }
@@ -289,6 +300,10 @@ final class Unwrapper {
                     .forEach(one -> fact("imports", one.value()));
             case FACT -> node.all().filter(one -> !one.text().isEmpty())
                     .forEach(one -> fact(name, one.value()));
+            case IMAGE -> {
+                apply(Content.FACT, "image", path, node);
+                Images.tag(dialect, path, node).ifPresent(tag -> fact("tag", node.value().with(tag)));
+            }
             case OTHER -> descend(path, node);
             default -> {
             }
@@ -329,7 +344,7 @@ final class Unwrapper {
     }
 
     private boolean runsProduct(YamlTree container) {
-        return Stream.of(container.text("name"), container.text("image").replaceAll(".*/|[:@][^/]*$", ""))
+        return Stream.of(container.text("name"), Images.name(container.text("image")))
                 .anyMatch(dialect.program().asMatchPredicate());
     }
 

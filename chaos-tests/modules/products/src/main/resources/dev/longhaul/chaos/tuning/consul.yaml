@@ -1,5 +1,6 @@
 # Consul. Keys: common.yaml.
 files: ['(performance\.)?raft_multiplier|bootstrap_expect', 'server = true']
+product: consul
 program: 'consul(-enterprise)?'
 members: 'bootstrap_expect|--bootstrap-expect|@members'
 identity: '@resource|(--)?datacenter|bootstrap_expect'
@@ -16,7 +17,9 @@ wrappers:
   # Bitnami's chart and image
   - {at: 'raftMultiplier|\$CONSUL_RAFT_MULTIPLIER', as: setting, name: raft_multiplier}
 systems: [{system: consul}]
+preVote: [{product: Consul, since: '1.20', setting: raft_prevote_disabled, enabled: false}]
 compared:
+  raft_prevote_disabled: {in: [''], default: false, affects: elections after a partition}
   rpc_hold_timeout: {in: [performance], default: 7s, affects: how long requests wait for a new leader}
   leave_on_terminate: {in: [''], default: false, affects: the quorum after a server stops}
   read_replica: {in: [''], default: false, affects: which nodes vote}

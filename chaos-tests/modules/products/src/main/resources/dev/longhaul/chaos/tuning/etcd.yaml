@@ -1,8 +1,9 @@
 # etcd. Keys: common.yaml.
 files: ['initial-cluster|(listen|advertise)-(peer|client)-urls|election-timeout|heartbeat-interval']
+product: 'etcd|\bk3s|\brke2'
 program: etcd
 variablePrefix: ETCD_
-members: '(--)?initial-cluster|\$ETCD_INITIAL_CLUSTER'
+members: '(--)?initial-cluster|\$ETCD_INITIAL_CLUSTER|@members'
 identity: '@resource|@document|--initial-cluster-token|\$ETCD_INITIAL_CLUSTER_TOKEN'
 wrappers:
   # k3s, RKE2 and RKE
@@ -22,11 +23,13 @@ wrappers:
   - {at: 'etcd\.extraArgs', as: flags}
   - {at: 'kubeadmConfigPatches|patch(es)?|configPatches', as: configuration}
   # Charts, operators, Kubespray and other installers
+  - {at: 'etcd\.local\.imageTag|etcd_version', as: fact, name: tag}
   - {at: '^', when: kind = EtcdCluster and spec.options, read: spec.options, as: flags}
   - {at: '^spec\.options', as: ignored}
   - {at: '(?i)etcd(\..*\.|[._])?election[_-]?timeout', as: setting, name: election-timeout}
   - {at: '(?i)etcd(\..*\.|[._])?heartbeat[_-]?interval', as: setting, name: heartbeat-interval}
 systems: [{system: etcd}]
+preVote: [{product: etcd, since: '3.5', setting: pre-vote, enabled: true, settingSince: '3.4'}]
 compared:
   pre-vote: {default: true, affects: elections after a partition}
   initial-election-tick-advance: {default: true, affects: elections after a restart}

@@ -3,6 +3,7 @@ files:
   - '(storage|ha_storage|backend)\.raft'
   - '(storage|ha_storage|backend)\.[^.]+ and listener\.(tcp|unix)'
   - '(ha_)?storage\.(consul|etcd|zookeeper|postgresql|mysql|dynamodb|spanner)\.(address|connection_url|ha_enabled|path)'
+product: '(?<!ansible.)vault|openbao|\bbao\b'
 program: '(open)?bao(-ubi)?|vault(-enterprise)?'
 members: '@members'
 identity: '@resource|@document'
@@ -37,6 +38,7 @@ systems:
   - {system: openbao-standby-reads, when: 'disable_standby_reads|seal\.static|initialize|\$BAO_\w+'}
   - {system: openbao-standby-reads, when: '\w+\.raft\.path|listener\.tcp\.tls_cert_file = (.*/)?(open)?bao\b.*'}
   - {system: vault}
+preVote: [{product: OpenBao, since: '2.1'}, {product: Vault, since: '1.18'}]
 compared:
   disable_standby_reads: {in: [''], default: false, only: openbao, affects: whether a partitioned standby accepts revoked tokens}
   seal: {in: [''], default: shamir, affects: how a restarted node is unsealed}

@@ -5,23 +5,29 @@ files:
   - 'scope|restapi and bootstrap|postgresql'
   - 'ttl and postgresql'
   - 'ttl and not (?!ttl).*'
+product: 'patroni|spilo'
 program: '.*(patroni|spilo|postgres|timescale).*'
 members: '@members'
 identity: '@resource|@document'
 wrappers:
   # Crunchy Data's and Percona's operators
-  - at: 'spec\.patroni'
-    when: 'dynamicConfiguration|leaderLeaseDurationSeconds|syncPeriodSeconds'
-    read: dynamicConfiguration
+  - {at: '^', when: 'kind = PostgresCluster|PerconaPGCluster', read: kind, as: fact, name: complete}
+  - &crunchy
+    at: spec
+    when: 'postgresVersion and instances'
+    read: patroni.dynamicConfiguration
     as: settings
+    keys: {ttl: patroni.leaderLeaseDurationSeconds, loop_wait: patroni.syncPeriodSeconds}
+  - {<<: *crunchy, when: 'patroni\.(dynamicConfiguration|leaderLeaseDurationSeconds|syncPeriodSeconds)'}
+  - {at: 'spec\.patroni', when: 'dynamicConfiguration|leaderLeaseDurationSeconds|syncPeriodSeconds', as: other}
   - {at: 'patroni\.dynamicConfiguration', as: ignored}
   - {at: 'patroni\.leaderLeaseDurationSeconds', as: setting, name: ttl}
   - {at: 'patroni\.syncPeriodSeconds', as: setting, name: loop_wait}
   # Zalando's operator
-  - {at: 'spec\.patroni', as: settings}
-  - {at: spec, when: 'numberOfInstances and not patroni', read: patroni, as: settings}
+  - {at: spec, when: 'patroni|numberOfInstances', read: patroni, as: settings}
+  - {at: 'spec\.patroni', as: ignored}
   - {at: 'spec\.numberOfInstances', as: fact, name: members}
-  - {at: 'spec\.postgresql\.parameters\.synchronous_commit', as: fact, name: commit}
+  - {at: 'spec\.(postgresql|config)\.parameters\.synchronous_commit', as: fact, name: commit}
   # Charts, pasted blocks, and the dynamic configuration in Kubernetes
   - {at: 'patroni|dcs', when: 'ttl|loop_wait|retry_timeout|synchronous_mode and not bootstrap|scope', as: settings}
   - {at: patroni, as: configuration}
@@ -34,6 +40,13 @@ systems:
     when: 'bootstrap.dcs.synchronous_mode = true|on|yes|1|quorum and bootstrap.dcs.synchronous_mode_strict = true|on|yes|1'
   - {system: patroni-synchronous, when: 'bootstrap.dcs.synchronous_mode = true|on|yes|1|quorum'}
   - {system: patroni}
+locks:
+  - {system: etcd, when: 'etcd3?|\$(PATRONI_)?ETCD3?_(HOSTS?|URL)'}
+  - {system: Consul, when: 'consul|\$PATRONI_CONSUL_\w+'}
+  - {system: ZooKeeper, when: 'zookeeper|exhibitor|\$(PATRONI_)?ZOOKEEPER_HOSTS'}
+  - {system: "Patroni's own Raft", when: 'raft|\$PATRONI_RAFT_\w+'}
+  - {system: the Kubernetes API, when: 'kubernetes|@complete|\$(PATRONI_)?KUBERNETES_\w+'}
+  - {system: the Kubernetes API, when: '@wrapper = (.*\.)?spec'}
 compared:
   synchronous_mode: {default: false, affects: which standbys must confirm a write}
   synchronous_mode_strict: {default: false, affects: whether writes continue without a standby}
@@ -57,6 +70,8 @@ checks:
     warning: Replication is asynchronous, because synchronous_mode is not on where Patroni reads it. A failover can lose acknowledged writes.
   - when: 'not bootstrap\.dcs|@excerpt'
     unknown: The file has no bootstrap.dcs. The output of 'patronictl show-config' has the timeouts and the replication mode.
-  - {when: 'consul|zookeeper|exhibitor|kubernetes|raft|@members', difference: 'The test uses etcd as the DCS, with one member beside each node.'}
+  - {when: 'consul|zookeeper|exhibitor|kubernetes|raft|@members|@complete', difference: 'The test uses etcd as the DCS, with one member beside each node.'}
   - {when: 'watchdog\.mode = required|automatic', difference: The test has no watchdog to fence a stalled primary.}
+  - when: '@commit|(bootstrap\.dcs\.)?postgresql\.parameters\.synchronous_commit = off|local|false|no|0'
+    warning: With your synchronous_commit, a failover can lose acknowledged writes.
   - {when: '@commit = (?!on).*', difference: The test keeps synchronous_commit on.}

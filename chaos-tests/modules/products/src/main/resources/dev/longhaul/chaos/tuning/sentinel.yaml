@@ -1,5 +1,6 @@
 # Sentinel. Keys: common.yaml.
 files: ['down-after-milliseconds|failover-timeout', 'monitor = \S+\s+\S+\s+\S+']
+product: sentinel
 program: '.*(sentinel|redis|valkey).*'
 members: '@members'
 identity: '@resource|monitor'

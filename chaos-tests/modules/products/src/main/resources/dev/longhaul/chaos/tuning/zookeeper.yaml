@@ -1,5 +1,6 @@
 # ZooKeeper. Keys: common.yaml.
 files: ['tickTime|initLimit|syncLimit']
+product: zookeeper
 program: '.*zookeeper'
 members: 'server\.\d+|@members'
 identity: '@resource|@document|server\.\d+'

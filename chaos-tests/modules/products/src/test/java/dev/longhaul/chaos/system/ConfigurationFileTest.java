@@ -14,6 +14,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -100,9 +101,9 @@ class ConfigurationFileTest {
             "p.yml | " + PATRONI + "    ttl: 999999 | Longhaul cannot test ttl=999999",
             "p.yml | " + PATRONI + "    a: &a [*a] | too deeply nested",
             "v.hcl | listener \"tcp\" {}~storage \"consul\" { token = \"hunter2\" } | no storage \"raft\" block",
-            "join.sh | curl hunter2/v1/sys/storage/raft/join | not a server configuration",
-            "nomad.hcl | server { bootstrap_expect = 3 } | not a server configuration",
-            "map.yaml | data:~  p: >~    ttl: 20 | not a server configuration"})
+            "join.sh | curl hunter2/v1/sys/storage/raft/join | found no settings that it can read",
+            "nomad.hcl | server { bootstrap_expect = 3 } | found no settings that it can read",
+            "map.yaml | data:~  p: >~    ttl: 20 | found no settings that it can read"})
     void anErrorNamesTheLineAndQuotesNothing(String name, String text, String message) {
         assertThatThrownBy(() -> read(name, text)).isInstanceOf(BadFile.class).hasMessageContaining(message)
                 .hasMessageNotContaining("hunter2").hasNoCause();
@@ -123,7 +124,7 @@ class ConfigurationFileTest {
                     + "is unknown",
             "kind: ConfigMap~metadata: {name: a}~data: {t: '900'}~---~envFrom: [{configMapRef: "
                     + "{name: a}}]~env: [{name: ETCD_ELECTION_TIMEOUT, valueFrom: {configMapKeyRef: {name: a,"
-                    + " key: t}}}] | line 3: ETCD_ELECTION_TIMEOUT=900;heartbeat-interval is not set",
+                    + " key: t}}}] | line 3: ETCD_ELECTION_TIMEOUT=900;heartbeat-interval is unknown",
             "etcd-arg: [election-timeout=9000] | heartbeat-interval is unknown (assumed: 500)",
             "initial-cluster: a~election_timeout: 2000 | The key is election-timeout",
             "Environment=ETCD_ELECTION_TIMEOUT=900~ExecStart=etcd --election-timeout=900 | f:2: "
@@ -199,7 +200,8 @@ class ConfigurationFileTest {
 
     @Test
     void changesAreWrittenInTheWrappersSyntax() throws IOException {
-        assertThat(read("f", "etcd: {local: {extraArgs: {heartbeat-interval: '250'}}}").fixes())
+        assertThat(read("f", "etcd: {local: {extraArgs: {heartbeat-interval: '250'}}}").reading()
+                .changes(Map.of("election-timeout", 2500L)))
                 .containsExactly("add under etcd.local.extraArgs: election-timeout: \"2500\"");
     }
 

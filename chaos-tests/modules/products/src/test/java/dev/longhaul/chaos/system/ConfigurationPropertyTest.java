@@ -80,7 +80,7 @@ class ConfigurationPropertyTest {
                             + "«  - --NAME=VALUE~»  - '--name=¿'",
                     "containers:~- command: [sh, -c]~  args:~  - |~    echo '¿'~    exec etcd« --NAME=VALUE»"),
             "patroni", List.of("kind: postgresql~spec:~  teamId: '¿'~  patroni:~«    NAME: VALUE~»",
-                    "spec:~  patroni:~    dynamicConfiguration:~«      NAME: VALUE # ¿~»",
+                    "spec:~  numberOfInstances: 3~  patroni: {«NAME: VALUE, »a: '¿'}",
                     "env:~- name: SPILO_CONFIGURATION~  value: |~    bootstrap:~      dcs:~«        NAME: VALUE~»"),
             "zookeeper", List.of("auth: {clientPassword: '¿'}~«NAME: VALUE~»"),
             "valkey", List.of("spec:~  sentinel:~    customConfig: # ¿~«    - NAME VALUE~»"));

@@ -1,94 +1,120 @@
 package dev.longhaul.chaos.advice;
 
-import dev.longhaul.chaos.advice.SurvivalText.Cell;
-import dev.longhaul.regions.NodeRole;
-import dev.longhaul.regions.RegionPair;
-import dev.longhaul.regions.World;
-import dev.longhaul.results.chart.Picture;
-import dev.longhaul.results.chart.SiteDiagram;
+import dev.longhaul.chaos.advice.SettingFigures.Kind;
+import dev.longhaul.chaos.advice.Statement.Part;
 import dev.longhaul.results.report.page.Document;
 import dev.longhaul.results.report.page.Grid;
 import dev.longhaul.results.report.page.Prose;
 import dev.longhaul.results.report.page.Section;
 import dev.longhaul.results.report.page.Value;
+import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Optional;
+import java.util.Map;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
-/** Lays out the advice as a page. The first screen holds the answer, the table of lost sites and the fix. */
+/** Lays out the advice as a page. The first screen has the answers, and the recommended setting beside the current. */
 final class AdvicePage {
-    private AdvicePage() {
+    private final AdviceReport report;
+    private final List<TopologyAdvice> topologies;
+    private final boolean severalProducts;
+
+    private AdvicePage(AdviceReport report) {
+        this.report = report;
+        topologies = report.topologies;
+        severalProducts = report.request.families().size() > 1;
     }
 
-    static Document of(Survival survival, TimeoutAdvice timeouts, long seed, List<String> topology,
-            Optional<String> error) {
-        World world = survival.world();
-        SurvivalText text = new SurvivalText(survival);
-        Document page = new Document(
-                "Advice for " + world.name() + " · " + new LayoutText(survival.layout()).summary(), text.headline());
-        error.ifPresent(sentence -> page.top().error(Prose.of(sentence)));
-        timeouts.answers()
-                .forEach(answer -> page.top().text(new Prose().figure(answer, "timeouts")));
-        firstScreen(page.top(), survival);
-        page.section("sites", "Sites").chart(diagram(survival));
-        if (!survival.linkOutcomes().isEmpty()) {
-            page.section("links", "Links").text(text.linkSummary()).grid(grid(text.links()))
-                    .note(text.linkLegend()).note(text.linkNote());
+    static Document of(AdviceReport report) {
+        return new AdvicePage(report).document();
+    }
+
+    private Document document() {
+        String title = title();
+        List<TopologyAdvice> shown = report.request.usesTopology() ? topologies : List.of();
+        Document page = new Document(Stream.concat(report.request.settings().map(own -> own.tuning().title()).stream(),
+                shown.stream().map(TopologyPage::name)).collect(Collectors.joining(" · ", "Advice for ", "")),
+                title.replaceFirst("\\.$", ""));
+        firstScreen(page.top(), title);
+        for (int at = 0; at < shown.size(); at++) {
+            new TopologyPage(page, topologies.get(at), topologies.size() == 1 ? 0 : at + 1).add(report.request);
         }
-        timeouts.addTo(page.section("timeouts", "Timeouts"));
-        page.section("placement", "Placement").text(new LayoutText(survival.layout()).conditions())
-                .list(new PlacementText(world).sentences().stream().map(Prose::of).toList())
-                .note(PlacementText.BASIS);
-        Section method = page.section("method", "Method");
-        text.method().forEach(method::text);
-        method.text("Topology: " + world.title() + ". Seed: " + seed + ".").heading("Sources of the network model")
-                .facts(world.sources());
-        if (!topology.isEmpty()) {
-            method.details("", "The topology, as read").code(String.join("\n", topology));
-        }
+        report.request.settings().ifPresent(settings -> addSettings(page.section("settings", "Settings"), settings));
         return page;
     }
 
-    private static void firstScreen(Section top, Survival survival) {
-        SurvivalText text = new SurvivalText(survival);
-        LayoutText layout = new LayoutText(survival.layout());
-        NetworkText network = new NetworkText(survival.world());
-        top.text(layout.reason());
-        text.warnings().forEach(warning -> top.error(Prose.of(warning)));
-        network.warning().ifPresent(warning -> top.warning(Prose.of(warning)));
-        top.grid(grid(text.sites())).note((text.siteLegend() + " " + network.summary()).strip());
-        List<String> changes = layout.changes();
-        if (!changes.isEmpty()) {
-            top.text(new Prose().strong(changes.get(0))
-                    .text(" " + String.join(" ", changes.subList(1, changes.size()))));
-        }
-        if (!layout.manual().isEmpty()) {
-            top.text(layout.manual()).code(LayoutText.MANUAL);
-        }
-        top.text(text.linkSummary());
+    /** The first answer, unless that would single out one of several products. */
+    private String title() {
+        String first = report.statements(Part.ANSWER).findFirst().orElseThrow().scopedText();
+        return severalProducts && first.startsWith(AnswerText.TIMEOUTS) ? "Recommended election timeouts" : first;
     }
 
-    private static Grid grid(List<List<Cell>> rows) {
-        Grid grid = new Grid(rows.get(0).stream().map(AdvicePage::value).toList());
-        rows.stream().skip(1).forEach(row -> grid.row(row.stream().map(AdvicePage::value).toList()));
+    private void firstScreen(Section top, String title) {
+        report.statements(Part.ANSWER).forEach(answer -> {
+            if (!answer.scopedText().equals(title)) {
+                top.text(new Prose().strong(answer.scopedText()));
+            }
+            addLines(top, answer);
+        });
+        Stream.concat(report.request.warnings().stream(),
+                report.statements(Part.ASSUMED, Part.WARNING).map(Statement::scopedText))
+                .forEach(text -> top.warning(Prose.of(text)));
+        Grid grid = comparison();
+        if (!grid.isEmpty()) {
+            top.grid(grid);
+        }
+        Map<String, Prose> rows = new LinkedHashMap<>();
+        rows.put("Why", paragraph(Part.REASON));
+        rows.put("Price", paragraph(Part.PRICE));
+        rows.put("Input", paragraph(Part.READ, Part.UNUSED));
+        top.statements(rows);
+        report.statements(Part.CAVEAT).forEach(caveat -> top.warning(Prose.of(caveat.scopedText())));
+        top.heading("Next steps");
+        report.statements(Part.NEXT).forEach(step -> addLines(top.text(step.text()), step));
+    }
+
+    private Prose paragraph(Part... parts) {
+        String text = report.statements(parts).map(Statement::scopedText).collect(Collectors.joining(" "));
+        return text.isEmpty() ? new Prose() : Prose.of(text);
+    }
+
+    private static void addLines(Section section, Statement statement) {
+        if (!statement.lines().isEmpty()) {
+            section.code(String.join("\n", statement.lines()));
+        }
+    }
+
+    private Grid comparison() {
+        List<Kind> kinds = topologies.stream().flatMap(one -> one.recommendations().stream())
+                .flatMap(advice -> Stream.of(advice.current(), advice.result()))
+                .flatMap(setting -> setting.figures().stream()).map(SettingFigures.Figure::kind).distinct().sorted()
+                .toList();
+        Grid grid = new Grid(Grid.line(Value.of("Setting"), kinds, kind -> Value.of(kind.heading).note(kind.note)));
+        String current = report.request.settings().map(CurrentSettings::role).orElse("Current");
+        for (TopologyAdvice topology : topologies) {
+            for (Recommendation advice : topology.recommendations()) {
+                String where = (topologies.size() > 1 ? TopologyPage.name(topology) + ": " : "")
+                        + (severalProducts ? advice.product() + ": " : "");
+                boolean same = advice.recommended().filter(advice.current()::equals).isPresent();
+                grid.row(row(same ? current + " and recommended" : current, where, advice.current(), same, kinds));
+                advice.recommended().filter(any -> !same)
+                        .ifPresent(setting -> grid.row(row("Recommended", where, setting, true, kinds)));
+            }
+        }
         return grid;
     }
 
-    private static Value value(Cell cell) {
-        Value value = (cell.figure() ? Value.of(cell.text()) : Value.missing(cell.text())).note(cell.note());
-        return cell.status().map(value::status).orElse(value);
+    private static List<Value> row(String role, String where, SettingFigures setting, boolean recommended,
+            List<Kind> kinds) {
+        return Grid.line(Value.of(role).note(where + setting.label()).highlight(recommended), kinds,
+                kind -> setting.get(kind).map(figure -> Value.of(figure.text()).note(figure.interval()))
+                        .orElse(Value.missing("unknown")));
     }
 
-    private static Picture diagram(Survival survival) {
-        World world = survival.world();
-        Layout layout = survival.layout();
-        List<String> critical = layout.criticalSites();
-        List<SiteDiagram.Site> sites = survival.siteOutcomes().stream().flatMap(one -> one.failure().sites().stream())
-                .map(site -> new SiteDiagram.Site(site, layout.count(site, NodeRole.VOTER),
-                        layout.count(site, NodeRole.WITNESS), layout.count(site, NodeRole.NON_VOTER),
-                        world.clients().contains(site), critical.contains(site)))
-                .toList();
-        return SiteDiagram.of(sites, (one, other) -> world.oneWay().containsKey(new RegionPair(one, other))
-                ? Survival.roundTrip(world, one, other)
-                : Double.NaN);
+    private static void addSettings(Section section, CurrentSettings settings) {
+        section.code(String.join("\n", settings.lines()));
+        settings.file().ifPresent(file -> section.text(file.unused()));
+        section.note("The vendor's rules: " + String.join(", ", settings.tuning().rules()) + ". Source: "
+                + settings.tuning().source());
     }
 }

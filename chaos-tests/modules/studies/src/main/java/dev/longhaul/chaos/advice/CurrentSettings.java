@@ -6,9 +6,11 @@ import dev.longhaul.chaos.scenario.TimeoutText;
 import dev.longhaul.chaos.system.ConfigurationFile;
 import dev.longhaul.chaos.system.SystemFiles;
 import dev.longhaul.chaos.system.Timing;
+import dev.longhaul.chaos.tuning.PreVote;
 import dev.longhaul.chaos.tuning.Terms;
 import dev.longhaul.chaos.tuning.Tuning;
 import dev.longhaul.results.record.Timeouts;
+import dev.longhaul.results.report.page.Words;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -27,6 +29,26 @@ import org.apiguardian.api.API;
 @API(status = API.Status.INTERNAL)
 public record CurrentSettings(Tuning tuning, String system, Optional<ConfigurationFile> file, Map<String, Long> given) {
     private static final List<String> SYSTEMS = List.of("etcd", "openbao", "consul", "patroni", "zookeeper", "valkey");
+
+    /** Where a value comes from. */
+    enum Origin {
+        FILE,
+        OPTION,
+        DEFAULT,
+        ASSUMED
+    }
+
+    /** @param place where the file has it; otherwise empty */
+    record Value(String name, long value, Origin origin, String place) {
+        String text() {
+            return name + "=" + value + " (" + switch (origin) {
+                case FILE -> place;
+                case OPTION -> "from --timeouts";
+                case DEFAULT -> "not set";
+                case ASSUMED -> "assumed";
+            } + ")";
+        }
+    }
 
     /**
      * Returns empty if neither the file nor the entries of {@code --timeouts} name a product.
@@ -63,7 +85,7 @@ public record CurrentSettings(Tuning tuning, String system, Optional<Configurati
         return SystemFiles.load(system).timing().orElseThrow();
     }
 
-    private static Tuning tuning(String system) {
+    static Tuning tuning(String system) {
         return timing(system).settings().orElseThrow().tuning();
     }
 
@@ -107,10 +129,9 @@ public record CurrentSettings(Tuning tuning, String system, Optional<Configurati
     }
 
     Map<String, Long> values() {
-        Map<String, Long> values = new LinkedHashMap<>(
-                file.map(one -> one.reading().values()).orElseGet(tuning::defaults));
+        Map<String, Long> values = new LinkedHashMap<>(tuning.defaults());
         values.putAll(given);
-        return values;
+        return file.map(one -> one.reading().values(given)).orElse(values);
     }
 
     /** The file, unless {@code --timeouts} changes what it says. */
@@ -130,41 +151,79 @@ public record CurrentSettings(Tuning tuning, String system, Optional<Configurati
         return timeouts().isPresent() ? tuning.effective(values()) : tuning.fixed(values());
     }
 
+    /** The nearest values that follow the vendor's rules. */
+    Map<String, Long> corrected() {
+        return tuning.fixed(values());
+    }
+
+    boolean breaksRules() {
+        return !tuning.violations(values()).isEmpty();
+    }
+
+    boolean starts() {
+        return timeouts().isPresent() && file.filter(one -> !one.reading().conflicts().isEmpty()).isEmpty();
+    }
+
     /** Each setting, with its origin. */
+    List<Value> sources() {
+        return values().entrySet().stream().map(value -> {
+            String name = value.getKey();
+            Optional<String> place = file.filter(any -> !given.containsKey(name))
+                    .flatMap(one -> Optional.ofNullable(one.reading().found().get(name)).map(one::place));
+            Origin absent = assumed().containsKey(name) ? Origin.ASSUMED : Origin.DEFAULT;
+            return new Value(name, value.getValue(),
+                    given.containsKey(name) ? Origin.OPTION : place.isPresent() ? Origin.FILE : absent,
+                    place.orElse(""));
+        }).toList();
+    }
+
+    /** The same with the defaults, and with the file's other settings that can change a result. */
     List<String> lines() {
-        return onlyFile().map(ConfigurationFile::settings).orElseGet(() -> values().entrySet().stream()
-                .map(value -> value + " (" + (given.containsKey(value.getKey())
-                        ? "from --timeouts"
-                        : file.map(one -> one.reading().isUnknown(value.getKey()) ? "assumed" : "as with " + one.file())
-                                .orElse("the default"))
-                        + ")")
-                .toList());
+        return onlyFile().map(ConfigurationFile::settings)
+                .orElseGet(() -> sources().stream().map(Value::text).toList());
+    }
+
+    /** The values that neither the file nor {@code --timeouts} shows. */
+    Map<String, Long> assumed() {
+        Map<String, Long> assumed = new LinkedHashMap<>(values());
+        assumed.keySet().removeIf(
+                name -> given.containsKey(name) || file.filter(one -> one.reading().isUnknown(name)).isEmpty());
+        return assumed;
+    }
+
+    Optional<String> assumption() {
+        return file.flatMap(one -> one.reading().assumption(given))
+                .map(text -> text + " To supply yours, add --timeouts " + String.join("=N+", assumed().keySet())
+                        + "=N.");
+    }
+
+    /** What sentences call these settings. A simulation has the corrected ones. */
+    String name() {
+        if (breaksRules() && family().isPresent()) {
+            return "the corrected setting";
+        }
+        return assumed().isEmpty() ? FamilyAdvice.YOURS : "the assumed setting";
+    }
+
+    /** What tables call them. */
+    String role() {
+        return name().equals(FamilyAdvice.YOURS) ? "Current" : Words.sentence(name().split(" ")[1]);
+    }
+
+    Optional<PreVote> preVote() {
+        return file.flatMap(one -> one.reading().others().preVote());
+    }
+
+    /** The version, if the advice depends on it. Another product's image may have the version of its database. */
+    Optional<String> version() {
+        return preVote().flatMap(any -> file.orElseThrow().reading().others().version());
     }
 
     /** The values that must change to follow the vendor's rules. */
     Map<String, Long> fixes() {
-        Map<String, Long> fixed = tuning.fixed(values());
+        Map<String, Long> fixed = corrected();
         fixed.entrySet().removeAll(values().entrySet());
         return fixed;
-    }
-
-    /** Says why the advice may not describe the user's cluster, although the timeouts are valid. */
-    Optional<String> doubt() {
-        return file.map(ConfigurationFile::reading).flatMap(reading -> {
-            if (!reading.conflicts().isEmpty()) {
-                return Optional.of(tuning.title() + " does not start with your file. See the warning below.");
-            }
-            Map<String, Long> assumed = values();
-            assumed.keySet().removeIf(name -> !reading.isUnknown(name) || given.containsKey(name));
-            return Optional.of("Your file does not show all timeouts. This advice assumes " + Terms.text(assumed) + ".")
-                    .filter(any -> !assumed.isEmpty());
-        });
-    }
-
-    List<String> warnings() {
-        return onlyFile().map(ConfigurationFile::warnings).orElseGet(() -> Stream.concat(
-                file.stream().flatMap(one -> one.doubts().stream()), tuning.violations(values()).stream())
-                .toList());
     }
 
     /** One instruction for each setting that has to change to reach these values. */
@@ -173,12 +232,20 @@ public record CurrentSettings(Tuning tuning, String system, Optional<Configurati
                 .filter(value -> !values().entrySet().contains(value)).map(Object::toString).toList());
     }
 
-    /** The command that tests these settings, and perhaps others, on real nodes. */
-    String command(String options, Optional<Map<String, Long>> others) {
-        String timeouts = Stream.concat(Stream.of(usable()).filter(any -> onlyFile().isEmpty()), others.stream())
+    /** What passes these settings to another {@code longhaul advise}. */
+    String arguments() {
+        return file.map(one -> " " + ConfigurationFile.word(one.file().toString())).orElse("")
+                + (given.isEmpty() ? "" : " --timeouts " + Terms.text(given));
+    }
+
+    /** The command that tests these settings and some others on real nodes. */
+    String command(String options, List<Map<String, Long>> others) {
+        // A run takes a Compose file only after 'longhaul init'.
+        Optional<ConfigurationFile> runnable = onlyFile().filter(one -> !one.isProject());
+        String timeouts = Stream.concat(Stream.of(usable()).filter(any -> runnable.isEmpty()), others.stream())
                 .map(Terms::text).distinct().collect(Collectors.joining(","));
         return "longhaul run "
-                + onlyFile().map(one -> ConfigurationFile.word(one.file().toString())).orElse("--systems " + system)
+                + runnable.map(one -> ConfigurationFile.word(one.file().toString())).orElse("--systems " + system)
                 + options + (timeouts.isEmpty() ? "" : " --timeouts " + timeouts);
     }
 }

@@ -110,7 +110,8 @@ final class EtcdRules implements ProductFamily {
         return timeout >= RTTS_PER_TIMEOUT * rtt
                 ? Optional.empty()
                 : Optional.of("This setting departs from etcd's rule: its election timeout is only "
-                        + Numbers.significant(Math.floor(10.0 * timeout / rtt) / 10) + " RTTs.");
+                        + Numbers.significant(Math.floor(10.0 * timeout / rtt) / 10) + " RTTs instead of "
+                        + RTTS_PER_TIMEOUT + ".");
     }
 
     @Override
@@ -122,8 +123,8 @@ final class EtcdRules implements ProductFamily {
     }
 
     @Override
-    public List<Snippet> snippets(Choice choice) {
-        return List.of(new Snippet("Add these flags to the command line of every etcd member:", choice.words()));
+    public List<String> changes(Choice choice) {
+        return List.of("add to the command of every member: " + choice.words());
     }
 
     @Override

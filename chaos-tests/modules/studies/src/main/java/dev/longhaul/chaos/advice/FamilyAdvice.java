@@ -19,12 +19,35 @@ import java.util.Optional;
  * @param byDowntime whether the expected yearly downtime chose the recommended setting
  * @param own the result of the user's setting; empty if it is unknown
  * @param shorter a setting with a faster failover, which the evidence does not justify
+ * @param evidence what the observed count and the forecast contribute
+ * @param ownName what sentences call the user's setting
  */
 record FamilyAdvice(ProductFamily family, long rtt, Result byDefault, Result vendor, Optional<Result> recommended,
         Optional<Result> withoutLoss, List<Outlook> outlooks, boolean byDowntime, Optional<Result> own,
-        Optional<Result> shorter, Optional<ObservedElections> observed) {
+        Optional<Result> shorter, Evidence evidence, String ownName) {
+    static final String YOURS = "your setting";
     /** The default of {@code -Dobjective.spuriousPerDay}. */
     static final double MOST_PER_DAY = 1;
+
+    /**
+     * @param failsByCount whether the count rules out the current setting
+     * @param unexplained whether the count is too high, and no forecast accounts for it
+     * @param byFloor whether a forecast that the count refutes set the shortest acceptable timeout
+     */
+    record Evidence(Optional<ObservedElections> observed, boolean failsByCount, boolean unexplained, boolean byFloor) {}
+
+    FamilyAdvice naming(String name) {
+        return new FamilyAdvice(family, rtt, byDefault, vendor, recommended, withoutLoss, outlooks, byDowntime, own,
+                shorter, evidence, name);
+    }
+
+    Optional<ObservedElections> observed() {
+        return evidence.observed();
+    }
+
+    boolean hasUnknownCause() {
+        return evidence.unexplained();
+    }
 
     Result current() {
         return own.orElse(byDefault);
@@ -37,11 +60,11 @@ record FamilyAdvice(ProductFamily family, long rtt, Result byDefault, Result ven
 
     String name(Choice choice) {
         if (own.filter(result -> result.choice().equals(choice)).isPresent()) {
-            return "your setting (" + family.shortLabel(choice) + ")";
+            return ownName + " (" + family.shortLabel(choice) + ")";
         }
         return choice.equals(family.defaultChoice())
                 ? "the default (" + family.shortLabel(choice) + ")"
-                : family.label(choice);
+                : family.shortLabel(choice);
     }
 
     Outlook outlook(Result result) {

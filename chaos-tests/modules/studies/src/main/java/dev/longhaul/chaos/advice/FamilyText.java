@@ -1,6 +1,5 @@
 package dev.longhaul.chaos.advice;
 
-import dev.longhaul.chaos.advice.ProductFamily.Snippet;
 import dev.longhaul.chaos.advice.Screening.Checked;
 import dev.longhaul.chaos.advice.Screening.Result;
 import dev.longhaul.chaos.advice.TunedProduct.Choice;
@@ -14,9 +13,8 @@ import dev.longhaul.results.report.page.Words;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.stream.Stream;
 
-/** The wording of the advice for one product family. The console and the page both show it. */
+/** The details of the advice for one product family. */
 final class FamilyText {
     /** The number of kills with which a user might check the advice. */
     private static final int TRIED = 10;
@@ -60,7 +58,8 @@ final class FamilyText {
         List<Row> rows = new ArrayList<>();
         advice.own().ifPresent(own -> {
             boolean isDefault = own.choice().equals(family.defaultChoice());
-            add(rows, isDefault ? "Yours (default)" : "Yours", own);
+            String name = advice.ownName().equals(FamilyAdvice.YOURS) ? "Yours" : Words.sentence(advice.ownName());
+            add(rows, name + (isDefault ? " (default)" : ""), own);
         });
         add(rows, "Default", advice.byDefault());
         add(rows, "Vendor", advice.vendor());
@@ -89,23 +88,6 @@ final class FamilyText {
         return result.failure().map(why -> Words.sentence(advice.name(result.choice())) + " fails. " + why);
     }
 
-    /** The reasons for the recommendation, in paragraphs. */
-    List<String> reasons() {
-        OutlookText outlooks = new OutlookText(advice);
-        Optional<String> change = failure(advice.current()).or(() -> advice.recommended().map(Result::choice)
-                .filter(any -> !advice.keeps() && !advice.byDowntime())
-                .map(choice -> family.electionTimeout(choice) < family.electionTimeout(advice.current().choice())
-                        ? "With --aggressive, no evidence shows that your sites are calm enough for this setting."
-                        : family.rule(advice.rtt())));
-        Optional<String> failover = advice.recommended().map(result -> "The recommended setting has a median time to"
-                + " leader of " + median(result) + ". Latency spikes and packet loss alone cause 0 to "
-                + Numbers.significant(result.figures().elections().dailyInterval().high())
-                + " elections a day (95% CI).");
-        return Stream.of(change, advice.observed().map(count -> count.text(family)), failover,
-                Optional.of(String.join(" ", outlooks.forecast())), outlooks.shorter())
-                .flatMap(Optional::stream).filter(text -> !text.isEmpty()).toList();
-    }
-
     /** Problems that no setting solves. */
     List<String> warnings() {
         List<String> warnings = new ArrayList<>();
@@ -117,13 +99,12 @@ final class FamilyText {
                     + "failover, and a quick failover can restore writes before an outage ends.");
         }
         warnings.addAll(new OutlookText(advice).warnings());
-        List<String> limits = family.exceededLimits(advice.rtt());
-        if (!limits.isEmpty()) {
-            warnings.add("An RTT of " + Numbers.duration(advice.rtt()) + " is higher than at least one of these "
-                    + "vendors supports. "
-                    + String.join(" ", limits));
-        }
         return warnings;
+    }
+
+    Optional<String> vendorLimit() {
+        return Optional.of(family.exceededLimits(advice.rtt())).filter(limits -> !limits.isEmpty())
+                .map(limits -> "The RTT is " + Numbers.duration(advice.rtt()) + ". " + String.join(" ", limits));
     }
 
     /** Whether disturbances rule out the current setting, and no failure rates say what a longer timeout costs. */
@@ -132,27 +113,18 @@ final class FamilyText {
                 .electionsPerDay() > advice.outlook(result).electionsPerDay() + FamilyAdvice.MOST_PER_DAY).isPresent();
     }
 
-    String recommendation() {
-        if (advice.recommended().isEmpty()) {
-            return "Timeouts for " + family.name() + ": no setting passes the checks in this topology.";
-        }
-        Choice choice = advice.recommended().get().choice();
-        String until = advice.withoutLoss().isPresent()
+    /** For how long the recommendation holds; empty if it is for good. */
+    String until() {
+        return advice.withoutLoss().isPresent()
                 ? " until the links are fixed"
                 : isRaised() ? " until the disturbances are fixed" : "";
-        return "Timeouts for " + family.name() + ": " + (advice.keeps() ? "keep " : "use ") + advice.name(choice)
-                + until + ".";
-    }
-
-    List<Snippet> snippets() {
-        return advice.recommended().map(Result::choice).filter(any -> !advice.keeps())
-                .map(family::snippets).orElse(List.of());
     }
 
     /** What the recommended setting risks, and what to expect of it. */
     List<String> consequences() {
         List<String> texts = new ArrayList<>();
         advice.recommended().ifPresent(result -> {
+            new OutlookText(advice).shorter().filter(any -> !advice.keeps()).ifPresent(texts::add);
             texts.addAll(new OutlookText(advice).details());
             comparison(result).ifPresent(texts::add);
             stalls(result.choice()).ifPresent(texts::add);

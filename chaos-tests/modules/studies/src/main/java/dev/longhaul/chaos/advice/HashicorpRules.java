@@ -107,13 +107,9 @@ final class HashicorpRules implements ProductFamily {
 
     /** Outside its block, the key is an error in Consul, and OpenBao ignores it with only a warning. */
     @Override
-    public List<Snippet> snippets(Choice choice) {
-        return List.of(
-                new Snippet("OpenBao and Vault: add this setting to the existing storage block of every server:",
-                        "storage \"raft\" {\n  # Keep your existing keys, such as path and node_id.\n  "
-                                + choice.words() + "\n}"),
-                new Snippet("Consul: add this line to the HCL configuration of every server:",
-                        "performance { raft_multiplier = " + multiplier(choice) + " }"));
+    public List<String> changes(Choice choice) {
+        return List.of("OpenBao and Vault, in the existing storage \"raft\" block: " + choice.words(),
+                "Consul, at the top level: performance { raft_multiplier = " + multiplier(choice) + " }");
     }
 
     @Override

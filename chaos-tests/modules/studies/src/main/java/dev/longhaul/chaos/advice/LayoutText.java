@@ -16,6 +16,14 @@ record LayoutText(Layout layout) {
                 + Words.count(layout.votes(), "vote", "votes");
     }
 
+    /** Returns the answer on site losses, without a period. */
+    String headline() {
+        List<String> critical = layout.criticalSites();
+        return critical.isEmpty()
+                ? "The cluster survives the loss of any one site"
+                : "Writes stop if " + String.join(" or ", critical) + " is lost";
+    }
+
     /** Returns why the critical sites stop writes; empty if there is no such site. */
     String reason() {
         List<String> sentences = new ArrayList<>();

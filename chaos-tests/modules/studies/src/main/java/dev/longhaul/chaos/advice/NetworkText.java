@@ -19,8 +19,7 @@ record NetworkText(World world) {
 
     /** Returns, for example, "Network model: RTTs (assumed), no jitter, no latency spikes, no packet loss." */
     String summary() {
-        String rtts = world.sites().size() == 1 ? basis("local") : basis("matrix", "profile");
-        return "Network model: RTTs (" + rtts + "), "
+        return "Network model: RTTs (" + rttBasis() + "), "
                 + part("jitter", "jitter", world.jitterShare() > 0) + ", "
                 + part("latency spikes", "episodes", world.episodes().perHour() > 0) + ", "
                 + part(worstLink().map(link -> "packet loss of up to " + pingLoss(link)).orElse("packet loss"), "loss",
@@ -28,6 +27,11 @@ record NetworkText(World world) {
                 + "." + (world.exposure().disturbances().isEmpty()
                         ? ""
                         : " Only the timeout advice counts the topology's disturbances.");
+    }
+
+    /** Returns, for example, "measured" or "assumed". */
+    String rttBasis() {
+        return world.sites().size() == 1 ? basis("local") : basis("matrix", "profile");
     }
 
     private String part(String name, String key, boolean present) {

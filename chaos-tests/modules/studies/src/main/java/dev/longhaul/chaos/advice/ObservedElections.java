@@ -1,55 +1,83 @@
 package dev.longhaul.chaos.advice;
 
-import dev.longhaul.chaos.advice.TunedProduct.Choice;
+import dev.longhaul.chaos.advice.SettingFigures.Bound;
+import dev.longhaul.chaos.advice.SettingFigures.Figure;
+import dev.longhaul.chaos.advice.SettingFigures.Kind;
 import dev.longhaul.chaos.tuning.Terms;
+import dev.longhaul.results.chart.Numbers;
+import dev.longhaul.results.measure.summary.Estimate;
 import dev.longhaul.results.record.ExposureRecord.Observed;
-import dev.longhaul.results.record.Timeouts;
 import dev.longhaul.results.report.tolerance.ToleranceText;
 import dev.longhaul.results.tolerance.Forecast;
 import dev.longhaul.results.tolerance.ObservedRate;
+import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 
 /**
  * The topology's count of the elections in the user's own cluster.
  *
- * @param choice the setting that the cluster had
+ * @param settings those that the cluster had
  */
-record ObservedElections(Observed count, Choice choice) {
+record ObservedElections(Observed count, CurrentSettings settings) {
+    static final String UNKNOWN_CAUSE = "Their cause is unknown, so longer timeouts may not help.";
+    static final String FIND_CAUSE = "To find the cause, run 'longhaul record' at your sites. Count again after any"
+            + " change.";
+
     /**
-     * Returns empty unless the count is certainly of this family.
+     * Returns empty unless the count is certainly of one of these systems.
      *
-     * @param usersProduct whether the user's settings are of this family
+     * @param usersProduct whether the user's settings are of one of them
      */
-    static Optional<ObservedElections> of(Observed count, ProductFamily family, boolean usersProduct) {
-        boolean named = family.systems().contains(count.system().toLowerCase(Locale.ROOT).split("[-+]", 2)[0]);
-        if (!named && !(count.system().isEmpty() && (usersProduct || Terms.is(count.timeouts())))) {
+    static Optional<ObservedElections> of(Observed count, List<String> systems, boolean usersProduct) {
+        String name = count.system().toLowerCase(Locale.ROOT).split("[-+]", 2)[0].replaceAll("sentinel|redis",
+                "valkey");
+        if (!systems.contains(name) && !(name.isEmpty() && (usersProduct || Terms.is(count.timeouts())))) {
             return Optional.empty();
         }
-        return family.systems().stream().flatMap(system -> timeouts(system, count.timeouts()).stream()).findFirst()
-                .map(found -> new ObservedElections(count, family.choice(found.range())));
+        return systems.stream().flatMap(system -> settings(system, count.timeouts()).stream()).findFirst()
+                .map(found -> new ObservedElections(count, found));
     }
 
-    private static Optional<Timeouts> timeouts(String system, String word) {
+    private static Optional<CurrentSettings> settings(String system, String word) {
         try {
-            return CurrentSettings.of(system, word).timeouts();
+            return Optional.of(CurrentSettings.of(system, word)).filter(found -> found.timeouts().isPresent());
         } catch (IllegalArgumentException ofAnotherProduct) {
             return Optional.empty();
         }
     }
 
-    /** Whether the cluster had more elections than the topology's disturbances explain. */
-    boolean refutes(Outlooks outlooks) {
-        return outlooks.of(choice).forecast().filter(one -> one.count(count.period()).high() < count.elections())
-                .isPresent();
+    TunedProduct.Choice choice(ProductFamily family) {
+        return family.choice(settings.timeouts().orElseThrow().range());
     }
 
-    boolean exceeds(double perDay) {
-        return ObservedRate.elections(count, Forecast.DAY).low() > perDay;
+    Estimate monthly() {
+        return ObservedRate.elections(count, Forecast.MONTH);
     }
 
-    String text(ProductFamily family) {
-        return ToleranceText.observed(count, family.shortLabel(choice))
-                + " That is an upper bound for longer timeouts, and a lower bound for shorter ones.";
+    /** The estimate decides, and not its interval, because a doubt favors the longer timeouts. */
+    boolean isTooHigh() {
+        return ObservedRate.elections(count, Forecast.DAY).value() > FamilyAdvice.MOST_PER_DAY;
+    }
+
+    /** @param order the sign of a setting's timeout minus that of the count */
+    Figure figure(int order) {
+        return order == 0
+                ? Figure.of(Kind.ELECTIONS_PER_MONTH, monthly())
+                : Figure.of(Kind.ELECTIONS_PER_MONTH, order < 0 ? Bound.AT_LEAST : Bound.AT_MOST,
+                        order < 0 ? monthly().value() : monthly().high());
+    }
+
+    String text(String setting) {
+        return ToleranceText.observed(count, setting) + (isTooHigh() ? " That is over the limit of one a day." : "");
+    }
+
+    /** What the count says about shorter timeouts. */
+    String lowerBound() {
+        double rate = monthly().value();
+        return rate == 0
+                ? "That shows nothing about shorter timeouts."
+                : "Shorter timeouts have at least " + Numbers.significant(rate < 10 ? rate : Math.floor(rate))
+                        + " elections a month, and perhaps many more.";
     }
 }

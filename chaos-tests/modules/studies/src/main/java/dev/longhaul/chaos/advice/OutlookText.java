@@ -43,7 +43,7 @@ record OutlookText(FamilyAdvice advice) {
     }
 
     /** A lower bound of no elections says nothing. */
-    private static Optional<Forecast> known(Outlook outlook) {
+    static Optional<Forecast> known(Outlook outlook) {
         return outlook.forecast().filter(one -> !one.isLowerBound() || outlook.electionsPerDay() > 0);
     }
 
@@ -88,15 +88,19 @@ record OutlookText(FamilyAdvice advice) {
         return warnings;
     }
 
-    /** What to expect of the recommended setting, and what the evidence cannot show. */
-    List<String> forecast() {
-        List<String> texts = new ArrayList<>();
-        recommended().flatMap(OutlookText::known).ifPresent(forecast -> texts.add("Expect " + elections(forecast)
+    /** What to expect of the recommended setting, beside the current one. */
+    Optional<String> forecast() {
+        Optional<Forecast> current = known(advice.outlook(advice.current())).filter(any -> !advice.keeps());
+        return recommended().flatMap(OutlookText::known).map(forecast -> "Expect " + elections(forecast)
                 + " spurious elections a month, and " + downtime(forecast) + " of write downtime a year"
-                + (forecast.isBalanced() ? "." : " from disturbances alone.")));
-        Outlook current = advice.outlook(advice.current());
-        current.forecast().filter(any -> advice.byDowntime() && !advice.keeps()).ifPresent(forecast -> texts
-                .add("With " + advice.name(current.choice()) + ", the downtime is " + downtime(forecast) + "."));
+                + (forecast.isBalanced() ? "." : " from disturbances alone.")
+                + current.map(old -> " With " + advice.name(advice.current().choice()) + ", it is " + elections(old)
+                        + " and " + downtime(old) + ".").orElse(""));
+    }
+
+    /** What the evidence cannot show. */
+    List<String> limits() {
+        List<String> texts = new ArrayList<>();
         List<Outlook> compared = Stream.of(advice.shorter(), Optional.of(advice.current()), advice.recommended())
                 .flatMap(Optional::stream).map(advice::outlook).distinct().toList();
         if (compared.stream().anyMatch(one -> one.stallsPerDay() > 0)) {
@@ -114,9 +118,9 @@ record OutlookText(FamilyAdvice advice) {
         return texts;
     }
 
-    /** What a shorter setting would save, what it risks, and how to find out. */
+    /** What a shorter setting would save, and what it risks. */
     Optional<String> shorter() {
-        return advice.shorter().filter(result -> !advice.outlook(result).downtime().isEmpty()).map(result -> {
+        return faster().map(result -> {
             Outlook fast = advice.outlook(result);
             Outlook safe = recommended().orElseThrow();
             String saving = "With " + advice.name(fast.choice()) + ", a leader kill would stop writes for "
@@ -124,26 +128,36 @@ record OutlookText(FamilyAdvice advice) {
             return saving + result.failure().map(why -> "But that setting fails. " + why)
                     .orElseGet(() -> "But a silence of " + Numbers.duration(fast.silence().threshold())
                             + " would cause an election, instead of " + Numbers.duration(safe.silence().threshold())
-                            + ". " + nextStep(fast, safe));
+                            + ".");
         });
     }
 
-    private static String nextStep(Outlook fast, Outlook safe) {
+    private Optional<Screening.Result> faster() {
+        return advice.shorter().filter(result -> !advice.outlook(result).downtime().isEmpty());
+    }
+
+    /** How to find out whether the shorter setting is better. */
+    Optional<String> nextStep() {
+        return faster().filter(Screening.Result::passes).map(result -> nextStep(
+                Words.sentence(advice.name(result.choice())), advice.outlook(result), recommended().orElseThrow()));
+    }
+
+    private static String nextStep(String name, Outlook fast, Outlook safe) {
         if (fast.canRank() && safe.canRank()) {
             Forecast own = fast.forecast().orElseThrow();
             Forecast rival = safe.forecast().orElseThrow();
             double saved = rival.downtime().value() - own.downtime().value();
             return saved <= 0
-                    ? "In all, it would add " + Numbers.duration(-saved) + " of downtime a year."
-                    : "It may save " + Numbers.duration(saved) + " a year. " + ToleranceText
+                    ? name + " would add " + Numbers.duration(-saved) + " of downtime a year."
+                    : name + " may save " + Numbers.duration(saved) + " a year. " + ToleranceText
                             .longer(own, own.recordingToBeat(rival), "confirm that").orElse("That is not certain.");
         }
         if (fast.forecast().filter(one -> !one.missingTolerances().isEmpty()).isPresent()) {
-            return "To find out what your disks do to it, test both on real nodes with 'longhaul run'.";
+            return name + " needs a test on real nodes, because disk stalls are not simulated.";
         }
         return fast.forecast().filter(one -> !one.isLowerBound() && !one.hasFailureRates()).isPresent()
                 ? "Add 'failures' to the topology to choose by total downtime."
-                : "To find out how often that happens, run 'longhaul record' at your sites.";
+                : "Shorter timeouts need evidence. To get it, run 'longhaul record' at your sites.";
     }
 
     /** The break-even point against a rival, and how long to record. */

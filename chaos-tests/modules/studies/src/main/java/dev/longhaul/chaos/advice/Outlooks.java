@@ -42,6 +42,9 @@ final class Outlooks {
     private final List<DisturbanceKind> disturbances;
     private final List<TrialKind> failures;
     private final Map<Choice, Outlook> known = new ConcurrentHashMap<>();
+    private final Map<Choice, Trials> simulated;
+
+    private record Trials(List<Tolerance> tolerances, CellResult failed) {}
 
     /**
      * One setting.
@@ -66,10 +69,12 @@ final class Outlooks {
 
     /** @param failovers how many real failures of each kind to simulate */
     Outlooks(World world, long seed, int failovers) {
-        this(world, WorldRecords.of(world), seed, failovers, false);
+        this(world, WorldRecords.of(world), seed, failovers, false, new ConcurrentHashMap<>());
     }
 
-    private Outlooks(World world, WorldRecord topology, long seed, int failovers, boolean refuted) {
+    private Outlooks(World world, WorldRecord topology, long seed, int failovers, boolean refuted,
+            Map<Choice, Trials> simulated) {
+        this.simulated = simulated;
         this.refuted = refuted;
         this.world = world.clients().isEmpty() ? withClients(world) : world;
         this.seed = seed;
@@ -100,7 +105,7 @@ final class Outlooks {
 
     /** The same, with forecasts that are known to miss a cause of elections. */
     Outlooks refuted() {
-        return new Outlooks(world, topology, seed, failovers, true);
+        return new Outlooks(world, topology, seed, failovers, true, simulated);
     }
 
     boolean hasDisturbances() {
@@ -119,18 +124,25 @@ final class Outlooks {
     /** Not computeIfAbsent, which would block other threads during the simulation. */
     Outlook of(Choice choice) {
         if (!known.containsKey(choice)) {
-            known.put(choice, simulate(choice));
+            if (!simulated.containsKey(choice)) {
+                simulated.put(choice, simulate(choice));
+            }
+            known.put(choice, outlook(choice, simulated.get(choice).tolerances, simulated.get(choice).failed));
         }
         return known.get(choice);
     }
 
-    private Outlook simulate(Choice choice) {
+    private Trials simulate(Choice choice) {
         Cell cell = new Cell(world.name(), choice.timeouts(), "all");
         List<Tolerance> tolerances = disturbances.stream().map(kind -> SimulatedTolerance.measure(world,
                 Measured.NOTHING, cell, choice.timer(), Clients.WORKING, kind, seed)).map(Outlooks::evened).toList();
         CellResult failed = SimulatedCells.result(Twin.measure(world, cell,
                 new Extent(failures, List.of(), failovers, failovers, 0, 0.5, Clients.NONE, 0, 1, 0, choice.timer()),
                 seed), Map.of());
+        return new Trials(tolerances, failed);
+    }
+
+    private Outlook outlook(Choice choice, List<Tolerance> tolerances, CellResult failed) {
         // A setting that cannot keep a leader gets no injection, and so no forecast.
         boolean searched = tolerances.stream().noneMatch(one -> one.injections().isEmpty());
         return new Outlook(choice, tolerances.get(disturbances.indexOf(DisturbanceKind.SILENCE)),

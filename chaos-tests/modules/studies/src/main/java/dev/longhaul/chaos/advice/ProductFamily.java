@@ -10,13 +10,6 @@ import java.util.Optional;
  * the longest RTT between two voting nodes, in nanoseconds.
  */
 interface ProductFamily {
-    /**
-     * Configuration text to copy.
-     *
-     * @param instruction says where the text belongs
-     */
-    record Snippet(String instruction, String text) {}
-
     static List<ProductFamily> all() {
         return List.of(new EtcdRules(), new HashicorpRules());
     }
@@ -62,8 +55,8 @@ interface ProductFamily {
     /** One statement for each documented RTT limit that the topology exceeds. */
     List<String> exceededLimits(long rtt);
 
-    /** The configuration of each product. */
-    List<Snippet> snippets(Choice choice);
+    /** For each product, where the setting belongs, a colon, and the text to copy. */
+    List<String> changes(Choice choice);
 
     /** The addresses of the documents that state the rule and the limits. */
     List<String> sources();

@@ -22,7 +22,7 @@ record Survival(World world, Layout layout, List<Timers> timers, List<Outcome> o
     static final int MOST_LINKS = 15;
     static final int MOST_CLIENTS = 10;
     static final int MOST_NODES = 25;
-    private static final int MOST_TRIALS = 100;
+    static final int MOST_TRIALS = 100;
     private static final int LEAST_TRIALS = 10;
     /** The cost of all failovers of one product family, in trials times nodes times client sites. */
     private static final int WORK = 12_500;
@@ -33,8 +33,8 @@ record Survival(World world, Layout layout, List<Timers> timers, List<Outcome> o
             return ProductFamily.all().stream().map(family -> new Timers(family, family.defaultChoice())).toList();
         }
 
-        boolean isDefault() {
-            return choice.equals(family.defaultChoice());
+        String label() {
+            return family.shortLabel(choice);
         }
     }
 
@@ -53,19 +53,15 @@ record Survival(World world, Layout layout, List<Timers> timers, List<Outcome> o
         return of(world, seed, MOST_TRIALS);
     }
 
-    static Survival of(World world, long seed, List<Timers> timers) {
-        return of(world, seed, timers, MOST_TRIALS);
-    }
-
     /** @param mostTrials failovers to simulate for each failure and product family, if the topology is small */
     static Survival of(World world, long seed, int mostTrials) {
         return of(world, seed, Timers.defaults(), mostTrials);
     }
 
-    private static Survival of(World world, long seed, List<Timers> timers, int mostTrials) {
+    static Survival of(World world, long seed, List<Timers> timers, int mostTrials) {
         Layout layout = Layout.of(world);
         List<Failure> failures = Stream.of(List.of(Failure.NONE),
-                worst(layout, layout.sites().stream().map(Failure::site).toList(), MOST_SITES),
+                worstSites(layout),
                 worst(layout, links(layout), MOST_LINKS)).flatMap(List::stream).toList();
         List<String> clients = farthestClients(world);
         int cost = world.nodes().size() * Math.max(1, clients.size())
@@ -76,6 +72,10 @@ record Survival(World world, Layout layout, List<Timers> timers, List<Outcome> o
                         ? new FailureSimulation(world, failure, clients, seed).outcome(timers, trials)
                         : new Outcome(failure, layout.survives(failure), List.of(), List.of()))
                 .toList());
+    }
+
+    static List<Failure> worstSites(Layout layout) {
+        return worst(layout, layout.sites().stream().map(Failure::site).toList(), MOST_SITES);
     }
 
     /** Returns the loss of each link. Two sites that have only clients share no link. */

@@ -37,18 +37,9 @@ record SurvivalText(Survival survival) {
 
     /** Returns the answer in one line. */
     String headline() {
-        List<String> critical = layout().criticalSites();
-        if (!critical.isEmpty()) {
-            return "Writes stop if " + String.join(" or ", critical) + " is lost";
-        }
-        return warnings().isEmpty()
-                ? "The cluster survives the loss of any one site"
-                : "A quorum survives the loss of any one site, but " + timeouts("default")
-                        + " do not keep writes going";
-    }
-
-    private String timeouts(String ifDefault) {
-        return (survival.timers().stream().allMatch(Survival.Timers::isDefault) ? ifDefault : "your") + " timeouts";
+        return warnings().isEmpty() || !layout().criticalSites().isEmpty()
+                ? new LayoutText(layout()).headline()
+                : "A quorum survives the loss of any one site, but the timeouts do not keep writes going";
     }
 
     private List<ProductFamily> families() {
@@ -65,8 +56,9 @@ record SurvivalText(Survival survival) {
                     .flatMap(Optional::stream).filter(downtime -> outcome.failure().sites().isEmpty()
                             || downtime.median().map(Quantile::beyond).orElse(true)))
                     .findAny().isPresent()) {
-                warnings.add("With " + timeouts("the default") + " of " + families.get(i).name() + ", the simulated "
-                        + "cluster does not always keep a leader and serve writes, although it has a quorum.");
+                warnings.add("With " + survival.timers().get(i).label() + ", the simulated cluster of "
+                        + families.get(i).name()
+                        + " does not always keep a leader and serve writes, although it has a quorum.");
             }
         }
         return warnings;
@@ -84,7 +76,8 @@ record SurvivalText(Survival survival) {
 
     private List<List<Cell>> table(List<Outcome> outcomes, String lost, Cell verdict) {
         List<Cell> head = new ArrayList<>(List.of(Cell.of(lost, ""), verdict));
-        families().forEach(family -> head.add(Cell.of("Write downtime", family.name())));
+        survival.timers().forEach(
+                timers -> head.add(Cell.of("Write downtime", timers.family().name() + ": " + timers.label())));
         head.addAll(
                 List.of(Cell.of("Write latency", "best leader site"), Cell.of("Write latency", "worst leader site")));
         return Stream.concat(Stream.of(head), outcomes.stream().map(this::row)).toList();
@@ -178,12 +171,6 @@ record SurvivalText(Survival survival) {
                         + (cuts ? ", but clients that reach the leader over that link are cut off." : ".");
     }
 
-    /** Returns a short form of {@link #siteLegend}. */
-    String siteCaption() {
-        return omitted(Survival.MOST_SITES, layout().sites().size(), "sites") + tooLarge()
-                .orElse("Medians for the slowest client site, simulated with " + timeouts("the default") + ".");
-    }
-
     private Optional<String> tooLarge() {
         return Optional.of("Failures are not simulated for more than " + Survival.MOST_NODES + " nodes.")
                 .filter(any -> layout().nodes().size() > Survival.MOST_NODES);
@@ -214,7 +201,7 @@ record SurvivalText(Survival survival) {
         if (failovers.isEmpty() && writes.isEmpty()) {
             return "";
         }
-        return "All times are simulated with " + timeouts("the vendors' default") + ". Each time is the median for "
+        return "All times are simulated. Each time is the median for "
                 + "the slowest client site. CI is the 95% confidence interval."
                 + (failovers.isEmpty()
                         ? ""

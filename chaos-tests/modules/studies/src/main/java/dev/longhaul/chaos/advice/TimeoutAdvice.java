@@ -1,7 +1,6 @@
 package dev.longhaul.chaos.advice;
 
 import dev.longhaul.chaos.advice.FamilyText.Row;
-import dev.longhaul.chaos.advice.ProductFamily.Snippet;
 import dev.longhaul.chaos.advice.TunedProduct.Choice;
 import dev.longhaul.regions.LinkId;
 import dev.longhaul.regions.NodeRole;
@@ -21,36 +20,33 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * The election timeouts that {@code longhaul advise} recommends for a topology, for the console and for the page.
+ * The election timeouts that {@code longhaul advise} recommends for a topology, with their details for the page.
  *
  * @param families empty if the layout cannot fail over with any setting, or is too large to simulate
- * @param withSnippets false if the advice on a user's file says what to change
  */
-record TimeoutAdvice(World world, List<FamilyAdvice> families, boolean withSnippets) {
+record TimeoutAdvice(World world, List<FamilyAdvice> families) {
     private static final int LEAST_VOTES = 3;
     /** The simulation starts its nodes one by one, and gives up after a minute. */
     private static final int MOST_NODES = 60;
 
-    /** Simulates the settings of every product family. */
-    static TimeoutAdvice of(World world, Screening screening, boolean aggressive) {
-        return of(world, screening, aggressive, ProductFamily.all(), Optional.empty());
-    }
-
     /** @param own the user's setting, if the only family is their product's */
     static TimeoutAdvice of(World world, Screening screening, boolean aggressive, List<ProductFamily> families,
             Optional<Choice> own) {
-        boolean simulated = noFailover(world).isEmpty() && world.nodes().size() <= MOST_NODES;
-        return new TimeoutAdvice(world, families.parallelStream().filter(any -> simulated)
-                .map(family -> new TimeoutSearch(family, screening, rtt(world), aggressive, own).run()).toList(),
-                own.isEmpty());
+        return new TimeoutAdvice(world, families.parallelStream().filter(any -> canSimulate(world))
+                .map(family -> new TimeoutSearch(family, screening, rtt(world), aggressive, own).run()).toList());
     }
 
-    List<Snippet> snippets(FamilyText text) {
-        return withSnippets ? text.snippets() : List.of();
+    static boolean canSimulate(World world) {
+        return noFailover(world).isEmpty() && world.nodes().size() <= MOST_NODES;
+    }
+
+    /** @param name what sentences call the user's setting */
+    TimeoutAdvice naming(String name) {
+        return new TimeoutAdvice(world, families.stream().map(family -> family.naming(name)).toList());
     }
 
     /** Non-voters never start an election, so their distance does not bear on the timeouts. */
-    private static long rtt(World world) {
+    static long rtt(World world) {
         List<Integer> voting = world.votingNodes();
         return world.nodeLinks().stream()
                 .filter(link -> voting.contains(link.from().index()) && voting.contains(link.to().index()))
@@ -68,15 +64,16 @@ record TimeoutAdvice(World world, List<FamilyAdvice> families, boolean withSnipp
                 : Optional.empty();
     }
 
+    /** Why there is no advice on timeouts. */
+    Optional<String> obstacle() {
+        return noFailover(world)
+                .map(why -> "No timeout setting can give this layout a failover: " + why
+                        + ". Change the layout first, then run 'longhaul advise' again.")
+                .or(() -> Optional.of("Timeouts are not simulated for more than " + MOST_NODES + " nodes.")
+                        .filter(any -> !canSimulate(world)));
+    }
+
     private List<String> method() {
-        Optional<String> noFailover = noFailover(world);
-        if (noFailover.isPresent()) {
-            return List.of("No timeout setting can give this layout a failover: " + noFailover.get()
-                    + ". Change the layout first, then run 'longhaul advise' again.");
-        }
-        if (world.nodes().size() > MOST_NODES) {
-            return List.of("Timeouts are not simulated for more than " + MOST_NODES + " nodes.");
-        }
         List<String> texts = new ArrayList<>(List.of("A setting passes if every leader kill ends in a failover, writes "
                 + "resume, no spurious election occurs, and the leader survives a " + Numbers.duration(Pauses.USUAL)
                 + " pause. The longest RTT between voting nodes is " + Numbers.duration(rtt(world)) + "."));
@@ -86,6 +83,10 @@ record TimeoutAdvice(World world, List<FamilyAdvice> families, boolean withSnipp
         if (exposed) {
             texts.add("A setting also fails if the topology's disturbances cause over one election a day more than "
                     + "with the most tolerant setting.");
+        }
+        if (!world.exposure().observed().isEmpty()) {
+            texts.add("The observed count rules out its own and shorter timeouts if it exceeds one election a day."
+                    + " Otherwise, shorter ones need a forecast.");
         }
         texts.add("Timeouts below yours or the default need a forecast that shows less downtime, or --aggressive.");
         texts.add(Words.SIMULATED_RATES);
@@ -109,38 +110,22 @@ record TimeoutAdvice(World world, List<FamilyAdvice> families, boolean withSnipp
                 + ". Lost packets also delay writes, and no timeout setting changes that.";
     }
 
-    /** One sentence for each product family, or why there is no advice. */
-    List<String> answers() {
-        return families.isEmpty()
-                ? method().subList(0, 1)
-                : families.stream().map(family -> new FamilyText(family).recommendation()).toList();
-    }
-
-    /** Warns of a count of elections that fits no product family. */
-    Optional<String> warning() {
-        return Optional.of("The topology's 'observed' count is not used. Name your product in 'observed.system', and"
-                + " give timeouts that it supports.")
-                .filter(any -> !world.exposure().observed().isEmpty() && !families.isEmpty()
-                        && families.stream().allMatch(family -> family.observed().isEmpty()));
-    }
-
-    /** Writes the whole advice into a section of the page. */
-    void addTo(Section section) {
-        warning().ifPresent(text -> section.warning(Prose.of(text)));
-        for (FamilyAdvice family : families) {
-            FamilyText text = new FamilyText(family);
-            section.heading(text.heading()).text(new Prose().strong(text.recommendation()));
-            List<String> reasons = text.reasons();
-            reasons.forEach(section::text);
-            text.warnings().forEach(warning -> section.warning(Prose.of(warning)));
-            snippets(text).forEach(snippet -> section.text(snippet.instruction()).code(snippet.text()));
-            section.grid(grid(text.rows())).grid(grid(new OutlookText(family)));
-            text.findings().stream().filter(finding -> !reasons.contains(finding)).forEach(section::text);
+    /** @param answers one for each family */
+    void addTo(Section section, List<Recommendation> answers) {
+        for (int at = 0; at < families.size(); at++) {
+            FamilyText text = new FamilyText(families.get(at));
+            Recommendation answer = answers.get(at);
+            section.heading(text.heading()).text(new Prose().strong(Words.sentence(answer.answer()) + "."));
+            if (!answer.changes().isEmpty()) {
+                section.code(String.join("\n", answer.changes()));
+            }
+            section.grid(grid(text.rows())).grid(grid(new OutlookText(families.get(at))));
+            Stream.concat(answer.details().stream().map(Statement::text), text.findings().stream()).distinct()
+                    .forEach(section::text);
             section.list(text.consequences().stream().map(Prose::of).toList());
             section.note("Sources: " + String.join(", ", text.sources()));
         }
-        section.heading("The checks");
-        method().forEach(section::text);
+        obstacle().ifPresentOrElse(section::text, () -> method().forEach(section.heading("The checks")::text));
     }
 
     private static Grid grid(List<Row> rows) {

@@ -26,20 +26,38 @@ final class TimeoutSearch {
     private final boolean aggressive;
     private final Optional<Choice> own;
     private final Optional<ObservedElections> observed;
+    /** The setting with which the cluster had its observed elections. */
+    private final Optional<Choice> counted;
     private final Choice current;
     private final Choice vendor;
     private final List<Choice> candidates;
+    /** What a refuted forecast would recommend. A higher count must not lead to anything shorter. */
+    private final Optional<Choice> floor;
 
     /** @param aggressive whether shorter timeouts need no evidence */
     TimeoutSearch(ProductFamily family, Screening screening, long rtt, boolean aggressive, Optional<Choice> own) {
+        this(family, screening, rtt, aggressive, own, true);
+    }
+
+    private TimeoutSearch(ProductFamily family, Screening screening, long rtt, boolean aggressive, Optional<Choice> own,
+            boolean mayRefute) {
         this.family = family;
         this.screening = screening;
         this.rtt = rtt;
         this.aggressive = aggressive;
         Outlooks listed = screening.outlooks();
-        observed = listed.observed().flatMap(count -> ObservedElections.of(count, family, own.isPresent()));
-        this.own = own.or(() -> observed.map(ObservedElections::choice));
-        outlooks = observed.filter(count -> count.refutes(listed)).isPresent() ? listed.refuted() : listed;
+        observed = listed.observed().flatMap(count -> ObservedElections.of(count, family.systems(), own.isPresent()));
+        counted = observed.map(count -> count.choice(family));
+        this.own = own.or(() -> counted);
+        boolean refuted = mayRefute && listed.hasDisturbances() && observed.map(ObservedElections::count)
+                .filter(count -> listed.of(counted.orElseThrow()).forecast()
+                        .filter(forecast -> forecast.count(count.period()).high() < count.elections()).isPresent())
+                .isPresent();
+        outlooks = refuted ? listed.refuted() : listed;
+        floor = refuted
+                ? new TimeoutSearch(family, screening, rtt, aggressive, own, false).run().recommended()
+                        .map(Result::choice)
+                : Optional.empty();
         current = this.own.orElse(family.defaultChoice());
         vendor = family.vendorChoice(rtt);
         List<Choice> offered = new ArrayList<>();
@@ -51,7 +69,8 @@ final class TimeoutSearch {
                 shortest = (long) (SPACING * family.electionTimeout(choice));
             }
         }
-        candidates = sorted(Stream.concat(Stream.of(current, family.defaultChoice()), offered.stream()));
+        candidates = sorted(Stream.of(Stream.of(current, family.defaultChoice()), counted.stream(), offered.stream())
+                .flatMap(Function.identity()));
     }
 
     private List<Choice> sorted(Stream<Choice> choices) {
@@ -67,7 +86,9 @@ final class TimeoutSearch {
                 .map(Outlook::choice).toList();
         List<Choice> eligible = Stream.concat(ranked.stream(), candidates.stream().filter(this::suitsRtt)).distinct()
                 .filter(choice -> excess(choice).isEmpty()).toList();
-        Optional<Result> recommended = firstToPass(eligible.stream().filter(this::isJustified).toList(),
+        List<Choice> justified = eligible.stream().filter(this::isJustified).toList();
+        Optional<Result> recommended = firstToPass(justified.stream().filter(choice -> floor
+                .filter(least -> family.electionTimeout(choice) < family.electionTimeout(least)).isEmpty()).toList(),
                 aggressive && ranked.isEmpty());
         Optional<Result> shorter = recommended.flatMap(best -> Stream
                 .concat(eligible.stream().takeWhile(choice -> !choice.equals(best.choice())), Stream.of(vendor))
@@ -83,7 +104,19 @@ final class TimeoutSearch {
         return new FamilyAdvice(family, rtt, result(family.defaultChoice()), result(vendor), recommended, withoutLoss,
                 shown.stream().map(outlooks::of).toList(),
                 recommended.map(Result::choice).filter(ranked::contains).isPresent(), own.map(this::result), shorter,
-                observed);
+                evidence(recommended.filter(best -> !best.choice().equals(justified.get(0))).isPresent()),
+                FamilyAdvice.YOURS);
+    }
+
+    private FamilyAdvice.Evidence evidence(boolean skipped) {
+        return new FamilyAdvice.Evidence(observed, byCount(current).isPresent() && screening.result(current).passes(),
+                observed.filter(ObservedElections::isTooHigh).isPresent() && !hasForecast(counted.orElseThrow()),
+                skipped && floor.isPresent());
+    }
+
+    private boolean hasForecast(Choice choice) {
+        return outlooks.hasDisturbances()
+                && outlooks.of(choice).forecast().filter(forecast -> !forecast.isLowerBound()).isPresent();
     }
 
     /** A longer heartbeat interval also lets a follower time out sooner. */
@@ -98,28 +131,43 @@ final class TimeoutSearch {
     }
 
     private boolean isJustified(Choice choice) {
-        return choice.equals(current) || Stream.of(current, family.defaultChoice())
-                .filter(baseline -> isShorter(choice, baseline))
-                .allMatch(baseline -> aggressive
-                        ? outlooks.stallsPerDay(choice) <= outlooks.stallsPerDay(baseline)
-                        : outlooks.hasDisturbances() && outlooks.of(choice).beats(outlooks.of(baseline)));
+        return choice.equals(current) || counted.equals(Optional.of(choice)) && !isShorter(choice, current)
+                || Stream.of(current, family.defaultChoice())
+                        .filter(baseline -> isShorter(choice, baseline))
+                        .allMatch(baseline -> aggressive
+                                ? outlooks.stallsPerDay(choice) <= outlooks.stallsPerDay(baseline)
+                                : outlooks.hasDisturbances() && outlooks.of(choice).beats(outlooks.of(baseline)));
+    }
+
+    /** For a shorter setting, a count is only a lower bound, which confirms nothing. */
+    private Optional<String> byCount(Choice choice) {
+        return observed.flatMap(count -> {
+            long timeout = family.electionTimeout(counted.orElseThrow());
+            long own = family.electionTimeout(choice);
+            boolean hasLonger = family.electionTimeout(candidates.get(candidates.size() - 1)) > timeout;
+            if (count.isTooHigh() && (own < timeout || own == timeout && hasLonger)) {
+                return Optional.of("Your cluster's count shows over one election a day at such a timeout.");
+            }
+            return Optional.of("Your cluster's count is for " + family.shortLabel(counted.get()) + ". "
+                    + count.lowerBound()).filter(any -> own < timeout && !aggressive && !hasForecast(choice));
+        });
+    }
+
+    private Optional<String> excess(Choice choice) {
+        return byCount(choice).or(() -> byDisturbances(choice));
     }
 
     /** Elections that even the most tolerant setting has, such as those of long outages, count against none. */
-    private Optional<String> excess(Choice choice) {
-        if (observed.filter(count -> count.exceeds(FamilyAdvice.MOST_PER_DAY)
-                && family.electionTimeout(choice) <= family.electionTimeout(count.choice())).isPresent()) {
-            return Optional.of("Your cluster's count shows over one election a day at such a timeout. It cannot show"
-                    + " how much longer is enough, so count again after a change.");
-        }
+    private Optional<String> byDisturbances(Choice choice) {
         if (!outlooks.hasDisturbances()) {
             return Optional.empty();
         }
         Choice longest = candidates.get(candidates.size() - 1);
         double elections = outlooks.of(choice).electionsPerDay();
         if (elections > outlooks.of(longest).electionsPerDay() + FamilyAdvice.MOST_PER_DAY) {
-            return Optional.of("The topology's disturbances would cause " + Numbers.significant(elections)
-                    + " elections per day.");
+            String rate = Numbers.significant(elections);
+            return Optional.of("The topology's disturbances would cause " + rate
+                    + (rate.equals("1") ? " election" : " elections") + " per day.");
         }
         return Optional.of("Disk stalls outlast its timeout, and each can cause an election.")
                 .filter(any -> family.electsAfterDiskStall()

@@ -2,14 +2,11 @@ package dev.longhaul.chaos.advice;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.longhaul.chaos.advice.Screening.Effort;
 import dev.longhaul.chaos.system.ConfigurationFile;
 import dev.longhaul.regions.World;
-import dev.longhaul.results.report.page.Document;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Tag;
@@ -19,8 +16,6 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 class ConfigurationAdviceTest {
-    private static final Effort LITTLE = new Effort(20, 2000);
-
     @TempDir
     private Path folder;
     private String exposure = "";
@@ -35,12 +30,9 @@ class ConfigurationAdviceTest {
 
     /** The console's text on one line, followed by the page. */
     private String advice(String text) throws IOException {
-        List<String> lines = new ArrayList<>();
-        CurrentSettings settings = CurrentSettings.of(Optional.of(ConfigurationFile.read(file(text))), List.of())
-                .orElseThrow();
-        Document page = new ConfigurationAdvice(settings, " --regions r.yaml")
-                .give(world(), new Screening(world(), 1, LITTLE, LITTLE), 1, false, List.of(), lines::add);
-        return String.join(" ", lines).replaceAll(" +", " ") + TimeoutAdviceTest.text(page);
+        AdviceReport report = Reports.of(CurrentSettings.of(Optional.of(ConfigurationFile.read(file(text))), List.of()),
+                List.of(world()), " --regions r.yaml", false);
+        return Reports.console(report) + Reports.text(report.page());
     }
 
     @Test
@@ -49,10 +41,10 @@ class ConfigurationAdviceTest {
         assertThat(advice("api_addr = \"hunter2\"\nstorage \"raft\" {\n  performance_multiplier = 10\n}"))
                 .contains("line 3: performance_multiplier = 10 (default: 5)", "Not used: api_addr",
                         "Yours multiplier 10", "Default multiplier 5", "keep your setting (multiplier 10)",
-                        "own --regions r.yaml --timeouts performance_multiplier=1", "simulated with your timeouts")
+                        "own --regions r.yaml --timeouts performance_multiplier=1", "OpenBao or Vault: multiplier 10")
                 // With the default multiplier, a site loss costs under 10 s.
                 .containsPattern("(?i)yes [12]\\d(\\.\\d)?\\hs")
-                .doesNotContain("hunter2", "own:3:", "Keep your existing keys", "default timeouts");
+                .doesNotContain("hunter2", "own:3:", "in the existing storage", "default timeouts");
     }
 
     private void stallDisks() throws IOException {
@@ -72,7 +64,7 @@ class ConfigurationAdviceTest {
         stallDisks();
         assertThat(advice("ETCD_HEARTBEAT_INTERVAL=500\nETCD_ELECTION_TIMEOUT=5000"))
                 .contains("keep your setting", "150 a day at 1 s and none at 5 s", "longhaul run")
-                .doesNotContain("own:2:", "Expect 0", "a year");
+                .doesNotContain("own:2:", "Expect 0", "downtime a year");
     }
 
     @Test
@@ -85,8 +77,8 @@ class ConfigurationAdviceTest {
     @Test
     @Tag("extended")
     void refusedSettingsAreFixedWithoutShorteningThem() throws IOException {
-        assertThat(advice("ETCD_HEARTBEAT_INTERVAL=500\nETCD_ELECTION_TIMEOUT=2000")).startsWith("etcd does not start")
-                .contains("own:2: ETCD_ELECTION_TIMEOUT=5000");
+        assertThat(advice("ETCD_HEARTBEAT_INTERVAL=500\nETCD_ELECTION_TIMEOUT=2000"))
+                .contains("etcd does not start", "own:2: ETCD_ELECTION_TIMEOUT=5000");
     }
 
     @ParameterizedTest
@@ -96,7 +88,7 @@ class ConfigurationAdviceTest {
     void aSettingsNameIdentifiesItsProduct(String word, String system, long millis) {
         CurrentSettings settings = CurrentSettings.of(Optional.empty(), List.of(word)).orElseThrow();
 
-        assertThat(settings.command("", Optional.empty())).startsWith("longhaul run --systems " + system + " --timeo");
+        assertThat(settings.command("", List.of())).startsWith("longhaul run --systems " + system + " --timeo");
         assertThat(settings.timeouts().orElseThrow().min()).isEqualTo(millis * 1_000_000);
     }
 
@@ -122,12 +114,13 @@ class ConfigurationAdviceTest {
 
     @Test
     void assumedValuesGetNoVerdict() throws IOException {
-        assertThat(advice("ZOO_TICK_TIME=900")).contains("Longhaul assumes").doesNotContain("follow the rules");
+        assertThat(advice("ZOO_TICK_TIME=900")).contains("Longhaul assumes").doesNotContain("follows the vendor");
     }
 
     @Test
     void aProductThatCannotBeSimulatedGetsItsRulesAndTheRunCommand() throws IOException {
         assertThat(advice("loop_wait: 10\nttl: 30\nretry_timeout: 30")).contains("loop_wait + 2 * retry_timeout <= ttl",
-                "own:2: ttl: 70", "cannot simulate Patroni", "longhaul run " + folder.resolve("own") + " --regions");
+                "own:2: ttl: 70", "cannot simulate this product",
+                "longhaul run " + folder.resolve("own") + " --regions");
     }
 }

@@ -37,7 +37,7 @@ class OutageAdviceTest {
     }
 
     private static String text(World world, ProductFamily family) {
-        return TimeoutAdviceTest.text(new TimeoutAdvice(world, List.of(advice(world, family)), true));
+        return TimeoutAdviceTest.text(new TimeoutAdvice(world, List.of(advice(world, family))));
     }
 
     private World silent(String rate) {
@@ -62,17 +62,17 @@ class OutageAdviceTest {
     @Tag("extended")
     @Test
     void theExposureDecidesTheRecommendation() {
-        assertThat(text(silent("perMonth: 6"), new HashicorpRules())).contains("use multiplier 2.",
-                "Elections a month", "With the default (multiplier 5), the downtime is");
+        assertThat(text(silent("perMonth: 6"), new HashicorpRules())).contains("Use multiplier 2.",
+                "Elections a month", "With the default (multiplier 5), it is");
         assertThat(advice(silent("perYear: 0.1"), new HashicorpRules()).recommended().orElseThrow().choice().words())
                 .isEqualTo("performance_multiplier = 1");
     }
 
     @Tag("extended")
     @ParameterizedTest
-    @CsvSource(delimiter = '|', value = {"in: 7d | keep the default | record for another",
-            "in: 3000d | use multiplier 1 | performance { raft_multiplier = 1 }",
-            "in: 3000d, resolution: 30s | keep the default | miss silences under 30 s"})
+    @CsvSource(delimiter = '|', value = {"in: 7d | Keep the default | record for another",
+            "in: 3000d | Use multiplier 1 | performance { raft_multiplier = 1 }",
+            "in: 3000d, resolution: 30s | Keep the default | miss silences under 30 s"})
     void onlyALongAndFineRecordingJustifiesShorterTimeouts(String source, String answer, String detail) {
         assertThat(text(silent("count: 0, source: ours, " + source), new HashicorpRules())).contains(answer, detail);
     }
@@ -84,9 +84,8 @@ class OutageAdviceTest {
 
     @ParameterizedTest
     @CsvSource(delimiter = '|', value = {
-            "14, timeouts: raft_multiplier=2 | keep your setting (multiplier 2) | 4.73 a month (95% CI 2.59–7.94)",
-            "900, timeouts: 1000-2000, system: vault | use the default | over one election a day",
-            "900, timeouts: default | keep the default | count is not used"})
+            "14, timeouts: raft_multiplier=2 | Keep your setting (multiplier 2) | 4.73 a month (95% CI 2.59–7.94)",
+            "900, timeouts: 1000-2000, system: vault | Use the default | over the limit of one a day"})
     void theUsersOwnElectionsCount(String count, String answer, String detail) {
         World world = Topologies.load(folder, SITES + "observed: {in: 90d, source: logs, elections: " + count + "}");
 
@@ -101,7 +100,18 @@ class OutageAdviceTest {
                 observed: {elections: 14, in: 90d, timeouts: default, system: openbao, source: logs}
                 """);
 
-        assertThat(text(world, new HashicorpRules())).contains("keep your setting", "than the disturbances explain");
+        assertThat(text(world, new HashicorpRules())).contains("Keep your setting", "than the disturbances explain");
+    }
+
+    @Tag("long")
+    @Test
+    void aCountThatRefutesTheForecastDoesNotBringBackTheShortSetting() {
+        World world = Topologies.load(folder, SITES + FAILURES + """
+                disturbances: [{kind: silence, length: 800ms, perMonth: 6}]
+                observed: {elections: 25, in: 30d, timeouts: performance_multiplier=1, source: logs}
+                """);
+
+        assertThat(text(world, new HashicorpRules())).contains("Use the default", "already favor longer");
     }
 
     /** The site a loses its links to these sites for some seconds, three times in half an hour. */
@@ -116,21 +126,21 @@ class OutageAdviceTest {
     @Test
     void theRecommendedSettingSurvivesRecurringShortOutages() throws IOException {
         assertThat(text(everywhere("3.5s"), new EtcdRules())).contains("disturbances would cause 48 elections per day",
-                "--election-timeout=5000 until the disturbances are fixed", "from disturbances alone")
+                "until the disturbances are fixed", "--election-timeout=5000", "from disturbances alone")
                 .doesNotContain("outlast every setting");
     }
 
     @Tag("extended")
     @Test
     void outagesThatNoSettingSurvivesGetAWarning() throws IOException {
-        assertThat(text(everywhere("60s"), new EtcdRules())).contains("etcd: keep the default",
+        assertThat(text(everywhere("60s"), new EtcdRules())).contains("etcd Keep the default",
                 "Expect 48 failovers per day");
     }
 
     @Tag("extended")
     @Test
     void aLeaderThatKeepsItsQuorumNeedsNoLongerTimeout() throws IOException {
-        assertThat(text(pinged(4, "b"), new HashicorpRules())).contains("keep the default")
+        assertThat(text(pinged(4, "b"), new HashicorpRules())).contains("Keep the default")
                 .doesNotContain("disturbances would cause");
     }
 }

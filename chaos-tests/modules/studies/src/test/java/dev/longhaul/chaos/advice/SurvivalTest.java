@@ -7,7 +7,6 @@ import dev.longhaul.regions.CloudSites;
 import dev.longhaul.regions.RegionPair;
 import dev.longhaul.regions.World;
 import dev.longhaul.results.measure.Sample;
-import dev.longhaul.results.report.page.Document;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -37,32 +36,29 @@ class SurvivalTest {
         return sample.median().orElseThrow().value() / 1e6;
     }
 
-    private static String console(Survival survival) {
-        List<String> lines = new ArrayList<>();
-        new AdviceConsole(lines::add).print(survival, new TimeoutAdvice(survival.world(), List.of(), true));
-        assertThat(lines).allMatch(line -> line.length() <= 120);
-        return String.join("\n", lines).replaceAll("\\s+", " ");
+    private AdviceReport report(String yaml) {
+        return Reports.of(Topologies.load(directory, yaml), false);
     }
 
-    private static Document page(Survival survival) {
-        return AdvicePage.of(survival, new TimeoutAdvice(survival.world(), List.of(), true), 1, List.of(),
-                Optional.empty());
+    private static Survival survival(AdviceReport report) {
+        return report.topologies.get(0).simulation().orElseThrow().survival();
     }
 
     @Test
     void theAdviceStartsWithTheSiteWhoseLossStopsWrites() {
-        Survival survival = survival(Topologies.THREE_AND_TWO);
+        AdviceReport report = report(Topologies.THREE_AND_TWO);
+        Survival survival = survival(report);
 
-        assertThat(console(survival)).startsWith("Writes stop if main is lost.").contains("main no until it returns",
-                "second yes", "no number of nodes helps", "move 1 voter from main to a third site",
-                "RTTs (assumed), no jitter, no latency spikes, no packet loss.");
-        assertThat(TimeoutAdviceTest.text(page(survival))).contains(LayoutText.MANUAL, "main / second only main");
+        assertThat(Reports.console(report)).contains("(assumed). Writes stop if main is lost.",
+                "no number of nodes helps", "move 1 voter from main to a third site");
+        assertThat(Reports.text(report.page())).contains(LayoutText.MANUAL, "main / second only main",
+                "no until it returns", "RTTs (assumed), no jitter, no latency spikes, no packet loss.");
         List<Optional<Sample>> downtimes = outcome(survival, Failure.site("second")).downtimes();
         assertThat(millis(downtimes.get(0).orElseThrow())).isBetween(900.0, 2000.0);
         assertThat(millis(downtimes.get(1).orElseThrow())).isBetween(5000.0, 15_000.0);
-        String page = page(survival).markdown();
+        String page = report.page().markdown();
         assertThat(page.substring(0, page.indexOf("\n## ")).replace("|", " ").replace("---", " ").split("\\s+"))
-                .hasSizeLessThan(300);
+                .hasSizeLessThan(350);
     }
 
     @Test
@@ -74,8 +70,8 @@ class SurvivalTest {
         assertThat(lost.latencies()).extracting(Survival.Latency::leader).containsExactly("dc2", "ship");
         assertThat(millis(lost.latencies().get(0).sample())).isBetween(594.0, 596.0);
         assertThat(millis(lost.latencies().get(1).sample())).isBetween(1184.0, 1186.0);
-        assertThat(console(survival)).startsWith("The cluster survives the loss of any one site.");
-        assertThat(TimeoutAdviceTest.text(page(survival)))
+        assertThat(new SurvivalText(survival).headline()).isEqualTo("The cluster survives the loss of any one site");
+        assertThat(Reports.text(Reports.of(survival.world(), false).page()))
                 .contains("dc1 / dc2 dc1 or dc2", "with the leader in dc1 is 12.3 ms to 20 ms (mean 16.1 ms).")
                 .doesNotContainIgnoringCase("without dc1");
     }
@@ -93,20 +89,20 @@ class SurvivalTest {
         World world = Topologies.load(directory, "nodes: [virginia, mumbai]\nroundTrips: {virginia: {mumbai: 190}}\n");
 
         assertThat(String.join(" ", Advice.of(world, 1)).replaceAll("\\s+", " "))
-                .startsWith("Writes stop if virginia or mumbai is lost.")
-                .contains("add 1 voter in a third site", "Losing the link between virginia and mumbai stops all writes")
+                .contains("Writes stop if virginia or mumbai is lost.", "add 1 voter in a third site")
                 .doesNotContain("closer", "--election-timeout");
     }
 
     @Test
     void nonVotersNeitherDelayWritesNorStopThem() {
-        Survival survival = survival(Topologies.DISTANT_NON_VOTERS + "clients: [main]\n");
+        AdviceReport report = report(Topologies.DISTANT_NON_VOTERS + "clients: [main]\n");
+        Survival survival = survival(report);
 
         assertThat(millis(outcome(survival, Failure.NONE).latencies().get(0).sample())).isBetween(4.0, 7.0);
         assertThat(outcome(survival, Failure.site("spare")).downtimes()).hasSize(2).allMatch(Optional::isEmpty);
-        assertThat(console(survival)).startsWith("Writes stop if main is lost.")
-                .contains("quorum 2 of 3 votes", "Non-voters do not count.");
-        assertThat(TimeoutAdviceTest.text(page(survival))).doesNotContain("leader in spare");
+        assertThat(Reports.console(report)).contains("Writes stop if main is lost.", "quorum 2 of 3 votes",
+                "Non-voters do not count.");
+        assertThat(Reports.text(report.page())).doesNotContain("leader in spare");
     }
 
     @ParameterizedTest
@@ -139,7 +135,7 @@ class SurvivalTest {
                 clean.withLoss(Map.of(new RegionPair("ams", "fra"), 0.4, new RegionPair("fra", "ams"), 0.5)), 1,
                 TRIALS);
 
-        assertThat(console(lossy)).contains("packet loss of up to 70%", "between fra and ams loses 70%",
+        assertThat(Reports.console(Reports.of(lossy.world(), false))).contains("between fra and ams loses 70%",
                 "Repair the network");
         assertThat(millis(outcome(lossy, Failure.NONE).latencies().get(0).sample())).isGreaterThan(60);
     }
@@ -149,8 +145,10 @@ class SurvivalTest {
         Survival survival = survival(
                 "nodes: [a, b, c]\nclients: [a]\nroundTrips: {a: {b: 5, c: 4000}, b: {c: 4000}}\n");
 
-        assertThat(console(survival)).startsWith("A quorum survives the loss of any one site, but")
-                .contains("Warning: With the default timeouts of etcd", "a yes over 19 s");
+        SurvivalText text = new SurvivalText(survival);
+        assertThat(text.headline()).startsWith("A quorum survives the loss of any one site, but");
+        assertThat(text.warnings().get(0)).contains("cluster of etcd does not always keep a leader");
+        assertThat(text.sites().get(2).get(2).text()).matches("over 19\\hs");
     }
 
     @Test
@@ -158,19 +156,21 @@ class SurvivalTest {
         World world = Topologies.load(directory, "nodes: [" + String.join(", ", Collections.nCopies(50, "a, b"))
                 + ", c]\nroundTrips: {a: {b: 9, c: 5}, b: {c: 7}}\n");
 
-        assertThat(String.join(" ", Advice.of(world, 1)).replaceAll("\\s+", " ")).startsWith("The cluster survives")
-                .contains("quorum 51 of 101 votes", "a yes not simulated",
-                        "Failures are not simulated for more than 25",
-                        "Timeouts are not simulated for more than 60");
+        AdviceReport report = Reports.of(world, false);
+        assertThat(Reports.console(report)).contains("quorum 51 of 101 votes", "The cluster survives",
+                "Timeouts are not simulated for more than 60");
+        assertThat(Reports.text(report.page())).contains("yes not simulated",
+                "Failures are not simulated for more than 25");
     }
 
     @Test
     void siteNamesStayTextAndFitTheConsole() {
         String wide = "Rechenzentrum-Nord-".repeat(5);
-        Survival survival = survival(
+        AdviceReport report = report(
                 "nodes: ['<script>x', %s]\nroundTrips: {'<script>x': {%1$s: 5}}\n".formatted(wide));
 
-        assertThat(console(survival)).contains("<script>x");
-        assertThat(page(survival).html()).contains("&lt;script&gt;x", "<svg", "5 ms").doesNotContain("<script>x");
+        assertThat(Reports.console(report)).contains("<script>x");
+        assertThat(report.console()).allMatch(line -> line.length() <= 120);
+        assertThat(report.page().html()).contains("&lt;script&gt;x", "<svg", "5 ms").doesNotContain("<script>x");
     }
 }

@@ -10,7 +10,6 @@ import dev.longhaul.results.report.page.Document;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Tag;
@@ -29,8 +28,9 @@ class TimeoutAdviceTest {
         return Topologies.load(folder, "nodes: " + nodes + "\nroundTrips: " + roundTrips + "\n");
     }
 
-    static TimeoutAdvice advice(World world, boolean aggressive) {
-        return TimeoutAdvice.of(world, new Screening(world, 1, LITTLE, LITTLE), aggressive);
+    private static TimeoutAdvice advice(World world, boolean aggressive) {
+        return TimeoutAdvice.of(world, new Screening(world, 1, LITTLE, LITTLE), aggressive, ProductFamily.all(),
+                Optional.empty());
     }
 
     private World threeSites(String roundTrips) {
@@ -40,19 +40,9 @@ class TimeoutAdviceTest {
     /** The page's section as one line. */
     static String text(TimeoutAdvice advice) {
         Document page = new Document("", "");
-        advice.addTo(page.section("timeouts", "Timeouts"));
-        return text(page);
-    }
-
-    static String text(Document page) {
-        return page.html().replaceAll("(?s)<style.*?</style>|<[^>]*>", " ").replace("&#39;", "'")
-                .replace("&quot;", "\"").replaceAll("[\\s\\h]+", " ");
-    }
-
-    static List<String> console(TimeoutAdvice advice) {
-        List<String> lines = new ArrayList<>();
-        new AdviceConsole(lines::add).print(Survival.of(advice.world(), 1, 7), advice);
-        return lines;
+        advice.addTo(page.section("timeouts", "Timeouts"),
+                advice.families().stream().map(family -> FamilyAnswer.of(family, Optional.empty())).toList());
+        return Reports.text(page);
     }
 
     private static String recommended(TimeoutAdvice advice, int family) {
@@ -68,17 +58,17 @@ class TimeoutAdviceTest {
     }
 
     @Test
-    void withoutEvidenceTheDefaultStaysAndTheAnswerComesFirst() {
-        TimeoutAdvice advice = advice(threeSites(TOWNS), false);
-        List<String> console = console(advice);
+    void withoutEvidenceTheDefaultStays() {
+        AdviceReport report = Reports.of(threeSites(TOWNS), false);
+        TimeoutAdvice advice = report.topologies.get(0).simulation().orElseThrow().timeouts();
 
-        assertEquals(List.of("Timeouts for etcd: keep the default (timeout 1 s, heartbeat 100 ms).",
-                "Timeouts for OpenBao, Vault and Consul: keep the default (multiplier 5)."), console.subList(1, 3));
-        assertTrue(console.size() < 30 && console.stream().allMatch(line -> line.length() <= 120), console::toString);
-        for (String text : List.of(text(advice), String.join(" ", console).replaceAll(" +", " "))) {
-            assertInOrder(text, console.get(2), "With multiplier 1, a leader kill would stop writes for 2",
-                    "But a silence of", "'longhaul record'", "vendors supports. Vault's");
-            assertFalse(text.contains("a year") || text.contains("_multiplier"), text);
+        assertInOrder(Reports.console(report), "Timeouts for etcd: keep the default (timeout 1 s, heartbeat 100 ms).",
+                "Timeouts for OpenBao, Vault and Consul: keep the default (multiplier 5).");
+        for (String text : List.of(text(advice), Reports.console(report))) {
+            assertInOrder(text, "the default (multiplier 5).",
+                    "With multiplier 1, a leader kill would stop writes for 2",
+                    "But a silence of", "Vault's reference", "'longhaul record'");
+            assertFalse(text.contains("a year") || text.contains("_multiplier") || text.contains("0 to 0."), text);
         }
         assertInOrder(text(advice), "https://etcd.io/", "Default multiplier 5 ",
                 "Vendor multiplier 1 ", "Multiplier 1 is better than the default", "no jitter and no latency spikes");
@@ -94,7 +84,7 @@ class TimeoutAdviceTest {
         FamilyAdvice etcd = new TimeoutSearch(new EtcdRules(), new Screening(world, 1, enoughForP99, LITTLE),
                 48_000_000, true, Optional.empty()).run();
 
-        assertInOrder(text(new TimeoutAdvice(world, List.of(etcd), true)), "Default --heartbeat-interval=100",
+        assertInOrder(text(new TimeoutAdvice(world, List.of(etcd))), "Default --heartbeat-interval=100",
                 "Recommended --heartbeat-interval=25 --election-timeout=250", "departs from etcd's rule",
                 "only 5.2 RTTs",
                 "With the default (timeout 1 s, heartbeat 100 ms), the median time to leader would be 1.",
@@ -116,7 +106,7 @@ class TimeoutAdviceTest {
     void distantNonVotersDoNotRaiseTheTimeouts() {
         World world = Topologies.load(folder, "nodes: [a, a, a, b]\nnonVoters: [3]\nroundTrips: {a: {b: 300}}\n");
 
-        assertInOrder(text(advice(world, false)), "etcd: keep the default", "between voting nodes is 0.3 ms");
+        assertInOrder(text(advice(world, false)), "etcd Keep the default", "between voting nodes is 0.3 ms");
     }
 
     @Test
@@ -125,7 +115,7 @@ class TimeoutAdviceTest {
 
         assertEquals("No timeout setting can give this layout a failover: with 2 voting "
                 + "nodes, no quorum remains when the leader fails. Change the layout first, then run 'longhaul advise' "
-                + "again.", String.join("", advice(world, false).answers()));
+                + "again.", advice(world, false).obstacle().orElseThrow());
     }
 
     @Tag("extended")
@@ -150,7 +140,7 @@ class TimeoutAdviceTest {
         FamilyAdvice advice = new TimeoutSearch(new HashicorpRules(), new Screening(world, 1, LITTLE, LITTLE),
                 48_000_000, false, Optional.of(new HashicorpRules().vendorChoice(0))).run();
 
-        assertInOrder(text(new TimeoutAdvice(world, List.of(advice), true)),
+        assertInOrder(text(new TimeoutAdvice(world, List.of(advice))),
                 "until the links are fixed",
                 "Your setting (multiplier 1) fails.",
                 "The problem is packet loss, not the setting: without the loss, your",
@@ -166,8 +156,8 @@ class TimeoutAdviceTest {
         FamilyAdvice advice = new TimeoutSearch(new HashicorpRules(), new Screening(world, 1, least, least),
                 9_000_000_000L, false, Optional.empty()).run();
 
-        String text = text(new TimeoutAdvice(world, List.of(advice), true));
-        assertInOrder(text, "no setting passes", "The default (multiplier 5) fails.", "vendors supports");
+        String text = text(new TimeoutAdvice(world, List.of(advice)));
+        assertInOrder(text, "No setting passes", "The default (multiplier 5) fails.", "Vault's reference");
         assertFalse(text.contains("_multiplier") || text.contains("problem is packet"), text);
     }
 }

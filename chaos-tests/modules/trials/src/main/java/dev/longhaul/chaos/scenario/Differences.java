@@ -5,12 +5,16 @@ import dev.longhaul.chaos.schedule.Scenario;
 import dev.longhaul.chaos.schedule.Schedule;
 import dev.longhaul.chaos.schedule.ScheduleChoice;
 import dev.longhaul.chaos.system.NodeTiming;
+import dev.longhaul.chaos.system.SystemDescriptor;
+import dev.longhaul.chaos.system.Timing;
 import dev.longhaul.chaos.tuning.OtherSettings;
+import dev.longhaul.chaos.tuning.PreVote;
 import dev.longhaul.chaos.tuning.Terms;
 import dev.longhaul.chaos.tuning.TuningReading;
 import dev.longhaul.chaos.workload.Mix;
 import dev.longhaul.chaos.workload.Mix.Share;
 import dev.longhaul.chaos.workload.Workload;
+import dev.longhaul.regions.World;
 import dev.longhaul.results.record.RunEvent;
 import dev.longhaul.text.Warnings;
 import java.util.ArrayList;
@@ -43,6 +47,7 @@ public final class Differences {
                         system.name() + ". It applies only to the built-in Raft node");
             } else if (system.timersOnly()) {
                 unapplied(values, Stream.of(Settings.NODE_ELECTION_TIMER), system.name() + ", which has its own timer");
+                reportPreVote(values, system);
             }
             if (system.isOwnNode()) {
                 unapplied(values, Stream.of(Settings.SYSCTLS), system.name() + ". It applies only to products");
@@ -63,6 +68,16 @@ public final class Differences {
         if (values.isIn(Mode.EXISTING_CLUSTER) || !NodeRuntimes.canRunImages(values.get(Settings.CLUSTER))) {
             unapplied(values, Settings.all().stream().filter(setting -> setting.name().startsWith("image.")),
                     "this backend, which starts no containers");
+        }
+    }
+
+    private static void reportPreVote(SettingValues values, SystemChoice system) {
+        SystemDescriptor product = system.described().orElseThrow().descriptor();
+        if (values.get(Settings.PROTECTION).preVote() && product.timing().flatMap(Timing::settings)
+                .flatMap(own -> NodeTiming.others(product, own.tuning())).flatMap(OtherSettings::preVote)
+                .filter(PreVote::isOff).isPresent()) {
+            report("The simulation has pre-vote, but " + product.name() + " " + product.version() + " runs without it,"
+                    + " and so has more elections. To simulate that, pass -Dprotection=checkquorum,stickiness.");
         }
     }
 
@@ -132,11 +147,16 @@ public final class Differences {
         if (system.running().filter(product -> !product.name().equals(file.system())).isPresent()) {
             all.add("Your file is closest to " + file.system() + ", but the run tests " + system.name() + ".");
         }
-        file.others().members().ifPresent(members -> run.worlds().stream().map(system::place)
-                .filter(topology -> topology.nodes().size() != members)
-                .forEach(topology -> all.add("The cluster size is " + members + " in your file, but "
-                        + topology.nodes().size() + " in " + topology.name() + ". To change it, list one site for"
-                        + " each node in --sites.")));
+        all.addAll(ofSize(file, run.worlds().stream().map(system::place).toList()));
         return all;
+    }
+
+    /** Returns a sentence for each topology that has another number of nodes than the file. */
+    public static List<String> ofSize(TuningReading file, List<World> topologies) {
+        return file.others().members().stream().flatMap(members -> topologies.stream()
+                .filter(topology -> topology.nodes().size() != members)
+                .map(topology -> "The cluster size is " + members + " in your file, but " + topology.nodes().size()
+                        + " in " + topology.name() + ". To change it, list one site for each node in --sites."))
+                .toList();
     }
 }

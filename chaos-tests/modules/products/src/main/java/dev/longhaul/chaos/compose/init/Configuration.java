@@ -7,6 +7,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** The command, variables and files of a {@link Workload}. They may contain secrets. */
 final class Configuration {
@@ -116,8 +117,16 @@ final class Configuration {
 
     /** The files, the command and the variables, one by one. */
     List<Source> sources() {
-        List<Source> all = new ArrayList<>(sources);
-        all.add(new Source("command", command()));
+        return Stream.concat(sources.stream(), inlineSources().stream()).toList();
+    }
+
+    List<Source> fileSources() {
+        return sources;
+    }
+
+    /** The command and the variables. */
+    List<Source> inlineSources() {
+        List<Source> all = new ArrayList<>(List.of(new Source("command", command())));
         environment.forEach((name, value) -> all.add(Source.variable(name, value)));
         return all;
     }

@@ -19,9 +19,14 @@ final class Failover {
     /** Returns the key with its comment, and with at least these seconds; empty if the services keep the defaults. */
     static Optional<String> of(Group group, long least) {
         List<List<Source>> sources = group.services().stream().map(one -> one.configuration().sources()).toList();
-        return Optional.ofNullable(group.recipe().settings()).map(TuningFiles::named)
-                .or(() -> group.isKnown() ? Optional.empty() : TuningFiles.recognize(sources.get(0)))
-                .flatMap(tuning -> of(tuning, sources, least));
+        return tuning(group).flatMap(tuning -> of(tuning, sources, least));
+    }
+
+    /** Empty if the group's product has no known timing settings. */
+    static Optional<Tuning> tuning(Group group) {
+        return Optional.ofNullable(group.recipe().settings()).map(TuningFiles::named).or(() -> group.isKnown()
+                ? Optional.empty()
+                : TuningFiles.recognize(group.first().configuration().sources()));
     }
 
     /** The slowest service decides, because any of them may have to replace the leader. */
