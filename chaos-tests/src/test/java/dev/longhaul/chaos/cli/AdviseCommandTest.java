@@ -84,7 +84,7 @@ class AdviseCommandTest {
                 disturbances: [{kind: silence, length: 800ms, perDay: 6}]
                 """);
 
-        assertThat(advise("vault.hcl", "storage raft { performance_multiplier = 1 }", "--regions", sites.toString())
+        assertThat(advise("vault.hcl", "storage raft { performance_multiplier = 1 }", "-Dregions=" + sites)
                 .at("/topologies/0/products/0/current/elections_per_month/value").asDouble()).isBetween(175.0, 190.0);
     }
 

@@ -90,8 +90,9 @@ final class AdvicePage {
                 .flatMap(setting -> setting.figures().stream()).map(SettingFigures.Figure::kind).distinct().sorted()
                 .toList();
         Grid grid = new Grid(Grid.line(Value.of("Setting"), kinds, kind -> Value.of(kind.heading).note(kind.note)));
-        String current = report.request.settings().map(CurrentSettings::role).orElse("Current");
         for (TopologyAdvice topology : topologies) {
+            String current = report.request.settings().map(CurrentSettings::role)
+                    .orElse(topology.usesCount() ? "Current" : "Default");
             for (Recommendation advice : topology.recommendations()) {
                 String where = (topologies.size() > 1 ? TopologyPage.name(topology) + ": " : "")
                         + (severalProducts ? advice.product() + ": " : "");

@@ -146,7 +146,8 @@ final class Arithmetic {
                     .orElseThrow();
             double left = outlasting(target, 1);
             details.add(Statement.of(Part.REASON, "With the leader in " + site + ", up to " + FigureText.expected(rate)
-                    + " of the listed disturbances a month outlast that" + (left == rate
+                    + " of the listed disturbances a month outlast " + Numbers.duration(rules.harmless(now))
+                    + (left == rate
                             ? "."
                             : ". " + (left == 0 ? "None" : "Up to " + FigureText.expected(left))
                                     + " would outlast the recommended setting.")));

@@ -169,6 +169,7 @@ final class InputText {
             unused.addAll(reading.others().names().stream().filter(name -> !name.equals("failsafe_mode")).toList());
         }
         unused.addAll(reading.unused());
+        reading.others().lock().ifPresent(dcs -> unused.removeIf(key -> key.replace("3", "").equalsIgnoreCase(dcs)));
         list("Not used from " + file.file() + ": ", unused).ifPresent(text -> add(Part.UNUSED, Weight.HIGH, text));
     }
 }

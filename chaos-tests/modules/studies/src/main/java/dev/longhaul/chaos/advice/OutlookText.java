@@ -68,7 +68,8 @@ record OutlookText(FamilyAdvice advice) {
         if (estimate.beyond()) {
             return "at least " + value;
         }
-        return estimate.low() == estimate.high() ? value : value + " (" + FigureText.range(estimate, format) + ")";
+        String range = FigureText.range(estimate, format);
+        return range.equals(value) ? value : value + " (" + range + ")";
     }
 
     /** What the forecast leaves out, and what no setting can prevent. */
