@@ -35,6 +35,22 @@ class SeriesTest {
         assertEquals(List.of(3L, 30L), outageStarts("...x.x.x.x.         ..........Fxxx......"));
     }
 
+    /** Every third probe of a failover goes to a lost region, and is answered when that returns after 9 s. */
+    @Test
+    void anOutageEndsWhenLaterProbesSucceedAlthoughEarlierOnesStillWait() {
+        long interval = SECOND / 5;
+        List<Probe> probes = IntStream.range(0, 100).mapToObj(at -> {
+            boolean down = at >= 10 && at < 25;
+            boolean late = down && at % 3 == 0;
+            boolean failed = down && at % 3 == 1;
+            return new Probe(at * interval, "c1", "t1", "eu", Probe.Kind.WRITE, "key" + at, false,
+                    failed ? Probe.Result.FAILED : Probe.Result.OK, late ? 9 * SECOND : at * interval + 1, 0);
+        }).toList();
+
+        assertEquals(List.of(new Span(2 * SECOND, 5 * SECOND + 1)), new Series(probes, interval)
+                .outages(0, Periods.NONE, Lateness.NONE).stream().map(Series.Found::span).toList());
+    }
+
     /** Returns the number of outages if latencies rise from 0.3 s to 2.5 s, with or without a change of node. */
     private static int outagesAtRise(int laterNode) {
         List<Probe> probes = IntStream.range(0, 60)

@@ -197,6 +197,10 @@ final class Checks {
                     .orElse("The report’s timeline shows the step that began"
                             + " the outage. Change that step, or automate the steps that end the outage.");
         }
+        Optional<String> requests = new OutageText(subject.facts(), subject.cell()).singledOut(fault);
+        if (requests.isPresent()) {
+            return "Other requests were served sooner. Find in the nodes’ logs what " + requests.get() + " waited for.";
+        }
         Disruptions seen = subject.facts().figures(subject.cell()).disruptions();
         if (fault == TrialKind.QUIET || seen.outages(Cause.Type.HEAL).stream()
                 .filter(outage -> seen.trial(outage.cause()).filter(trial -> trial.kind() == fault).isPresent())

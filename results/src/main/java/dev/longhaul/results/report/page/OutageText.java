@@ -85,6 +85,12 @@ public record OutageText(Facts facts, Cell cell) {
                 .orElse("");
     }
 
+    /** Returns the kind of request behind a fault's longest outage, unless it is that of all writes or reads. */
+    public Optional<String> singledOut(TrialKind fault) {
+        return find(fault::equals).filter(found -> !found.isOfWritesOrReads())
+                .map(found -> ProbeText.requests(found.outage.kind()));
+    }
+
     /** The tables of downtime do not show an outage of other requests, or how near its bounds are to the RTO. */
     private boolean isSurprising(Found found) {
         return !found.isOfWritesOrReads() && found.length.most() >= NOTABLE
