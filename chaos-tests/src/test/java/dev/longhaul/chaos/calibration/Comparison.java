@@ -68,6 +68,10 @@ final class Comparison {
             mistakes.add(quantity + " was not measured");
             return;
         }
+        if (behavior == Behavior.SOME_KEYS_DOWN && !writes && reported.failedProbes(false) <= 3) {
+            // The reads have hardly met the affected keys, so the outage is below the detection limit.
+            return;
+        }
         long separate = truth.downtime(writes, 0);
         long merged = truth.downtime(writes, reported.merge());
         long nearest = times.longest() < (separate + merged) / 2 ? separate : merged;

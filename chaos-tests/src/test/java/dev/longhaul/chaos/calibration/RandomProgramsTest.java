@@ -159,7 +159,8 @@ class RandomProgramsTest {
     /** A background error that coincides with a fault or a heal cannot be told from its effect. */
     private static void noOtherOutageIsReported(String name, ProgramRun run, Assessment found, double errors) {
         assertThat(outages(found).filter(outage -> !outage.is(Cause.Type.ISOLATION)
-                && (errors == 0 || outage.length().most() > SECOND + run.spec().latency())))
+                && (errors == 0 || outage.length().most() > SECOND + run.spec().latency()
+                        && (outage.failed() > 3 || !outage.is(Cause.Type.HEAL)))))
                 .as(name).allMatch(outage -> run.periods().stream()
                         .filter(period -> period.effect().stops(outage.writes()) || period.effect() == Effect.SLOW)
                         .anyMatch(period -> near(period, outage.span().from(), outage.span().to(), 0)));

@@ -11,6 +11,7 @@ import dev.longhaul.chaos.random.Streams;
 import dev.longhaul.results.evaluation.Assessment;
 import dev.longhaul.results.evaluation.Criterion;
 import dev.longhaul.results.evaluation.Status;
+import dev.longhaul.results.measure.Span;
 import dev.longhaul.results.record.Probe;
 import dev.longhaul.results.record.TrialKind;
 import dev.longhaul.results.timeline.Outage;
@@ -63,8 +64,12 @@ class RandomRequestsTest {
         }
     }
 
+    /** The fixed seeds have outages in quick succession, rare errors, or old secrets that return late. */
     static LongStream seeds() {
-        return RandomProgramsTest.seeds();
+        return Long.getLong("calibration.seed") != null
+                ? RandomProgramsTest.seeds()
+                : LongStream.concat(RandomProgramsTest.seeds(), LongStream.of(99, 113, 119, 135, 201, 276, 293))
+                        .distinct();
     }
 
     private static <T> T pick(RandomGenerator random, List<T> choices) {
@@ -148,6 +153,17 @@ class RandomRequestsTest {
                         && period.from() - 3 * margin < fault.healed() && fault.t() < period.to() + 3 * margin);
     }
 
+    /** An outage's estimate may span several episodes, but its lower bound must not exceed the longest. */
+    private static long longestOverlapped(ProgramRun run, Level level, String client, Period period,
+            List<Outage> outages) {
+        List<Span> spans = outages.stream().filter(one -> one.client().equals(client)
+                && one.kind().series() == KINDS.get(period.effect()).series()).map(Outage::span)
+                .filter(span -> span.from() < period.to() && span.to() > period.from()).toList();
+        return groups(run, level).stream().map(group -> new Span(group.get(0).from(), end(group)))
+                .filter(group -> spans.stream().anyMatch(span -> span.overlap(group) > 0)).mapToLong(Span::length)
+                .max().orElseThrow();
+    }
+
     private static void theTruthLiesWithinTheBounds(String name, ProgramRun run, Level level, List<Outage> outages,
             double errors) {
         for (Period period : groups(run, level).stream().filter(group -> group.size() == 1).map(one -> one.get(0))
@@ -167,7 +183,8 @@ class RandomRequestsTest {
                 assertThat(seen.isPresent() || !detectable).as(name + period + " is missing in " + client).isTrue();
                 if (seen.isPresent()) {
                     COUNTS.merge("outages at rate " + level.rate, 1, Integer::sum);
-                    assertThat(seen.get().lower()).as(name + period + client).isLessThanOrEqualTo(length + slack);
+                    assertThat(seen.get().lower()).as(name + period + client)
+                            .isLessThanOrEqualTo(longestOverlapped(run, level, client, period, outages) + slack);
                     assertThat(!detectable || !seen.get().over() || seen.get().upper() >= length - slack)
                             .as(name + period + client + " exceeds the upper bound").isTrue();
                 }

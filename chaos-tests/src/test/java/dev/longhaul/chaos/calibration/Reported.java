@@ -15,6 +15,7 @@ import dev.longhaul.results.measure.Analysis;
 import dev.longhaul.results.measure.Sample;
 import dev.longhaul.results.record.Cell;
 import dev.longhaul.results.record.FaultRecord;
+import dev.longhaul.results.record.Probe;
 import dev.longhaul.results.record.SystemTrait;
 import dev.longhaul.results.record.TrialKind;
 import dev.longhaul.results.record.TrialRecord;
@@ -72,6 +73,12 @@ final class Reported {
             return writes ? figures.writeDowntime(kind) : figures.readDowntime(kind);
         }
         return figures.get(writes ? Figures.SCHEDULE_DOWNTIME : Figures.SCHEDULE_READ_DOWNTIME).times();
+    }
+
+    long failedProbes(boolean writes) {
+        return analysis.run().probes().stream()
+                .filter(probe -> probe.periodic() && probe.writes() == writes && probe.result() == Probe.Result.FAILED)
+                .count();
     }
 
     FigureValue lostWrites() {

@@ -16,6 +16,8 @@ final class Background {
     private static final double EVIDENCE = 14;
     /** The test looks for a share of bad probes that is this many times the rate, and at least a tenth. */
     private static final double FACTOR = 4;
+    /** A failure with so many successes on both sides is rarely part of an outage. */
+    private static final int LONE = 15;
 
     private Background() {
     }
@@ -23,6 +25,16 @@ final class Background {
     /** @param least fewer bad probes give no rate */
     static double rate(long bad, long probes, int least) {
         return bad < least ? 0 : Math.min(MAX_RATE, (double) bad / probes);
+    }
+
+    /** Returns how many of one region's writes or reads failed far from other failures, and not at a fault or heal. */
+    static long lone(List<Operation> probes, Periods changes) {
+        List<PartialOutage.Burst> bursts = PartialOutage.bursts(probes, changes);
+        return IntStream.range(0, bursts.size())
+                .filter(at -> bursts.get(at).length() == 1 && !bursts.get(at).explained()
+                        && (at == 0 || bursts.get(at).first() - bursts.get(at - 1).last() > LONE)
+                        && (at + 1 == bursts.size() || bursts.get(at + 1).first() - bursts.get(at).last() > LONE))
+                .count();
     }
 
     /** Returns whether a background rate can explain so many failures in a row. */

@@ -11,14 +11,13 @@ import java.util.stream.Stream;
 
 /** What the probes of one outage show: which requests failed, why, and the bounds of its length. */
 final class OutageProbes {
-    /** Fewer bursts of failures may be separate outages. */
-    private static final int BURSTS_OF_PARTIAL = 5;
+
     /** The chance that background errors or lucky probes move one end of an outage beyond its bound. */
-    private static final double RISK = 0.001;
+    static final double RISK = 0.001;
     private static final int MORE_OLD_FAILURES = 3;
     private static final double NEARLY_ALL = 0.9;
     /** The most intervals between two reads of old secrets. */
-    private static final int OLD_READ_STEP = 3;
+    static final int OLD_READ_STEP = 3;
 
     final Probe.Kind kind;
     private final Series series;
@@ -84,39 +83,42 @@ final class OutageProbes {
     }
 
     /** Returns for how long the probes prove that the outage lasted. */
-    long lower(double backgroundRate) {
-        long proven = Math.max(proven(Series.during(affected, found.longest()), found.longest().to()),
-                found.partial().isPresent() ? provenByBursts() : 0);
-        return Math.max(0, proven - (found.over() ? 2 : 1) * chanceFailures(backgroundRate) * step(kind, series));
+    long lower(double backgroundRate, double hiddenRate) {
+        Span silence = found.partial().isEmpty() ? found.longest() : longestSilence();
+        double rate = found.partial().isEmpty() ? backgroundRate : Math.max(backgroundRate, hiddenRate);
+        long total = Math.max(0, proven(Series.during(affected, silence), silence.to())
+                - (found.over() ? 2 : 1) * chanceFailures(rate) * step(kind, series));
+        return found.partial().isEmpty()
+                ? total
+                : ProvenStretches.of(affected, backgroundRate, hiddenRate).stream()
+                        .mapToLong(stretch -> proven(stretch, Long.MIN_VALUE)).reduce(total, Math::max);
+    }
+
+    /** Returns the longest period from a probe until the first success of that probe or a later one. */
+    private Span longestSilence() {
+        long served = found.span().to();
+        Span longest = new Span(served, served);
+        for (int at = affected.size() - 1; at >= 0; at--) {
+            Operation probe = affected.get(at);
+            served = probe.failed() ? served : Math.min(served, probe.end());
+            longest = served - probe.t() > longest.length() ? new Span(probe.t(), served) : longest;
+        }
+        return longest;
     }
 
     /** A failure proves an outage when it is due. A probe that hangs proves one until its answer ends it. */
     private long proven(List<Operation> probes, long served) {
-
+        // A late success includes the pause before its last attempt.
+        long own = latency + Math.max(detour, series.interval / 2);
         List<Operation> bad = probes.stream()
-                .filter(one -> one.failed() || one.end() - one.t() > latency + detour).toList();
+                .filter(one -> one.failed() || one.end() - one.t() > own).toList();
         if (bad.isEmpty()) {
             return 0;
         }
         long since = Math.min(bad.get(0).end(), bad.get(0).t() + latency);
         return bad.stream()
-                .mapToLong(one -> one.failed() || one.end() > served ? one.t() : one.end() - latency - detour).max()
+                .mapToLong(one -> one.failed() || one.end() > served ? one.t() : one.end() - own).max()
                 .orElseThrow() - since;
-    }
-
-    private long provenByBursts() {
-        List<PartialOutage.Burst> bursts = PartialOutage.bursts(affected, Periods.NONE);
-        long longest = 0;
-        int first = 0;
-        for (int at = 0; at < bursts.size(); at++) {
-            PartialOutage.Burst burst = bursts.get(at);
-            boolean recovered = at > 0 && bursts.size() < BURSTS_OF_PARTIAL && affected.get(burst.first()).t()
-                    - affected.get(bursts.get(at - 1).last()).t() > Wait.IN_FLIGHT;
-            first = at == 0 || recovered ? burst.first() : first;
-            longest = Math.max(longest,
-                    proven(affected.subList(first, burst.last() + 1), Long.MIN_VALUE));
-        }
-        return longest;
     }
 
     /**
@@ -136,7 +138,12 @@ final class OutageProbes {
                 ? measured.to()
                 : InOrder.between(series.sent, Probe::t, lastFailure + 1, lastFailure + Series.pause(step)).stream()
                         .filter(this::isAffected).mapToLong(Probe::end).findFirst().orElse(measured.to());
-        return Math.max(after, measured.to()) + (found.over() ? luck : 0)
+        // The last requests of a partial outage may have hung too briefly to count as failures.
+        long answered = found.partial().isEmpty()
+                ? after
+                : affected.stream().filter(one -> !one.failed())
+                        .mapToLong(Operation::end).reduce(after, Math::max);
+        return Math.max(answered, measured.to()) + (found.over() ? luck : 0)
                 - Math.max(before - luck, Math.min(earliest, measured.from()));
     }
 }

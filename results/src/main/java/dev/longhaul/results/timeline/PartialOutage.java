@@ -60,7 +60,7 @@ public record PartialOutage(long from, long to, Proportion failed, boolean over)
      * @param end of the observation; a later success may be due to the heal
      */
     static List<PartialOutage> find(List<Operation> probes, Periods changes, long end) {
-        Deque<List<Burst>> chains = chains(probes, bursts(probes, changes));
+        Deque<List<Burst>> chains = chains(probes, changes);
         List<PartialOutage> found = new ArrayList<>();
         while (!chains.isEmpty()) {
             List<Burst> chain = chains.pop();
@@ -110,11 +110,13 @@ public record PartialOutage(long from, long to, Proportion failed, boolean over)
                 .stream().anyMatch(next -> !next.failed() && probe.end() - next.end() >= STALL + next.end() - next.t());
     }
 
-    private static Deque<List<Burst>> chains(List<Operation> probes, List<Burst> bursts) {
+    private static Deque<List<Burst>> chains(List<Operation> probes, Periods changes) {
+        List<Burst> bursts = bursts(probes, changes);
         Deque<List<Burst>> chains = new ArrayDeque<>();
         for (int burst = 0; burst < bursts.size(); burst++) {
             if (burst == 0
-                    || gapBefore(bursts, burst) >= recoveryGap(probes, bursts.get(burst - 1), bursts.get(burst))) {
+                    || gapBefore(bursts, burst) >= recoveryGap(probes, bursts.get(burst - 1), bursts.get(burst),
+                            changes)) {
                 chains.add(new ArrayList<>());
             }
             chains.getLast().add(bursts.get(burst));
@@ -126,8 +128,11 @@ public record PartialOutage(long from, long to, Proportion failed, boolean over)
      * Returns how many successes between two bursts show a recovery. Few are enough between long bursts, in which
      * nearly every probe fails, and before the fault of a new trial, which waits for a healthy cluster.
      */
-    private static int recoveryGap(List<Operation> probes, Burst before, Burst after) {
-        boolean newTrial = after.explained && !probes.get(before.last).trial().equals(probes.get(after.last).trial());
+    private static int recoveryGap(List<Operation> probes, Burst before, Burst after, Periods changes) {
+        // If only old secrets fail, the first reads after the fault may succeed.
+        long since = probes.get(Math.max(0, after.first - OutageProbes.OLD_READ_STEP)).t();
+        boolean newTrial = changes.touches(since, probes.get(after.first).end())
+                && !probes.get(before.last).trial().equals(probes.get(after.last).trial());
         return newTrial ? MIN_GAP : Math.max(MIN_GAP, MAX_GAP / Math.min(before.length(), after.length()));
     }
 
@@ -154,10 +159,14 @@ public record PartialOutage(long from, long to, Proportion failed, boolean over)
         List<Operation> later = probes.subList(last + 1, probes.size()).stream().limit(MAX_GAP)
                 .takeWhile(probe -> probe.end() <= end).toList();
         long[] answers = later.stream().filter(probe -> !probe.failed()).mapToLong(Operation::end).sorted().toArray();
-        boolean over = answers.length > 0
-                && later.size() >= Math.min(MAX_GAP, OUTLIER * successes(chain) / (chain.size() - 1));
-        // Later successes end the outage, even if an earlier probe still waits for its answer.
-        long to = over ? answers[0] : probes.get(last).t();
+        long needed = Math.min(MAX_GAP, OUTLIER * successes(chain) / (chain.size() - 1));
+        boolean over = answers.length > 0 && later.size() >= needed;
+        Operation failure = probes.get(last);
+        // Enough successes end the outage while an earlier probe still waits. A brief stall passes for a success.
+        boolean waited = !failure.failed()
+                && later.stream().filter(probe -> probe.t() <= failure.end() - STALL).count() < Math.max(1,
+                        3 * needed / 4);
+        long to = waited ? Math.min(end, failure.end()) : over ? answers[0] : failure.t();
         return new PartialOutage(probes.get(first).t(), to,
                 Proportion.of(last - first + 1 - successes(chain), last - first + 1), over);
     }

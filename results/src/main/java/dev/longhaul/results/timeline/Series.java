@@ -12,8 +12,10 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Comparator;
 import java.util.Deque;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Function;
 import java.util.stream.IntStream;
 import java.util.stream.LongStream;
@@ -111,7 +113,7 @@ final class Series {
 
     /** Returns the outages in order. They never overlap. */
     List<Found> outages(double backgroundRate, Periods changes, Lateness lateness) {
-        List<Operation> unusual = Background.without(probes, backgroundRate, changes);
+        List<Operation> unusual = withoutBackground(backgroundRate, changes);
         Deque<Found> all = new ArrayDeque<>();
         for (Span part : running.spans().toList()) {
             List<Operation> sent = during(unusual, part);
@@ -125,6 +127,17 @@ final class Series {
             pieces.forEach(next -> add(all, next, part, changes));
         }
         return List.copyOf(all);
+    }
+
+    /** Reads of old secrets that fail in a row are no chance, although other reads succeed between them. */
+    private List<Operation> withoutBackground(double rate, Periods changes) {
+        if (rate == 0) {
+            return probes;
+        }
+        Set<Operation> kept = new HashSet<>(Background.without(probes, rate, changes));
+        kept.addAll(Background.without(sent.stream().filter(probe -> probe.kind() == Probe.Kind.OLD_READ)
+                .map(Probe::request).toList(), rate, Periods.NONE));
+        return probes.stream().filter(kept::contains).toList();
     }
 
     private void add(Deque<Found> all, Found next, Span part, Periods changes) {

@@ -56,6 +56,8 @@ public final class Timeline {
     private final List<Outage> absorbed = new ArrayList<>();
     private final List<SlowPeriod> slow = new ArrayList<>();
     private final Map<List<Object>, Double> rates = new HashMap<>();
+    private final double loneFailures;
+    private final double hiddenRate;
     private final Periods observed;
     private final Proportion background;
     private final long longest;
@@ -90,6 +92,10 @@ public final class Timeline {
                         .count() <= (older ? own.size() / 2 : 0))
                 .forEach(own -> unmeasured.put(own.get(0).kind(), FailureReasons.commonest(own.stream())));
         observed = new Periods(periodic.stream().flatMap(series -> series.observed.spans()));
+        long lone = periodic.stream().mapToLong(series -> Background.lone(series.probes, causes.changes)).sum();
+        long sent = Math.max(1, periodic.stream().mapToLong(series -> series.probes.size()).sum());
+        loneFailures = Background.rate(lone, sent, 1);
+        hiddenRate = Background.rate(lone + FEW_ERRORS, sent, 1);
         // The background rate decides what is an outage, and outages must be left out of that rate.
         estimate(this::baseline, FEW_ERRORS);
         int estimates = 0;
@@ -248,7 +254,9 @@ public final class Timeline {
         boolean doubt = alone == 1 && rate == 0;
         if (doubt || !outage.writes()) {
             outages.add(outage.with(new Wait(shared, shared, main.length().over(),
-                    Math.min(shared, main.length().lower()), doubt ? own.upper() : shared), main.cause()));
+                    Math.min(shared, main.length().lower()),
+                    doubt ? own.upper() : Math.max(shared, Math.min(own.upper(), main.length().upper()))),
+                    main.cause()));
         } else {
             absorbed.add(outage);
             outages.set(outages.indexOf(main), main.including(outage));
@@ -273,7 +281,7 @@ public final class Timeline {
         long own = Math.max(unobserved, Math.max(causes.overload(cause, measured.from(), measured.to()),
                 lateness.of(series.probes.get(0).cluster(), series.client, measured.from(), measured.to())));
         OutageProbes seen = new OutageProbes(series, found, detour);
-        long lower = Math.max(0, seen.lower(rate(series.client, series.kind)) - own);
+        long lower = Math.max(0, seen.lower(rateForBounds(series.client, series.kind), hiddenRate) - own);
         // The coarse resolution of an occasional probe must not lengthen the downtime.
         Wait length = (series.kind.occasional()
                 ? new Wait(lower, lower, found.over())
@@ -350,8 +358,8 @@ public final class Timeline {
     public long margin(Outage outage) {
         long step = all.stream().filter(one -> one.kind == outage.kind().series() && one.client.equals(outage.client()))
                 .mapToLong(series -> OutageProbes.step(outage.kind(), series)).findFirst().orElseThrow();
-        return step - interval + 2 * detour
-                + OutageProbes.chanceFailures(rate(outage.client(), outage.kind().series())) * step;
+        return step + step / 2 - interval + 2 * detour
+                + OutageProbes.chanceFailures(rateForBounds(outage.client(), outage.kind().series())) * step;
     }
 
     public List<SlowPeriod> slowPeriods() {
@@ -366,6 +374,11 @@ public final class Timeline {
     /** Returns the share of one series' probes that fail or hang by chance. */
     double rate(String client, Probe.Kind series) {
         return rates.getOrDefault(List.of(client, series), 0.0);
+    }
+
+    /** At a low probe rate, the undisturbed periods are too short to show rare errors. */
+    private double rateForBounds(String client, Probe.Kind series) {
+        return Math.max(rate(client, series), loneFailures);
     }
 
     /** Returns for how long the probes ran from an instant on, until the next trial's fault or their next pause. */

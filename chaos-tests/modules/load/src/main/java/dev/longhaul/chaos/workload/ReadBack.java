@@ -68,6 +68,7 @@ final class ReadBack {
     private long lastProgress;
     /** When a key was last suspected of damage. */
     private long lastSuspect;
+    private long oldKeyMissed;
     private int rounds;
     private int waitingRounds;
     private int unreadInRound;
@@ -101,6 +102,11 @@ final class ReadBack {
 
     private void include(Collection<String> wanted) {
         wanted.stream().filter(included::add).forEach(unread::add);
+    }
+
+    /** A store that is still loading old secrets may call them absent. That is an outage until it lasts too long. */
+    private boolean oldKeysMayReturn() {
+        return readsAll && now() - oldKeyMissed < plan.damage();
     }
 
     private long now() {
@@ -210,7 +216,8 @@ final class ReadBack {
             if (waitsForMarkers()) {
                 markers.stream().flatMap(Set::stream).filter(key -> !seenMarkers.contains(key)).forEach(due::add);
             }
-            misses.keySet().stream().limit(converged ? misses.size() : REREADS_WHILE_WAITING).forEach(due::add);
+            misses.keySet().stream().limit(converged && !oldKeysMayReturn() ? misses.size() : REREADS_WHILE_WAITING)
+                    .forEach(due::add);
         }
 
         /** A reader near its node could use a whole core, so it waits for a busy host up to {@code pauses} times. */
@@ -307,6 +314,7 @@ final class ReadBack {
             if (!readsAll && keys.found().contains(key)) {
                 // Old data is gone. Reading all of it now ties the loss to this trial's fault.
                 readsAll = true;
+                oldKeyMissed = now();
                 include(keys.found());
             }
             if (!value.isEmpty()) {
@@ -318,7 +326,8 @@ final class ReadBack {
                 lastProgress = now();
                 return Optional.of(Result.CORRUPTED);
             }
-            if (misses.merge(key, converged ? 1 : 0, Integer::sum) < (lagged ? MISSES_AFTER_LAG : MISSES)) {
+            if (misses.merge(key, converged && !oldKeysMayReturn() ? 1 : 0,
+                    Integer::sum) < (lagged ? MISSES_AFTER_LAG : MISSES)) {
                 return Optional.empty();
             }
             misses.remove(key);
