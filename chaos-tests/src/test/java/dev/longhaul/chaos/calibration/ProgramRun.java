@@ -208,7 +208,8 @@ record ProgramRun(VirtualCase spec, Run run, List<Program.Period> periods, Truth
         List<TrialRecord> trials = new ArrayList<>(run.trials());
         TrialRecord old = trials.get(index);
         trials.set(index, discarded(old));
-        long from = old.phases().from() + delay;
+        // A trial that failed to start has no measured phase.
+        long from = Math.max(old.t(), old.phases().from()) + delay;
         return new ProgramRun(spec, run.withTrials(trials).withEvents(
                 Stream.concat(run.events().stream(), Stream.of(overload(from, from + length))).toList()), periods,
                 truth);

@@ -68,7 +68,7 @@ class RandomRequestsTest {
     static LongStream seeds() {
         return Long.getLong("calibration.seed") != null
                 ? RandomProgramsTest.seeds()
-                : LongStream.concat(RandomProgramsTest.seeds(), LongStream.of(99, 113, 119, 135, 201, 276, 293))
+                : LongStream.concat(RandomProgramsTest.seeds(), LongStream.of(99, 113, 119, 135, 201, 276, 293, 449))
                         .distinct();
     }
 
@@ -204,7 +204,12 @@ class RandomRequestsTest {
             COUNTS.merge("stores beyond the RTO", 1, Integer::sum);
             assertThat(found.evaluation().result(Criterion.RTO).orElseThrow().met()).as(name + "RTO met").isFalse();
         }
-        assertThat(found.status()).as(name).isNotEqualTo(Status.UNSAFE);
+        // A secret that stays absent for longer than this is rightly called lost.
+        long damage = Math.max(60 * SECOND, rto);
+        if (run.periods().stream()
+                .noneMatch(one -> one.effect() == Effect.OLD_KEYS_ABSENT && one.to() - one.from() > damage)) {
+            assertThat(found.status()).as(name).isNotEqualTo(Status.UNSAFE);
+        }
     }
 
     @AfterAll

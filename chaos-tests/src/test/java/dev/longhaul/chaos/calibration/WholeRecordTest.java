@@ -165,7 +165,7 @@ class WholeRecordTest {
         ProgramRun unfinished = kills(Program.of(FAILOVER), 1).withUnfinishedRevocation(accepted);
         Run run = WholeRecord.of(unfinished.run());
 
-        report(unfinished.with(run).discard(1, run.trials().get(1).t() + 2 * SECOND, overload * SECOND).run());
+        report(unfinished.with(run).discard(1, 2 * SECOND, overload * SECOND).run());
 
         assertThat(outcome(Criterion.REVOCATION)).isEqualTo(expected);
     }

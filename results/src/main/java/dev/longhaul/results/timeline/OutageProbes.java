@@ -134,10 +134,12 @@ final class OutageProbes {
         long before = InOrder.between(series.sent, Probe::t, measured.from() - Series.pause(step), measured.from())
                 .stream().filter(this::isAffected).mapToLong(Probe::t).max().orElse(measured.from() - step);
         long lastFailure = failures().mapToLong(Probe::t).max().orElse(measured.from());
+        // Once a read-back has called the old secrets lost, the probes skip them. They may still return later.
         long after = kind != Probe.Kind.OLD_READ
                 ? measured.to()
-                : InOrder.between(series.sent, Probe::t, lastFailure + 1, lastFailure + Series.pause(step)).stream()
-                        .filter(this::isAffected).mapToLong(Probe::end).findFirst().orElse(measured.to());
+                : InOrder.between(series.sent, Probe::t, lastFailure + 1, Long.MAX_VALUE).stream()
+                        .filter(this::isAffected).mapToLong(Probe::end).findFirst()
+                        .orElse(series.sent.get(series.sent.size() - 1).end());
         // The last requests of a partial outage may have hung too briefly to count as failures.
         long answered = found.partial().isEmpty()
                 ? after

@@ -13,8 +13,8 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 /**
- * Where a variable stands in a request, and what its characters would mean there. {@link ValuePlaces} finds the place,
- * and {@link ServerValues} applies it.
+ * The position of a variable in a request, and the characters that are special there. {@link ValuePlaces} finds
+ * it, and {@link ServerValues} applies it.
  *
  * @param name for messages
  * @param filter the filter that makes any value one piece of data here; empty if there is none
