@@ -163,6 +163,11 @@ public final class ProbeWrites {
         return tally(line.cluster(), line.trial());
     }
 
+    /** Returns whether a read-back found an acknowledged write lost, corrupted or unreadable, or a delete undone. */
+    public static boolean showsDamage(Probe readBack) {
+        return DAMAGED.contains(readBack.result());
+    }
+
     /** Returns whether a violation is the loss or the corruption of a probe write. */
     public static boolean isLost(Violation violation) {
         return violation.losesWrite() && !violation.evidence().isEmpty()

@@ -5,13 +5,18 @@ import dev.longhaul.chaos.scenario.Block.Step;
 import dev.longhaul.chaos.scenario.LoadLevel;
 import dev.longhaul.chaos.scenario.Plan.CellPlan;
 import dev.longhaul.chaos.scenario.TrialType.Stage;
+import dev.longhaul.chaos.scenario.TrialTypes;
 import dev.longhaul.chaos.scenario.Trials;
 import dev.longhaul.regions.World;
 import dev.longhaul.results.record.Measurement.SustainedLoad;
 import dev.longhaul.results.record.TrialKind;
+import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.EnumMap;
 import java.util.EnumSet;
 import java.util.HashMap;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.LinkedList;
 import java.util.List;
 import java.util.ListIterator;
@@ -19,6 +24,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 
 /** The trials that one configuration has yet to run, and what its clusters have learned so far. Thread-safe. */
 final class Backlog {
@@ -26,15 +32,20 @@ final class Backlog {
 
     private final CellPlan plan;
     private final World topology;
-    private final Map<Block, LinkedList<Step>> pending = new HashMap<>();
+    private final Map<Block, LinkedList<Step>> pending = new LinkedHashMap<>();
+    /** The blocks that have a worker. They share their trials, so that they end at the same time. */
+    private final Set<Block> open = new HashSet<>();
+    private final List<Step> running = new ArrayList<>();
     private final Set<TrialKind> timed = EnumSet.noneOf(TrialKind.class);
     /** Matches the trials that have been given up, also in blocks that are added later. */
     private Predicate<Step> skipped = step -> false;
     private final Map<String, Integer> failedMoves = new HashMap<>();
     private Optional<Trials> load = Optional.empty();
-    private int searches;
+    /** The nanoseconds by which the settled load prolongs each trial of a kind. */
+    private final Map<TrialKind, Long> slowdown = new EnumMap<>(TrialKind.class);
+    private boolean damagedBySearch;
     private int clusters;
-    private int running;
+    private long done;
     private int finished;
     private int faults;
 
@@ -60,18 +71,46 @@ final class Backlog {
         return ++clusters;
     }
 
+    synchronized void opened(Block block) {
+        open.add(block);
+    }
+
+    synchronized void closed(Block block) {
+        open.remove(block);
+    }
+
+    /** Returns the trials that a block's cluster may run, the most urgent first. */
+    private Stream<Step> offered(Block block) {
+        if (open.size() < 2) {
+            return pending.get(block).stream();
+        }
+        return pending.keySet().stream().filter(open::contains)
+                .flatMap(owner -> pending.get(owner).stream()
+                        .filter(step -> owner == block || !step.is(Stage.START) && !step.repeat()))
+                .sorted(Comparator.comparingLong(Backlog::urgency));
+    }
+
+    /** The faults keep their order. The longest of the other trials start first, so that no cluster ends much later. */
+    private static long urgency(Step step) {
+        if (step.is(Stage.START) || step.is(Stage.WRITE_LATENCY)) {
+            return Long.MIN_VALUE + step.type().stage().ordinal();
+        }
+        return step.isFault() ? Long.MIN_VALUE / 2 : -step.estimate();
+    }
+
     synchronized Optional<Step> peek(Block block) {
-        return Optional.ofNullable(pending.get(block).peekFirst());
+        return offered(block).findFirst();
     }
 
     synchronized Optional<Step> find(Block block, Predicate<Step> wanted) {
-        return pending.get(block).stream().filter(wanted).findFirst();
+        return offered(block).filter(wanted).findFirst();
     }
 
-    /** Removes and returns the first of a block's trials that matches. */
+    /** Removes and returns the first matching trial that a block's cluster may run. */
     synchronized Optional<Step> take(Block block, Predicate<Step> wanted) {
         Optional<Step> found = find(block, wanted);
-        found.ifPresent(pending.get(block)::removeFirstOccurrence);
+        found.ifPresent(step -> Stream.concat(Stream.of(block), open.stream()).map(pending::get)
+                .filter(steps -> steps.contains(step)).findFirst().orElseThrow().removeFirstOccurrence(step));
         return found;
     }
 
@@ -108,17 +147,36 @@ final class Backlog {
 
     /** Returns the number of trials that are pending or running. */
     synchronized int unfinished() {
-        return running + pending().size();
+        return running.size() + pending().size();
     }
 
-    /** Counts a trial as running, or with -1 no longer. */
-    synchronized void running(int change) {
-        running += change;
+    synchronized void started(Step step) {
+        running.add(step);
+    }
+
+    synchronized void stopped(Step step) {
+        running.remove(step);
+    }
+
+    /** Returns the expected nanoseconds of the unfinished trials. A running one counts as half done. */
+    synchronized long work() {
+        return pending().stream().mapToLong(this::work).sum() + running.stream().mapToLong(this::work).sum() / 2;
+    }
+
+    /** Returns the nanoseconds that were expected of the finished trials, and of the other half. */
+    synchronized long workDone() {
+        return done + running.stream().mapToLong(this::work).sum() / 2;
+    }
+
+    /** A lower load prolongs a trial. One that runs alone delays about two other clusters. */
+    private long work(Step step) {
+        return (step.estimate() + slowdown.getOrDefault(step.type().kind(), 0L)) * (step.runsAlone() ? 3 : 1);
     }
 
     /** @param precise whether the trial is valid, and its measurement error is small enough to use its timing */
     synchronized void finish(Step step, boolean precise) {
         finished++;
+        done += work(step);
         faults += step.isFault() && !step.repeat() ? 1 : 0;
         if (precise && step.isFault()) {
             timed.add(step.type().kind());
@@ -154,10 +212,16 @@ final class Backlog {
         Trials planned = plan.in(topology);
         load = found.map(one -> new LoadLevel(one.probeRate(), one.clientRate()).applyTo(planned))
                 .or(() -> Optional.of(planned));
+        plan.trials().keySet().stream().map(TrialTypes::of).forEach(
+                type -> slowdown.put(type.kind(), type.estimate(load.get()) - type.estimate(planned)));
     }
 
-    /** Counts an attempt to search for the load, and returns whether it is the first. */
-    synchronized boolean isFirstSearch() {
-        return searches++ == 0;
+    /** Returns whether a move of the leader for the load search has damaged a cluster. */
+    synchronized boolean wasDamagedBySearch() {
+        return damagedBySearch;
+    }
+
+    synchronized void damagedBySearch() {
+        damagedBySearch = true;
     }
 }

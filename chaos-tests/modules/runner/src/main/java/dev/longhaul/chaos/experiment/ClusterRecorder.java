@@ -59,6 +59,7 @@ final class ClusterRecorder implements RunSink {
     private final List<Access> accesses = new ArrayList<>();
     private final List<Probe> probes = new ArrayList<>();
     private final ProbeDelays probeDelays = new ProbeDelays();
+    private final LiveFindings findings = new LiveFindings();
     private long lastUp;
     private Optional<TrialResult> latest = Optional.empty();
     private Optional<TargetTrial> serviceFault = Optional.empty();
@@ -76,6 +77,7 @@ final class ClusterRecorder implements RunSink {
         cluster = line.cluster();
         if (line instanceof Probe probe) {
             probeDelays.add(probe);
+            findings.accept(probe);
         }
         synchronized (this) {
             if (line instanceof RunEvent event) {
@@ -127,6 +129,10 @@ final class ClusterRecorder implements RunSink {
         return lastUp;
     }
 
+    List<LiveFindings.Finding> takeFindings() {
+        return findings.take();
+    }
+
     ProbeDelays probeDelays() {
         return probeDelays;
     }
@@ -151,6 +157,7 @@ final class ClusterRecorder implements RunSink {
         serviceFault = analysis.flatMap(one -> one.cell(trial.cell()))
                 .filter(any -> header.has(trial.cell(), SystemTrait.SERVICE_FAULTS)).map(CellResult::targets)
                 .flatMap(Targets::worst);
+        findings.accept(trial, serviceFault);
         String told = crowded
                 ? "more than " + MOST_EVENTS + " events; see the report for the result"
                 : latest.map(result -> told(result, own, faults.size())).orElse("nothing measured");

@@ -59,6 +59,7 @@ record ClusterWorker(Backend backend, RunSystems systems, RunWriter writer, RunH
                         backend.remoteEngine().isPresent()).run();
                 recorder.confirm();
                 ProbeWatch.readAllBack(cluster);
+                log.print(cell, recorder.takeFindings());
             } catch (Violation violation) {
                 report(violation, backlog, recorder, cluster.id());
             } catch (ClusterFailure | EngineException | LinkException | IllegalStateException failure) {

@@ -7,6 +7,9 @@ import java.io.StringWriter;
 import java.util.List;
 import java.util.Locale;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.Executors;
+import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 
 /**
@@ -15,8 +18,8 @@ import java.util.function.Supplier;
  */
 final class Console {
     private static final long REDRAW_MILLIS = 500;
-    /** Some CI services end a job that prints nothing for a few minutes. */
-    private static final long LONGEST_SILENCE = 120_000_000_000L;
+    /** A line appears each minute, even if a tick comes late. */
+    private static final long LONGEST_SILENCE = 55_000_000_000L;
     /** The terminal echoes Ctrl-C as two characters behind the bar. */
     private static final int ECHO = 2;
 
@@ -63,6 +66,24 @@ final class Console {
         }
     }
 
+    /** Runs long work outside any phase, and breaks its silences with a line such as "Still writing the report." */
+    <T> T stillBusy(String activity, Supplier<T> work) {
+        ScheduledExecutorService ticker = Executors.newSingleThreadScheduledExecutor();
+        try {
+            ticker.scheduleWithFixedDelay(() -> breakSilence(System.nanoTime(), () -> activity), REDRAW_MILLIS,
+                    REDRAW_MILLIS, TimeUnit.MILLISECONDS);
+            return work.get();
+        } finally {
+            ticker.shutdownNow();
+        }
+    }
+
+    synchronized void breakSilence(long now, Supplier<String> activity) {
+        if (now - lastLine > LONGEST_SILENCE) {
+            line("Still " + activity.get() + ".");
+        }
+    }
+
     private Progress progress() {
         return steps.stream().findFirst().orElse(phase).get();
     }
@@ -88,8 +109,8 @@ final class Console {
     synchronized void tick(long now) {
         if (display.terminal().isPresent()) {
             draw();
-        } else if (phase != null && now - lastLine > LONGEST_SILENCE) {
-            line("Still running: " + progress().text() + ".");
+        } else if (phase != null) {
+            breakSilence(now, () -> "running: " + progress().text());
         }
     }
 

@@ -168,8 +168,8 @@ public final class Experiment {
                 backend.expectKills();
             }
             ToIntFunction<Phase> workers = workers(backend, host);
-            RunSystems systems = new RunSystems(config, backend,
-                    earlier.map(before -> before.header().systems()).orElse(List.of()));
+            RunSystems systems = console.stillBusy("building and pulling images", () -> new RunSystems(config, backend,
+                    earlier.map(before -> before.header().systems()).orElse(List.of())));
             earlier.ifPresent(before -> {
                 before.refuseOthers(new Header(config, plan, backend, systems.records(), "", started).running());
                 backend.goOn(before.end(), before.clusters());

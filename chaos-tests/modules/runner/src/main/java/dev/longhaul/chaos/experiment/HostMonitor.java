@@ -10,6 +10,7 @@ import java.nio.file.Path;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.function.LongFunction;
+import java.util.stream.IntStream;
 
 /** Watches the load of the host from before the first trial to after the last one. */
 final class HostMonitor implements AutoCloseable {
@@ -49,10 +50,9 @@ final class HostMonitor implements AutoCloseable {
     /** Returns how many clusters a phase runs at once, on the engine's cores and memory if it is remote. */
     static int workers(Phase phase, Optional<EngineSize> remote) {
         int usual = phase.workers(remote.map(EngineSize::cores).orElse(Runtime.getRuntime().availableProcessors()));
-        return phase.hasChosenWorkers()
-                ? usual
-                : remote.map(size -> (int) Math.max(1, Math.min(usual, size.memory() / MEMORY_PER_CLUSTER)))
-                        .orElse(usual);
+        long room = remote.filter(any -> !phase.hasChosenWorkers()).map(size -> size.memory() / MEMORY_PER_CLUSTER)
+                .orElse(Long.MAX_VALUE);
+        return IntStream.rangeClosed(1, usual).filter(workers -> phase.clusters(workers) <= room).max().orElse(1);
     }
 
     /**

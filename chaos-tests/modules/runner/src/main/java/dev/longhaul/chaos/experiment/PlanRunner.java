@@ -20,6 +20,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 import java.util.function.ToIntFunction;
+import java.util.function.ToLongFunction;
 
 /** Runs a plan's blocks in their order, on a fixed pool of workers. */
 final class PlanRunner {
@@ -35,7 +36,7 @@ final class PlanRunner {
     private volatile Pass pass;
 
     /** The plan that is running: the whole plan, or a batch that {@link UntilConfident} has added. */
-    private record Pass(Plan plan, long begun, long duration, long work) {}
+    private record Pass(Plan plan, long begun, long duration, long work, long workBefore) {}
 
     /**
      * Creates a runner.
@@ -50,7 +51,7 @@ final class PlanRunner {
         this.workers = workers;
         this.clock = clock;
         this.deadline = deadline;
-        this.pass = new Pass(plan, begun, 0, 0);
+        this.pass = new Pass(plan, begun, 0, 0, 0);
     }
 
     Collection<Backlog> backlogs() {
@@ -58,7 +59,7 @@ final class PlanRunner {
     }
 
     private List<Phase> phases(Plan plan) {
-        return simulated ? Phase.simulated(plan) : Phase.real(plan);
+        return simulated ? Phase.simulated(plan) : Phase.real(plan).stream().map(phase -> phase.divided(workers.applyAsInt(phase))).toList();
     }
 
     /** Returns the nanoseconds until the deadline. */
@@ -82,19 +83,20 @@ final class PlanRunner {
         List<Block> blocks = phases.stream().flatMap(phase -> phase.blocks().stream()).toList();
         blocks.forEach(block -> backlog(block.plan()).add(block));
         log.planned(blocks.size());
-        pass = new Pass(plan, System.nanoTime(), simulated ? 0 : duration(plan), work());
+        pass = new Pass(plan, System.nanoTime(), simulated ? 0 : duration(plan), sum(Backlog::work), sum(Backlog::workDone));
         for (Phase phase : phases) {
             int count = simulated ? 1 : workers.applyAsInt(phase);
+            int clusters = simulated ? 1 : Math.min(phase.clusters(count), phase.blocks().size());
             Semaphore host = new Semaphore(count, true);
             AtomicInteger taken = new AtomicInteger();
             int size = phase.blocks().size();
             Callable<Boolean> loop = () -> {
                 for (int next = taken.getAndIncrement(); next < size && goesOn(log); next = taken.getAndIncrement()) {
-                    run(phase.blocks().get(next), (size + count - 1) / count - next / count, host, count, log, worker);
+                    run(phase.blocks().get(next), (size + clusters - 1) / clusters - next / clusters, host, count, log, worker);
                 }
                 return true;
             };
-            new Workers("longhaul-cluster", count, Throwable::toString).run(Collections.nCopies(count, loop),
+            new Workers("longhaul-cluster", clusters, Throwable::toString).run(Collections.nCopies(clusters, loop),
                     done -> {});
         }
     }
@@ -114,6 +116,7 @@ final class PlanRunner {
                 backlog.addFirst(block, new Step(TrialTypes.of(TrialKind.SCHEDULE), 0, "", 0));
             }
         }
+        backlog.opened(block);
         while (backlog.peek(block).isPresent() && goesOn(log)) {
             try (Slot slot = new Slot(block, backlog, clock, until, host, count)) {
                 worker.accept(slot);
@@ -121,6 +124,7 @@ final class PlanRunner {
                 log.crashed(backlog, crash);
             }
         }
+        backlog.closed(block);
         log.blockEnded(block);
     }
 
@@ -132,10 +136,8 @@ final class PlanRunner {
         return backlogs.get(cell.cell());
     }
 
-    /** Returns the expected nanoseconds of the pending trials. One that runs alone delays about two other clusters. */
-    private long work() {
-        return backlogs().stream().flatMap(backlog -> backlog.pending().stream())
-                .mapToLong(step -> step.estimate() * (step.runsAlone() ? 3 : 1)).sum();
+    private long sum(ToLongFunction<Backlog> nanos) {
+        return backlogs().stream().mapToLong(nanos).sum();
     }
 
     /** Returns the progress. The time left is the unfinished share of the plan's estimate, at the pace so far. */
@@ -151,8 +153,13 @@ final class PlanRunner {
         if (simulated) {
             return Progress.byPace("trials", finished, total, now - begun);
         }
-        double left = Math.min(1, (double) work() / Math.max(1, current.work()));
-        double pace = (now - current.begun() + PRIOR * current.duration()) / (1 - left + PRIOR);
+        double whole = Math.max(1, current.work());
+        double left = sum(Backlog::work) / whole;
+        double done = (sum(Backlog::workDone) - current.workBefore()) / whole;
+        // Until a trial has ended, the clusters were starting, which says nothing about the pace.
+        double pace = finished == 0
+                ? current.duration()
+                : (now - current.begun() + PRIOR * current.duration()) / (done + PRIOR);
         return new Progress("trials", finished, total, now - begun,
                 left == 0 ? Progress.UNKNOWN : (long) (left * pace));
     }

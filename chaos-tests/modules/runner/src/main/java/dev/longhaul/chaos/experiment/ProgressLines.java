@@ -1,7 +1,9 @@
 package dev.longhaul.chaos.experiment;
 
 import dev.longhaul.chaos.scenario.Block;
+import dev.longhaul.results.chart.Numbers;
 import dev.longhaul.results.record.Cell;
+import dev.longhaul.results.record.Measurement;
 import dev.longhaul.results.record.RunHeader;
 import dev.longhaul.results.record.TrialKind;
 import dev.longhaul.results.record.TrialRecord;
@@ -68,6 +70,20 @@ final class ProgressLines {
             console.line("Warning: " + run.label(trial.cell()) + ", trial " + trial.trial() + " (" + line.kind()
                     + "): " + line.result());
         }
+    }
+
+    /** Only the first finding about each subject of a configuration gets a line. */
+    synchronized void found(Cell cell, LiveFindings.Finding finding) {
+        if (warned.add(List.of(cell, finding.subject()))) {
+            console.line(run.label(cell) + ": FOUND " + finding.text());
+        }
+    }
+
+    /** Slower probes need longer to show that an outage is over, so the plan's estimate no longer holds. */
+    synchronized void loweredLoad(Measurement.SustainedLoad load) {
+        console.line(run.label(load.cell()) + ": lowered the load to -Dprobe.rate="
+                + Numbers.significant(load.probeRate()) + " -Dclient.rate=" + Numbers.significant(load.clientRate())
+                + ". New estimate: about " + Progress.roughly(progress.get().left()) + " from now.");
     }
 
     /** Planned trials will not run. */

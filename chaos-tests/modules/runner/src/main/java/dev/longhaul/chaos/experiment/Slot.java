@@ -50,7 +50,7 @@ final class Slot implements AutoCloseable {
             return;
         }
         idle.run();
-        close();
+        rest();
         held = ClusterFailure.whileDoing("waiting for other clusters", () -> {
             host.acquire(needed);
             return needed;
@@ -63,6 +63,16 @@ final class Slot implements AutoCloseable {
         held = Math.min(held, 1);
     }
 
+    boolean hasNeighbors() {
+        return workers > 1;
+    }
+
+    /** Frees this cluster's permits until the next {@link #await}, for a wait that needs no CPU time. */
+    void rest() {
+        host.release(held);
+        held = 0;
+    }
+
     /** Returns whether another cluster of the run is working. */
     boolean sharesHost() {
         return held + host.availablePermits() < workers;
@@ -70,7 +80,6 @@ final class Slot implements AutoCloseable {
 
     @Override
     public void close() {
-        host.release(held);
-        held = 0;
+        rest();
     }
 }

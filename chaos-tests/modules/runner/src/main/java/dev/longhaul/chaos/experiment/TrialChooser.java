@@ -28,6 +28,7 @@ final class TrialChooser {
     private static final int MAX_BUILT_IN_MOVES = 6;
 
     private final Cluster cluster;
+    private final Slot slot;
     private final Block block;
     private final Backlog backlog;
     private final TrialLog log;
@@ -37,6 +38,7 @@ final class TrialChooser {
 
     TrialChooser(Cluster cluster, Slot slot, TrialLog log) {
         this.cluster = cluster;
+        this.slot = slot;
         this.block = slot.block;
         this.backlog = slot.backlog;
         this.log = log;
@@ -57,6 +59,8 @@ final class TrialChooser {
         } else if (first.is(Stage.FAILOVER) && trials.traits().faultsServices()
                 && (aimed.add(first.type().kind()) || block.hitsOnlyLeaders())) {
             next = onLeader(first, trials);
+        } else if (first.is(Stage.WRITE_LATENCY) && first.index() != TrialType.ON_LEADER && restsDuringMoves()) {
+            next = withLeaderInPlace(first, trials);
         } else {
             next = earlyLatency(first).or(() -> backlog.take(block, first::equals));
         }
@@ -108,6 +112,41 @@ final class TrialChooser {
                         .map(step -> index.filter(any -> partial).map(step::withIndex).orElse(step)));
     }
 
+    /** The moves of a built-in node are brief, and its next election may follow at once. */
+    private boolean restsDuringMoves() {
+        return slot.hasNeighbors() && !block.plan().cell().yardstick();
+    }
+
+    /** A write latency trial would move the leader itself, but all other clusters would have to wait for that. */
+    private Optional<Step> withLeaderInPlace(Step first, Trials trials) {
+        return backlog.take(block, step -> step.is(Stage.WRITE_LATENCY) && step.index() == cluster.view().leader())
+                .or(() -> backlog.take(block, first::equals).filter(step -> {
+                    boolean firstAttempt = backlog.moved("node " + step.index(), false) == 1;
+                    if (firstAttempt && place(step, trials, List.of(step.index())) == LeaderPlacement.Result.DAMAGED) {
+                        backlog.addFirst(block, step);
+                    }
+                    return !damaged;
+                }));
+    }
+
+    /** Moves the leader for a trial that has been taken, so that no other cluster makes the same move. */
+    private LeaderPlacement.Result place(Step step, Trials trials, List<Integer> wanted) {
+        if (restsDuringMoves()) {
+            slot.rest();
+        }
+        backlog.started(step);
+        try {
+            LeaderPlacement.Result result = LeaderPlacement.betweenTrials(cluster, trials, wanted, Long.MAX_VALUE);
+            damaged = result == LeaderPlacement.Result.DAMAGED;
+            return result;
+        } catch (RuntimeException | Error failure) {
+            backlog.addFirst(block, step);
+            throw failure;
+        } finally {
+            backlog.stopped(step);
+        }
+    }
+
     /** Prefers a failover in the leader's current region, which saves a move. */
     private Optional<Step> inRegion(Step first, Predicate<Step> ready, Trials trials) {
         OptionalInt leader = awaitLeader(trials);
@@ -116,24 +155,24 @@ final class TrialChooser {
         }
         String current = cluster.world().nodes().get(leader.getAsInt());
         return backlog.take(block, step -> step.region().equals(current) && ready.test(step))
-                .or(() -> move(first, trials) ? backlog.take(block, first::equals) : Optional.empty());
+                .or(() -> backlog.take(block, first::equals).filter(step -> move(step, trials)));
     }
 
     /** Returns whether the trial can start. If the cluster keeps no leader at all, the trial records that. */
     private boolean move(Step step, Trials trials) {
         List<Integer> voters = cluster.world().nodesWith(NodeRole.VOTER).stream()
                 .filter(node -> cluster.world().nodes().get(node).equals(step.region())).toList();
-        LeaderPlacement.Result result = LeaderPlacement.betweenTrials(cluster, trials, voters, Long.MAX_VALUE);
-        damaged = result == LeaderPlacement.Result.DAMAGED;
+        LeaderPlacement.Result result = place(step, trials, voters);
         if (result == LeaderPlacement.Result.NOT_MOVED && awaitLeader(trials).isEmpty()) {
             return true;
         }
         int failures = backlog.moved(step.region(), result == LeaderPlacement.Result.MOVED);
+        if (failures > 0) {
+            backlog.addAfter(block, Step::isFault, step);
+        }
         if (failures >= (block.plan().cell().yardstick() ? MAX_BUILT_IN_MOVES : MAX_PRODUCT_MOVES)) {
             log.skip(backlog, other -> other.region().equals(step.region()),
                     Skip.because("no node in " + step.region() + " could be made leader"));
-        } else if (failures > 0) {
-            backlog.take(block, step::equals).ifPresent(later -> backlog.addAfter(block, Step::isFault, later));
         }
         return failures == 0;
     }

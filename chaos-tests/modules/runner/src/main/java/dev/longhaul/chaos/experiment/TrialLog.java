@@ -14,6 +14,7 @@ import dev.longhaul.results.record.Cell;
 import dev.longhaul.results.record.FaultRecord;
 import dev.longhaul.results.record.FillRecord;
 import dev.longhaul.results.record.HarnessFailure;
+import dev.longhaul.results.record.Measurement;
 import dev.longhaul.results.record.RunHeader.LeftOut;
 import dev.longhaul.results.record.RunWriter;
 import dev.longhaul.results.record.SkipCause;
@@ -146,6 +147,15 @@ final class TrialLog {
     /** @param repeats whether the trial will be repeated */
     void print(Block block, Line line, boolean repeats) {
         lines.trial(block, line, repeats);
+    }
+
+    void loweredLoad(Measurement.SustainedLoad load) {
+        lines.loweredLoad(load);
+    }
+
+    /** Prints what a cluster has shown since its last findings. */
+    void print(Cell cell, List<LiveFindings.Finding> findings) {
+        findings.forEach(finding -> lines.found(cell, finding));
     }
 
     void planned(int blocks) {

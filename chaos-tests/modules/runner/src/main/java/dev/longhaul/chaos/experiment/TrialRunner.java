@@ -128,7 +128,7 @@ final class TrialRunner {
                 return;
             }
             Optional<Step> next = chooser.next(first.get(), trials);
-            if (chooser.damagedCluster() || next.isPresent() && !run(next.get())) {
+            if (chooser.damagedCluster() || next.isPresent() && !run(awaitTurn(next.get()))) {
                 // The remaining trials get a new cluster. An existing cluster has no substitute.
                 if (!cluster.faultsAreCheap()) {
                     log.skip(backlog, Skip.because("the cluster did not recover from the previous fault"));
@@ -144,33 +144,51 @@ final class TrialRunner {
                 || PlacementWait.await(cluster, trials, started == 0);
     }
 
-    /** Waits for the cluster's turn, and returns whether it is still usable. A cold start is already under way. */
+    /** Settles the load, and returns whether it is still usable. A cold start is already under way. */
     private boolean prepare(Step step) {
         if (step.is(Stage.START)) {
             return true;
         }
-        if (LoadLevel.choices(trials).size() > 1 && backlog.load().isEmpty()) {
-            slot.await(true, () -> HealWatch.pause(cluster));
-            // Another cluster of the configuration may have searched in the meantime.
-            if (backlog.load().isEmpty() && !searchLoad()) {
-                return false;
-            }
+        if (LoadLevel.choices(trials).size() > 1 && backlog.load().isEmpty() && !searchLoad()) {
+            return false;
         }
         trials = backlog.load().orElse(trials);
-        slot.await(step.runsAlone(), () -> HealWatch.pause(cluster));
+        if (cell.yardstick()) {
+            slot.await(step.runsAlone(), () -> HealWatch.pause(cluster));
+        }
         return true;
+    }
+
+    /** A product waits after its leader has been placed, which can take a minute and disturbs no other cluster. */
+    private Step awaitTurn(Step step) {
+        if (!cell.yardstick() && !step.is(Stage.START)) {
+            slot.await(step.runsAlone(), () -> HealWatch.pause(cluster));
+        }
+        return step;
     }
 
     /** Finds the load of all the configuration's trials, and returns whether this cluster is still fit for them. */
     private boolean searchLoad() {
         LoadSearch search = new LoadSearch(cluster, trials, CpuTicks::read);
+        slot.rest();
         // A product that a move has damaged once is checked wherever its leader is.
-        if (backlog.isFirstSearch() && !search.placeLeader()) {
+        if (!backlog.wasDamagedBySearch() && !search.placeLeader(() -> backlog.load().isPresent())) {
+            backlog.damagedBySearch();
             return false;
+        }
+        if (backlog.load().isEmpty()) {
+            slot.await(true, () -> HealWatch.pause(cluster));
+        }
+        // Another cluster of the configuration may have searched in the meantime.
+        if (backlog.load().isPresent()) {
+            return placeCompanions();
         }
         SustainedLoad found = search.run(cell);
         recorder.accept(found);
         backlog.settleLoad(Optional.of(found));
+        if (!LoadLevel.of(trials).equals(new LoadLevel(found.probeRate(), found.clientRate()))) {
+            log.loweredLoad(found);
+        }
         return found.limit().isEmpty() && placeCompanions();
     }
 
@@ -183,7 +201,7 @@ final class TrialRunner {
                 .map(any -> plan.rounds().schedule(step.index()));
         boolean shared = slot.sharesHost();
         TrialResult result;
-        backlog.running(1);
+        backlog.started(step);
         try {
             // Operator steps are not saved, because their requests and configuration may hold secrets.
             schedule.filter(one -> one.procedure().isEmpty()).ifPresent(log::playing);
@@ -202,7 +220,7 @@ final class TrialRunner {
             backlog.addFirst(slot.block, step);
             throw failure;
         } finally {
-            backlog.running(-1);
+            backlog.stopped(step);
             cluster.trial("");
         }
         // Each step of a throughput trial records the load of the host itself.
@@ -275,6 +293,7 @@ final class TrialRunner {
             backlog.addFirst(slot.block, step.withIndex(step.index() + 1));
         }
         log.print(slot.block, line, repeats);
+        log.print(cell, recorder.takeFindings());
         giveUpIfFutile(step, result);
     }
 

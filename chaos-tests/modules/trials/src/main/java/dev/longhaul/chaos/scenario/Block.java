@@ -7,7 +7,10 @@ import dev.longhaul.results.record.FaultNature;
 import java.util.List;
 import org.apiguardian.api.API;
 
-/** A list of trials for one new cluster. Blocks are compared by identity. */
+/**
+ * A list of trials for one new cluster. The blocks of a configuration that run at the same time share their trials.
+ * Blocks are compared by identity.
+ */
 @API(status = API.Status.INTERNAL)
 public final class Block {
     /**
@@ -68,7 +71,7 @@ public final class Block {
         return topology;
     }
 
-    /** Returns the round, from 0. The rounds up to any number are a balanced plan. */
+    /** Returns the position among its configuration's blocks, from 0. */
     int round() {
         return round;
     }

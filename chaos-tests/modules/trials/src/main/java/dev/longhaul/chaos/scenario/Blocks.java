@@ -5,7 +5,6 @@ import dev.longhaul.chaos.scenario.Plan.CellPlan;
 import dev.longhaul.chaos.scenario.TrialType.Stage;
 import dev.longhaul.regions.NodeRole;
 import dev.longhaul.regions.World;
-import dev.longhaul.results.record.TrialKind;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -16,8 +15,7 @@ import java.util.stream.Stream;
 final class Blocks {
     /** The limit on one cluster's failovers, so that no single cluster shapes a configuration's figures. */
     private static final int FAILOVERS_PER_CLUSTER = 15;
-    /** The other trials get a cluster of their own if they take this many nanoseconds. */
-    private static final long WORTH_A_CLUSTER = 60 * Trials.SECOND;
+    
     /** A simulation runs its asymmetric partitions after this many failovers of each kind. */
     private static final int BEFORE_ASYMMETRIC = 3;
 
@@ -44,27 +42,42 @@ final class Blocks {
     }
 
     /**
-     * Returns the blocks for real clusters. The first one starts with the write latency, and has the trials that run
-     * once, unless those are long.
+     * Returns the blocks for real clusters, which take about equally long. The first one starts with the write latency.
+     * The faults come before the other trials.
      *
-     * @param parallel whether several clusters will run at once
+     * @param clusters the least number of blocks, if the trials can be divided
      */
-    List<Block> real(boolean parallel) {
-        List<Step> once = steps(Stage.ASYMMETRIC, Stage.STEADY_STATE, Stage.OPERATION, Stage.SCHEDULE, Stage.RECOVERY,
-                Stage.TOLERANCE);
-        int most = TrialTypes.in(Stage.FAILOVER).stream().mapToInt(type -> plan.count(type.kind())).max().orElse(0);
-        int size = roundSize(most);
-        boolean apart = parallel && most > 0 && !keepsCluster()
-                && once.stream().mapToLong(Step::estimate).sum() >= WORTH_A_CLUSTER;
+    List<Block> real(int clusters) {
+        List<Step> left = new ArrayList<>(failovers(0, Integer.MAX_VALUE));
+        int limit = clusterLimit();
+        int count = isDivisible() ? Math.max(clusters, (left.size() + limit - 1) / limit) : 1;
+        left.addAll(steps(Stage.ASYMMETRIC, Stage.STEADY_STATE, Stage.OPERATION, Stage.SCHEDULE, Stage.RECOVERY,
+                Stage.TOLERANCE));
         List<Block> blocks = new ArrayList<>();
-        blocks.add(firstBlock(steps(Stage.WRITE_LATENCY), failovers(0, size), apart ? List.of() : once));
-        if (apart) {
-            blocks.add(new Block(plan, topology, 0, once));
-        }
-        for (int from = size; from < most; from += size) {
-            blocks.add(new Block(plan, topology, from / size, failovers(from, from + size)));
-        }
+        do {
+            List<Step> share = left.subList(0, shareSize(left, count - blocks.size(), limit));
+            blocks.add(blocks.isEmpty()
+                    ? firstBlock(steps(Stage.WRITE_LATENCY), share)
+                    : new Block(plan, topology, blocks.size(), share));
+            share.clear();
+        } while (!left.isEmpty());
         return blocks;
+    }
+
+    /** Returns how many of the remaining trials the next of several blocks gets. */
+    private static int shareSize(List<Step> left, int blocks, int limit) {
+        if (blocks <= 1) {
+            return left.size();
+        }
+        long share = left.stream().mapToLong(Step::estimate).sum() / blocks;
+        long failovers = left.stream().filter(step -> step.is(Stage.FAILOVER)).count();
+        long least = Math.max(1, failovers - (blocks - 1L) * limit);
+        int size = 0;
+        for (long time = 0; size < left.size() && (size < limit || size >= failovers)
+                && (size < least || time + left.get(size).estimate() / 2 <= share); size++) {
+            time += left.get(size).estimate();
+        }
+        return size;
     }
 
     @SafeVarargs
@@ -77,27 +90,16 @@ final class Blocks {
     }
 
     /** Loading data takes long, and an existing cluster has no substitute. */
-    private boolean keepsCluster() {
-        return plan.fill().isPresent() || trials.settings().has(Settings.INSTALLATION);
+    private boolean isDivisible() {
+        return !plan.types(Stage.FAILOVER).isEmpty() && plan.fill().isEmpty()
+                && !trials.settings().has(Settings.INSTALLATION);
     }
 
-    /** Returns the failovers of each kind in a round: equally many for each region, or at least one for each target. */
-    private int roundSize(int most) {
-        List<TrialKind> kinds = TrialTypes.in(Stage.FAILOVER).stream().map(TrialType::kind)
-                .filter(kind -> plan.count(kind) > 0).toList();
-        if (kinds.isEmpty() || keepsCluster()) {
-            return Math.max(1, most);
-        }
-        int unit = trials.traits().faultsServices()
-                ? kinds.stream().mapToInt(trials::targets).max().orElseThrow()
-                : Math.max(1, regions.size());
-        int units = ceiling(most, unit);
-        int rounds = ceiling(units, Math.max(1, FAILOVERS_PER_CLUSTER / kinds.size() / unit));
-        return unit * ceiling(units, rounds);
-    }
-
-    private static int ceiling(int dividend, int divisor) {
-        return (dividend + divisor - 1) / divisor;
+    /** Returns the most failovers of one block. A Compose project's faults differ, so they make no common figure. */
+    private int clusterLimit() {
+        return Math.max(FAILOVERS_PER_CLUSTER, trials.traits().faultsServices()
+                ? plan.types(Stage.FAILOVER).stream().mapToInt(type -> trials.targets(type.kind())).sum()
+                : 0);
     }
 
     /** Returns a range of each kind's failovers, with the kinds in rotation. */

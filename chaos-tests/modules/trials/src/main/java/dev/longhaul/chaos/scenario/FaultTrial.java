@@ -55,7 +55,7 @@ record FaultTrial(TrialKind kind, Function<Target, Fault> fault, Trials trials, 
                 : Math.min(Math.min(trials.cap(kind), trials.leaderWait()), 2 * trials.election());
         boolean slowRestart = kind.nature().leader() == FaultNature.Leader.ENDS && trials.traits().steadiesLate();
         return Trials.OVERHEAD + measuring(trials) + phase + 8 * trials.longestRtt() + failover
-                + (slowRestart ? 2 * timeout : 0);
+                + (slowRestart ? 2 * timeout : 0) + trials.probing();
     }
 
     private static long measuring(Trials trials) {

@@ -30,7 +30,7 @@ import org.apiguardian.api.API;
 public final class HealWatch {
     /** The system property shortens the watch in Longhaul's own integration tests. */
     static final long DEFAULT = Long.getLong("longhaul.watchSeconds", 30) * Trials.SECOND;
-    /** The watch after a cluster's last heal. */
+    /** The watch after a cluster's last heal, and after a fault that changed nothing. */
     static final long CLOSING = 10 * Trials.SECOND;
     private static final long MAX = 3600 * Trials.SECOND;
     /** How long an outage or a slow period is followed, unless the RTO needs longer. */
@@ -65,7 +65,7 @@ public final class HealWatch {
             }
             return nanos;
         }).shownDefault("30s").help("How long the probes [watch](../explanation/probes.md#when-probes-run) after the "
-                + "rejoin, in the first trial of each fault. Built-in Raft nodes and simulations are watched only if "
+                + "rejoin, in the first trial of each fault. By default, a fault that causes no failover gets 10 s. Built-in Raft nodes and simulations are watched only if "
                 + "you set it.");
     }
 
@@ -113,12 +113,16 @@ public final class HealWatch {
      * Watches a cluster that has recovered, and for as long as requests fail or are slow.
      *
      * @param planned the watch of this trial; after an outage that followed a heal, every trial gets the full one
+     * @param harmless whether the fault has proved harmless so far, so that a brief watch is enough
      * @return false if requests fail in the end, although they succeeded before the fault
      */
-    boolean afterHeal(Trials trials, long rejoined, long planned) {
+    boolean afterHeal(Trials trials, long rejoined, long planned, BooleanSupplier harmless) {
         history.rejoined(rejoined);
-        cluster.advanceTo(
-                Math.max(cluster.now(), rejoined + (planned > 0 || !hadLateOutage() ? planned : trials.watch())));
+        cluster.advanceTo(Math.max(cluster.now(), rejoined + Math.min(planned, CLOSING)));
+        if (!harmless.getAsBoolean() || hadLateOutage()) {
+            cluster.advanceTo(
+                    Math.max(cluster.now(), rejoined + (planned > 0 || !hadLateOutage() ? planned : trials.watch())));
+        }
         boolean wasDown = history.has(Fact.STAYS_DOWN);
         long deadline = cluster.now() + Math.max(PATIENCE, trials.rtoWait());
         if (!wasDown && poll(deadline - cluster.now(), () -> isSteady() || missesOldSecrets(trials))
@@ -127,12 +131,30 @@ public final class HealWatch {
             deadline = cluster.now() + PATIENCE;
         }
         boolean steady = awaitSteady(deadline - cluster.now());
-        if (steady && !history.has(Fact.STAYS_SLOW)
-                && !poll(PATIENCE, 3 * POLL, () -> timeline().slowPeriods().stream().allMatch(this::hasEnded))) {
+        // Under a leader in another region, the latency may never return to what it was.
+        long patience = leaderMoved() && !trials.limitsDegradedLatency()
+                ? rejoined + trials.watch() - cluster.now()
+                : PATIENCE;
+        if (steady && !history.has(Fact.STAYS_SLOW) && !poll(patience, 3 * POLL, () -> timeline().slowPeriods().stream().allMatch(this::hasEnded))) {
             history.note(Fact.STAYS_SLOW);
         }
         history.watchUntil(steady ? rejoined + Math.min(trials.watch(), hadLateOutage() ? MAX : CLOSING) : 0);
         return steady || wasDown;
+    }
+
+    /** Returns whether a leader is known to have kept its term since the latest fault, and no request has failed. */
+    boolean sawNoFailover(long since) {
+        List<Integer> leaders = cluster.aimedAt().leaders();
+        return !leaders.isEmpty() && leaders.equals(cluster.view().leaders())
+                && leaders.stream().allMatch(id -> cluster.aimedAt().node(id).term() == cluster.view().node(id).term())
+                && timeline().outages().stream()
+                        .allMatch(outage -> outage.span().to() < since || outage.is(Cause.Type.ISOLATION));
+    }
+
+    private boolean leaderMoved() {
+        List<String> regions = cluster.world().nodes();
+        return cluster.view().leaders().stream().anyMatch(now -> cluster.aimedAt().leaders().stream()
+                .anyMatch(before -> !regions.get(now).equals(regions.get(before))));
     }
 
     /** Old secrets that are gone for longer than the RTO may be lost, and no wait would bring them back. */

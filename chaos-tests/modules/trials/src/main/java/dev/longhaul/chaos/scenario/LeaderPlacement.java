@@ -6,6 +6,7 @@ import dev.longhaul.chaos.fault.Target;
 import dev.longhaul.regions.NodeRole;
 import dev.longhaul.results.record.RunEvent;
 import java.util.List;
+import java.util.function.BooleanSupplier;
 import org.apiguardian.api.API;
 
 /** Moves the leader to one of the wanted nodes: by a transfer if possible, and otherwise by partitioning the leader. */
@@ -20,6 +21,7 @@ public final class LeaderPlacement {
     private final List<Integer> wanted;
     private final long deadline;
     private int attempts;
+    private BooleanSupplier needless = () -> false;
 
     /** How a move between two trials ended. */
     public enum Result {
@@ -40,8 +42,15 @@ public final class LeaderPlacement {
 
     /** Moves the leader outside any trial, so that the move is part of no figure. */
     public static Result betweenTrials(Cluster cluster, Trials trials, List<Integer> wanted, long deadline) {
+        return betweenTrials(cluster, trials, wanted, deadline, () -> false);
+    }
+
+    /** @param needless ends the attempts early */
+    static Result betweenTrials(Cluster cluster, Trials trials, List<Integer> wanted, long deadline,
+            BooleanSupplier needless) {
         LeaderPlacement placement = new LeaderPlacement(cluster, trials,
                 new TrialSteps(cluster, trials, cluster.now()), wanted, deadline);
+        placement.needless = needless;
         HealWatch.pause(cluster);
         placement.transfer(trials.settle());
         // A built-in node that cannot take over by a transfer would not win an election either.
@@ -88,7 +97,7 @@ public final class LeaderPlacement {
 
     /** Partitions each unwanted leader in turn. Returns false if a partition failed, or the cluster did not recover. */
     private boolean elect() {
-        while (attempts < maxAttempts() && cluster.now() < deadline && !leads()) {
+        while (attempts < maxAttempts() && cluster.now() < deadline && !leads() && !needless.getAsBoolean()) {
             attempts++;
             if (awaitLeader(0) && !leads() && !replaceLeader()) {
                 return false;

@@ -31,7 +31,8 @@ public record LoadLevel(double probeRate, double clientRate) {
                 .distinct().toList();
     }
 
-    static LoadLevel of(Trials trials) {
+    /** Returns the rates of these trials. */
+    public static LoadLevel of(Trials trials) {
         return new LoadLevel(trials.probeRate(), trials.workload().rate());
     }
 

@@ -17,6 +17,7 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.OptionalInt;
+import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 import java.util.function.ToLongFunction;
 import org.apiguardian.api.API;
@@ -59,10 +60,14 @@ public final class LoadSearch {
         return LoadLevel.choices(trials).size() == 1 ? 0 : 2 * (trials.move() + FIRST_WINDOW);
     }
 
-    /** Tries to move the leader to the worst region, and returns whether the cluster is still usable. */
-    public boolean placeLeader() {
+    /**
+     * Tries to move the leader to the worst region, and returns whether the cluster is still usable.
+     *
+     * @param needless whether another cluster has made the search in the meantime
+     */
+    public boolean placeLeader(BooleanSupplier needless) {
         return !trials.rotatesLeader() || LeaderPlacement.betweenTrials(cluster, trials, worstLeaders(),
-                cluster.now() + MAX_MOVE) != LeaderPlacement.Result.DAMAGED;
+                cluster.now() + MAX_MOVE, needless) != LeaderPlacement.Result.DAMAGED;
     }
 
     /** The worst region is the farthest from the database if Longhaul places one, and else from a quorum. */

@@ -49,6 +49,7 @@ record ServiceFaultTrial(TrialKind kind, Function<Target, Fault> fault, Trials t
     @Override
     public TrialResult run(Cluster cluster, Streams random) {
         TrialSteps steps = TrialSteps.start(cluster, trials, trials.watch(kind, index));
+        steps.watchBrieflyIfHarmless();
         try {
             if (steps.warmForFaults(trials.workload().withKeyPrefix(name + "-"))) {
                 steps.inject(fault.apply(target(cluster)))

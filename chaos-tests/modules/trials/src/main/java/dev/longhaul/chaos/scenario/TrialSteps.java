@@ -47,6 +47,7 @@ final class TrialSteps implements SchedulePlayer.Hands {
     /** When the cluster had recovered from the last heal. */
     private long rejoined;
     private long plannedWatch;
+    private boolean mayBeHarmless;
 
     /** Creates the steps of a trial that began at {@code begun}, without probing the links first. */
     TrialSteps(Cluster cluster, Trials trials, long begun) {
@@ -121,7 +122,8 @@ final class TrialSteps implements SchedulePlayer.Hands {
                 .forEach(one -> watch.healed(TrialResult.fault(one, cluster, "")));
         if (!outcome.reusable() || live == 0) {
             watch.afterFailedHeal(trials);
-        } else if (!watch.afterHeal(trials, Math.max(live, rejoined), plannedWatch)) {
+        } else if (!watch.afterHeal(trials, Math.max(live, rejoined), plannedWatch,
+ () -> mayBeHarmless && watch.sawNoFailover(from))) {
             outcome.retireCluster();
             boolean down = outcome.outcome() == Outcome.OK && !trials.isBuiltIn() && watch.staysDown(trials)
                     && faults.effects().stream().noneMatch(cluster::needsOperator);
@@ -168,6 +170,11 @@ final class TrialSteps implements SchedulePlayer.Hands {
             cluster.advanceTo(cluster.now() + trials.rest());
         }
         rested = true;
+    }
+
+    /** Shortens the default watch if the fault causes no failover. */
+    void watchBrieflyIfHarmless() {
+        mayBeHarmless = !trials.settings().has(Settings.WATCH);
     }
 
     /** Prepares for the brief disturbances of a search, from which every product must recover. */

@@ -10,6 +10,7 @@ import dev.longhaul.regions.LinkId;
 import dev.longhaul.regions.World;
 import dev.longhaul.results.decision.Goals;
 import dev.longhaul.results.decision.Withdrawn.Meanwhile;
+import dev.longhaul.results.evaluation.Criterion;
 import dev.longhaul.results.measure.RaftTheory;
 import dev.longhaul.results.record.FillRecord;
 import dev.longhaul.results.record.Timeouts;
@@ -44,6 +45,8 @@ public record Trials(Timeouts timeouts, World world, Clients clients, Workload w
     private static final long NEAR = 5_000_000;
     /** Start of a cell's nodes, or of each service of a Compose project. */
     private static final long OPENING = 5 * SECOND;
+    /** Fitted to real runs at 0.25, 2 and 5 probes per second. */
+    private static final int PROBES_PER_FAULT = 50;
     private static final long MAX_PROBE_LEAD = 30 * SECOND;
     /** A product that does not recover fails, so a slow one must get the time to merely miss its RTO. */
     private static final long MIN_RECOVERY_WAIT = 60 * SECOND;
@@ -198,6 +201,15 @@ public record Trials(Timeouts timeouts, World world, Clients clients, Workload w
 
     private Optional<Long> objective(String name) {
         return Settings.named(Settings.OBJECTIVE_PREFIX + name).flatMap(settings::find).map(Long.class::cast);
+    }
+
+    boolean limitsDegradedLatency() {
+        return objective(Criterion.DEGRADED.key()).isPresent();
+    }
+
+    /** Returns the nanoseconds that a product's probes add to a fault, to confirm the recovery and to read back. */
+    long probing() {
+        return isRealProduct() && probeRate() > 0 ? Math.round(PROBES_PER_FAULT * SECOND / probeRate()) : 0;
     }
 
     /** Built-in nodes are compared in many short trials, and a simulation's seed must reproduce its trials. */
