@@ -34,7 +34,7 @@ public final class TestCluster {
      * @param services the services of a Compose project, by node id
      */
     TestCluster(Cluster cluster, long cap, boolean takesLoads, Path directory, List<String> services) {
-        this.placement = new Placement(List.of(cluster.world()), List.of(services));
+        this.placement = new Placement(List.of(cluster.world()), List.of(services), List.of(cluster.instances()));
         this.cluster = cluster;
         this.cap = cap;
         this.takesLoads = takesLoads;
@@ -87,7 +87,11 @@ public final class TestCluster {
      * @throws IllegalArgumentException if the system has no such service
      */
     public Target.Node service(String name) {
-        return placement.service(name);
+        if (placement.service(name) instanceof Target.Node node) {
+            return node;
+        }
+        throw new IllegalArgumentException("'" + name + "' is a supporting process, not a node. Use Target.service(\""
+                + name + "\").");
     }
 
     /** Time since the run's origin, by which the run directory stamps. */

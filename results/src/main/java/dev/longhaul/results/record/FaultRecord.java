@@ -21,16 +21,25 @@ import org.apiguardian.api.API;
  * @param oneWay whether the fault hit only the traffic from the first group to the second
  * @param loss the share of packets that the fault lost in each direction; 0 unless the fault gave a percentage
  * @param provisional whether the line was written during its trial; see {@link FaultLines}
+ * @param services the names of the services and supporting processes that it hit; empty in older runs
  */
 public record FaultRecord(long t, String cluster, String trial, String kind, String target, List<Integer> nodes,
         long planned,
         long inEffect, long healBegun, long healed, String proof, List<List<String>> between, boolean oneWay,
-        double loss, boolean provisional) implements RunLine {
+        double loss, boolean provisional, List<String> services) implements RunLine {
     /** @throws IllegalArgumentException unless {@code between} is empty or has two groups */
     public FaultRecord {
         if (!between.isEmpty() && between.size() != 2) {
             throw new IllegalArgumentException("'between' must have two lists of sites, but has " + between.size());
         }
+    }
+
+    /** A fault that hit no named service. */
+    public FaultRecord(long t, String cluster, String trial, String kind, String target, List<Integer> nodes,
+            long planned, long inEffect, long healBegun, long healed, String proof, List<List<String>> between,
+            boolean oneWay, double loss, boolean provisional) {
+        this(t, cluster, trial, kind, target, nodes, planned, inEffect, healBegun, healed, proof, between, oneWay, loss,
+                provisional, List.of());
     }
 
     /** The final record of a fault. */
@@ -49,12 +58,14 @@ public record FaultRecord(long t, String cluster, String trial, String kind, Str
 
     /**
      * Whether it cuts the clients of a region off together with its nodes. A client sits where its region's nodes sit: one whose region has
-     * nodes on both sides of a cut reaches both, one whose region has none sits outside.
+     * nodes on both sides of a cut reaches both, one whose region has none sits outside, unless the fault targets that region.
      *
      * @param regions region of node 0, 1, ...
      */
     public boolean cutsOff(String client, List<String> regions) {
-        boolean inside = nodes.stream().anyMatch(node -> regions.get(node).equals(client));
+        boolean inside = regions.contains(client)
+                ? nodes.stream().anyMatch(node -> regions.get(node).equals(client))
+                : target.equals("region " + client);
         boolean outside = IntStream.range(0, regions.size())
                 .anyMatch(node -> !nodes.contains(node) && regions.get(node).equals(client));
         boolean withClients = between.isEmpty()
@@ -81,6 +92,6 @@ public record FaultRecord(long t, String cluster, String trial, String kind, Str
     @API(status = API.Status.INTERNAL)
     public FaultRecord withProvisional(boolean value) {
         return new FaultRecord(t, cluster, trial, kind, target, nodes, planned, inEffect, healBegun, healed, proof,
-                between, oneWay, loss, value);
+                between, oneWay, loss, value, services);
     }
 }

@@ -58,6 +58,7 @@ final class OlderLines {
                 older.putIfAbsent("transfer", older.nullNode());
             } else if (type == FaultRecord.class) {
                 older.putIfAbsent("between", older.arrayNode());
+                older.putIfAbsent("services", older.arrayNode());
                 older.putIfAbsent("one_way", older.booleanNode(false));
                 older.putIfAbsent("provisional", older.booleanNode(false));
                 noLoss(older, "loss");

@@ -207,8 +207,10 @@ final class RunFormat {
         String terms;
     }
 
-    /** Only a fault on whole sites, or with packet loss in percent, has these keys. */
+    /** Only a fault on whole sites or named services, or with packet loss in percent, has these keys. */
     private abstract static class OptionalFaultKeys {
+        @JsonInclude(JsonInclude.Include.NON_EMPTY)
+        List<String> services;
         @JsonInclude(JsonInclude.Include.NON_EMPTY)
         List<List<String>> between;
         @JsonInclude(JsonInclude.Include.NON_DEFAULT)

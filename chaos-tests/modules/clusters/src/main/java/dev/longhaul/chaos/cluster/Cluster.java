@@ -10,6 +10,7 @@ import dev.longhaul.chaos.workload.Probes;
 import dev.longhaul.chaos.workload.Workload;
 import dev.longhaul.regions.World;
 import dev.longhaul.results.record.ManualStep;
+import dev.longhaul.results.record.ServiceInstance;
 import dev.longhaul.results.record.TrialRecord.Traffic;
 import java.net.InetSocketAddress;
 import java.util.List;
@@ -249,6 +250,18 @@ public interface Cluster extends AutoCloseable {
 
     /** From now on lines carry this trial; empty for none. */
     void trial(String name);
+
+    /** Everything that a fault can hit: the nodes, and then the supporting processes. */
+    @API(status = API.Status.INTERNAL)
+    default List<ServiceInstance> instances() {
+        return ServiceInstance.of(world().nodes(), List.of(), List.of());
+    }
+
+    /** The nodes and supporting processes that a fault has hit. */
+    @API(status = API.Status.INTERNAL)
+    default List<ServiceInstance> hitBy(Effect effect) {
+        return effect.nodes().stream().map(instances()::get).toList();
+    }
 
     /** The world it runs in. */
     World world();

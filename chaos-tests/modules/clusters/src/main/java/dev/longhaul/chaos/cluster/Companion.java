@@ -4,8 +4,8 @@ import dev.longhaul.chaos.cluster.SystemUnderTest.Port;
 import java.util.List;
 
 /**
- * A process that a system needs beside its nodes, such as the database in which they keep their data. No fault is aimed at it; what befalls its
- * whole region befalls it, too.
+ * A process that a system needs beside its nodes, such as the database in which they keep their data. A fault hits it as a service, or
+ * with its whole region.
  *
  * @param kind what its system calls processes like it
  * @param region of the world in which it is

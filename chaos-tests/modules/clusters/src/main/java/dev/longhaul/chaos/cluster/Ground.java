@@ -3,6 +3,7 @@ package dev.longhaul.chaos.cluster;
 import dev.longhaul.chaos.compose.RunningProject;
 import dev.longhaul.chaos.engine.ClientLaunch;
 import dev.longhaul.chaos.engine.Ran;
+import dev.longhaul.chaos.fault.Fault;
 import dev.longhaul.regions.NodeRole;
 import java.net.InetSocketAddress;
 import java.time.Duration;
@@ -12,6 +13,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.ToIntFunction;
 import java.util.stream.IntStream;
+import org.apiguardian.api.API;
 
 /** The addresses of one cluster, as its nodes have to be told them. Known before any node starts, and the same in all lives of a node. */
 public interface Ground {
@@ -68,6 +70,12 @@ public interface Ground {
 
     /** What stands beside the nodes and is cut off and lost with these. */
     default List<Integer> with(Collection<Integer> nodes) {
+        return List.of();
+    }
+
+    /** The supporting processes that a fault hits when it is aimed at these nodes. */
+    @API(status = API.Status.INTERNAL)
+    default List<Integer> hitBy(Fault fault, Collection<Integer> nodes) {
         return List.of();
     }
 

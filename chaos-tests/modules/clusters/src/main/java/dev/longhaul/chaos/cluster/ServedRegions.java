@@ -2,12 +2,14 @@ package dev.longhaul.chaos.cluster;
 
 import dev.longhaul.chaos.cluster.ClusterView.NodeView;
 import dev.longhaul.chaos.fault.Effect;
+import dev.longhaul.chaos.fault.Target;
 import dev.longhaul.chaos.workload.Load;
 import dev.longhaul.regions.World;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** A system without a leader serves if the clients of each region say so; without clients it can be told of a majority of the nodes alone. */
 final class ServedRegions implements Service {
@@ -31,7 +33,11 @@ final class ServedRegions implements Service {
     @Override
     public boolean isBack(ClusterView view, ClusterView before, Optional<Load> load, Effect fault) {
         Set<String> cut = fault.fault().kind().nature().onLinks()
-                ? fault.nodes().stream().map(world.nodes()::get).collect(Collectors.toSet())
+                ? Stream.concat(fault.nodes().stream().map(world.nodes()::get),
+                        fault.fault().target() instanceof Target.Region region
+                                ? Stream.of(region.name())
+                                : Stream.empty())
+                        .collect(Collectors.toSet())
                 : Set.of();
         return load.map(clients -> clients.everyClientAcknowledgedSince(fault.inEffect(), cut))
                 .orElseGet(() -> isMajorityUp(view));

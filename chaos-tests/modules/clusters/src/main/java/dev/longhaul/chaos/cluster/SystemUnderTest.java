@@ -5,6 +5,8 @@ import dev.longhaul.chaos.fault.FaultKind;
 import dev.longhaul.chaos.random.Streams;
 import dev.longhaul.regions.NodeRole;
 import dev.longhaul.regions.World;
+import dev.longhaul.results.record.CompanionRecord;
+import dev.longhaul.results.record.ServiceInstance;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -46,6 +48,19 @@ public interface SystemUnderTest {
 
     /** The processes that it needs beside its nodes in this world; those of one kind stand together, and the kinds in the order in which they start. */
     default List<Companion> beside(World world) {
+        return List.of();
+    }
+
+    /** Everything that a fault can hit in this topology, by process number. */
+    @API(status = API.Status.INTERNAL)
+    default List<ServiceInstance> instances(World world) {
+        return ServiceInstance.of(world.nodes(), serviceNames(), beside(world).stream()
+                .map(one -> new CompanionRecord(world.name(), one.kind(), one.region())).toList());
+    }
+
+    /** The service name of each node; empty if the nodes are alike. */
+    @API(status = API.Status.INTERNAL)
+    default List<String> serviceNames() {
         return List.of();
     }
 

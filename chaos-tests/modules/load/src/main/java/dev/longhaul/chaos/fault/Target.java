@@ -1,6 +1,8 @@
 package dev.longhaul.chaos.fault;
 
+import dev.longhaul.results.record.ServiceInstance;
 import java.util.Optional;
+import org.apiguardian.api.API;
 
 /** Whom a fault is aimed at: nodes or clients, or a role that is resolved to them at the moment of injection. */
 public sealed interface Target {
@@ -14,6 +16,20 @@ public sealed interface Target {
     /** The node with this id. */
     static Target node(int id) {
         return new Node(id);
+    }
+
+    /**
+     * A descriptor's supporting process, such as {@code etcd} with all its instances, or the one instance {@code etcd-2}.
+     * Kills, pauses and faults on all links of a target accept it.
+     */
+    static Target service(String name) {
+        return new Service(name);
+    }
+
+    /** The target that selects exactly this process. */
+    @API(status = API.Status.INTERNAL)
+    static Target of(ServiceInstance instance) {
+        return instance.isSupporting() ? service(instance.name()) : node(instance.node().getAsInt());
     }
 
     /**
@@ -52,6 +68,7 @@ public sealed interface Target {
         return switch (words[0]) {
             case "region" -> Optional.of(new Region(words[1]));
             case "client" -> Optional.of(new Client(words[1]));
+            case "service" -> Optional.of(service(words[1]));
             case "between" -> sites(words[1].split(" +and +", 2), false);
             case "from" -> sites(words[1].split(" +to +", 2), true);
             case "node" -> words[1].matches("\\d{1,3}")
@@ -113,6 +130,14 @@ public sealed interface Target {
         @Override
         public String text() {
             return "node " + id;
+        }
+    }
+
+    /** See {@link Target#service}. */
+    record Service(String name) implements Target {
+        @Override
+        public String text() {
+            return "service " + name;
         }
     }
 

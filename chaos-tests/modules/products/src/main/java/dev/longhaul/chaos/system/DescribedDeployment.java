@@ -6,6 +6,8 @@ import dev.longhaul.chaos.cluster.Step;
 import dev.longhaul.chaos.cluster.Watch;
 import dev.longhaul.chaos.engine.Launch;
 import dev.longhaul.chaos.fault.Effect;
+import dev.longhaul.chaos.fault.Fault;
+import dev.longhaul.chaos.fault.Target;
 import dev.longhaul.chaos.simulation.Observer;
 import dev.longhaul.results.record.FaultNature;
 import dev.longhaul.results.record.ManualStep;
@@ -24,6 +26,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import javax.net.ssl.SSLContext;
@@ -278,14 +281,20 @@ final class DescribedDeployment extends DescribedNodes {
         }
     }
 
-    /** What stands beside the nodes is hit by what hits their regions, not by the end of a process. */
+    /** A supporting process is hit as a service or with its region, but not by the end of a node's process. */
     @Override
-    public List<Step> steps(Effect fault, ManualStep.Purpose purpose) {
-        Set<Integer> hit = new HashSet<>(fault.nodes());
-        if (fault.fault().kind().nature().hits() != FaultNature.Hits.PROCESS) {
-            hit.addAll(ground.with(fault.nodes()));
+    public List<Step> steps(Effect effect, ManualStep.Purpose purpose) {
+        Fault fault = effect.fault();
+        Set<Integer> hit = new HashSet<>(effect.nodes());
+        hit.addAll(ground.hitBy(fault, effect.nodes()));
+        if (fault.kind().nature().hits() != FaultNature.Hits.PROCESS) {
+            hit.addAll(ground.with(effect.nodes()));
         }
-        return system.steps().stream().filter(task -> task.purpose() == purpose && task.isFor(fault.fault()))
+        Predicate<ManualTask> needed = fault.target() instanceof Target.Service
+                ? task -> task.isForService(fault)
+                        && hit.stream().anyMatch(one -> names.kind(one).name().equals(task.kind()))
+                : task -> task.isFor(fault);
+        return system.steps().stream().filter(task -> task.purpose() == purpose).filter(needed)
                 .map(task -> (Step) new DescribedStep(task, names, ground, Set.copyOf(hit))).toList();
     }
 

@@ -103,6 +103,11 @@ public record DescribedSystem(SystemDescriptor descriptor, List<String> images) 
         return beside;
     }
 
+    @Override
+    public List<String> serviceNames() {
+        return descriptor.packaging().services();
+    }
+
     private String region(ProcessKind kind, String place, World world) {
         try {
             return world.regionOf(place);

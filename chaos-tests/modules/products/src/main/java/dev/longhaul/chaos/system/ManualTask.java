@@ -35,6 +35,12 @@ public record ManualTask(String text, Purpose purpose, Set<FaultKind> after, boo
                 || afterCut && fault.kind() == FaultKind.CUT_OFF && fault.target() instanceof Target.Region;
     }
 
+    /** An operator treats a lost supporting process as after the loss of its region, for example with a promotion. */
+    boolean isForService(Fault fault) {
+        return fault.kind() == FaultKind.KILL && after.contains(FaultKind.REGION_LOSS)
+                || fault.kind() == FaultKind.CUT_OFF && afterCut;
+    }
+
     /** The faults that need it, as descriptors call them. */
     List<String> afterWords() {
         return Stream.concat(after.stream().map(FaultKind::text), afterCut ? Stream.of(REGION_CUT_OFF) : Stream.empty())

@@ -84,7 +84,8 @@ public final class ProcedurePlayer {
     /** Returns what steps can target in a running cluster. */
     public static Placement placement(Cluster cluster) {
         return new Placement(List.of(cluster.world()), cluster.control().stream().map(control -> IntStream
-                .range(0, cluster.world().nodes().size()).mapToObj(control.requests()::name).toList()).toList());
+                .range(0, cluster.world().nodes().size()).mapToObj(control.requests()::name).toList()).toList(),
+                List.of(cluster.instances()));
     }
 
     /**

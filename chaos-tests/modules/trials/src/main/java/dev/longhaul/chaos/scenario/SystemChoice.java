@@ -17,6 +17,7 @@ import dev.longhaul.results.record.Cell;
 import dev.longhaul.results.record.FaultNature;
 import dev.longhaul.results.record.FillRecord;
 import dev.longhaul.results.record.FollowerTimer;
+import dev.longhaul.results.record.ServiceInstance;
 import dev.longhaul.results.record.Timeouts;
 import java.util.List;
 import java.util.Optional;
@@ -92,7 +93,16 @@ public record SystemChoice(Optional<DescribedSystem> described, List<Timeouts> t
     static Placement placement(List<SystemChoice> systems, List<World> worlds) {
         return new Placement(systems.stream().flatMap(system -> worlds.stream()
                 .map(world -> system.packaging().placesNodes() ? system.place(world) : world)).toList(),
-                systems.stream().map(SystemChoice::services).toList());
+                systems.stream().map(SystemChoice::services).toList(),
+                systems.stream().flatMap(system -> worlds.stream().map(world -> system.instances(system.place(world))))
+                        .toList());
+    }
+
+    /** Everything that a fault can hit in a topology that this choice has {@link #place placed}. */
+    @API(status = API.Status.INTERNAL)
+    public List<ServiceInstance> instances(World placed) {
+        return running().map(system -> system.instances(placed))
+                .orElseGet(() -> ServiceInstance.of(placed.nodes(), List.of(), List.of()));
     }
 
     /** The services of a Compose project, by node id; empty for any other system. */

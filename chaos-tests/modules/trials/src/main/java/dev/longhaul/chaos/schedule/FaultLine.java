@@ -111,7 +111,8 @@ public record FaultLine(Fault fault, long lasts) {
         if (placement.serviceNames().contains(target)) {
             return ScheduleReader.SERVICE + target;
         }
-        if (placement.worlds().stream().anyMatch(world -> world.nodes().contains(target))) {
+        if (placement.worlds().stream()
+                .anyMatch(world -> placement.withSupportingSites(world).nodes().contains(target))) {
             return "region " + target;
         }
         if (placement.worlds().stream().anyMatch(world -> world.clients().contains(target))) {

@@ -1,6 +1,7 @@
 package dev.longhaul.chaos.schedule;
 
 import dev.longhaul.chaos.engine.ImageNames;
+import dev.longhaul.chaos.fault.Target;
 import dev.longhaul.regions.Fields;
 import dev.longhaul.regions.Yaml;
 import dev.longhaul.text.Nearest;
@@ -157,10 +158,16 @@ public record Procedure(List<Action> actions) {
                 throw step.errorAt(key, word,
                         "an operator step cannot have this target (valid targets: " + valid + ")");
             }
-            return Action.GROUPS.contains(spelled)
-                    ? spelled
-                    : reader.target(step, word, FaultForm.ALL.get("kill"),
-                            Nearest.hint(spelled, TARGETS) + " (valid targets: " + valid + ")").text();
+            if (Action.GROUPS.contains(spelled)) {
+                return spelled;
+            }
+            Target target = reader.target(step, word, FaultForm.ALL.get("kill"),
+                    Nearest.hint(spelled, TARGETS) + " (valid targets: " + valid + ")");
+            if (reader.isSupporting(target)) {
+                throw step.errorAt(key, word, "an operator step acts on nodes, but this target has only supporting"
+                        + " processes. Use a fault, such as 'fault: restart'.");
+            }
+            return target.text();
         }).toList();
     }
 

@@ -1,6 +1,7 @@
 package dev.longhaul.chaos.schedule;
 
 import dev.longhaul.chaos.cluster.Backend;
+import dev.longhaul.chaos.cluster.aim.SupportAim;
 import dev.longhaul.chaos.fault.Fault;
 import dev.longhaul.chaos.fault.FaultKind;
 import dev.longhaul.chaos.fault.Target;
@@ -294,7 +295,10 @@ public final class ScheduleReader {
                 ? StepSites.read(step).orElseGet(() -> target(step, step.text(TARGET), form))
                 : Target.ALL;
         Fault fault = make(step, form, target);
-        StepSites.check(step, fault, worlds);
+        StepSites.check(step, fault, worlds.stream().map(placement::withSupportingSites).toList());
+        SupportAim.refusal(fault).filter(why -> placement.isSupporting(target)).ifPresent(why -> {
+            throw step.error(TARGET, why);
+        });
         refuseTooFew(step, fault);
         return fault;
     }
@@ -345,6 +349,10 @@ public final class ScheduleReader {
                 : Which.AROUND;
     }
 
+    boolean isSupporting(Target target) {
+        return placement.isSupporting(target);
+    }
+
     boolean hasServices() {
         return !placement.serviceNames().isEmpty();
     }
@@ -374,7 +382,8 @@ public final class ScheduleReader {
             throw step.error(TARGET, "this fault affects the links between the target and the other nodes, but 'all'"
                     + " leaves no other node. Choose a smaller target.");
         }
-        worlds.forEach(world -> refuseAbsent(step, target, world));
+        worlds.forEach(world -> refuseAbsent(step, target,
+                target instanceof Target.Region ? placement.withSupportingSites(world) : world));
         return target;
     }
 

@@ -90,6 +90,7 @@ class DrawnScheduleTest {
                 .map(FaultForm::word)
                 .collect(Collectors.toSet()), words);
         assertTrue(targets.add(Target.Between.class), "drawing two sites would change the schedule of every seed");
+        assertTrue(targets.add(Target.Service.class), "the built-in node has no supporting processes");
         assertEquals(Set.of(Target.class.getPermittedSubclasses()), targets);
         assertEquals(EnumSet.allOf(Which.class), links);
         assertTrue(spans && together, "moments within a span, and two at once");

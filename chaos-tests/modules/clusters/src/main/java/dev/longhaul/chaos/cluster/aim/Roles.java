@@ -8,6 +8,7 @@ import dev.longhaul.chaos.fault.Which;
 import dev.longhaul.chaos.random.Draws;
 import dev.longhaul.regions.NodeRole;
 import dev.longhaul.regions.World;
+import dev.longhaul.results.record.ServiceInstance;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -15,15 +16,24 @@ import java.util.OptionalInt;
 import java.util.random.RandomGenerator;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.apiguardian.api.API;
 
 /** Who a target is at the moment of injection. */
 public final class Roles {
     private final World world;
+    private final List<ServiceInstance> instances;
     private final RandomGenerator random;
 
     /** @param random draws among nodes wherever a target leaves a choice */
     public Roles(World world, RandomGenerator random) {
+        this(world, List.of(), random);
+    }
+
+    /** @param instances includes the supporting processes that a fault can target */
+    @API(status = API.Status.INTERNAL)
+    public Roles(World world, List<ServiceInstance> instances, RandomGenerator random) {
         this.world = world;
+        this.instances = instances;
         this.random = random;
     }
 
@@ -45,7 +55,7 @@ public final class Roles {
         if (target instanceof Target.Region region) {
             return inRegion(region.name());
         }
-        if (target instanceof Target.Client || target instanceof Target.Between) {
+        if (target instanceof Target.Client || target instanceof Target.Between || target instanceof Target.Service) {
             return List.of();
         }
         if (target instanceof Target.Leader && view.isLeaderless() && view.leaders().isEmpty()) {
@@ -77,6 +87,12 @@ public final class Roles {
 
     /** Whom a fault would hit now. */
     public Aim aim(Fault fault, ClusterView view) {
+        return SupportAim.isSupporting(fault.target(), instances)
+                ? SupportAim.refusal(fault).map(Aim::nobody).orElse(Aim.at(List.of()))
+                : atNodes(fault, view);
+    }
+
+    private Aim atNodes(Fault fault, ClusterView view) {
         int size = view.nodes().size();
         int least = fault.kind().leastNodes();
         int voting = world.votingNodes().size();
@@ -85,7 +101,8 @@ public final class Roles {
                     + (world.hasRoles() ? " voting" : "") + " nodes, but the cluster has " + voting);
         }
         if (fault.target() instanceof Target.Between sites) {
-            return new SiteAim(world, view).between(fault, sites);
+            return new SiteAim(world, view).between(fault, sites, world.with(
+                    instances.stream().filter(ServiceInstance::isSupporting).map(ServiceInstance::region).toList()));
         }
         if (fault.target() instanceof Target.Client client) {
             List<Integer> clients = IntStream.range(0, world.clients().size())

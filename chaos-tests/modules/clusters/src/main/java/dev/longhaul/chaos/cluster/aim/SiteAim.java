@@ -25,9 +25,11 @@ final class SiteAim {
     /**
      * A fault between two sites hits links, not nodes. It lists a site's nodes only if it cuts them off from a quorum,
      * because a leader there is then lost. If that is true of both sites, it lists the leader's site.
+     *
+     * @param whole the topology with the supporting processes as further nodes
      */
-    Aim between(Fault fault, Target.Between sites) {
-        Optional<String> refusal = SiteLinks.refusal(fault, sites).or(() -> SiteLinks.refusal(world, sites));
+    Aim between(Fault fault, Target.Between sites, World whole) {
+        Optional<String> refusal = SiteLinks.refusal(fault, sites).or(() -> SiteLinks.refusal(whole, sites));
         if (refusal.isPresent()) {
             return Aim.nobody(refusal.get());
         }

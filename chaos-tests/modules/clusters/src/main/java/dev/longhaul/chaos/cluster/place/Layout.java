@@ -3,11 +3,17 @@ package dev.longhaul.chaos.cluster.place;
 import dev.longhaul.chaos.cluster.Companion;
 import dev.longhaul.chaos.cluster.SystemUnderTest;
 import dev.longhaul.chaos.cluster.SystemUnderTest.Port;
+import dev.longhaul.chaos.cluster.aim.CutLinks;
+import dev.longhaul.chaos.fault.Fault;
+import dev.longhaul.chaos.fault.Target;
+import dev.longhaul.chaos.fault.Which;
 import dev.longhaul.regions.LinkId;
 import dev.longhaul.regions.World;
+import dev.longhaul.results.record.ServiceInstance;
 import java.util.Collection;
 import java.util.List;
 import java.util.stream.IntStream;
+import org.apiguardian.api.API;
 
 /** Where all processes of a cluster stand, by number: its nodes as its world has them, and behind them, counted on, what its system has beside them. */
 public final class Layout {
@@ -15,11 +21,13 @@ public final class Layout {
     private final World whole;
     private final List<Port> nodePorts;
     private final List<Companion> companions;
+    private final List<ServiceInstance> instances;
 
     public Layout(World world, SystemUnderTest system) {
         this.world = world;
         nodePorts = system.ports();
         companions = system.beside(world);
+        instances = system.instances(world);
         whole = companions.isEmpty() ? world : world.with(companions.stream().map(Companion::region).toList());
     }
 
@@ -36,6 +44,12 @@ public final class Layout {
     /** What stands beside the nodes; the first has the number after that of the last node. */
     public List<Companion> companions() {
         return companions;
+    }
+
+    /** All processes, by number. */
+    @API(status = API.Status.INTERNAL)
+    public List<ServiceInstance> instances() {
+        return instances;
     }
 
     /** How many processes there are. */
@@ -72,6 +86,22 @@ public final class Layout {
         return IntStream.range(world.nodes().size(), size())
                 .filter(process -> isInside(companion(process).region(), nodes))
                 .boxed().toList();
+    }
+
+    /** The companions that a fault hits when it is aimed at these nodes. */
+    @API(status = API.Status.INTERNAL)
+    public List<Integer> hitBy(Fault fault, Collection<Integer> nodes) {
+        IntStream all = IntStream.range(world.nodes().size(), size());
+        if (fault.target() instanceof Target.Service service) {
+            return all.filter(process -> instances.get(process).isSelectedBy(service.name())).boxed().toList();
+        }
+        Which which = CutLinks.which(fault);
+        if (which == null || !which.leadsOut()) {
+            return List.of();
+        }
+        return fault.target() instanceof Target.Region region
+                ? all.filter(process -> companion(process).region().equals(region.name())).boxed().toList()
+                : with(nodes);
     }
 
     private boolean isInside(String region, Collection<Integer> nodes) {

@@ -7,6 +7,7 @@ import dev.longhaul.chaos.cluster.place.Layout;
 import dev.longhaul.chaos.compose.RunningProject;
 import dev.longhaul.chaos.engine.ClientLaunch;
 import dev.longhaul.chaos.engine.Ran;
+import dev.longhaul.chaos.fault.Fault;
 import dev.longhaul.chaos.runtime.NodeRuntime;
 import dev.longhaul.regions.LinkId;
 import dev.longhaul.regions.NodeRole;
@@ -48,6 +49,11 @@ record ClusterGround(int size, Optional<Layout> layout, NodeRuntime runtime, Emu
     @Override
     public List<Integer> with(Collection<Integer> nodes) {
         return layout.map(places -> places.with(nodes)).orElse(List.of());
+    }
+
+    @Override
+    public List<Integer> hitBy(Fault fault, Collection<Integer> nodes) {
+        return layout.map(places -> places.hitBy(fault, nodes)).orElse(List.of());
     }
 
     @Override

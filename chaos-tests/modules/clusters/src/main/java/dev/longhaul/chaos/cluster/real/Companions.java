@@ -10,6 +10,7 @@ import dev.longhaul.chaos.runtime.NodeRuntime;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
@@ -19,7 +20,7 @@ import java.util.function.Consumer;
 import java.util.function.Supplier;
 import java.util.stream.IntStream;
 
-/** What the system of one cluster has beside its nodes: it runs before them, and is lost with its region until that comes back. */
+/** What the system of one cluster has beside its nodes: it runs before them, and until a fault ends it. */
 final class Companions {
     private static final long READY_WITHIN = 120_000_000_000L;
     /** Each check starts a process in a container, which loads the host. */
@@ -48,6 +49,9 @@ final class Companions {
         private final NodeProcess body;
         private final CountDownLatch ready = new CountDownLatch(1);
         private volatile boolean killed;
+        private volatile boolean paused;
+        /** Whether the cluster is unhealthy until this start is ready. */
+        private volatile boolean awaited;
 
         Process(int number) {
             this.number = number;
@@ -83,7 +87,6 @@ final class Companions {
         private void kill() {
             killed = true;
             body.kill();
-            ClusterFailure.whileDoing("waiting for " + name(number) + " to exit", body::awaitDeath);
         }
     }
 
@@ -138,11 +141,11 @@ final class Companions {
     Optional<String> awaitHealthy(long nanos) {
         long start = System.nanoTime();
         return ClusterFailure.whileDoing("checking the health of cluster " + cluster, () -> {
-            Optional<String> failure = deployment.unhealthy();
+            Optional<String> failure = unhealthy();
             while (failure.isPresent() && System.nanoTime() - start < nanos) {
                 Thread.sleep(HEALTH_POLL_MILLIS);
                 journal.check();
-                failure = deployment.unhealthy();
+                failure = unhealthy();
             }
             if (failure.isPresent() && nanos > 0) {
                 deployment.requireOwnParts();
@@ -151,15 +154,48 @@ final class Companions {
         });
     }
 
-    /** Kills these, which are cut off already. */
-    void lose(Collection<Integer> numbers) {
-        for (int number : numbers) {
-            Process process = running.remove(number);
-            if (process != null) {
-                process.kill();
-                lost.add(number);
-            }
+    private Optional<String> unhealthy() throws InterruptedException {
+        Optional<String> starting = running.values().stream().filter(one -> one.awaited && one.ready.getCount() > 0)
+                .map(one -> layout.instances().get(one.number).name() + " did not become ready").sorted().findFirst();
+        return starting.isPresent() ? starting : deployment.unhealthy();
+    }
+
+    boolean isRunning(int number) {
+        return running.containsKey(number);
+    }
+
+    boolean isPaused(int number) {
+        return isRunning(number) && running.get(number).paused;
+    }
+
+    /** Pauses a running process, and returns whether it is paused now. */
+    boolean pause(int number) {
+        Process process = running.get(number);
+        process.paused = process.paused || process.body.pause();
+        return process.paused;
+    }
+
+    void resume(int number) {
+        if (isPaused(number)) {
+            running.get(number).body.resume();
+            running.get(number).paused = false;
         }
+    }
+
+    /** Kills those of these that run, all at once. */
+    List<NodeProcess.Death> lose(Collection<Integer> numbers) {
+        List<Process> killed = numbers.stream().map(running::remove).filter(Objects::nonNull).toList();
+        killed.forEach(Process::kill);
+        killed.forEach(process -> lost.add(process.number));
+        return killed.stream().map(process -> ClusterFailure
+                .whileDoing("waiting for " + name(process.number) + " to exit", process.body::awaitDeath)).toList();
+    }
+
+    /** Like {@link #comeBack}, for processes that no restarting node waits for. */
+    void restart(Collection<Integer> numbers) {
+        List<Integer> down = numbers.stream().filter(lost::contains).toList();
+        comeBack(down);
+        down.forEach(number -> running.get(number).awaited = true);
     }
 
     /** Starts those of these that were lost again; the nodes that come back with them wait for them themselves. */

@@ -81,7 +81,9 @@ final class Injector {
             return powerCut(fault, targets, planned);
         }
         Effect strained = linkFaults.begin(fault, aim, planned);
-        return fault instanceof Fault.RegionLoss && strained.tookEffect() ? andKill(strained) : strained;
+        return fault instanceof Fault.RegionLoss && strained.tookEffect() && !targets.isEmpty()
+                ? andKill(strained)
+                : strained;
     }
 
     /** For everybody outside, the region is lost as soon as it is cut off. */

@@ -68,7 +68,8 @@ final class LinkFaults {
             return Effect.none(fault, aim.nodes(), planned, "the fault affects no link");
         }
         Trouble trouble = fault instanceof Fault.OnLinks on ? on.trouble() : new Trouble.Cut();
-        Iterator<Move> moves = LinkMoves.of(trouble, aim.nodes(), which, layout.whole(),
+        Iterator<Move> moves = LinkMoves.of(trouble,
+                aim.nodes().isEmpty() ? layout.hitBy(fault, List.of()) : aim.nodes(), which, layout.whole(),
                 streams.named("fault " + ++begun).generator());
         ActiveFault injected = new ActiveFault(which, OneWayMoves.of(fault, aim, layout.world(), moves),
                 trouble instanceof Trouble.Cut);
@@ -121,9 +122,11 @@ final class LinkFaults {
             return CutLinks.of(fault, aim, layout.world());
         }
         List<Integer> inside = new ArrayList<>(aim.nodes());
-        inside.addAll(layout.with(aim.nodes()));
+        inside.addAll(layout.hitBy(fault, aim.nodes()));
+        // Clients stay connected even if the service is the only process in their region.
+        boolean withClients = !(fault.target() instanceof Target.Service);
         return CutLinks.of(fault, new Aim(inside, aim.clients(), aim.missing()), layout.whole()).stream()
-                .filter(links::isConnected).toList();
+                .filter(link -> withClients || link.betweenNodes()).filter(links::isConnected).toList();
     }
 
     static String cut(List<LinkId> which, Moment moment) {

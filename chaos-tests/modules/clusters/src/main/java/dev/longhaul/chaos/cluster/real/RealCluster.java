@@ -31,6 +31,7 @@ import dev.longhaul.regions.LinkId;
 import dev.longhaul.regions.World;
 import dev.longhaul.results.record.ManualStep;
 import dev.longhaul.results.record.RunEvent;
+import dev.longhaul.results.record.ServiceInstance;
 import dev.longhaul.results.record.TrialRecord.Traffic;
 import java.net.InetSocketAddress;
 import java.util.ArrayList;
@@ -42,6 +43,7 @@ import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.IntPredicate;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /** A cluster of real nodes. A {@link NodeRuntime} runs the nodes, and its network carries their traffic. */
 public final class RealCluster extends RealTimeCluster {
@@ -64,6 +66,7 @@ public final class RealCluster extends RealTimeCluster {
     private final Healer healer;
     private Deployment deployment;
     private Companions companions;
+    private CompanionFaults companionFaults;
 
     private RealCluster(RealBackend backend, World world, SystemUnderTest system, NodeOptions options, Streams streams,
             RunSink sink, String id, ElectionQuiet quiet) {
@@ -89,7 +92,7 @@ public final class RealCluster extends RealTimeCluster {
                         ? Optional.empty()
                         : Optional.of(new ProductDisks(runtime, world.nodes().size(), backend.origin(), journal)));
         injector = new Injector(id, backend.origin(), journal, nodes, traffic,
-                new Roles(world, streams.named("faults").generator()), linkFaults, nodeFaults);
+                new Roles(world, layout.instances(), streams.named("faults").generator()), linkFaults, nodeFaults);
         healer = new Healer(id, backend.origin(), journal, nodes, links, system.rest(), injector, linkFaults,
                 nodeFaults, effect -> !deployment.steps(effect, ManualStep.Purpose.RETURN).isEmpty());
     }
@@ -127,6 +130,7 @@ public final class RealCluster extends RealTimeCluster {
             inTurn(() -> deployment.begin(backend.notes()));
         }
         companions = new Companions(id(), layout, runtime, deployment, journal());
+        companionFaults = new CompanionFaults(layout, companions, backend.origin());
         if (!layout.companions().isEmpty()) {
             inTurn(companions::start);
         }
@@ -208,14 +212,21 @@ public final class RealCluster extends RealTimeCluster {
             return Effect.none(fault, List.of(), planned, refusal.get());
         }
         quiet.before(fault, () -> view().recognisedTerm());
-        Effect effect = fault.kind().needsPods()
-                ? podFaults().begin(fault, injector.aim(fault), planned)
-                : injector.apply(fault, planned);
+        Effect effect = inject(fault, planned);
         journal().report(effect, this);
         if (fault instanceof Fault.RegionLoss && effect.tookEffect()) {
-            companions.lose(layout.with(effect.nodes()));
+            companions.lose(layout.hitBy(fault, effect.nodes()));
         }
         return effect;
+    }
+
+    private Effect inject(Fault fault, long planned) {
+        if (fault.kind().needsPods()) {
+            return podFaults().begin(fault, injector.aim(fault), planned);
+        }
+        return CompanionFaults.handles(fault)
+                ? companionFaults.begin(fault, injector.aim(fault), planned)
+                : injector.apply(fault, planned);
     }
 
     @Override
@@ -223,14 +234,28 @@ public final class RealCluster extends RealTimeCluster {
         journal().check();
         calibrations.expire();
         quiet.end();
+        if (CompanionFaults.handles(effect.fault())) {
+            return journal().report(companionFaults.end(effect), this);
+        }
         if (effect.fault() instanceof Fault.RegionLoss) {
-            companions.comeBack(layout.with(effect.nodes()));
+            companions.comeBack(layout.hitBy(effect.fault(), effect.nodes()));
         }
         return journal().report(
                 effect.fault().kind().needsPods() && effect.tookEffect()
                         ? podFaults().end(effect)
                         : healer.heal(effect),
                 this);
+    }
+
+    @Override
+    public List<ServiceInstance> instances() {
+        return layout.instances();
+    }
+
+    @Override
+    public List<ServiceInstance> hitBy(Effect effect) {
+        return Stream.concat(effect.nodes().stream(), layout.hitBy(effect.fault(), effect.nodes()).stream())
+                .map(layout.instances()::get).toList();
     }
 
     private PodFaults podFaults() {

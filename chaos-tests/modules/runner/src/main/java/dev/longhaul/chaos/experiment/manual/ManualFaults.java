@@ -69,7 +69,8 @@ final class ManualFaults {
             return Reply.of(Reply.DONE, nodes.states(cluster.view()) + "\n\n" + faults());
         }
         if (!words.get(0).equals("heal")) {
-            Placement placement = new Placement(List.of(cluster.world()), List.of(nodes.services()));
+            Placement placement = new Placement(List.of(cluster.world()), List.of(nodes.services()),
+                    List.of(cluster.instances()));
             return FaultLine.operatorStep(words, placement).map(this::operate)
                     .orElseGet(() -> inject(String.join(" ", words), FaultLine.parse(words, placement)));
         }
