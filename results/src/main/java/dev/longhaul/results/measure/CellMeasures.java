@@ -47,7 +47,7 @@ final class CellMeasures {
         this.expectations = expectations;
         leaderless = header.leaderless(cell);
         // Bulk simulations keep only totals.
-        targets = leaderless && expectations ? Optional.of(new Targets.Builder(header, world, cell)) : Optional.empty();
+        targets = expectations ? Optional.of(new Targets.Builder(header, world, cell)) : Optional.empty();
     }
 
     /** @param violations includes stale local reads */

@@ -53,7 +53,7 @@ public record TargetTrial(String trial, TrialKind kind, Target target, long leng
      */
     public record Leadership(List<String> leaders, Sample timeToLeader, long splitBrain) {}
 
-    static TargetTrial of(ClusterRun run, TrialResult result, Target target, Leadership leadership,
+    static TargetTrial of(ClusterRun run, TrialResult result, TrialKind kind, Target target, Leadership leadership,
             List<Violation> violations) {
         TrialRecord trial = result.trial();
         Downtime downtime = run.downtime(trial);
@@ -69,7 +69,7 @@ public record TargetTrial(String trial, TrialKind kind, Target target, long leng
                 ? probes.unchecked() == 0
                 : downtime.connected().stream().anyMatch(request -> request.op().equals("get") && !request.failed()));
 
-        return new TargetTrial(trial.trial(), trial.kind(), target, trial.phases().to() - trial.phases().from(),
+        return new TargetTrial(trial.trial(), kind, target, trial.phases().to() - trial.phases().from(),
                 run.sample(trial, downtime, true), run.sample(trial, downtime, false), stopped, writers.size(),
                 !writers.isEmpty() && trial.outcome() != TrialRecord.Outcome.CENSORED || !stopped.isEmpty(),
                 downtime.failed(any -> true),

@@ -11,7 +11,6 @@ import dev.longhaul.results.record.TrialKind;
 import dev.longhaul.results.record.TrialRecord;
 import dev.longhaul.results.timeline.Requests;
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
@@ -35,15 +34,16 @@ import org.apiguardian.api.API;
  * @param readLatency by client region, from the write latency trials
  * @param localReads whether the clients' reads were declared local, so that they may be stale
  * @param leaderSeen whether a leader poll ever found a leader; if not, nothing is known about leaders
- * @param required the faults that must hit every target before an objective can be met
+ * @param required the faults that hit the services and regions of a Compose project in turn; empty for other systems
  * @param tried the faults that were injected, including those of discarded trials
+ * @param covered also for a system without targets
  */
 @API(status = API.Status.INTERNAL)
 public record Targets(List<Target> targets, List<String> clients, List<TargetTrial> faults,
         Map<String, Sample> readLatency, boolean localReads, boolean leaderSeen, List<TrialKind> required,
-        Set<TrialKind> tried) {
+        Set<TrialKind> tried, Coverage covered) {
     public static final Targets NONE = new Targets(List.of(), List.of(), List.of(), Map.of(), false, false, List.of(),
-            Set.of());
+            Set.of(), Coverage.NONE);
     /** The faults that hit each target in turn. */
     public static final List<TrialKind> KINDS = List.of(TrialKind.KILL, TrialKind.CUT_OFF, TrialKind.REGION_LOSS);
     /** An outage that outlasted its fault is worse than any that ended. More regions or more time break ties. */
@@ -88,12 +88,23 @@ public record Targets(List<Target> targets, List<String> clients, List<TargetTri
         };
     }
 
-    /** Returns how many of the required faults have a conclusive trial. One that missed the leader is a further one. */
+    /** Returns how many of the binding faults have a conclusive trial. Any fault that missed the leader is one more. */
     public Proportion coverage() {
-        List<Boolean> tested = targets.stream().flatMap(target -> required.stream()
-                .filter(kind -> applies(target, kind))
-                .map(kind -> of(target, kind).stream().anyMatch(TargetTrial::conclusive))).toList();
-        return Proportion.of(Collections.frequency(tested, true), tested.size() + missedLeader().size());
+        List<RequiredFault> all = covered.binding() ? covered.standard().faults() : List.of();
+        long further = missedLeader().stream().filter(kind -> all.stream()
+                .noneMatch(fault -> fault.kind() == kind && fault.scope() == RequiredFault.Scope.LEADER)).count();
+        return Proportion.of(all.isEmpty() ? 0 : all.size() - covered.untested().size(), all.size() + further);
+    }
+
+    /** Returns the role faults of a descriptor as the trials of targets. A Compose project has only such trials. */
+    public Targets byRole() {
+        if (!required.isEmpty()) {
+            return this;
+        }
+        FaultStandard standard = covered.standard();
+        return new Targets(standard.regions().stream().flatMap(region -> Stream.concat(Stream.of(Target.ofRegion(region)),
+                standard.in(region).stream().map(one -> new Target(one.name(), region, false)))).toList(),
+                standard.clients(), covered.roleFaults(), Map.of(), localReads, false, required, Set.of(), covered);
     }
 
     /** Returns the faults that were injected, but never hit the leader in a valid trial. */
@@ -121,14 +132,14 @@ public record Targets(List<Target> targets, List<String> clients, List<TargetTri
     public record TargetDowntime(String name, Sample times) {}
 
     /**
-     * Returns the target with the highest median downtime after one kind of fault. The leader counts as a target of its
-     * own: it moves between trials, so the median of every service could be that of a follower.
+     * Returns the target with the highest median downtime after one kind of fault. A trial that hit the leader counts for the
+     * leader alone, which moves between trials. A service keeps the trials in which it did not lead.
      */
     public Optional<TargetDowntime> worstTarget(TrialKind kind, boolean writes) {
         Function<TargetTrial, Sample> downtime = writes ? TargetTrial::writes : TargetTrial::reads;
 
         return Stream
-                .concat(targets.stream().map(one -> new TargetDowntime(one.name(), pooled(of(one, kind), downtime))),
+                .concat(targets.stream().map(one -> new TargetDowntime(one.name(), pooled(of(one, kind).stream().filter(fault -> !onLeader(kind).contains(fault)).toList(), downtime))),
                         Stream.of(new TargetDowntime("the leader", pooled(onLeader(kind), downtime))))
                 .filter(one -> !one.times.isEmpty())
                 .max(Comparator.comparingLong(one -> one.times.median().orElseThrow().value()));
@@ -190,6 +201,8 @@ public record Targets(List<Target> targets, List<String> clients, List<TargetTri
         private final WorldRecord world;
         private final List<Target> nodes;
         private final List<TrialKind> required;
+        private final boolean inTurn;
+        private final Optional<Coverage.Builder> coverage;
         private final List<TargetTrial> faults = new ArrayList<>();
         private final Set<TrialKind> tried = new HashSet<>();
         private final Map<String, Sample> readLatency = new TreeMap<>();
@@ -207,17 +220,37 @@ public record Targets(List<Target> targets, List<String> clients, List<TargetTri
             nodes = IntStream.range(0, world.nodes().size()).mapToObj(node -> new Target(
                     names.isEmpty() ? "node " + node : names.get(node), world.nodes().get(node), false)).toList();
             required = run.has(cell, SystemTrait.SERVICE_FAULTS) ? KINDS : List.of();
+            inTurn = run.leaderless(cell);
+            coverage = cell.yardstick() || cell.timersOnly()
+                    ? Optional.empty()
+                    : Optional.of(new Coverage.Builder(run, world, cell));
         }
 
         /** @param violations includes stale local reads */
         void accept(ClusterRun run, TrialResult result, List<Violation> violations) {
             TrialRecord trial = result.trial();
+            Optional<Span> window = TrialMeasures.afterFault(trial, result.fault());
+            boolean counts = trial.valid() && trial.outcome() != TrialRecord.Outcome.FAILED_TO_START
+                    && window.isPresent();
+            List<Violation> own = violations.stream().filter(one -> one.trial().equals(trial.trial())).toList();
+            if (counts && trial.kind() == TrialKind.ROLE_FAULT) {
+                coverage.ifPresent(all -> all.acceptRoleFault(result.fault().orElseThrow(), (kind, target) -> TargetTrial
+                        .of(run, result, kind, target, new TargetTrial.Leadership(List.of(), Sample.EMPTY, 0), own)));
+            } else if (inTurn) {
+                acceptInTurn(run, result, window.filter(any -> counts), own);
+            } else if (counts && KINDS.contains(trial.kind())) {
+                coverage.ifPresent(all -> all.acceptFailover(trial.kind(), result.fault().orElseThrow(), true));
+            }
+        }
+
+        /** @param window empty unless the trial counts */
+        private void acceptInTurn(ClusterRun run, TrialResult result, Optional<Span> window, List<Violation> violations) {
+            TrialRecord trial = result.trial();
             localReads = localReads || run.operations.stream().anyMatch(request -> request.op().equals("stale_get"));
             LeaderClaims claims = new LeaderClaims(run.events);
             leaderSeen |= !claims.isEmpty();
             result.fault().ifPresent(any -> tried.add(trial.kind()));
-            Optional<Span> window = TrialMeasures.afterFault(trial, result.fault());
-            if (!trial.valid() || trial.outcome() == TrialRecord.Outcome.FAILED_TO_START || window.isEmpty()) {
+            if (window.isEmpty()) {
                 return;
             }
             if (trial.kind() == TrialKind.WRITES) {
@@ -228,20 +261,27 @@ public record Targets(List<Target> targets, List<String> clients, List<TargetTri
                 FaultRecord fault = result.fault().orElseThrow();
                 Target first = nodes.get(fault.nodes().get(0));
                 boolean region = trial.kind() == TrialKind.REGION_LOSS || fault.nodes().size() > 1;
-                faults.add(TargetTrial.of(run, result, region ? Target.ofRegion(first.region()) : first,
+                TargetTrial measured = TargetTrial.of(run, result, trial.kind(), region ? Target.ofRegion(first.region()) : first,
                         new TargetTrial.Leadership(claims.before(fault).stream().map(node -> nodes.get(node).name())
                                 .toList(), claims.timeToLeader(fault, window.get()),
                                 claims.splitBrain(new Span(fault.inEffect(), trial.phases().end()))),
-                        violations.stream().filter(violation -> violation.trial().equals(trial.trial())).toList()));
+                        violations);
+                faults.add(measured);
+                coverage.filter(any -> measured.conclusive()).ifPresent(all -> all.acceptFailover(trial.kind(), fault,
+                        !measured.leadership().timeToLeader().isEmpty()));
             }
         }
 
         Targets build() {
+            Coverage covered = coverage.map(Coverage.Builder::build).orElse(Coverage.NONE);
+            if (!inTurn) {
+                return new Targets(List.of(), List.of(), List.of(), Map.of(), false, false, List.of(), Set.of(), covered);
+            }
             List<Target> targets = world.nodes().stream().distinct().flatMap(region -> Stream.concat(
                     Stream.of(Target.ofRegion(region)), nodes.stream().filter(node -> node.region().equals(region))))
                     .toList();
             return new Targets(targets, world.clients().stream().distinct().toList(), List.copyOf(faults),
-                    new TreeMap<>(readLatency), localReads, leaderSeen, required, Set.copyOf(tried));
+                    new TreeMap<>(readLatency), localReads, leaderSeen, required, Set.copyOf(tried), covered);
         }
     }
 }

@@ -205,6 +205,7 @@ final class OlderLines {
             older.putIfAbsent("kernel", older.objectNode());
             older.putIfAbsent("services", older.arrayNode());
             older.putIfAbsent("companions", older.arrayNode());
+            older.putIfAbsent("roles", older.arrayNode());
             older.putIfAbsent("fill", older.nullNode());
             older.putIfAbsent("routing", older.nullNode());
             older.putIfAbsent("category", older.textNode(OlderCategories.of(older.path("name").asText())));

@@ -31,6 +31,7 @@ import org.apiguardian.api.API;
  * @param trialSettings the properties that all of its trials share, such as the client rate; only in merged runs
  * @param routing how its clients chose a node; empty for the built-in Raft node, and in older runs
  * @param companions the processes beside its nodes, in each topology; empty in older runs
+ * @param roles what its faults had to hit; empty for built-in nodes and existing clusters, and in older runs
  */
 public record SystemRecord(String name, String title, String version, String licence, String image, String links,
         Timeouts shipped, boolean alone, FollowerTimer timer, Map<String, String> settings, boolean leaderless,
@@ -39,7 +40,8 @@ public record SystemRecord(String name, String title, String version, String lic
         @JsonInclude(JsonInclude.Include.NON_EMPTY) Map<String, String> kernel,
         @JsonInclude(JsonInclude.Include.NON_EMPTY) List<String> services, Optional<FillRecord> fill,
         String category, @JsonInclude(JsonInclude.Include.NON_EMPTY) Map<String, String> trialSettings,
-        Optional<Routing> routing, @JsonInclude(JsonInclude.Include.NON_EMPTY) List<CompanionRecord> companions) {
+        Optional<Routing> routing, @JsonInclude(JsonInclude.Include.NON_EMPTY) List<CompanionRecord> companions,
+        @JsonInclude(JsonInclude.Include.NON_EMPTY) List<RoleRecord> roles) {
     /** The category of the built-in Raft and Paxos nodes. */
     public static final String BUILT_IN_CATEGORY = "key-value store";
 
@@ -49,7 +51,18 @@ public record SystemRecord(String name, String title, String version, String lic
         kernel = Collections.unmodifiableSortedMap(new TreeMap<>(kernel));
         services = List.copyOf(services);
         companions = List.copyOf(companions);
+        roles = List.copyOf(roles);
         trialSettings = Collections.unmodifiableSortedMap(new TreeMap<>(trialSettings));
+    }
+
+    /** Creates the record of a system without roles. */
+    public SystemRecord(String name, String title, String version, String licence, String image, String links,
+            Timeouts shipped, boolean alone, FollowerTimer timer, Map<String, String> settings, boolean leaderless,
+            String descriptor, Map<String, String> sysctls, Map<String, String> kernel, List<String> services,
+            Optional<FillRecord> fill, String category, Map<String, String> trialSettings, Optional<Routing> routing,
+            List<CompanionRecord> companions) {
+        this(name, title, version, licence, image, links, shipped, alone, timer, settings, leaderless, descriptor,
+                sysctls, kernel, services, fill, category, trialSettings, routing, companions, List.of());
     }
 
     /** Creates the record of a system whose routing is unknown. */
@@ -115,51 +128,58 @@ public record SystemRecord(String name, String title, String version, String lic
     /** Returns this record with the given descriptor file and sysctls. */
     public SystemRecord withSysctls(String file, Map<String, String> chosen) {
         return new SystemRecord(name, title, version, licence, image, links, shipped, alone, timer, settings,
-                leaderless, file, chosen, kernel, services, fill, category, trialSettings, routing, companions);
+                leaderless, file, chosen, kernel, services, fill, category, trialSettings, routing, companions, roles);
     }
 
     /** Returns this record with the values that were read from the kernel. */
     public SystemRecord withKernel(Map<String, String> read) {
         return new SystemRecord(name, title, version, licence, image, links, shipped, alone, timer, settings,
-                leaderless, descriptor, sysctls, read, services, fill, category, trialSettings, routing, companions);
+                leaderless, descriptor, sysctls, read, services, fill, category, trialSettings, routing, companions, roles);
     }
 
     /** Returns this record as that of a Compose project whose node {@code i} is the service {@code names.get(i)}. */
     public SystemRecord withServices(List<String> names) {
         return new SystemRecord(name, title, version, licence, image, links, shipped, alone, timer, settings,
-                leaderless, descriptor, sysctls, kernel, names, fill, category, trialSettings, routing, companions);
+                leaderless, descriptor, sysctls, kernel, names, fill, category, trialSettings, routing, companions, roles);
     }
 
     /** Returns the record of this system with a fill, under the name that the fill gives it. */
     public SystemRecord withFill(FillRecord data) {
         return new SystemRecord(data.variant(), title + ", filled with " + data.label(), version, licence, image, links,
                 shipped, alone, timer, settings, leaderless, descriptor, sysctls, kernel, services, Optional.of(data),
-                category, trialSettings, routing, companions);
+                category, trialSettings, routing, companions, roles);
     }
 
     /** Returns this record with the given category. */
     public SystemRecord withCategory(String job) {
         return new SystemRecord(name, title, version, licence, image, links, shipped, alone, timer, settings,
-                leaderless, descriptor, sysctls, kernel, services, fill, job, trialSettings, routing, companions);
+                leaderless, descriptor, sysctls, kernel, services, fill, job, trialSettings, routing, companions, roles);
     }
 
     /** Returns this record as a merged run has it: with the settings of its trials, and the name that they give it. */
     public SystemRecord withTrialSettings(String variant, Map<String, String> shared) {
         return new SystemRecord(variant, title, version, licence, image, links, shipped, alone, timer, settings,
-                leaderless, descriptor, sysctls, kernel, services, fill, category, shared, routing, companions);
+                leaderless, descriptor, sysctls, kernel, services, fill, category, shared, routing, companions, roles);
     }
 
     /** Returns this record with the routing of its clients. */
     public SystemRecord withRouting(Routing used) {
         return new SystemRecord(name, title, version, licence, image, links, shipped, alone, timer, settings,
-                leaderless, descriptor, sysctls, kernel, services, fill, category, trialSettings, Optional.of(used),
-                companions);
+                leaderless, descriptor, sysctls, kernel, services, fill, category, trialSettings, Optional.of(used), companions, roles);
+    }
+
+    /** Returns this record with the roles of its processes. */
+    @API(status = API.Status.INTERNAL)
+    public SystemRecord withRoles(List<RoleRecord> found) {
+        return new SystemRecord(name, title, version, licence, image, links, shipped, alone, timer, settings,
+                leaderless, descriptor, sysctls, kernel, services, fill, category, trialSettings, routing, companions,
+                found);
     }
 
     /** Returns this record with the processes beside its nodes. */
     @API(status = API.Status.INTERNAL)
     public SystemRecord withCompanions(List<CompanionRecord> placed) {
         return new SystemRecord(name, title, version, licence, image, links, shipped, alone, timer, settings,
-                leaderless, descriptor, sysctls, kernel, services, fill, category, trialSettings, routing, placed);
+                leaderless, descriptor, sysctls, kernel, services, fill, category, trialSettings, routing, placed, roles);
     }
 }

@@ -1,6 +1,7 @@
 package dev.longhaul.results.record;
 
 import java.util.Locale;
+import org.apiguardian.api.API;
 
 /**
  * What a trial does to the cluster. Result files use a constant's name in lower case as the key of its trials.
@@ -49,7 +50,9 @@ public enum TrialKind {
     /** The load rises in steps until the cluster cannot sustain it. */
     THROUGHPUT("throughput"),
     /** Brief disturbances of several sizes show at which size elections start. */
-    TOLERANCE("tolerance");
+    TOLERANCE("tolerance"),
+    /** A follower, a supporting process or a region of a descriptor fails, which no leader failure has covered. */
+    ROLE_FAULT("role fault");
 
     private final String label;
 
@@ -75,6 +78,12 @@ public enum TrialKind {
     /** Returns whether such a trial measures an application's operations, without a fault. */
     public boolean measuresApplication() {
         return this == OPERATIONS || this == THROUGHPUT;
+    }
+
+    /** Returns whether such a trial holds one fault until writes resume, or until its time limit. */
+    @API(status = API.Status.INTERNAL)
+    public boolean awaitsWrites() {
+        return takesTheLeader() || this == ROLE_FAULT;
     }
 
     /** Whether it takes the leader away for certain, so that there is a time to the next one. */

@@ -126,7 +126,7 @@ final class Causes {
         long tolerated = trial.map(one -> one.cell().timeouts().toleratedPause()).orElse(Long.MAX_VALUE);
         // The first probe of a short failover can hang until after the heal.
         boolean failover = cause.type() == Type.FAULT && disturbed.touches(from, onset)
-                && trial.filter(one -> one.kind().takesTheLeader()).isPresent();
+                && trial.filter(one -> one.kind().awaitsWrites()).isPresent();
         boolean byHost = !failover && disturbed.at(onset).isEmpty()
                 && host.explains(outage, onset, cause.type(), starting, tolerated);
         return byHost ? new Cause(Type.HOST, name, from) : cause;

@@ -72,11 +72,11 @@ public final class Downtime {
 
     /** Returns whether the RTO limits the downtime of such trials. */
     public static boolean measures(TrialKind kind) {
-        return kind.takesTheLeader() || kind == TrialKind.SCHEDULE || kind == TrialKind.BRIDGE;
+        return kind.awaitsWrites() || kind == TrialKind.SCHEDULE || kind == TrialKind.BRIDGE;
     }
 
     private Optional<FaultRecord> failover() {
-        return faults.stream().filter(any -> trial.kind().takesTheLeader()).findFirst();
+        return faults.stream().filter(any -> trial.kind().awaitsWrites()).findFirst();
     }
 
     public TrialRecord trial() {
@@ -261,7 +261,7 @@ public final class Downtime {
             apart = apart.or(() -> Optional.of(Wait.ZERO));
         } else if (sawFault(after)) {
             // The failure of a leader interrupts the service, even if it is too brief for a probe to fail.
-            boolean certain = hasLeader && failover().isPresent() && !after.get(0).failed();
+            boolean certain = hasLeader && trial.kind().takesTheLeader() && failover().isPresent() && !after.get(0).failed();
             Wait least = certain
                     ? Wait.longest(after.subList(0, 1), window.from(), Long.MAX_VALUE, ours(first))
                     : Wait.ZERO;

@@ -45,7 +45,7 @@ record Change(Cell cell, String key, String scope, String name, String unit, Sid
             // If every target must be hit, a median of all trials describes none of them.
             List<Change> finer = cell.differences().stream().filter(
                     one -> one.figure() != Difference.Figure.TIME_TO_FIRST_WRITE
-                            || cell.before().get().targets().coverage().n() == 0)
+                            || cell.before().get().targets().required().isEmpty())
                     .map(one -> of(cell.cell(), one, first, second)).toList();
             List<Change> own = new ArrayList<>();
             Figures.all().stream().filter(figure -> finer.stream().noneMatch(one -> one.key.equals(figure.key())))

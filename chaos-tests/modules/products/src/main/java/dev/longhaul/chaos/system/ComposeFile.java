@@ -5,10 +5,12 @@ import dev.longhaul.chaos.compose.Digest;
 import dev.longhaul.chaos.compose.Platform;
 import dev.longhaul.chaos.compose.ProjectDigest;
 import dev.longhaul.chaos.compose.RunningPlatform;
+import dev.longhaul.chaos.compose.ServiceRoles;
 import dev.longhaul.chaos.engine.EngineException;
 import dev.longhaul.regions.Fields;
 import dev.longhaul.regions.World;
 import dev.longhaul.regions.Yaml;
+import dev.longhaul.results.record.RoleRecord;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
@@ -31,7 +33,7 @@ import org.apiguardian.api.API;
 @API(status = API.Status.INTERNAL)
 public record ComposeFile(ComposeStack stack, String topology, long failover, Map<Integer, List<Integer>> endpoints,
         List<List<Endpoint>> steps, List<Endpoint> leaderAt, Map<String, String> values,
-        Map<String, List<String>> images) implements Packaging {
+        Map<String, List<String>> images, List<RoleRecord> serviceRoles) implements Packaging {
     /** The key that marks such a file. */
     static final String KEY = "compose";
     /** In {@link #endpoints}: the nodes for every region that has no entry, which use the nearest one first. */
@@ -56,6 +58,27 @@ public record ComposeFile(ComposeStack stack, String topology, long failover, Ma
         boolean isPod() {
             return !pod.isEmpty();
         }
+    }
+
+    ComposeFile(ComposeStack stack, String topology, long failover, Map<Integer, List<Integer>> endpoints,
+            List<List<Endpoint>> steps, List<Endpoint> leaderAt, Map<String, String> values,
+            Map<String, List<String>> images) {
+        this(stack, topology, failover, endpoints, steps, leaderAt, values, images,
+                roles(stack, endpoints, leaderAt, images));
+    }
+
+    /** The machines of a platform run different pods, so none stands for another. */
+    private static List<RoleRecord> roles(ComposeStack stack, Map<Integer, List<Integer>> endpoints,
+            List<Endpoint> leaderAt, Map<String, List<String>> images) {
+        List<String> names = stack.names();
+        if (stack.platform().isPresent()) {
+            return names.stream().map(name -> new RoleRecord(List.of(name), false)).toList();
+        }
+        List<String> leaders = leaderAt.stream().map(Endpoint::node).map(names::get).toList();
+        List<String> entries = endpoints.values().stream().flatMap(List::stream).map(names::get).toList();
+        return ServiceRoles.of(stack.nodes().stream().map(ComposeStack.Node::service).toList(),
+                one -> List.of(leaders.contains(one.name()), entries.contains(one.name()), images.get(one.name())))
+                .stream().map(role -> new RoleRecord(role, leaders.contains(role.get(0)))).toList();
     }
 
     /** Whether a YAML document describes a Compose project, or a release on Kubernetes. */

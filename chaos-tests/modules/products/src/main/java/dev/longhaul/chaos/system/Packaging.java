@@ -3,6 +3,7 @@ package dev.longhaul.chaos.system;
 import dev.longhaul.chaos.compose.Digest;
 import dev.longhaul.regions.Fields;
 import dev.longhaul.regions.World;
+import dev.longhaul.results.record.RoleRecord;
 import dev.longhaul.results.record.SystemTrait;
 import java.nio.file.Path;
 import java.util.List;
@@ -20,6 +21,11 @@ public interface Packaging {
 
     /** The name of each node's service; empty if the nodes are alike. */
     default List<String> services() {
+        return List.of();
+    }
+
+    /** The roles of the services; empty if the nodes are alike. */
+    default List<RoleRecord> serviceRoles() {
         return List.of();
     }
 

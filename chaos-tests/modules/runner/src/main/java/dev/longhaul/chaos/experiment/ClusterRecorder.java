@@ -4,12 +4,10 @@ import dev.longhaul.chaos.cluster.RunSink;
 import dev.longhaul.results.check.Safety;
 import dev.longhaul.results.decision.Withdrawn;
 import dev.longhaul.results.measure.Analysis;
-import dev.longhaul.results.measure.CellResult;
 import dev.longhaul.results.measure.DualLeader;
 import dev.longhaul.results.measure.Span;
 import dev.longhaul.results.measure.Takeover;
 import dev.longhaul.results.measure.TargetTrial;
-import dev.longhaul.results.measure.Targets;
 import dev.longhaul.results.measure.TrialResult;
 import dev.longhaul.results.record.Access;
 import dev.longhaul.results.record.FaultRecord;
@@ -23,7 +21,6 @@ import dev.longhaul.results.record.RunHeader.WorldRecord;
 import dev.longhaul.results.record.RunLine;
 import dev.longhaul.results.record.RunWriter;
 import dev.longhaul.results.record.SystemRecord;
-import dev.longhaul.results.record.SystemTrait;
 import dev.longhaul.results.record.TransferRecord;
 import dev.longhaul.results.record.TrialKind;
 import dev.longhaul.results.record.TrialRecord;
@@ -147,7 +144,7 @@ final class ClusterRecorder implements RunSink {
         List<Operation> own = writes.stream().filter(write -> write.trial().equals(trial.trial())).toList();
         Run run = Run.of(writer.directory(), header).withTrials(List.of(trial)).withEvents(events).withFaults(faults);
         // Only the line of a leaderless system needs its writes measured, and measuring them takes time.
-        Run measured = isLeaderless(trial) && trial.kind().takesTheLeader()
+        Run measured = isLeaderless(trial) && trial.kind().takesTheLeader() || trial.kind() == TrialKind.ROLE_FAULT
                 ? run.withOperations(own).withProbes(probes)
                 : run;
         Optional<Analysis> analysis = crowded
@@ -155,8 +152,7 @@ final class ClusterRecorder implements RunSink {
                 : Optional.of(Analysis.of(measured, Safety.quick(run)));
         latest = analysis.flatMap(one -> one.trials().stream().findFirst());
         serviceFault = analysis.flatMap(one -> one.cell(trial.cell()))
-                .filter(any -> header.has(trial.cell(), SystemTrait.SERVICE_FAULTS)).map(CellResult::targets)
-                .flatMap(Targets::worst);
+                .flatMap(cell -> cell.targets().byRole().worst());
         findings.accept(trial, serviceFault);
         String told = crowded
                 ? "more than " + MOST_EVENTS + " events; see the report for the result"
@@ -204,7 +200,8 @@ final class ClusterRecorder implements RunSink {
                 case RECOVERY -> trial.recovery().map(ClusterRecorder::recovery).orElse("no recovery measured");
                 case CATCH_UP, REPLACE, RESTORE -> trial.transfer().map(ClusterRecorder::transfer).orElse("no result");
                 case BRIDGE -> result.elections().size() + " elections";
-                case TOLERANCE -> TrialWords.count(faults, "disturbance");
+                case ROLE_FAULT -> serviceFault.map(ServiceText::worstCase).orElse("no client writes");
+ case TOLERANCE -> TrialWords.count(faults, "disturbance");
                 case SCHEDULE -> faults + " faults, " + result.elections().size() + " elections";
                 default -> trial.kind().takesTheLeader() || trial.kind() == TrialKind.COLD_START
                         ? failover(result, own)

@@ -1,6 +1,7 @@
 package dev.longhaul.chaos.experiment;
 
 import dev.longhaul.results.record.Masking;
+import java.io.IOException;
 import java.io.PrintStream;
 import java.io.PrintWriter;
 import java.io.StringWriter;
@@ -66,13 +67,18 @@ final class Console {
         }
     }
 
+    /** Work that may read or write the run directory. */
+    interface Work<T> {
+        T run() throws IOException;
+    }
+
     /** Runs long work outside any phase, and breaks its silences with a line such as "Still writing the report." */
-    <T> T stillBusy(String activity, Supplier<T> work) {
+    <T> T stillBusy(String activity, Work<T> work) throws IOException {
         ScheduledExecutorService ticker = Executors.newSingleThreadScheduledExecutor();
         try {
             ticker.scheduleWithFixedDelay(() -> breakSilence(System.nanoTime(), () -> activity), REDRAW_MILLIS,
                     REDRAW_MILLIS, TimeUnit.MILLISECONDS);
-            return work.get();
+            return work.run();
         } finally {
             ticker.shutdownNow();
         }

@@ -199,7 +199,9 @@ public final class Experiment {
                     }
                     failed = true;
                 }
-                return new RunConclusion(config, console, writer, header, stop).conclude(failed);
+                boolean harnessFailed = failed;
+                return console.stillBusy("writing the report",
+                        () -> new RunConclusion(config, console, writer, header, stop).conclude(harnessFailed));
             }
         }
     }

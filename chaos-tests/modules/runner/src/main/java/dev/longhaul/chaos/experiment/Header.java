@@ -199,13 +199,13 @@ final class Header {
                         + Progress.roughly(whole.length() / shards) + ".");
     }
 
-    /** A Compose project or chart meets no objective until each fault has hit each of its targets. */
+    /** A product gets no provisional pass until it has survived each required fault. */
     private Stream<String> untestedTargets() {
         int shards = config.find(Settings.SHARD).map(Shard::count).orElse(1);
         Plan whole = Plan.unlimited(config);
         return Budget.withoutVerdict(whole, config.budget(), shards).stream()
                 .map(cell -> "Warning: the time budget is too short for a verdict on " + cell.system()
-                        + ", because each fault must hit each service and region. Use -Dbudget="
+                        + ", which needs faults on each region and role. Use -Dbudget="
                         + (whole.length() / shards / 60_000_000_000L + 1) + "m, or remove -Dbudget.");
     }
 

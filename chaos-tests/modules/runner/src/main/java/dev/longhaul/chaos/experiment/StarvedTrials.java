@@ -140,7 +140,7 @@ record StarvedTrials(LongFunction<Totals> cpu, ProbeDelays probeDelays, Timeouts
         long window = Math.max(MIN_WINDOW, WINDOW_TIMEOUTS * timeouts.max());
         Limit mostly = Limit.share(begun, phases.end(), MOSTLY);
         long inEffect = result.effects().stream().mapToLong(Effect::inEffect).max().orElse(phases.from());
-        if (stage == Stage.FAILOVER && phases.to() - inEffect >= cap) {
+        if ((stage == Stage.FAILOVER || stage == Stage.ROLE_FAULT) && phases.to() - inEffect >= cap) {
             // Such a downtime is measured only until the heal, and the recovery that follows can take minutes.
             long recovered = result.recovery().map(RecoveryRecord::until).orElse(phases.end());
             return List.of(Limit.capped(Math.max(earliest, phases.to() - window), phases.to()),
@@ -155,7 +155,7 @@ record StarvedTrials(LongFunction<Totals> cpu, ProbeDelays probeDelays, Timeouts
                 result.recovery().map(seen -> Math.max(phases.live(), seen.until()) + MIN_WINDOW / 2)
                         .orElse(phases.end()));
         return switch (stage) {
-            case START, FAILOVER, ASYMMETRIC -> List.of(
+            case START, FAILOVER, ROLE_FAULT, ASYMMETRIC -> List.of(
                     Limit.capped(Math.max(earliest, phases.to() - window), end), mostly);
             case RECOVERY -> List.of(Limit.capped(begun, phases.to()),
                     Limit.capped(Math.max(earliest, end - window), end), mostly);

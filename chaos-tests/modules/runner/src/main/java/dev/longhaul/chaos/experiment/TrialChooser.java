@@ -5,9 +5,11 @@ import dev.longhaul.chaos.cluster.ClusterView;
 import dev.longhaul.chaos.cluster.Service;
 import dev.longhaul.chaos.scenario.Block;
 import dev.longhaul.chaos.scenario.Block.Step;
+import dev.longhaul.chaos.scenario.FaultPlan;
 import dev.longhaul.chaos.scenario.LeaderPlacement;
 import dev.longhaul.chaos.scenario.TrialType;
 import dev.longhaul.chaos.scenario.TrialType.Stage;
+import dev.longhaul.chaos.scenario.TrialTypes;
 import dev.longhaul.chaos.scenario.Trials;
 import dev.longhaul.regions.NodeRole;
 import dev.longhaul.results.record.TrialKind;
@@ -57,7 +59,7 @@ final class TrialChooser {
         if (!region(first).isEmpty()) {
             next = inRegion(first, ready, trials);
         } else if (first.is(Stage.FAILOVER) && trials.traits().faultsServices()
-                && (aimed.add(first.type().kind()) || block.hitsOnlyLeaders())) {
+                && seeksLeader(first, trials)) {
             next = onLeader(first, trials);
         } else if (first.is(Stage.WRITE_LATENCY) && first.index() != TrialType.ON_LEADER && restsDuringMoves()) {
             next = withLeaderInPlace(first, trials);
@@ -100,16 +102,29 @@ final class TrialChooser {
                         && (step.index() == leader.getAsInt() || step.index() == TrialType.ON_LEADER));
     }
 
-    /** A short run of a Compose project would otherwise fail only its first services, which may never lead. */
+    /** Whether a Compose project's next trial of this kind must be one that hits the leader. */
+    private boolean seeksLeader(Step first, Trials trials) {
+        TrialKind kind = first.type().kind();
+        return block.plan().hitsOnlyLeaders(block.topology())
+                || (isPartial(kind, trials) || !new FaultPlan(trials).hasLeaderTrial(kind)) && aimed.add(kind);
+    }
+
+    private boolean isPartial(TrialKind kind, Trials trials) {
+        return block.plan().share().whole().get(kind) < trials.targets(kind)
+                || block.plan().hitsOnlyLeaders(block.topology());
+    }
+
+    /** Takes the trial whose target leads. A short run may have none, and then changes the target of another. */
     private Optional<Step> onLeader(Step first, Trials trials) {
         TrialKind kind = first.type().kind();
         int targets = trials.targets(kind);
-        Optional<Integer> index = cluster.view().leaders().stream().findFirst().map(node -> trials.indexOf(kind, node));
-        boolean partial = block.plan().share().whole().get(kind) < targets || block.hitsOnlyLeaders();
+        Optional<Integer> index = cluster.view().leaders().stream().findFirst()
+                .map(node -> new FaultPlan(trials).ordinalOfLeader(kind, node));
         return index.flatMap(leader -> backlog.take(block,
-                step -> step.type().kind() == kind && step.index() % targets == leader))
+                step -> step.type().kind() == kind && step.index() % targets == leader
+                        && step.runsAlone() == first.runsAlone()))
                 .or(() -> backlog.take(block, first::equals)
-                        .map(step -> index.filter(any -> partial).map(step::withIndex).orElse(step)));
+                        .map(step -> index.filter(any -> isPartial(kind, trials)).map(step::withIndex).orElse(step)));
     }
 
     /** The moves of a built-in node are brief, and its next election may follow at once. */
@@ -173,8 +188,18 @@ final class TrialChooser {
         if (failures >= (block.plan().cell().yardstick() ? MAX_BUILT_IN_MOVES : MAX_PRODUCT_MOVES)) {
             log.skip(backlog, other -> other.region().equals(step.region()),
                     Skip.because("no node in " + step.region() + " could be made leader"));
+            coverWithoutLeader(step.region(), trials);
         }
         return failures == 0;
+    }
+
+    /** A provisional pass needs the faults of each region, even if no failover can take place there. */
+    private void coverWithoutLeader(String region, Trials trials) {
+        int planned = block.plan().share().whole().getOrDefault(TrialKind.ROLE_FAULT, 0);
+        TrialType type = TrialTypes.of(TrialKind.ROLE_FAULT);
+        new FaultPlan(trials).roleFaultsOf(region).stream().filter(ordinal -> planned > 0 && ordinal >= planned)
+                .forEach(ordinal -> backlog.addAfter(block, Step::isFault,
+                        new Step(type, ordinal, "", type.estimate(trials))));
     }
 
     private OptionalInt awaitLeader(Trials trials) {

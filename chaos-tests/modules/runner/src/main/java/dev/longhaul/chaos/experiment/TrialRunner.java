@@ -7,6 +7,7 @@ import dev.longhaul.chaos.cluster.Service;
 import dev.longhaul.chaos.experiment.CpuStarvation.Totals;
 import dev.longhaul.chaos.random.Streams;
 import dev.longhaul.chaos.scenario.Block.Step;
+import dev.longhaul.chaos.scenario.FaultPlan;
 import dev.longhaul.chaos.scenario.HealWatch;
 import dev.longhaul.chaos.scenario.LoadLevel;
 import dev.longhaul.chaos.scenario.LoadSearch;
@@ -305,7 +306,7 @@ final class TrialRunner {
                     || result.cause().starved() && !step.is(Stage.START) || result.cause() == TrialCause.NODE_DOWN;
         }
         // An existing cluster gets no fault just for precision, and a small sample needs only one precise trial.
-        return step.isFault() && !result.effects().isEmpty() && cluster.faultsAreCheap() && (missedRegion(step, result)
+        return step.isFault() && !step.is(Stage.ROLE_FAULT) && !result.effects().isEmpty() && cluster.faultsAreCheap() && (missedRegion(step, result)
                 || !precise && (isLargeSample(step) || !backlog.hasTimedFault(kind::equals)
                         && backlog.pending().stream().noneMatch(other -> other.type().kind() == kind)));
     }
@@ -320,15 +321,16 @@ final class TrialRunner {
     private void repeat(Step step, TrialResult result) {
         backlog.addAfter(slot.block, other -> step.isFault() && other.isFault(), step.repeated(!result.valid()));
         // The service that led has lost that role, so its repeat would not fail a leader.
-        if (!result.valid() && trials.traits().faultsServices() && step.is(Stage.FAILOVER) && result.effects().stream()
+        if (!result.valid() && trials.traits().faultsServices() && step.is(Stage.FAILOVER)
+                && !new FaultPlan(trials).followsLeader(step.type().kind(), step.index()) && result.effects().stream()
                 .anyMatch(effect -> !Collections.disjoint(effect.nodes(), cluster.aimedAt().leaders()))) {
             backlog.addFirst(slot.block, step.withIndex(TrialType.ON_LEADER).repeated(true));
         }
     }
 
     private void giveUpIfFutile(Step step, TrialResult result) {
-        // Each trial of a Compose project has another target, so one outage says nothing about the next.
-        boolean telling = !result.cause().starved() && !trials.traits().faultsServices();
+        // Each role fault, and each trial of a Compose project, has another target, so one outage says nothing about the next.
+        boolean telling = !result.cause().starved() && !trials.traits().faultsServices() && !step.is(Stage.ROLE_FAULT);
         String region = chooser.region(step);
         LeaderlessStreaks.Streak streak = backlog.streaks.add(step.type().kind(), region,
                 telling ? result.outcome() : Outcome.OK);

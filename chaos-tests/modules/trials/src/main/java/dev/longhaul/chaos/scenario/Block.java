@@ -34,7 +34,7 @@ public final class Block {
         }
 
         public boolean isFault() {
-            return is(Stage.FAILOVER) || is(Stage.ASYMMETRIC);
+            return is(Stage.FAILOVER) || is(Stage.ROLE_FAULT) || is(Stage.ASYMMETRIC);
         }
 
         public boolean restartsNode() {
@@ -81,13 +81,7 @@ public final class Block {
         return steps;
     }
 
-    /** A decision run with too few trials for every Compose service fails the leader, as with other products. */
-    public boolean hitsOnlyLeaders() {
-        Trials trials = plan.in(topology);
-        return trials.isDecision() && !plan.settings().find(Settings.UNTIL_CONFIDENT).orElse(false)
-                && plan.settings().find(Settings.TRIALS).filter(given -> plan.types(Stage.FAILOVER).stream()
-                        .anyMatch(type -> given < trials.targets(type.kind()))).isPresent();
-    }
+    
 
     /** Returns the expected nanoseconds of the trials that run alone, or of the others. */
     long estimate(boolean alone) {

@@ -24,6 +24,7 @@ final class Blocks {
     private final Trials trials;
     private final List<String> regions;
     private final List<Long> schedules;
+    private final boolean hitsOnlyLeaders;
 
     Blocks(CellPlan plan, World topology) {
         this.plan = plan;
@@ -31,6 +32,7 @@ final class Blocks {
         this.trials = plan.in(topology);
         this.regions = plan.leaderRegions(topology);
         this.schedules = plan.rounds().round(0).stream().map(trials::estimate).toList();
+        this.hitsOnlyLeaders = trials.traits().faultsServices() && plan.hitsOnlyLeaders(topology);
     }
 
     /** Returns one block in the order of all releases, so that a seed reproduces its trials. */
@@ -51,7 +53,7 @@ final class Blocks {
         List<Step> left = new ArrayList<>(failovers(0, Integer.MAX_VALUE));
         int limit = clusterLimit();
         int count = isDivisible() ? Math.max(clusters, (left.size() + limit - 1) / limit) : 1;
-        left.addAll(steps(Stage.ASYMMETRIC, Stage.STEADY_STATE, Stage.OPERATION, Stage.SCHEDULE, Stage.RECOVERY,
+        left.addAll(steps(Stage.ROLE_FAULT, Stage.ASYMMETRIC, Stage.STEADY_STATE, Stage.OPERATION, Stage.SCHEDULE, Stage.RECOVERY,
                 Stage.TOLERANCE));
         List<Block> blocks = new ArrayList<>();
         do {
@@ -102,10 +104,12 @@ final class Blocks {
                 : 0);
     }
 
-    /** Returns a range of each kind's failovers, with the kinds in rotation. */
+    /** Returns a range of each kind's failovers, with the kinds in rotation, or the likeliest findings first. */
     private List<Step> failovers(int from, int to) {
         return TrialTypes.in(Stage.FAILOVER).stream().flatMap(type -> steps(type, from, to))
-                .sorted(Comparator.comparingInt(step -> step.index() - first(step.type()))).toList();
+                .sorted(Comparator.comparingInt(step -> trials.traits().faultsServices() && !hitsOnlyLeaders
+                        ? new FaultPlan(trials).rank(step.type().kind(), step.index())
+                        : step.index() - first(step.type()))).toList();
     }
 
     private List<Step> steps(Stage... stages) {
@@ -129,6 +133,10 @@ final class Blocks {
                     ? TrialType.ON_LEADER
                     : topology.nodesWith(NodeRole.VOTER).get(ordinal);
             return new Step(type, leader, "", type.estimate(trials) + trials.move());
+        }
+        if (type.stage() == Stage.ROLE_FAULT
+                || type.stage() == Stage.FAILOVER && trials.traits().faultsServices() && !hitsOnlyLeaders) {
+            return new Step(type, ordinal, "", ServiceFaultTrial.estimate(trials, type.kind(), ordinal));
         }
         // The seed decides which regions get the remainder, so that pooled runs are balanced too.
         String region = type.stage() == Stage.FAILOVER && !regions.isEmpty()

@@ -2,6 +2,7 @@ package dev.longhaul.chaos.scenario;
 
 import dev.longhaul.chaos.scenario.Plan.CellPlan;
 import dev.longhaul.chaos.scenario.Plan.WorldPlan;
+import dev.longhaul.regions.World;
 import dev.longhaul.results.measure.Targets;
 import dev.longhaul.results.record.Cell;
 import dev.longhaul.results.record.TrialKind;
@@ -42,32 +43,36 @@ public final class Budget {
         return Sharding.trials(balanced) < shards ? limited(plan, shards) : balanced;
     }
 
-    /** Returns the configurations in which the budget keeps a fault from some of the services that it must hit. */
+    /** Returns the configurations from which the budget keeps a fault that a provisional pass needs. */
     public static List<Cell> withoutVerdict(Plan plan, long nanos, int shards) {
         List<CellPlan> fitted = fit(plan, nanos, shards).cells();
-        return plan.worlds().stream().flatMap(world -> world.cells().stream()
-                .filter(cell -> cell.in(world.world()).traits().faultsServices() && Targets.KINDS.stream()
-                        .anyMatch(
-                                kind -> fitted.get(plan.cells().indexOf(cell)).count(kind) < Math.min(cell.count(kind),
-                                        ServiceFaultTrial.targets(kind, world.world()).size()))))
-                .map(CellPlan::cell).toList();
+        return plan.worlds().stream().flatMap(world -> world.cells().stream().filter(cell -> {
+            Trials trials = cell.in(world.world());
+            CellPlan smaller = fitted.get(plan.cells().indexOf(cell));
+            return smaller.count(TrialKind.ROLE_FAULT) < cell.count(TrialKind.ROLE_FAULT)
+                    || trials.traits().faultsServices() && Targets.KINDS.stream()
+                            .anyMatch(kind -> smaller.count(kind) < Math.min(cell.count(kind), trials.targets(kind)));
+        })).map(CellPlan::cell).toList();
     }
 
     private static Plan limited(Plan plan, int repetitions) {
         return new Plan(plan.worlds().stream().map(world -> new WorldPlan(world.world(),
-                world.cells().stream().map(cell -> limited(cell, repetitions)).toList())).toList());
+                world.cells().stream().map(cell -> limited(cell, world.world(), repetitions)).toList())).toList());
     }
 
-    private static CellPlan limited(CellPlan cell, int repetitions) {
+    private static CellPlan limited(CellPlan cell, World world, int repetitions) {
         Map<TrialKind, Integer> counts = new EnumMap<>(TrialKind.class);
         cell.trials().forEach((kind, count) -> counts.put(kind, (int) Math.min(count, (long) repetitions
                 * switch (TrialTypes.of(kind).stage()) {
                     case FAILOVER, ASYMMETRIC, STEADY_STATE -> 1;
-                    case SCHEDULE -> cell.rounds().choices().size();
+                    // Only together with a failover in each region do these give a verdict.
+ case ROLE_FAULT -> repetitions < Math.max(2, cell.leaderRegions(world).size()) ? 0 : count;
+ case SCHEDULE -> cell.rounds().choices().size();
                     case RECOVERY -> RecoveryTrial.lengths(cell.settings()).size();
                     case OPERATION -> kind == TrialKind.WITHDRAWAL ? WithdrawalTrial.VARIANTS : count;
                     case START, WRITE_LATENCY, TOLERANCE -> count;
                 })));
+        counts.remove(TrialKind.ROLE_FAULT, 0);
         return cell.with(counts, cell.share().first());
     }
 }

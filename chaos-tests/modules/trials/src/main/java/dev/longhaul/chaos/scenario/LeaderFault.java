@@ -30,7 +30,7 @@ final class LeaderFault {
             target -> new Fault.OnLinks(Which.AROUND, target, new Trouble.Refuse()), null, Set.of());
 
     /** The fewest that give a median its confidence interval, and two for each of three regions. */
-    private static final int DEFAULT_TRIALS = 6;
+    static final int DEFAULT_TRIALS = 6;
     /** A simulation keeps the counts of its releases, so that their seeds repeat. */
     private static final int SIMULATED_TRIALS = 10;
     private static final int SIMULATED_FOR_DECISION = 20;
@@ -64,10 +64,10 @@ final class LeaderFault {
                 : FaultTrial.estimate(kind, trials);
     }
 
-    /** By default, each service and region of a Compose project fails once. */
+    /** By default, a Compose project gets each required fault once. */
     private static int failovers(TrialKind kind, Configuration configuration) {
         return configuration.system().traits().faultsServices()
-                ? configuration.config().trials().orElse(ServiceFaultTrial.targets(kind, configuration.world()).size())
+                ? configuration.config().trials().orElse(configuration.trials().targets(kind))
                 : failovers(configuration);
     }
 

@@ -114,6 +114,14 @@ public record Plan(List<WorldPlan> worlds) {
                     || LINK_MARGIN * world.commitBound(node) < system.timer().quorumTimeout(cell.timeouts().min());
         }
 
+        /** A decision run with too few trials for every target of a Compose project fails only the leader. */
+        @API(status = API.Status.INTERNAL)
+        public boolean hitsOnlyLeaders(World world) {
+            return settings.isIn(Mode.DECISION) && !settings.find(Settings.UNTIL_CONFIDENT).orElse(false)
+                    && settings.find(Settings.TRIALS).filter(given -> share.whole().keySet().stream()
+                            .anyMatch(kind -> kind.takesTheLeader() && given < in(world).targets(kind))).isPresent();
+        }
+
         /** Returns the types of a stage that have planned trials. */
         @API(status = API.Status.INTERNAL)
         public List<TrialType> types(Stage stage) {
@@ -134,8 +142,7 @@ public record Plan(List<WorldPlan> worlds) {
 
         /** Makes its trials in its world. */
         public Trials in(World world) {
-            return new Trials(cell.timeouts(), world, underLoad ? Clients.WORKING : Clients.RESTING, workload,
-                    system.traits(), settings);
+            return new Trials(cell.timeouts(), world, underLoad ? Clients.WORKING : Clients.RESTING, workload, system.traits(world), settings);
         }
 
         /** Nanoseconds of the start, a short steady state and one trial of each failover. */

@@ -2,48 +2,80 @@ package dev.longhaul.chaos.scenario;
 
 import dev.longhaul.chaos.cluster.Cluster;
 import dev.longhaul.chaos.cluster.ClusterView;
-import dev.longhaul.chaos.fault.Effect;
 import dev.longhaul.chaos.fault.Fault;
 import dev.longhaul.chaos.fault.Target;
 import dev.longhaul.chaos.random.Streams;
-import dev.longhaul.regions.World;
+import dev.longhaul.chaos.scenario.TrialType.Configuration;
+import dev.longhaul.chaos.scenario.TrialType.Stage;
+import dev.longhaul.results.measure.RequiredFault;
+import dev.longhaul.results.record.FaultRecord;
 import dev.longhaul.results.record.ManualStep;
 import dev.longhaul.results.record.TrialKind;
-import java.util.Collections;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
-import java.util.stream.IntStream;
-import java.util.stream.Stream;
 
 /**
- * Fails one service or one region of a Compose project, whose internals Longhaul cannot see. The fault lasts at least
- * as long as a failover may take, because an outage can begin late, for example when a primary demotes itself.
+ * Fails one target of a {@link FaultPlan}, and lets the clients judge the outcome. The fault lasts at least as long as a
+ * failover may take, because an outage can begin late, for example when a primary demotes itself.
  *
- * @param index the ordinal of this trial, which selects the target; or
- *            {@link TrialType#ON_LEADER}
+ * @param index the ordinal of this trial, which selects the target; or {@link TrialType#ON_LEADER}
  */
 record ServiceFaultTrial(TrialKind kind, Function<Target, Fault> fault, Trials trials, String name, int index)
-        implements
-            Trial {
-    /** Returns what the trials of a kind hit in turn. A region with one service needs no partition of its own. */
-    static List<Target> targets(TrialKind kind, World world) {
-        List<String> regions = world.nodes().stream().distinct().toList();
-        Stream<Target> services = IntStream.range(0, world.nodes().size()).mapToObj(Target::node);
-        return switch (kind) {
-            case REGION_LOSS -> regions.stream().<Target>map(Target.Region::new).toList();
-            case CUT_OFF -> Stream.concat(services, regions.stream()
-                    .filter(region -> regions.size() > 1 && Collections.frequency(world.nodes(), region) > 1)
-                    .map(Target.Region::new)).toList();
-            default -> services.toList();
-        };
+        implements Trial {
+    static final TrialType ROLE_FAULT = new TrialType(TrialKind.ROLE_FAULT, Stage.ROLE_FAULT,
+            Set.of(Suite.TIME_TO_LEADER), Optional.empty(), Set.of(), ServiceFaultTrial::roleFaults,
+            ServiceFaultTrial::estimate, ServiceFaultTrial::roleFault);
+
+    private static final long MIN_HOLD = 3 * Trials.SECOND;
+    /** An operator promotes a replica only if writes have stopped for this long. */
+    private static final long OPERATOR_PATIENCE = 3 * Trials.SECOND;
+
+    /** A run that the user has narrowed gets no faults that it did not ask for. */
+    private static int roleFaults(Configuration configuration) {
+        RunConfig config = configuration.config();
+        SystemChoice system = configuration.system();
+        boolean losesRegions = config.faults().contains(TrialKind.REGION_LOSS);
+        boolean allFaults = config.faults().containsAll(List.of(TrialKind.KILL, TrialKind.CUT_OFF))
+                && (losesRegions || !config.values().has(Settings.FAULTS)
+                        
+                        || !TrialType.Need.SEVERAL_REGIONS.isMet(configuration));
+        boolean wanted = allFaults && LeaderFault.failovers(configuration) >= LeaderFault.DEFAULT_TRIALS
+                && config.get(Settings.LOAD) && TrialType.Need.CLIENTS.isMet(configuration);
+        return wanted && !system.isOwnNode() && !system.traits().faultsServices() && config.installation().isEmpty()
+                ? new FaultPlan(configuration.trials()).roleFaultCount(losesRegions)
+                : 0;
     }
 
-    /** The fault, the restart, and the rest and read-back after it. */
+    private static Trial roleFault(TrialType.Request request) {
+        Function<Target, Fault> fault = switch (new FaultPlan(request.trials())
+                .target(TrialKind.ROLE_FAULT, request.index()).kind()) {
+            case KILL -> Fault.Kill::new;
+            case CUT_OFF -> Fault.CutOff::new;
+            default -> Fault.RegionLoss::new;
+        };
+        return new ServiceFaultTrial(TrialKind.ROLE_FAULT, fault, request.trials(), request.name(), request.index());
+    }
+
+    /** The fault, the rejoin and the read-back. */
     static long estimate(Trials trials) {
-        return Trials.OVERHEAD + 3 * trials.traits().failover();
+        return Trials.OVERHEAD + 2 * hold(trials) + trials.probing();
+    }
+
+    /** Returns the estimate of one trial with its watch. A fault that spares the leader usually changes nothing. */
+    static long estimate(Trials trials, TrialKind kind, int ordinal) {
+        RequiredFault.Scope scope = new FaultPlan(trials).target(kind, ordinal).scope();
+        long watch = trials.watch(kind, ordinal);
+        return scope == RequiredFault.Scope.LEADER || scope == RequiredFault.Scope.REGION
+                ? estimate(trials) + watch
+                : estimate(trials) - hold(trials) / 2 + watch / 2;
+    }
+
+    private static long hold(Trials trials) {
+        return trials.traits().faultsServices() ? trials.traits().failover() : Math.max(MIN_HOLD, trials.settle());
     }
 
     @Override
@@ -52,11 +84,17 @@ record ServiceFaultTrial(TrialKind kind, Function<Target, Fault> fault, Trials t
         steps.watchBrieflyIfHarmless();
         try {
             if (steps.warmForFaults(trials.workload().withKeyPrefix(name + "-"))) {
-                steps.inject(fault.apply(target(cluster)))
-                        .ifPresent(before -> hold(cluster, steps));
+                boolean injected = steps.inject(fault.apply(new FaultPlan(trials).resolve(kind, index, cluster)))
+                        .isPresent();
+                boolean attended = !injected || attend(cluster, steps);
+                if (injected) {
+                    hold(cluster, steps);
+                }
                 steps.end();
                 if (steps.heal()) {
-                    steps.faults().attend(ManualStep.Purpose.RETURN);
+                    if (attended) {
+                        steps.faults().attend(ManualStep.Purpose.RETURN);
+                    }
                     steps.live();
                     steps.rest();
                 }
@@ -69,24 +107,23 @@ record ServiceFaultTrial(TrialKind kind, Function<Target, Fault> fault, Trials t
         }
     }
 
-    static Target target(TrialKind kind, World world, int node) {
-        return kind == TrialKind.REGION_LOSS ? new Target.Region(world.nodes().get(node)) : Target.node(node);
-    }
-
-    private Target target(Cluster cluster) {
-        List<Target> targets = targets(kind, cluster.world());
-        return cluster.view().leaders().stream().filter(any -> index == TrialType.ON_LEADER).findFirst()
-                .map(leader -> target(kind, cluster.world(), leader))
-                .orElse(targets.get(Math.max(0, index) % targets.size()));
+    /** Runs a descriptor's manual steps, and returns whether they apply. Nobody promotes a replica without need. */
+    private boolean attend(Cluster cluster, TrialSteps steps) {
+        boolean needless = trials.traits().isCutByRegion()
+                && cluster.await(cluster.now() + OPERATOR_PATIENCE + 2 * trials.probeInterval(),
+                        served(cluster, steps, cluster.now()));
+        if (kind == TrialKind.ROLE_FAULT && !needless) {
+            steps.faults().attend(ManualStep.Purpose.RECOVERY);
+        }
+        return !needless;
     }
 
     private void hold(Cluster cluster, TrialSteps steps) {
         long begun = steps.windowBegin();
-        long held = begun + trials.traits().failover();
-        cluster.advanceTo(held);
-        Set<String> cutOff = cutOffClients(cluster.world(), steps.injected());
+        long held = begun + hold(trials);
+        cluster.advanceTo(Math.max(cluster.now(), held));
         long deadline = begun + trials.faultLimit();
-        Predicate<ClusterView> served = view -> steps.clients().everyClientAcknowledgedSince(held, cutOff);
+        Predicate<ClusterView> served = served(cluster, steps, held);
         if (!cluster.await(deadline, served) && !cluster.await(steps.extend(deadline), served)) {
             steps.censored();
         } else if (!steps.probesResume(deadline)) {
@@ -94,12 +131,11 @@ record ServiceFaultTrial(TrialKind kind, Function<Target, Fault> fault, Trials t
         }
     }
 
-    /** A region's clients are cut off with its services only if the fault isolates all of those. */
-    private static Set<String> cutOffClients(World world, Effect effect) {
-        return world.nodes().stream().filter(region -> effect.fault().kind().nature()
-                .cutsOffClients(effect.nodes().size())
-                && IntStream.range(0, world.nodes().size()).filter(node -> world.nodes().get(node).equals(region))
-                        .allMatch(effect.nodes()::contains))
-                .collect(Collectors.toSet());
+    /** Tests whether each region that the fault does not isolate has written since an instant. */
+    private static Predicate<ClusterView> served(Cluster cluster, TrialSteps steps, long since) {
+        FaultRecord fault = TrialResult.fault(steps.injected(), cluster, "");
+        Set<String> isolated = cluster.world().clients().stream()
+                .filter(region -> fault.cutsOff(region, cluster.world().nodes())).collect(Collectors.toSet());
+        return view -> steps.clients().everyClientAcknowledgedSince(since, isolated);
     }
 }

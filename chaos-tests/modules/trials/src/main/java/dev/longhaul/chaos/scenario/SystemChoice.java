@@ -8,6 +8,7 @@ import dev.longhaul.chaos.system.ComposeFile;
 import dev.longhaul.chaos.system.DescribedSystem;
 import dev.longhaul.chaos.system.Operation.Kind;
 import dev.longhaul.chaos.system.Packaging;
+import dev.longhaul.chaos.system.SystemDescriptor;
 import dev.longhaul.chaos.system.Timing;
 import dev.longhaul.chaos.workload.Mix;
 import dev.longhaul.chaos.workload.Mix.Share;
@@ -17,8 +18,10 @@ import dev.longhaul.results.record.Cell;
 import dev.longhaul.results.record.FaultNature;
 import dev.longhaul.results.record.FillRecord;
 import dev.longhaul.results.record.FollowerTimer;
+import dev.longhaul.results.record.RoleRecord;
 import dev.longhaul.results.record.ServiceInstance;
 import dev.longhaul.results.record.Timeouts;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -212,6 +215,30 @@ public record SystemChoice(Optional<DescribedSystem> described, List<Timeouts> t
         return Stream.of(age, timers, TermChoices.warning(name(), timeouts).stream(),
                 described.stream().flatMap(system -> system.descriptor().warnings().stream()))
                 .flatMap(lines -> lines).toList();
+    }
+
+    /** Returns the roles of a product's processes; none for built-in nodes. */
+    @API(status = API.Status.INTERNAL)
+    public List<RoleRecord> roles() {
+        if (isOwnNode() || packaging().placesNodes()) {
+            return isOwnNode() ? List.of() : packaging().serviceRoles();
+        }
+        SystemDescriptor system = described.orElseThrow().descriptor();
+        List<RoleRecord> roles = new ArrayList<>(
+                List.of(new RoleRecord(List.of(ServiceInstance.NODE), !system.roles().leaderless())));
+        // A placement makes the first process of its kind the primary.
+        system.procedures().placement()
+                .ifPresent(placed -> roles.add(new RoleRecord(List.of(placed.kind() + "-1"), false)));
+        system.processes().stream().skip(1).forEach(kind -> roles.add(new RoleRecord(List.of(kind.name()), false)));
+        return roles;
+    }
+
+    /** Returns its traits, with its processes in a topology that it has {@link #place placed}. */
+    Traits traits(World placed) {
+        return isOwnNode()
+                ? traits()
+                : traits().with(new Traits.Processes(instances(placed), roles(),
+                        described.orElseThrow().descriptor().procedures().placement().isPresent()));
     }
 
     /** What of it shapes its trials. */

@@ -1,5 +1,8 @@
 package dev.longhaul.chaos.scenario;
 
+import dev.longhaul.results.record.RoleRecord;
+import dev.longhaul.results.record.ServiceInstance;
+import java.util.List;
 import org.apiguardian.api.API;
 
 /**
@@ -15,14 +18,36 @@ import org.apiguardian.api.API;
  * @param failover of a Compose project, the nanoseconds that it may need to fail over; 0 for every other system
  */
 public record Traits(boolean readsLocally, boolean steadiesLate, boolean isSetUp, boolean isCutByRegion,
-        boolean mayAnswerCutOff, boolean timersRunOn, boolean leaderless, long failover) {
+        boolean mayAnswerCutOff, boolean timersRunOn, boolean leaderless, long failover, Processes processes) {
+    /**
+     * What the faults of a planned product can hit.
+     *
+     * @param placed whether the system puts its leader in the first region before each trial
+     */
+    @API(status = API.Status.INTERNAL)
+    public record Processes(List<ServiceInstance> instances, List<RoleRecord> roles, boolean placed) {
+        static final Processes UNKNOWN = new Processes(List.of(), List.of(), false);
+    }
+
+    /** Traits outside a plan, in which only the nodes are known. */
+    public Traits(boolean readsLocally, boolean steadiesLate, boolean isSetUp, boolean isCutByRegion,
+            boolean mayAnswerCutOff, boolean timersRunOn, boolean leaderless, long failover) {
+        this(readsLocally, steadiesLate, isSetUp, isCutByRegion, mayAnswerCutOff, timersRunOn, leaderless, failover,
+                Processes.UNKNOWN);
+    }
+
+    Traits with(Processes known) {
+        return new Traits(readsLocally, steadiesLate, isSetUp, isCutByRegion, mayAnswerCutOff, timersRunOn, leaderless,
+                failover, known);
+    }
+
     /** One that is no Compose project. */
     public Traits(boolean readsLocally, boolean steadiesLate, boolean isSetUp, boolean isCutByRegion,
             boolean mayAnswerCutOff, boolean timersRunOn, boolean leaderless) {
         this(readsLocally, steadiesLate, isSetUp, isCutByRegion, mayAnswerCutOff, timersRunOn, leaderless, 0);
     }
 
-    /** Whether each service and region fails in turn, and only clients judge the outcome. */
+    /** Whether each role of service and each region fails in turn, and only clients judge the outcome. */
     @API(status = API.Status.INTERNAL)
     public boolean faultsServices() {
         return failover > 0;

@@ -38,6 +38,8 @@ public record TrialType(TrialKind kind, Stage stage, Set<Suite> suites, Optional
         START,
         /** Leader failures. The types take turns, so that a short run has some trials of each. */
         FAILOVER,
+        /** The faults on followers, supporting processes and regions that the failovers leave to be covered. */
+        ROLE_FAULT,
         /** One-way and partial partitions. */
         ASYMMETRIC,
         /** One measurement window for each leader. */
@@ -119,6 +121,11 @@ public record TrialType(TrialKind kind, Stage stage, Set<Suite> suites, Optional
      * @param setting one of the system's timeouts
      */
     public record Configuration(RunConfig config, World world, SystemChoice system, Timeouts setting) {
+        Trials trials() {
+            return new Trials(setting, world, Clients.WORKING, config.workload(), system.traits(world),
+                    config.values());
+        }
+
         /** Whether its timeouts are the median of the system's settings, where the rarer faults run. */
         boolean middle() {
             return setting.equals(system.middle());

@@ -209,7 +209,12 @@ public record Trials(Timeouts timeouts, World world, Clients clients, Workload w
 
     /** Returns the nanoseconds that a product's probes add to a fault, to confirm the recovery and to read back. */
     long probing() {
-        return isRealProduct() && probeRate() > 0 ? Math.round(PROBES_PER_FAULT * SECOND / probeRate()) : 0;
+        return isRealProduct() ? PROBES_PER_FAULT * probeInterval() : 0;
+    }
+
+    /** Returns the nanoseconds between two probe writes of a region; 0 without probes. */
+    long probeInterval() {
+        return probeRate() > 0 ? Math.round(SECOND / probeRate()) : 0;
     }
 
     /** Built-in nodes are compared in many short trials, and a simulation's seed must reproduce its trials. */
@@ -221,9 +226,9 @@ public record Trials(Timeouts timeouts, World world, Clients clients, Workload w
     long rtoWait() {
         boolean applies = isRealProduct() || objective(Goals.RTO).isPresent()
                 || objective(Goals.ENFORCE).orElse(0L) > 0;
-        long resolution = probeRate() > 0 ? Math.round(SECOND / probeRate()) : 0;
+        
         return applies && clients == Clients.WORKING
-                ? objective(Goals.RTO).orElse(Goals.of(Map.of()).service()) + SECOND + 2 * resolution
+                ? objective(Goals.RTO).orElse(Goals.of(Map.of()).service()) + SECOND + 2 * probeInterval()
                 : 0;
     }
 
@@ -256,18 +261,18 @@ public record Trials(Timeouts timeouts, World world, Clients clients, Workload w
     /** Returns how long the trial with this index watches after the rejoin, unless an outage prolongs that. */
     @API(status = API.Status.INTERNAL)
     public long watch(TrialKind kind, int index) {
-        int faults = traits.faultsServices() && kind.takesTheLeader() ? targets(kind) : 1;
+        int faults = kind == TrialKind.ROLE_FAULT || traits.faultsServices() && kind.takesTheLeader() ? targets(kind) : 1;
         return index < faults && (Downtime.measures(kind) || kind == TrialKind.RECOVERY) ? watch() : 0;
     }
 
     /** Most nanoseconds from the fault until a leader must be recognised; 0 for kinds that wait for none. */
     public long cap(TrialKind kind) {
-        return kind.takesTheLeader() ? faultLimit() : TrialTypes.of(kind).stage() == Stage.START ? leaderWait() : 0;
+        return kind.awaitsWrites() ? faultLimit() : TrialTypes.of(kind).stage() == Stage.START ? leaderWait() : 0;
     }
 
     /** How many of {@code planned} trials of this kind are likely to run: where no round can succeed, the first of each kind show it. */
     public int likely(TrialKind kind, int planned) {
-        return !traits.faultsServices() && cap(kind) > 0 && election() >= leaderWait() ? Math.min(1, planned) : planned;
+        return !traits.faultsServices() && cap(kind) > 0 && kind != TrialKind.ROLE_FAULT && election() >= leaderWait() ? Math.min(1, planned) : planned;
     }
 
     /** @deprecated use {@link TrialType#estimate} */
@@ -337,16 +342,10 @@ public record Trials(Timeouts timeouts, World world, Clients clients, Workload w
         return !rotatesLeader() ? 0 : isBuiltIn() ? longestRtt() : 2 * election();
     }
 
-    /** Returns how many services and regions of a Compose project the trials of a kind fail in turn. */
+    /** Returns how many targets of a {@link FaultPlan} the trials of a kind fail in turn. */
     @API(status = API.Status.INTERNAL)
     public int targets(TrialKind kind) {
-        return ServiceFaultTrial.targets(kind, world).size();
-    }
-
-    /** Returns the lowest index with which a trial of a Compose project fails this node. */
-    @API(status = API.Status.INTERNAL)
-    public int indexOf(TrialKind kind, int node) {
-        return ServiceFaultTrial.targets(kind, world).indexOf(ServiceFaultTrial.target(kind, world, node));
+        return new FaultPlan(this).targets(kind).size();
     }
 
     /** Compares identities, because a product can have the same traits as the built-in node. */
