@@ -4,10 +4,11 @@ import dev.longhaul.chaos.scenario.Differences;
 import dev.longhaul.chaos.scenario.RunConfig;
 import dev.longhaul.chaos.scenario.RunProperties;
 import dev.longhaul.chaos.scenario.Settings;
+import dev.longhaul.chaos.scenario.SystemChoice;
 import dev.longhaul.chaos.system.ConfigurationFile;
 import dev.longhaul.chaos.tuning.Terms;
-import dev.longhaul.results.evaluation.Baseline;
 import dev.longhaul.results.record.RunEvent;
+import dev.longhaul.results.record.Timeouts;
 import dev.longhaul.results.report.page.TerminalText;
 import dev.longhaul.text.BadFile;
 import dev.longhaul.text.WordList;
@@ -74,10 +75,17 @@ final class ConfigurationRun {
                 .forEach(text -> TerminalText.wrap("  - " + text, TerminalText.WIDTH).forEach(console));
         differences.forEach(text -> run.note(RunEvent.Note.DIFFERENCE + text));
         warnings.stream().filter(text -> !differences.contains(text)).forEach(run::note);
-        run.systems().stream()
-                .filter(system -> Differences.tested(file.reading(), system).isPresent())
-                .map(system -> Baseline.name(system.name(), system.nodeTimeouts(system.timeouts().get(0))))
-                .reduce((some, next) -> some + ", " + next).ifPresent(names -> run.note(Baseline.FILE_NOTE
-                        + file.file().getFileName() + Baseline.TESTED_AS + names + ". " + file.unused()));
+        List<String> tested = new ArrayList<>();
+        for (SystemChoice system : run.systems()) {
+            if (Differences.tested(file.reading(), system).isPresent()) {
+                Timeouts timeouts = system.nodeTimeouts(system.timeouts().get(0));
+                run.markCurrent(system.name(), timeouts);
+                tested.add(system.name() + " (" + timeouts.label() + ")");
+            }
+        }
+        if (!tested.isEmpty()) {
+            run.note("Only the timing settings of " + file.file().getFileName() + " were tested, as "
+                    + String.join(", ", tested) + ". " + file.unused());
+        }
     }
 }

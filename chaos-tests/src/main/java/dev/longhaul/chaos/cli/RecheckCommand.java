@@ -1,7 +1,6 @@
 package dev.longhaul.chaos.cli;
 
 import dev.longhaul.chaos.experiment.ExitCode;
-import dev.longhaul.chaos.experiment.ExitReason;
 import dev.longhaul.chaos.experiment.Summary;
 import dev.longhaul.results.check.CheckResult;
 import dev.longhaul.results.check.IllegalHistory;
@@ -13,6 +12,7 @@ import dev.longhaul.results.measure.Analysis;
 import dev.longhaul.results.record.Run;
 import dev.longhaul.results.record.RunReader;
 import dev.longhaul.results.report.VerdictFiles;
+import dev.longhaul.results.report.page.Facts;
 import java.io.PrintWriter;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -62,7 +62,7 @@ final class RecheckCommand implements Callable<Integer> {
         safety.illegal().stream().limit(1).forEach(history -> explain(out, history));
         VerdictFiles.write(run, safety, directory);
         Analysis analysis = Analysis.of(run, safety);
-        ExitReason.of(analysis).ifPresent(out::println);
+        Summary.exitReason(new Facts(analysis)).ifPresent(out::println);
         out.flush();
         return ExitCode.ofStored(analysis).code();
     }

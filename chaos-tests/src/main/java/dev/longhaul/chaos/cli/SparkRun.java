@@ -86,6 +86,7 @@ final class SparkRun {
             }
             Merge merge = new Merge(shards.stream().map(shard -> store.resolve(shard.fileName())).toList(), System.out);
             config.warnings().forEach(merge::note);
+            merge.markCurrent(config::isCurrent);
             Path merged = new RunDirectories(runs).reserveNamed(Instant.now(), MergeCommand.SUFFIX);
             ExitCode exit = merge.writeTo(merged, config.find(Settings.BASELINE));
             Files.move(store, merged.resolveSibling(merged.getFileName() + "-shards"));

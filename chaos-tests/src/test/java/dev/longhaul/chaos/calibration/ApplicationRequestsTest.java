@@ -136,7 +136,7 @@ class ApplicationRequestsTest {
 
         assertThat(run.assessment().status()).isEqualTo(Status.PROVISIONAL);
         assertThat(unchecked.assessment().status()).isEqualTo(Status.UNKNOWN);
-        assertThat(new RunEvaluation(unchecked.analysis()).exitCode()).isEqualTo(2);
+        assertThat(new RunEvaluation(unchecked.analysis()).ending().code()).isEqualTo(2);
     }
 
     @ParameterizedTest

@@ -9,7 +9,6 @@ import dev.longhaul.chaos.scenario.RunConfig;
 import dev.longhaul.chaos.scenario.RunProperties;
 import dev.longhaul.chaos.system.ConfigurationFile;
 import dev.longhaul.chaos.system.SystemFiles;
-import dev.longhaul.results.evaluation.Baseline;
 import dev.longhaul.results.evaluation.RunEvaluation;
 import dev.longhaul.results.record.RunEvent;
 import dev.longhaul.text.Warnings;
@@ -86,7 +85,7 @@ class ConfigurationRunTest {
         assertThat(String.join(" ", console).replaceAll(" +", " ")).contains(expected).doesNotContain("hunter2");
         assertThat(run.warnings())
                 .anyMatch(note -> note.startsWith(RunEvent.Note.DIFFERENCE) && note.contains(expected))
-                .anyMatch(note -> note.startsWith(Baseline.FILE_NOTE));
+                .anyMatch(note -> note.startsWith("Only the timing settings of "));
     }
 
     @Test

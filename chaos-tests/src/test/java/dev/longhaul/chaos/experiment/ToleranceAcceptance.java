@@ -70,7 +70,7 @@ class ToleranceAcceptance {
     }
 
     private static Cell best(Finished run) {
-        return new RunEvaluation(run.analysis()).rankings().get(0).best().get(0).cell();
+        return new RunEvaluation(run.analysis()).contests().get(0).best().get(0).cell();
     }
 
     /** Returns the setting with the least yearly downtime, from the replay and the measured kills. */

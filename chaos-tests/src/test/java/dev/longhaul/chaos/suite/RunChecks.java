@@ -3,14 +3,15 @@ package dev.longhaul.chaos.suite;
 import static org.junit.jupiter.api.DynamicTest.dynamicTest;
 
 import dev.longhaul.chaos.experiment.ExitCode;
-import dev.longhaul.chaos.experiment.ExitReason;
 import dev.longhaul.chaos.experiment.Experiment.Finished;
 import dev.longhaul.chaos.experiment.OutputDirectory;
+import dev.longhaul.chaos.experiment.Summary;
 import dev.longhaul.chaos.experiment.Unmeasured;
 import dev.longhaul.results.evaluation.RunEvaluation;
 import dev.longhaul.results.record.HarnessFailure;
 import dev.longhaul.results.record.RunHeader.LeftOut;
 import dev.longhaul.results.record.RunHeader.PlannedCell;
+import dev.longhaul.results.report.page.Facts;
 import dev.longhaul.results.report.page.ObjectiveText;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -83,6 +84,6 @@ final class RunChecks {
         return new RunEvaluation(run.analysis()).unmet().stream().filter(one -> one.result().limit().enforced())
                 .map(one -> ObjectiveText.sentence(run.analysis().run().header(), one))
                 .reduce((first, next) -> first + " " + next)
-                .or(() -> ExitReason.of(run.analysis()).filter(any -> run.exit() == ExitCode.OBJECTIVE_MISSED));
+                .or(() -> Summary.exitReason(new Facts(run.analysis())).filter(any -> run.exit() == ExitCode.OBJECTIVE_MISSED));
     }
 }

@@ -1,5 +1,6 @@
 package dev.longhaul.results.chart;
 
+import dev.longhaul.results.measure.Interval;
 import java.math.BigDecimal;
 import java.math.MathContext;
 import java.math.RoundingMode;
@@ -37,6 +38,18 @@ public final class Numbers {
         return Double.isFinite(nanos)
                 ? duration(new BigDecimal(nanos).round(new MathContext(2, RoundingMode.HALF_UP)).doubleValue())
                 : duration(nanos);
+    }
+
+    /** Returns a duration in ns with no more digits than its interval supports: at most two, and one without it. */
+    @API(status = API.Status.INTERNAL)
+    public static String within(double nanos, Interval interval) {
+        String[] text = duration(nanos).split(" ");
+        double shown = Double.parseDouble(text[0].replace(",", ""));
+        double margin = (interval.high() - interval.low()) / 2 * shown / nanos;
+        // A second digit means something only if the margin is less than one unit of the first.
+        int digits = margin < Math.pow(10, Math.floor(Math.log10(shown))) ? 2 : 1;
+        return significant(BigDecimal.valueOf(shown).round(new MathContext(digits, RoundingMode.HALF_UP)).doubleValue())
+                + " " + text[1];
     }
 
     /** A duration with its interval in the same unit: 1.62 s (1.1–2.93). */

@@ -163,10 +163,22 @@ public final class ProbeWrites {
         return tally(line.cluster(), line.trial());
     }
 
-    /** Returns whether a violation is the loss or the corruption of a probe write. */
+    /** Returns whether a violation is the loss or the corruption of a probe write, or the return of a deleted key. */
     public static boolean isLost(Violation violation) {
-        return violation.losesWrite() && !violation.evidence().isEmpty()
+        return (violation.losesWrite() || violation.kind() == Violation.Kind.DELETE_UNDONE) && !violation.evidence().isEmpty()
                 && violation.evidence().get(0).process() == Probe.PROCESS;
+    }
+
+    /** Examines only the deletes that were undone. */
+    CheckResult returnedDeletes() {
+        CheckTally check = new CheckTally(Safety.DELETES_KEPT);
+        writes.stream().filter(write -> write.probe.kind() == Probe.Kind.DELETE && write.missed != null)
+                .forEach(write -> check.examinedViolation(new Violation(write.probe.t(), write.probe.end(),
+                        write.probe.cluster(), losingTrial(write), Violation.Kind.DELETE_UNDONE,
+                        "the delete of key " + write.probe.key()
+                                + " was acknowledged, but later reads found the key again",
+                        List.of(write.probe.request(), write.missed.request()))));
+        return check.result();
     }
 
     void addTo(CheckTally check) {
@@ -180,12 +192,7 @@ public final class ProbeWrites {
                         Violation.Kind.UNREADABLE_VALUE, "key " + probe.key() + " was acknowledged, but its reads kept "
                                 + "failing (" + write.missed.reason() + ") while newer keys were readable",
                         List.of(probe.request(), write.missed.request())));
-            } else if (probe.kind() == Probe.Kind.DELETE) {
-                check.examinedViolation(new Violation(probe.t(), probe.end(), probe.cluster(), losingTrial(write),
-                        Violation.Kind.DELETE_UNDONE, "the delete of key " + probe.key()
-                                + " was acknowledged, but later reads found the key again",
-                        List.of(probe.request(), write.missed.request())));
-            } else {
+            } else if (probe.kind() != Probe.Kind.DELETE) {
                 boolean corrupted = write.missed.result() == Result.CORRUPTED;
                 check.examinedViolation(new Violation(probe.t(), probe.end(), probe.cluster(), losingTrial(write),
                         corrupted ? Violation.Kind.CORRUPTED_VALUE : Violation.Kind.LOST_WRITE, corrupted

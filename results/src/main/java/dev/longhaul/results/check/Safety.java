@@ -1,6 +1,9 @@
 package dev.longhaul.results.check;
 
+import dev.longhaul.results.check.CheckResult.Answer;
+import dev.longhaul.results.check.linearizability.Limits;
 import dev.longhaul.results.record.Role;
+import dev.longhaul.results.record.Run;
 import dev.longhaul.results.record.RunEvent;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -10,10 +13,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.function.ObjLongConsumer;
 import java.util.function.Predicate;
-
-import dev.longhaul.results.check.CheckResult.Answer;
-import dev.longhaul.results.check.linearizability.Limits;
-import dev.longhaul.results.record.Run;
+import org.apiguardian.api.API;
 
 /**
  * All invariants of a run.
@@ -26,6 +26,9 @@ public record Safety(List<CheckResult> checks, List<Violation> staleLocalReads, 
     /** The check that finds acknowledged writes that are gone. */
     public static final String NOTHING_LOST = "no acknowledged write is lost";
 
+    /** The check that finds deleted keys again. A run lists it only if it failed. */
+    @API(status = API.Status.INTERNAL)
+    public static final String DELETES_KEPT = "no deleted key returns";
     /** The check that reads a fill back after its data has moved. */
     public static final String FILL_KEPT = "no key of the fill is lost";
 

@@ -13,6 +13,7 @@ import java.util.function.ObjLongConsumer;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** Runs the checks of a run, key by key; each may be asked once. */
 final class SafetyChecks {
@@ -20,6 +21,7 @@ final class SafetyChecks {
     private final ObjLongConsumer<CheckResult> told;
     private final List<KeyHistory> keys;
     private final ForeignValues foreign;
+    private final ProbeWrites probes;
     private final Freshness freshness;
     private List<IllegalHistory> illegal = List.of();
 
@@ -29,7 +31,8 @@ final class SafetyChecks {
         this.told = told;
         keys = KeyHistory.of(run.operations());
         foreign = ForeignValues.in(run, keys);
-        freshness = new Freshness(others(), new ProbeWrites(run.probes(), run.faults()));
+        probes = new ProbeWrites(run.probes(), run.faults());
+        freshness = new Freshness(others(), probes);
     }
 
     /** Clusters that are not known to be of Longhaul's own nodes; none where no other system was planned. */
@@ -86,10 +89,8 @@ final class SafetyChecks {
             LockHolders locks = new LockHolders();
             checks.add(each(locks::accept, locks::result));
         }
-        CheckResult fill = FillCheck.check(run);
-        if (fill.examined() > 0) {
-            checks.add(timed(() -> fill));
-        }
+        Stream.of(probes.returnedDeletes(), Divergence.check(run), FillCheck.check(run))
+                .filter(check -> check.examined() > 0).forEach(check -> checks.add(timed(() -> check)));
         if (!run.twins().isEmpty()) {
             checks.add(timed(() -> TwinSafety.check(run.twins())));
         }

@@ -45,7 +45,9 @@ public record Violation(long t, long end, String cluster, String trial, Kind kin
         /** Reads kept finding a key whose delete had been acknowledged. */
         DELETE_UNDONE,
         /** Reads of an acknowledged key kept failing, although newer keys were readable at the same node. */
-        UNREADABLE_VALUE
+        UNREADABLE_VALUE,
+        /** Two primaries both acknowledged writes, and did not converge after the heal. */
+        DIVERGED
     }
 
     public Violation {
@@ -63,10 +65,10 @@ public record Violation(long t, long end, String cluster, String trial, Kind kin
         return new Violation(last.invoked(), last.end(), last.cluster(), last.trial(), kind, detail, List.of(evidence));
     }
 
-    /** Returns whether an acknowledged write was lost, corrupted or left unreadable, or a delete undone. */
+    /** Returns whether an acknowledged write was lost, corrupted or left unreadable. */
     @API(status = API.Status.INTERNAL)
     public boolean losesWrite() {
-        return kind == Kind.LOST_WRITE || kind == Kind.CORRUPTED_VALUE || kind == Kind.DELETE_UNDONE
+        return kind == Kind.LOST_WRITE || kind == Kind.CORRUPTED_VALUE 
                 || kind == Kind.UNREADABLE_VALUE;
     }
 

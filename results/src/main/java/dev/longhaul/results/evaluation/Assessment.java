@@ -6,6 +6,7 @@ import dev.longhaul.results.decision.Goals;
 import dev.longhaul.results.decision.ManualWork;
 import dev.longhaul.results.decision.Withdrawn;
 import dev.longhaul.results.figure.FigureSet;
+import dev.longhaul.results.measure.MedianDifference;
 import dev.longhaul.results.measure.Quantile;
 import dev.longhaul.results.measure.Sample;
 import dev.longhaul.results.measure.SplitBrain;
@@ -63,11 +64,32 @@ public record Assessment(Choice choice, FigureSet figures, Goals goals, Confiden
     }
 
     /**
-     * Returns the fault by which the product is ranked: the one that stops writes for longest. A product may notice a
-     * closed socket at once, but need its whole timeout to notice silence.
+     * Returns the faults by which the product is ranked: the one that stops writes for longest, and those that the
+     * trials cannot tell from it. A product may notice a closed socket at once, but need its whole timeout to notice
+     * silence. If it notices all faults alike, the highest of their medians would be too high by chance.
      */
-    public TrialKind rankedFault() {
-        return FAULTS.stream().max(Comparator.comparingLong(fault -> median(ranked(fault)))).orElseThrow();
+    public List<TrialKind> rankedFaults() {
+        List<TrialKind> measured = FAULTS.stream().filter(fault -> !ranked(fault).isEmpty()).toList();
+        return measured.stream()
+                .max(Comparator.comparing((TrialKind fault) -> needsOperator(fault))
+.thenComparingLong(fault -> median(ranked(fault))))
+                .map(worst -> measured.stream().filter(fault -> fault == worst || isAlike(fault, worst)).toList())
+                .orElse(List.of());
+    }
+
+    private boolean isAlike(TrialKind fault, TrialKind worst) {
+        return needsOperator(fault) == needsOperator(worst) && !ranked(worst).median().orElseThrow().beyond()
+                && median(ranked(worst)) <= MUCH_SLOWER * median(ranked(fault))
+                && !new MedianDifference(ranked(fault), ranked(worst)).clear();
+    }
+
+    private boolean needsOperator(TrialKind fault) {
+        return figures.disruptions().operated().contains(fault);
+    }
+
+    /** Returns whether {@link #rankedDowntime()} lacks the time until an operator acts. */
+    public boolean needsOperator() {
+        return rankedFaults().stream().anyMatch(this::needsOperator);
     }
 
     /** Returns whether the expected yearly downtime can rank these configurations. */
@@ -80,19 +102,19 @@ public record Assessment(Choice choice, FigureSet figures, Goals goals, Confiden
     }
 
     /** Returns the setting with longer timeouts that is recommended before this one, for lack of deciding evidence. */
-    public Optional<Assessment> yieldsTo(List<Assessment> all) {
+    Optional<Assessment> yieldsTo(List<Assessment> all) {
         return baseline.safeChoice(all).filter(safe -> timeout() < safe.timeout()
                 && figures.forecast().flatMap(own -> safe.figures.forecast().filter(own::beats)).isEmpty());
     }
 
     /** Returns whether all passing settings lie below a baseline without a verdict. Nobody runs the built-in one. */
-    public boolean isBelowUntestedBaseline(List<Assessment> all) {
+    boolean isBelowUntestedBaseline(List<Assessment> all) {
         return (baseline.current() || !Cell.isYardstick(cell().system()))
                 && baseline.safeChoice(all).filter(longest -> longest.timeout() < baseline.timeout()).isPresent();
     }
 
     /** Returns whether this setting yields to another, although no forecast shows that it is worse. */
-    public boolean isUnproven(List<Assessment> all) {
+    boolean isUnproven(List<Assessment> all) {
         return passes() && yieldsTo(all)
                 .filter(safe -> !haveForecasts(List.of(this, safe)) || yearlyDowntime() < safe.yearlyDowntime())
                 .isPresent();
@@ -103,9 +125,9 @@ public record Assessment(Choice choice, FigureSet figures, Goals goals, Confiden
         return figures.forecast().orElseThrow().downtime().value();
     }
 
-    /** Returns the write downtime after {@link #rankedFault()}. */
+    /** Returns the write downtime after {@link #rankedFaults()}. */
     public Sample rankedDowntime() {
-        return ranked(rankedFault());
+        return rankedFaults().stream().map(this::ranked).reduce(Sample.EMPTY, Sample::plus);
     }
 
     /** A rank must hold with the discarded trials too, so they count if they make the median worse. */

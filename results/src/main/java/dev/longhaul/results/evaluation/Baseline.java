@@ -1,11 +1,7 @@
 package dev.longhaul.results.evaluation;
 
 import dev.longhaul.results.record.Cell;
-import dev.longhaul.results.record.EarlierVariant;
-import dev.longhaul.results.record.Run;
-import dev.longhaul.results.record.RunEvent;
 import dev.longhaul.results.record.RunHeader;
-import dev.longhaul.results.record.Timeouts;
 import dev.longhaul.results.tolerance.DefaultTimeout;
 import dev.longhaul.results.tolerance.ObservedRate;
 import java.util.Comparator;
@@ -23,28 +19,13 @@ import org.apiguardian.api.API;
  */
 @API(status = API.Status.INTERNAL)
 public record Baseline(long timeout, boolean current, List<Cell> settings) {
-    /** Begins the note of a run with timeouts from the user's configuration file. */
-    public static final String FILE_NOTE = "Only the timing settings of ";
-    /** In that note, precedes the {@link #name} of each configuration that has them. */
-    public static final String TESTED_AS = " were tested, as ";
-
-    public static String name(String system, Timeouts timeouts) {
-        return EarlierVariant.base(system) + " (" + timeouts.label() + ")";
-    }
-
-    static Baseline of(Run run, Cell cell) {
-        RunHeader header = run.header();
+    static Baseline of(RunHeader header, Cell cell) {
         List<Cell> settings = header.cells().stream().map(RunHeader.PlannedCell::cell)
                 .filter(other -> conditions(other).equals(conditions(cell)) && header.sameProduct(cell, other)
                         && !header.leaderless(other))
                 .toList();
-        Optional<Long> own = run.events().stream().filter(RunEvent.Note.class::isInstance)
-                .map(event -> ((RunEvent.Note) event).text()).filter(text -> text.startsWith(FILE_NOTE))
-                .flatMap(text -> text.contains(TESTED_AS)
-                        ? settings.stream().filter(one -> text.contains(" " + name(one.system(), one.timeouts())))
-                        // Releases named no configuration, but planned the file's first.
-                        : settings.stream().limit(header.origins().isEmpty() ? 1 : 0))
-                .map(one -> one.timeouts().least()).max(Long::compare)
+        Optional<Long> own = header.cells().stream().filter(one -> one.current() && settings.contains(one.cell()))
+                .map(one -> one.cell().timeouts().least()).max(Long::compare)
                 .or(() -> ObservedRate.of(header, cell).map(ObservedRate::timeout));
         return new Baseline(own.or(() -> DefaultTimeout.of(header, cell)).orElse(0L), own.isPresent(), settings);
     }

@@ -38,6 +38,8 @@ import java.util.stream.Stream;
  * runs to the tuning objectives. An objective that the user sets always applies.
  */
 final class Criteria {
+    private static final double MAX_FAULT_FREE_FAILURES = 0.05;
+
     private final Analysis analysis;
     private final RunHeader run;
     private final Goals goals;
@@ -61,8 +63,8 @@ final class Criteria {
         List<CriterionResult> results = new ArrayList<>(List.of(safety(measured)));
         schedules(cell).ifPresent(results::add);
         figures.disruptions().unrecovered().stream().limit(1).forEach(trial -> results
-                .add(CriterionResult.of(Criterion.RECOVERS, Outcome.MISSED).with(Outcome.MISSED, trial.problem())
-                        .with(new Limit(0, false, goals.enforced()))));
+                .add(CriterionResult.of(Criterion.RECOVERS, Outcome.MISSED).with(Outcome.MISSED, trial.problem())));
+        givenUp(cell).ifPresent(results::add);
         measured.results().stream().filter(one -> one.criterion().role() == Role.REQUIREMENT)
                 .filter(one -> tuning || !scenario && countsForProduct(one, choice, confidence)).forEach(results::add);
         if (!tuning) {
@@ -72,6 +74,7 @@ final class Criteria {
                                     ? Outcome.CONFIRMED
                                     : Outcome.UNDECIDED));
             uncheckedWrites(choice).ifPresent(results::add);
+            faultFreeFailures(figures, cell).ifPresent(results::add);
         }
         for (Criterion objective : Criterion.values()) {
             boolean chosen = Criterion.chosen(run).contains(objective) && !plan.isAddedControl(cell);
@@ -90,12 +93,35 @@ final class Criteria {
         }
         results.replaceAll(one -> one.criterion() == Criterion.SPURIOUS_ELECTIONS ? withExposure(one, figures) : one);
         results.replaceAll(one -> withEvidence(one, figures, cell));
+        results.replaceAll(one -> enforced(one, cell));
         Proportion tested = choice.cell().targets().coverage();
         results.replaceAll(result -> scenario ? result : covered(result, tested));
         // An outage or an exit without a known cause keeps a pass provisional.
         return new Evaluation(choice.cell(), results,
                 (!tuning || measured.thorough()) && figures.disruptions().outages(Cause.Type.UNKNOWN).isEmpty()
                         && figures.disruptions().exits().isEmpty());
+    }
+
+    /** A configuration that does not work misses every objective, so it fails a run that enforces them. */
+    private CriterionResult enforced(CriterionResult result, Cell cell) {
+        return result.missed() && result.criterion().role() == Role.REQUIREMENT && goals.enforced()
+                && !plan.isReference(cell) && !plan.isAddedControl(cell)
+                        ? result.with(new Limit(result.limit().value(), false, true))
+                        : result;
+    }
+
+    private Optional<CriterionResult> givenUp(Cell cell) {
+        return run.cells().stream().filter(planned -> planned.cell().equals(cell) && !planned.givenUp().isEmpty())
+                .findFirst().map(planned -> CriterionResult.of(Criterion.TESTED, Outcome.UNDECIDED)
+                        .with(Outcome.UNDECIDED, planned.givenUp()).with(new Limit(0, true, true)));
+    }
+
+    private Optional<CriterionResult> faultFreeFailures(FigureSet figures, Cell cell) {
+        return Optional.of(figures.disruptions().faultFreeFailures())
+                .filter(share -> !cell.yardstick() && share.low() > MAX_FAULT_FREE_FAILURES)
+                .map(share -> new CriterionResult(Criterion.SERVES, Outcome.UNDECIDED,
+                        new Limit(MAX_FAULT_FREE_FAILURES, true, goals.enforced()), Optional.empty(), List.of(), share,
+                        ""));
     }
 
     /** They may be lost, so they prevent a pass whether or not the user has set the RPO. */

@@ -30,6 +30,10 @@ public enum Criterion {
     SCHEDULES("schedules", Role.REQUIREMENT, null),
     /** The cluster served again after each heal, and its nodes rejoined. Only a miss is listed. */
     RECOVERS("recovers", Role.REQUIREMENT, null),
+    /** Longhaul did not give up on the configuration. Only a doubt is listed. */
+    TESTED("tested", Role.REQUIREMENT, null),
+    /** Few requests fail while no fault is active. Only a doubt is listed, because Longhaul's load may be the cause. */
+    SERVES("serves", Role.REQUIREMENT, null),
     /** A kill, or the schedule of a scenario, was observed for long enough to judge it by the RTO. */
     DOWNTIME_OBSERVED("downtimeObserved", Role.REQUIREMENT, null),
     /** Every acknowledged probe write could be read back. Only a doubt is listed. */

@@ -1,18 +1,11 @@
 package dev.longhaul.results.evaluation;
 
-import dev.longhaul.results.measure.MedianDifference;
 import dev.longhaul.results.measure.Quantile;
-import dev.longhaul.results.measure.Sample;
 import dev.longhaul.results.record.Cell;
 import dev.longhaul.results.record.RunHeader;
-import dev.longhaul.results.record.SystemRecord;
 import java.util.Comparator;
-import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
-import java.util.TreeMap;
 import java.util.function.Predicate;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.apiguardian.api.API;
 
@@ -57,6 +50,7 @@ public record Ranking(String topology, List<Assessment> products, List<Assessmen
                 .sorted(Comparator.comparing((Assessment one) -> groups.indexOf(conditions(one)))
                         .thenComparing(one -> NOT_PASSING.indexOf(one.status()))
                         .thenComparing(one -> candidate.test(one) && !proven.test(one))
+                        .thenComparing(Assessment::needsOperator)
                         .thenComparingDouble(one -> yearly && proven.test(one)
                                 ? one.yearlyDowntime()
                                 : one.rankedDowntime().median().map(Quantile::value).orElse(Long.MAX_VALUE)))
@@ -70,12 +64,10 @@ public record Ranking(String topology, List<Assessment> products, List<Assessmen
                         builtIn);
     }
 
-    private static Assessment fastest(List<Assessment> passing, String group) {
-        return passing.stream().filter(one -> conditions(one).equals(group)).findFirst().orElseThrow();
-    }
+    
 
     /** Products are rivals only if their trials had the same network and fill, and are equally current. */
-    private static String conditions(Assessment product) {
+    static String conditions(Assessment product) {
         return network(product) + " " + product.cell().fillLabel() + " " + product.cell().earlierSettings();
     }
 
@@ -91,50 +83,6 @@ public record Ranking(String topology, List<Assessment> products, List<Assessmen
         return products.stream().filter(Assessment::passes).toList();
     }
 
-    /** Returns whether the topology's exposure decides the order of the passing products. */
-    public boolean byYearlyDowntime() {
-        return Assessment.haveForecasts(proven());
-    }
-
-    /** Returns the passing products, without those whose short timeouts lack evidence. */
-    public List<Assessment> proven() {
-        return passing().stream().filter(one -> !one.isUnproven(products)).toList();
-    }
-
-    /** Returns the fastest product that passes with each fill, and those that the trials cannot tell from it. */
-    public List<Assessment> best() {
-        List<Assessment> passing = passing().stream().filter(one -> one.yieldsTo(products).isEmpty()).toList();
-        if (byYearlyDowntime()) {
-            return passing.stream().filter(one -> one == fastest(passing, conditions(one))).toList();
-        }
-        return passing.stream()
-                .filter(one -> !clearlyShorter(fastest(passing, conditions(one)), one))
-                .toList();
-    }
-
-    /** Returns the products by the job that they do. One without a category competes only with its own variants. */
-    public Map<String, Ranking> byCategory(RunHeader run) {
-        Map<String, String> spellings = new TreeMap<>(String.CASE_INSENSITIVE_ORDER);
-        return products.stream().collect(Collectors.groupingBy(
-                one -> run.system(one.cell()).map(SystemRecord::category).filter(category -> !category.isEmpty())
-                        .map(category -> spellings.computeIfAbsent(category, first -> first))
-                        .orElse(Cell.withoutFill(one.cell().system()).replaceFirst("\\+.*", "")),
-                LinkedHashMap::new,
-                Collectors.collectingAndThen(Collectors.toList(), same -> new Ranking(topology, same, List.of()))));
-    }
-
-    /** Returns the best products of each category that offers a choice. */
-    public List<Assessment> recommended(RunHeader run) {
-        return current().byCategory(run).values().stream().filter(Ranking::offersChoice)
-                .flatMap(rivals -> rivals.best().stream()).filter(best -> !best.isBelowUntestedBaseline(products))
-                .toList();
-    }
-
-    /** Returns whether several products have a verdict. One without enough data loses to none. */
-    public boolean offersChoice() {
-        return products.stream().filter(one -> one.status() != Status.UNKNOWN).count() > 1;
-    }
-
     /** Returns whether election timeouts, and not only the products, may explain a difference in downtime. */
     public static boolean timeoutsDiffer(List<Assessment> products) {
         List<Cell> timed = products.stream().filter(one -> !one.choice().cell().leaderless()).map(Assessment::cell)
@@ -143,13 +91,5 @@ public record Ranking(String topology, List<Assessment> products, List<Assessmen
                 && timed.stream().map(cell -> cell.timeouts().min()).distinct().count() > 1;
     }
 
-    private static boolean clearlyShorter(Assessment one, Assessment other) {
-        Sample first = one.rankedDowntime();
-        Sample second = other.rankedDowntime();
-        if (first.isEmpty() || second.isEmpty()) {
-            return !first.isEmpty();
-        }
-        return new MedianDifference(first, second,
-                one.figures().disruptions().biasAgainst(other.figures().disruptions())).clear();
-    }
+    
 }

@@ -6,7 +6,6 @@ import dev.longhaul.results.decision.Decision;
 import dev.longhaul.results.decision.Goals;
 import dev.longhaul.results.figure.FigureSet;
 import dev.longhaul.results.measure.Analysis;
-import dev.longhaul.results.measure.SimulatedCells;
 import dev.longhaul.results.measure.TrialResult;
 import dev.longhaul.results.record.Cell;
 import dev.longhaul.results.record.MergedParts;
@@ -26,8 +25,9 @@ import org.apiguardian.api.API;
 public final class RunEvaluation {
     private final Analysis analysis;
     private final Map<Cell, Assessment> assessments = new LinkedHashMap<>();
+    private List<Contest> contests;
 
-    /** One objective in one configuration. */
+    /** One criterion in one configuration. */
     public record Entry(Cell cell, CriterionResult result) {}
 
     public RunEvaluation(Analysis analysis) {
@@ -50,7 +50,7 @@ public final class RunEvaluation {
             Confidence confidence = Confidence.of(choice, goals, topology, figures.disruptions(), revocations, skipped);
             assessments.put(cell,
                     new Assessment(choice, figures, goals, confidence, criteria.evaluate(choice, figures, confidence),
-                            Baseline.of(analysis.run(), cell)));
+                            Baseline.of(run, cell)));
         }
     }
 
@@ -73,25 +73,33 @@ public final class RunEvaluation {
         return Ranking.of(analysis.run().header(), assessments());
     }
 
-    /** Returns the best timeouts among some configurations of a topology. Those that miss no objective come first. */
-    public Optional<Cell> best(String topology, Predicate<Cell> among) {
-        List<Assessment> all = assessments();
-        Predicate<Cell> candidate = among.and(cell -> assessment(cell).yieldsTo(all).isEmpty());
-        List<Assessment> passing = all.stream().filter(one -> one.cell().world().equals(topology)
-                && one.passes() && candidate.test(one.cell())).toList();
-        if (Assessment.haveForecasts(passing)) {
-            return passing.stream().min(Comparator.comparingDouble(Assessment::yearlyDowntime)).map(Assessment::cell);
-        }
-        return Stream.<Predicate<Evaluation>>of(one -> one.deciding().isEmpty(),
-                one -> one.kind().usable() && one.objectives().stream().noneMatch(RunEvaluation::unmet),
-                one -> one.kind().usable())
-                .flatMap(tier -> SimulatedCells.recommended(topology, evaluations().filter(tier)
-                        .filter(one -> candidate.test(one.cell())).map(Evaluation::configuration).toList()).stream())
-                .findFirst()
-                // A product can pass with fewer trials than the tuning criteria need.
-                .or(() -> passing.stream().filter(one -> !one.rankedDowntime().isEmpty())
-                        .min(Comparator.comparingLong(one -> one.rankedDowntime().median().orElseThrow().value()))
-                        .map(Assessment::cell));
+    /** Returns what the run recommends: one contest for each topology and group of rivals. */
+    public List<Contest> contests() {
+        contests = contests == null ? new Contests(analysis, assessments()).decide(rankings()) : contests;
+        return contests;
+    }
+
+    /** Returns the contest in which a configuration competes; none for a reference, or for outdated trials. */
+    public Optional<Contest> contest(Cell cell) {
+        return contests().stream().filter(contest -> contest.includes(cell)).findFirst();
+    }
+
+    public boolean isRecommended(Cell cell) {
+        return contests().stream().flatMap(contest -> contest.winners().stream())
+                .anyMatch(one -> one.cell().equals(cell));
+    }
+
+    /** Returns the best timeouts of one product, as if it had no rivals. */
+    public Optional<Cell> bestTimeouts(String topology, String system) {
+        List<Assessment> settings = rankings().stream().flatMap(ranking -> ranking.products().stream())
+                .filter(one -> one.cell().world().equals(topology) && one.cell().system().equals(system)).toList();
+        return settings.stream().findAny().flatMap(any -> new Contests(analysis, assessments())
+                .amongProducts(topology, settings).best().stream().findFirst()).map(Assessment::cell);
+    }
+
+    /** Returns whether the run compares election timeouts of the built-in node. */
+    public boolean comparesTimeouts() {
+        return Contests.comparesTimeouts(analysis);
     }
 
     /** Returns the objectives that the user set or enforced and that are not met, the missed ones first. */
@@ -102,25 +110,51 @@ public final class RunEvaluation {
                 .sorted(Comparator.comparing(entry -> !entry.result.missed())).toList();
     }
 
-    private static boolean unmet(CriterionResult result) {
+    static boolean unmet(CriterionResult result) {
         return result.failsRun() || result.limit().chosen() && (result.missed() || result.open());
     }
 
-    /** Returns 1 for a safety violation, else 3 for a missed objective, else 2 for an open question, else 0. */
-    public int exitCode() {
-        CheckResult.Answer safety = analysis.safety().answer();
-        if (safety == CheckResult.Answer.ILLEGAL) {
-            return 1;
-        }
-        List<CriterionResult> results = evaluations().flatMap(one -> one.results().stream()).toList();
-        if (results.stream().anyMatch(CriterionResult::failsRun)) {
-            return 3;
-        }
-        boolean open = results.stream()
-                .anyMatch(one -> one.leavesRunOpen() || one.criterion() == Criterion.SCHEDULES && !one.met());
-        boolean incomplete = ApplicationObjectives.lacksTrials(analysis.run())
-                || MergedParts.incomplete(analysis.run().header());
-        return open || incomplete || isSafetyInconclusive() ? 2 : 0;
+    /** Returns how a stored run ends. One that stopped early is at best inconclusive. */
+    public Ending ending() {
+        return ending(analysis.run().header().status());
+    }
+
+    /** Returns how the run ends if it ends now, although its header may not say so yet. */
+    public Ending ending(boolean harnessFailed) {
+        return ending(harnessFailed ? "failed" : "complete");
+    }
+
+    private Ending ending(String status) {
+        return Stream.of(Ending.Cause.values()).flatMap(cause -> endingBy(cause, status).stream()).findFirst()
+                .orElseThrow();
+    }
+
+    private Optional<Ending> endingBy(Ending.Cause cause, String status) {
+        return switch (cause) {
+            case SAFETY_VIOLATION -> when(cause, analysis.safety().answer() == CheckResult.Answer.ILLEGAL);
+            case HARNESS_FAILURE -> when(cause, status.equals("failed"));
+            case FAILED -> first(cause, one -> one.failsRun() && !one.criterion().isObjective());
+            case MISSED_OBJECTIVE -> first(cause, CriterionResult::failsRun);
+            case UNFINISHED -> when(cause, !status.equals("complete"));
+            case MISSING_SHARD -> when(cause, MergedParts.incomplete(analysis.run().header()));
+            case GIVEN_UP -> first(cause, one -> one.criterion() == Criterion.TESTED);
+            case UNMEASURED_TOPOLOGY -> when(cause, !UnmeasuredTopologies.of(analysis).isEmpty());
+            case OPEN_CRITERION -> first(cause, CriterionResult::leavesRunOpen);
+            case OPEN_SCHEDULE -> first(cause, one -> one.criterion() == Criterion.SCHEDULES && !one.met());
+            case MISSING_TRIAL -> when(cause, ApplicationObjectives.lacksTrials(analysis.run()));
+            case OPEN_SAFETY_CHECK -> when(cause, isSafetyInconclusive());
+            case SUCCESS -> when(cause, true);
+        };
+    }
+
+    private static Optional<Ending> when(Ending.Cause cause, boolean applies) {
+        return applies ? Optional.of(new Ending(cause, Optional.empty())) : Optional.empty();
+    }
+
+    private Optional<Ending> first(Ending.Cause cause, Predicate<CriterionResult> decides) {
+        return evaluations()
+                .flatMap(one -> one.results().stream().filter(decides).map(result -> new Entry(one.cell(), result)))
+                .findFirst().map(entry -> new Ending(cause, Optional.of(entry)));
     }
 
     /** The suites that measure an application record no history, so they leave no check open. */

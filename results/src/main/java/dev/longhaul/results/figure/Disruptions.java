@@ -2,7 +2,9 @@ package dev.longhaul.results.figure;
 
 import dev.longhaul.results.measure.Proportion;
 import dev.longhaul.results.measure.Sample;
+import dev.longhaul.results.measure.summary.Estimate;
 import dev.longhaul.results.record.Cell;
+import dev.longhaul.results.record.ManualStep;
 import dev.longhaul.results.record.Run;
 import dev.longhaul.results.record.RunEvent;
 import dev.longhaul.results.record.TrialCause;
@@ -10,6 +12,7 @@ import dev.longhaul.results.record.TrialKind;
 import dev.longhaul.results.record.TrialRecord;
 import dev.longhaul.results.timeline.Cause;
 import dev.longhaul.results.timeline.Downtime;
+import dev.longhaul.results.timeline.FaultFreeFailures;
 import dev.longhaul.results.timeline.IncidentalOutage;
 import dev.longhaul.results.timeline.Outage;
 import dev.longhaul.results.timeline.SearchOutage;
@@ -19,7 +22,10 @@ import dev.longhaul.results.timeline.Timelines;
 import dev.longhaul.results.timeline.Wait;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.apiguardian.api.API;
 
@@ -31,11 +37,14 @@ import org.apiguardian.api.API;
  * @param incidental those of all other trials, the longest first
  * @param exits of nodes, while no fault or operator step could explain them
  * @param unrecovered the valid trials of a product that had still not recovered when the observation ended
+ * @param operated the faults after which an operator had to restore the service in at least half of the trials
  */
 @API(status = API.Status.INTERNAL)
 public record Disruptions(List<Downtime> trials, List<Timeline> timelines, List<SearchOutage> searches,
-        List<IncidentalOutage> incidental, List<RunEvent.Exited> exits, List<TrialRecord> unrecovered) {
-    static final Disruptions NONE = new Disruptions(List.of(), List.of(), List.of(), List.of(), List.of(), List.of());
+        List<IncidentalOutage> incidental, List<RunEvent.Exited> exits, List<TrialRecord> unrecovered,
+ Set<TrialKind> operated) {
+    static final Disruptions NONE = new Disruptions(List.of(), List.of(), List.of(), List.of(), List.of(), List.of(),
+ Set.of());
 
     public static Disruptions of(Run run, Cell cell) {
         Timelines all = Timelines.of(run);
@@ -51,7 +60,16 @@ public record Disruptions(List<Downtime> trials, List<Timeline> timelines, List<
                         && trial.kind() != TrialKind.RESTORE).flatMap(trial -> all.incidental(trial).stream())
                         .sorted(Comparator.comparingLong(one -> -one.length().most())).toList(),
                 exits(run, own),
-                own.stream().filter(trial -> isUnrecovered(trial, all)).toList());
+                own.stream().filter(trial -> isUnrecovered(trial, all)).toList(), operated(run, own));
+    }
+
+    private static Set<TrialKind> operated(Run run, List<TrialRecord> trials) {
+        Set<String> rescued = run.steps().stream()
+                .filter(step -> step.needed() && step.purpose() == ManualStep.Purpose.RECOVERY).map(ManualStep::trial)
+                .collect(Collectors.toSet());
+        Map<TrialKind, Double> shares = trials.stream().filter(TrialRecord::valid).collect(Collectors.groupingBy(
+                TrialRecord::kind, Collectors.averagingInt(trial -> rescued.contains(trial.trial()) ? 1 : 0)));
+        return shares.keySet().stream().filter(kind -> 2 * shares.get(kind) >= 1).collect(Collectors.toSet());
     }
 
     private static boolean hasDowntime(TrialRecord trial) {
@@ -129,6 +147,10 @@ public record Disruptions(List<Downtime> trials, List<Timeline> timelines, List<
         return trials.stream().filter(one -> !one.trial().valid() && one.trial().kind() == kind)
                 .flatMap(one -> one.longest(Downtime.Region::writes).stream()).map(Wait::upperBound)
                 .reduce(Sample.EMPTY, Sample::plus);
+    }
+
+    public Estimate faultFreeFailures() {
+        return FaultFreeFailures.of(timelines, incidental);
     }
 
     FigureValue backgroundErrors() {

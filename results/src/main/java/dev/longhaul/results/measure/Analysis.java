@@ -164,7 +164,7 @@ public record Analysis(Run run, List<Objective> objectives, List<CellResult> cel
 
     /** What the data come to as the command line's exit code: 0 as wanted, 1 unsafe, 2 unknown, 3 objective missed. */
     public int exitCode() {
-        return new RunEvaluation(this).exitCode();
+        return new RunEvaluation(this).ending(false).code();
     }
 
     private static CellMeasures cells(Map<Cell, CellMeasures> cells, RunHeader header, Cell cell) {

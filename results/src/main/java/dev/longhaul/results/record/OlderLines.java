@@ -88,6 +88,9 @@ final class OlderLines {
                 older.putArray(SYSTEMS);
             }
             older.path(CELLS).forEach(cell -> cell.path("left_out").forEach(OlderLines::skipCause));
+            if (type == RunHeader.class) {
+                older.path(CELLS).forEach(cell -> OlderPlans.complete(cell, older.path("exit_code").asInt()));
+            }
             older.path(SYSTEMS).forEach(OlderLines::system);
             older.path(EARLIER_RUNS).forEach(OlderLines::earlierRun);
             for (JsonNode world : older.path("worlds")) {

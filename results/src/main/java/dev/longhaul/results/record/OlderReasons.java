@@ -24,6 +24,11 @@ final class OlderReasons {
             + "|a link did not come back|a node did not come back|a node was not steady again in time"
             + "|not measured: node \\d+ could not be made leader .*");
     private static final Pattern NO_RESTART = Pattern.compile("a node did not (restart|come back)");
+    private static final Pattern GAVE_UP = Pattern
+            .compile("a node of \\S+ exited unexpectedly or did not restart|no leader was detected within");
+    private static final Pattern OTHER_SKIPS = Pattern.compile("\\d+ consecutive trials ended without a leader"
+            + "|no node in \\S+ could be made leader|an invariant was violated|the harness failed"
+            + "|the cluster did not recover from the previous fault");
     /** A regular expression for the start of each reason to discard a trial. */
     private static final Map<TrialCause, String> STARTS = Map.of(
             TrialCause.HOST_BUSY, "the host was busy: other programs saturated",
@@ -55,6 +60,15 @@ final class OlderReasons {
             case "the time budget ran out during a trial" -> SkipCause.ABORTED;
             default -> SkipCause.OTHER;
         };
+    }
+
+    /**
+     * Returns whether trials were skipped because Longhaul gave up on a product. The reasons are too diverse to list,
+     * so any unknown one counts if the run ended as inconclusive.
+     */
+    static boolean gaveUp(String why, boolean inconclusive) {
+        return GAVE_UP.matcher(why).lookingAt() || inconclusive && ofSkipped(why) == SkipCause.OTHER
+                && !OTHER_SKIPS.matcher(why).lookingAt();
     }
 
     /** Returns the harness failure for which trials were skipped, if that was the reason. */

@@ -25,6 +25,9 @@ public record Probe(long t, String cluster, String trial, String client, Kind ki
     /** The reason of an old secret's read that found something else. */
     public static final String WRONG_VALUE = "wrong value";
 
+    /** The reason of a read-back that missed its key while two regions each missed the other's writes. */
+    public static final String DIVERGED = "diverged";
+
     /** What the request is for. */
     public enum Kind {
         /** The only write of its key. */

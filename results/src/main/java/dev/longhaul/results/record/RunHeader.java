@@ -134,6 +134,14 @@ public record RunHeader(int format, String id, String startedAt, String command,
                 objectives, machine, versions, status, exitCode, wall, insideTrials);
     }
 
+    /** Returns this header with another plan. */
+    @API(status = API.Status.INTERNAL)
+    public RunHeader withCells(List<PlannedCell> others) {
+        return new RunHeader(format, id, startedAt, command, seed, backend, backendReason, backendFacts, worlds,
+                systems, others, objectives, machine, versions, status, exitCode, wall, insideTrials, earlierRuns,
+                harnessFailures, backendDescription, settings, inputs, origins);
+    }
+
     /** What stood in the place of a cell's nodes, where the run says more of it than the name. */
     public Optional<SystemRecord> system(Cell cell) {
         return systems.stream().filter(one -> one.name().equals(cell.system())).findFirst();
@@ -252,8 +260,20 @@ public record RunHeader(int format, String id, String startedAt, String command,
      * How often each kind of trial is planned for a cell.
      *
      * @param leftOut planned trials that did not run, known when the cell has ended
+     * @param givenUp why Longhaul stopped testing the configuration, whether or not trials remained; otherwise empty
+     * @param current whether its timeouts are the user's own
      */
-    public record PlannedCell(Cell cell, Map<TrialKind, Integer> trials, List<LeftOut> leftOut) {}
+    public record PlannedCell(Cell cell, Map<TrialKind, Integer> trials, List<LeftOut> leftOut, String givenUp,
+            boolean current) {
+        public PlannedCell(Cell cell, Map<TrialKind, Integer> trials, List<LeftOut> leftOut) {
+            this(cell, trials, leftOut, "", false);
+        }
+
+        @API(status = API.Status.INTERNAL)
+        public PlannedCell with(String whyGivenUp, boolean isCurrent) {
+            return new PlannedCell(cell, trials, leftOut, whyGivenUp, isCurrent);
+        }
+    }
 
     /** Trials of one kind that were planned and did not run, and why; 0 trials: all further ones, where as many as time allows were planned. */
     public record LeftOut(TrialKind kind, int trials, String why, SkipCause cause) {

@@ -75,7 +75,7 @@ public final class RunReader {
         List<FaultRecord> faults = ends.read(Lines.FAULTS, FaultRecord.class).stream()
                 .filter(fault -> finished.contains(fault.trial()) || counts.test(fault))
                 .toList();
-        return Run.of(ends.directory(), header)
+        return Run.of(ends.directory(), OlderPlans.complete(header, trials, events))
                 .withTrials(trials)
                 .withOperations(operations, operationLines)
                 .withLate(clients.found())

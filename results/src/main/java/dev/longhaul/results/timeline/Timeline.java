@@ -331,7 +331,11 @@ public final class Timeline {
         return InOrder.between(outages, outage -> outage.span().from(), from - longest, to);
     }
 
-    private Stream<Outage> outages(Series series) {
+    Stream<Series> periodic() {
+        return all.stream().filter(series -> !series.kind.occasional());
+    }
+
+    Stream<Outage> outages(Series series) {
         return Stream.concat(outages.stream(), absorbed.stream())
                 .filter(outage -> outage.kind().series() == series.kind && outage.client().equals(series.client));
     }

@@ -40,7 +40,7 @@ class RunEvaluationTest {
 
     private static void assertJudged(Drill drill, Status status, int exitCode) {
         RunEvaluation run = new RunEvaluation(Analysis.of(drill.run()));
-        assertEquals(List.of(status, exitCode), List.of(run.assessments().get(0).status(), run.exitCode()));
+        assertEquals(List.of(status, exitCode), List.of(run.assessments().get(0).status(), run.ending(false).code()));
     }
 
     @Test

@@ -56,7 +56,7 @@ class ReportSectionsTest {
     @Test
     void theDowntimeTableShowsTheKeyFigures() {
         Facts facts = new Facts(Analysis.of(Runs.WHOLE));
-        CellResult widest = facts.recommended("us-eu-ap").orElseThrow();
+        CellResult widest = facts.bestTimeouts("us-eu-ap").orElseThrow();
         Sample downtime = facts.figures(widest.cell()).writeDowntime(TrialKind.KILL);
 
         PAGE.part("downtime").visible()

@@ -20,6 +20,8 @@ final class Answer {
     private String brief = "";
     private String figure = "";
     private Status status;
+    private Status markStatus;
+    private String mark = "";
 
     private Answer(String text, boolean known) {
         this.text = text;
@@ -67,13 +69,25 @@ final class Answer {
         return this;
     }
 
+    /** Says on the first screen which limit was missed. */
+    Answer mark(Status shown, String missed) {
+        markStatus = shown;
+        mark = missed;
+        return this;
+    }
+
+    boolean isInformative() {
+        return !text.equals(NOT_MEASURED) || markStatus != null;
+    }
+
     private Value bare(Cell cell) {
         Value value = (known ? Value.of(text) : Value.missing(text)).status(status);
         return figure.isEmpty() ? value : value.figure(figure, cell);
     }
 
     Value brief(Cell cell) {
-        return bare(cell).note(brief);
+        Value value = bare(cell).note(brief);
+        return markStatus == null ? value : value.mark(markStatus, mark);
     }
 
     Value detailed(Cell cell) {

@@ -17,7 +17,6 @@ import dev.longhaul.results.record.TrialKind;
 import dev.longhaul.results.report.page.Facts;
 import dev.longhaul.results.report.page.FigureText;
 import dev.longhaul.results.report.page.Grid;
-import dev.longhaul.results.report.page.ObjectiveText;
 import dev.longhaul.results.report.page.ProbeText;
 import dev.longhaul.results.report.page.ServiceText;
 import dev.longhaul.results.report.page.Value;
@@ -31,7 +30,7 @@ import java.util.function.DoubleFunction;
 import java.util.function.Function;
 import java.util.stream.Stream;
 
-/** The table of the first screen. A flagged cell shows the figure that missed its objective, and not a median. */
+/** The table of the first screen. Each column has one statistic, and a missed limit is marked beneath it. */
 record CandidateTable(Facts facts, List<Product> products) {
     /** With the name and the verdict, the table has seven columns. */
     private static final int MOST_FIGURES = 5;
@@ -56,15 +55,15 @@ record CandidateTable(Facts facts, List<Product> products) {
     }
 
     private boolean measured(Shown column) {
-        return products.stream().anyMatch(one -> !column.answer.apply(one).text.equals(Answer.NOT_MEASURED));
+        return products.stream().anyMatch(one -> column.answer.apply(one).isInformative());
     }
 
     private Stream<Shown> columns() {
         Shown downtime = ScenarioFigures.onlySchedules(facts.analysis)
                 ? new Shown(Value.of("Write downtime"), RecordPage.ID,
-                        one -> missedRto(one).orElseGet(() -> one.plain(Figures.SCHEDULE_DOWNTIME)))
-                : new Shown(Value.of("Write downtime").note("median, worst fault"), "downtime",
-                        one -> lasting(one).or(() -> missedRto(one)).orElseGet(() -> downtime(one)));
+                        one -> withMissedRto(one, one.plain(Figures.SCHEDULE_DOWNTIME)))
+                : new Shown(Value.of("Write downtime").note("median, worst faults"), "downtime",
+                        one -> withStall(one, withMissedRto(one, downtime(one))));
         if (!measured(downtime)) {
             // The run was about something else, such as recovery or data size.
             return Column.headline(facts).stream()
@@ -72,7 +71,7 @@ record CandidateTable(Facts facts, List<Product> products) {
         }
         return Stream.of(downtime, new Shown(Value.of("Lost writes"), "safety", Product::lostWrites), elections(),
                 new Shown(Column.LATENCY.heading(facts, products).note("median, worst route"), "cost",
-                        one -> missed(one, Criterion.WRITE_FACTOR).orElseGet(one::writeLatency)),
+                        one -> withMissed(one, Criterion.WRITE_FACTOR, one.writeLatency())),
                 new Shown(Value.of("Manual steps"), "cost", Product::manualSteps));
     }
 
@@ -82,60 +81,56 @@ record CandidateTable(Facts facts, List<Product> products) {
         if (times.isEmpty()) {
             return Answer.missing(Answer.NOT_MEASURED);
         }
-        TrialKind fault = assessment.rankedFault();
-        int kept = product.figures().writeDowntime(fault).n();
+        List<TrialKind> faults = assessment.rankedFaults();
+        int kept = faults.stream().mapToInt(fault -> product.figures().writeDowntime(fault).n()).sum();
         if (kept == 0 && !assessment.passes()) {
-            return Answer.missing("No valid trial")
-                    .brief(Words.kind(fault, facts.header(), product.cell()) + ", " + times.n() + " discarded");
+            return Answer.missing("No valid trial").brief(product.rankedFaults() + ", " + times.n() + " discarded");
         }
         boolean valid = times.n() == kept;
-        boolean manual = product.choice().effort().work().stream().anyMatch(work -> work.fault() == fault);
         FigureValue yearly = product.figures().get(Figures.EXPECTED_DOWNTIME);
-        Answer pooled = Answer.of(Answer.typical(times))
-                .figure(valid && !Assessment.bimodal(times) ? Figures.writeDowntime(fault).key() : "")
-                .brief(Words.kind(fault, facts.header(), product.cell()) + ", n = " + times.n()
-                        + (valid ? "" : " with discarded trials") + (manual ? "; operator acts at once" : "")
+        return (assessment.needsOperator() ? Answer.names(product.rankedDowntime()) : Answer.of(product.rankedDowntime()))
+                .figure(valid && faults.size() == 1 ? Figures.writeDowntime(faults.get(0)).key() : "")
+                .brief(product.rankedFaults() + ", n = " + times.n() + (valid ? "" : " with discarded trials")
+                        + (Assessment.bimodal(times) ? "; range " + Answer.typical(times) : "")
                         + fewerFaults(product) + (yearly.measured() && yearly.note().isEmpty()
                                 ? "; expected " + FigureText.value(Figures.EXPECTED_DOWNTIME, yearly) + " a year"
                                 : ""));
-        return product.byLeaderRegion(Figures.writeDowntime(fault), pooled);
     }
 
     /** The worst of fewer faults may look better than it is. */
     private String fewerFaults(Product product) {
         List<String> lacking = Assessment.FAULTS.stream()
                 .filter(fault -> product.assessment().applies(fault) && product.figures().writeDowntime(fault).isEmpty()
-                        && fault != product.assessment().rankedFault()
+                        && !product.assessment().rankedFaults().contains(fault)
                         && products.stream().anyMatch(other -> !other.figures().writeDowntime(fault).isEmpty()))
                 .map(fault -> Words.kind(fault, facts.header(), product.cell())).toList();
         return lacking.isEmpty() ? "" : "; no figure for " + String.join(" or ", lacking);
     }
 
-    private static Optional<Answer> lasting(Product product) {
+    /** Writes that stay down outweigh a missed RTO. */
+    private static Answer withStall(Product product, Answer median) {
         return Targets.worst(product.choice().cell().targets().lasting())
-                .map(worst -> Answer.of(Words.longest(worst.writes())).flag(true, Status.FAIL)
-                        .brief("worst trial: " + ServiceText.fault(worst) + share(Optional.of(worst))));
+                .map(worst -> Words.longest(worst.writes()) + " after the " + ServiceText.fault(worst)
+                        + share(Optional.of(worst)))
+                .or(() -> Figures.WRITE_DOWNTIME.stream()
+                        .flatMap(figure -> FigureText.stall(figure, product.figures()).stream()).findFirst())
+                .map(text -> median.mark(Status.FAIL, text)).orElse(median);
     }
 
     private static String share(Optional<TargetTrial> trial) {
         return trial.flatMap(TargetTrial::partial).map(failed -> ", " + ProbeText.partial(failed)).orElse("");
     }
 
-    private static Optional<Answer> missedRto(Product product) {
+    private static Answer withMissedRto(Product product, Answer median) {
         return product.assessment().claims(Criterion.RTO).stream().filter(claim -> claim.misses() > 0)
                 .max(Comparator.comparingLong(claim -> claim.observed().longest()))
-                .map(worst -> longestOutage(product, worst));
+                .map(worst -> median.mark(Status.MISSES_OBJECTIVE, longestOutage(product, worst))).orElse(median);
     }
 
-    private static Answer longestOutage(Product product, Claim rto) {
-        boolean reads = isReadOutage(product, rto);
-        Sample writes = product.assessment().rankedDowntime();
-        return Answer.of((reads ? "Reads: " : "") + Words.longest(rto.observed())).flag(true, Status.MISSES_OBJECTIVE)
-                .brief("longest outage"
-                        + share(ServiceText.partial(product.choice().cell().targets(), rto.kinds().get(0),
-                                rto.observed()))
-                        + "; RTO " + Numbers.duration(product.assessment().goals().service())
-                        + (reads && !writes.isEmpty() ? "; median for writes: " + Answer.typical(writes) : ""));
+    private static String longestOutage(Product product, Claim rto) {
+        return (isReadOutage(product, rto) ? "reads down " : "longest ") + Words.longest(rto.observed())
+                + share(ServiceText.partial(product.choice().cell().targets(), rto.kinds().get(0), rto.observed()))
+                + "; RTO " + Numbers.duration(product.assessment().goals().service());
     }
 
     /** The RTO also limits reads, whose outage must not pass for one of writes. */
@@ -156,15 +151,16 @@ record CandidateTable(Facts facts, List<Product> products) {
                 ? "silence until an election"
                 : figure == Figures.SPURIOUS_ELECTIONS ? "in steady state only" : figure.scope().text()),
                 figure == Figures.SPURIOUS_ELECTIONS ? "verdicts" : ToleranceSection.ID,
-                one -> missed(one, Criterion.SPURIOUS_ELECTIONS).orElseGet(() -> one.plain(figure)));
+                one -> withMissed(one, Criterion.SPURIOUS_ELECTIONS, one.plain(figure)));
     }
 
-    private static Optional<Answer> missed(Product product, Criterion objective) {
+    private static Answer withMissed(Product product, Criterion objective, Answer figure) {
         DoubleFunction<String> text = objective == Criterion.WRITE_FACTOR
                 ? factor -> Numbers.times(factor) + " minimum"
-                : rate -> Numbers.significant(rate) + " a day";
+                : rate -> Numbers.significant(rate) + " elections a day";
         return product.assessment().evaluation().result(objective).filter(CriterionResult::missed)
-                .map(result -> Answer.of(text.apply(result.value())).flag(true, Status.MISSES_OBJECTIVE)
-                        .brief(ObjectiveText.name(result)));
+                .map(result -> figure.mark(Status.MISSES_OBJECTIVE,
+                        text.apply(result.value()) + "; limit " + Numbers.significant(result.limit().value())))
+                .orElse(figure);
     }
 }

@@ -6,6 +6,7 @@ import dev.longhaul.results.evaluation.Confidence;
 import dev.longhaul.results.evaluation.Criterion;
 import dev.longhaul.results.evaluation.Ranking;
 import dev.longhaul.results.measure.MissRate;
+import dev.longhaul.results.measure.Quantile;
 import dev.longhaul.results.measure.summary.ScenarioFigures;
 import dev.longhaul.results.record.RunHeader;
 import dev.longhaul.results.record.SystemRecord;
@@ -19,10 +20,12 @@ import dev.longhaul.results.report.page.Untested;
 import dev.longhaul.results.report.page.Words;
 import dev.longhaul.results.report.recovery.RecoveryText;
 import dev.longhaul.results.report.tolerance.ToleranceText;
+import java.util.Comparator;
 import java.util.IntSummaryStatistics;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.OptionalDouble;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -36,6 +39,7 @@ final class Caveats {
     private static final int MOST_CAUTIONS = 2;
 
     private final Facts facts;
+    private final ToleranceText tolerance;
     private final List<Product> products;
     /** The recommended products, or else those that pass, or else all. */
     private final List<Product> favorites;
@@ -43,27 +47,62 @@ final class Caveats {
     Caveats(Facts facts, List<Product> products) {
         this.facts = facts;
         this.products = products;
+        tolerance = new ToleranceText(facts);
         List<Product> unbeaten = products.stream().filter(one -> one.best() || one.assessment().passes()
-                && one.rivals().isPresent()
+                && one.contest().isPresent()
                 && products.stream().noneMatch(other -> other.best() && other.competesWith(one))).toList();
         favorites = unbeaten.isEmpty() ? products : unbeaten;
     }
 
     Map<String, Prose> all() {
         Map<String, Prose> all = new LinkedHashMap<>();
-        all.put("Condition", Prose.of(Stream.of(categories(), String.join(" ", new ToleranceText(facts).summary()),
-                timeouts(), load(), ProbeText.loadBalancer(facts, products.stream().map(Product::cell).toList()))
-                .filter(text -> !text.isEmpty()).collect(Collectors.joining(" "))));
+        Optional<String> alternative = tolerance.alternative();
+        all.put("Cost", Prose.of(cost()));
+        all.put("Alternative", Prose.of(alternative.orElse("")));
+        all.put("Condition", sentences(Stream.of(categories(), alternative.isPresent() ? "" : timeouts())));
         all.put("Certainty", certainty());
         all.put("Caution", cautions());
         all.put("Not tested", Prose.of(Untested.of(facts, favorites.stream().map(Product::assessment).toList())));
         return all;
     }
 
+    /** Returns the loads and methods, which belong below the table. */
+    Map<String, Prose> method() {
+        return Map.of("Method", sentences(Stream.concat(
+                Stream.of(load(), ProbeText.loadBalancer(facts, products.stream().map(Product::cell).toList())),
+                tolerance.evidence().stream())));
+    }
+
+    private static Prose sentences(Stream<String> all) {
+        return Prose.of(all.filter(text -> !text.isEmpty()).collect(Collectors.joining(" ")));
+    }
+
+    /** Of several recommended products, such as one in each topology, this describes the slowest. */
+    private String cost() {
+        List<Product> winners = products.stream()
+                .filter(one -> one.best() && !one.assessment().rankedDowntime().isEmpty()).toList();
+        return winners.stream()
+                .max(Comparator.comparingLong(one -> one.assessment().rankedDowntime().median().orElseThrow().value()))
+                .map(slowest -> (winners.size() == 1 ? "A " : "With " + slowest.name() + ", a ")
+                        + slowest.rankedFaults() + " stops writes for " + downtime(slowest.assessment())
+                        + slowest.figures().writeLatency().median()
+                                .map(write -> ", and a write takes " + (write.beyond() ? "over " : "about ")
+                                        + Numbers.about(write.value()) + " on the slowest route")
+                                .orElse("")
+                        + ".")
+                .orElse("");
+    }
+
+    private static String downtime(Assessment product) {
+        Quantile median = product.rankedDowntime().median().orElseThrow();
+        return (median.beyond() ? "over " : "about ") + Numbers.about(median.value())
+                + (product.needsOperator() ? " plus the time until an operator acts" : "");
+    }
+
     /** Explains why the fastest product is not recommended over all others. */
     private String categories() {
         RunHeader run = facts.header();
-        if (facts.evaluation().rankings().stream().allMatch(ranking -> ranking.current().byCategory(run).size() < 2)) {
+        if (!DecisionTitle.hasSeveralCategories(facts)) {
             return "";
         }
         List<String> categories = facts.featured().stream().filter(one -> !run.onAnotherNetwork(one.cell()))
@@ -77,7 +116,9 @@ final class Caveats {
 
     /** Without a break-even point or a forecast, the price of short timeouts has no figure. */
     private String timeouts() {
-        ToleranceText tolerance = new ToleranceText(facts);
+        if (tolerance.condition().isPresent()) {
+            return tolerance.condition().get();
+        }
         if (tolerance.isForecast()) {
             return "The advice holds at the topology’s rates of failures and disturbances.";
         }
@@ -86,10 +127,8 @@ final class Caveats {
                 .toList();
         if (led.stream().filter(Product::best).anyMatch(best -> led.stream().anyMatch(
                 other -> best.competesWith(other) && best.cell().timeouts().min() < other.cell().timeouts().min()))) {
-            return tolerance.offeredTrades().isEmpty()
-                    ? "Brief network silences must be rare at your sites, because shorter timeouts turn more of them "
-                            + "into elections."
-                    : "";
+            return "Brief network silences must be rare at your sites, because shorter timeouts turn more of them into "
+                    + "elections.";
         }
         return Ranking.timeoutsDiffer(led.stream().map(Product::assessment).toList())
                 ? "Longer election timeouts mean longer downtime."
@@ -103,7 +142,7 @@ final class Caveats {
         List<String> rates = favorites.stream()
                 .flatMapToDouble(one -> new LoadText(facts, one.cell()).requestRate().stream()).sorted()
                 .mapToObj(Numbers::rough).distinct().toList();
-        return "The figures hold for " + (facts.backend().existingCluster() ? "this cluster" : "the layout below")
+        return "The figures hold for " + (facts.backend().existingCluster() ? "this cluster" : "the layout above")
                 + (rates.isEmpty()
                         ? "."
                         : ", at about " + rates.get(0) + (rates.size() == 1 ? "" : " to " + rates.get(rates.size() - 1))
@@ -168,8 +207,8 @@ final class Caveats {
     }
 
     private Prose cautions() {
-        List<String> all = favorites.stream().flatMap(one -> Stream.concat(HandoverText.of(facts, one.cell()),
-                new TimelineText(facts, one.cell()).cautions())).toList();
+        List<String> all = Stream.concat(favorites.stream().flatMap(one -> Stream.concat(HandoverText.of(facts, one.cell()),
+                new TimelineText(facts, one.cell()).cautions())), tolerance.cautions().stream()).toList();
         Prose text = Prose.of(all.stream().limit(MOST_CAUTIONS).collect(Collectors.joining(" ")));
         return all.size() <= MOST_CAUTIONS
                 ? text

@@ -4,7 +4,6 @@ import dev.longhaul.results.decision.Documented;
 import dev.longhaul.results.evaluation.Assessment;
 import dev.longhaul.results.evaluation.Ranking;
 import dev.longhaul.results.figure.Figures;
-import dev.longhaul.results.measure.summary.ScenarioFigures;
 import dev.longhaul.results.record.RunEvent;
 import dev.longhaul.results.record.SystemRecord;
 import dev.longhaul.results.report.Report;
@@ -51,9 +50,9 @@ public final class DecisionPage {
         this.documented = documented;
         rankings = facts.evaluation().rankings();
         for (Ranking ranking : rankings) {
-            List<Product> ranked = products(ranking, ranking.products());
+            List<Product> ranked = products(ranking.products());
             products.addAll(ranked);
-            references.addAll(products(ranking, ranking.references()));
+            references.addAll(products(ranking.references()));
             ranked.stream().limit(Math.max(1, FIRST_SCREEN / rankings.size())).forEach(shortlist::add);
         }
     }
@@ -71,12 +70,8 @@ public final class DecisionPage {
         return page;
     }
 
-    private List<Product> products(Ranking ranking, List<Assessment> all) {
-        List<Assessment> best = ranking.recommended(facts.header());
-        // A scenario has no medians by which to rank.
-        boolean ranked = !ScenarioFigures.onlySchedules(facts.analysis);
-        return all.stream().map(one -> new Product(facts, one, facts.name(one.cell()), ranked && best.contains(one)))
-                .toList();
+    private List<Product> products(List<Assessment> all) {
+        return all.stream().map(one -> new Product(facts, one, facts.name(one.cell()))).toList();
     }
 
     private Document document() {

@@ -1,6 +1,11 @@
 package dev.longhaul.results.report.decision;
 
+import dev.longhaul.results.chart.Numbers;
+import dev.longhaul.results.check.Violation;
 import dev.longhaul.results.evaluation.Assessment;
+import dev.longhaul.results.evaluation.Contest;
+import dev.longhaul.results.evaluation.Contest.Basis;
+import dev.longhaul.results.evaluation.Criterion;
 import dev.longhaul.results.evaluation.Ranking;
 import dev.longhaul.results.evaluation.Status;
 import dev.longhaul.results.measure.CellResult;
@@ -12,15 +17,19 @@ import dev.longhaul.results.report.page.ChoiceNames;
 import dev.longhaul.results.report.page.Facts;
 import dev.longhaul.results.report.page.ProductTerms;
 import dev.longhaul.results.report.page.ServiceText;
+import dev.longhaul.results.report.page.VerdictWords;
 import dev.longhaul.results.report.page.Words;
 import dev.longhaul.results.report.recovery.RecoveryText;
 import dev.longhaul.results.report.recovery.SlowRecovery;
+import dev.longhaul.results.report.section.ViolationText;
 import dev.longhaul.results.report.size.DataSizeText;
 import dev.longhaul.results.report.tolerance.ToleranceText;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.apiguardian.api.API;
 
 /** The answer of a run with products. Both decision.html and report.html take it from here, so they agree. */
@@ -32,11 +41,13 @@ public final class DecisionTitle {
     private final Facts facts;
     private final RunHeader run;
     private final ToleranceText tolerance;
+    private final List<Contest> contests;
 
     private DecisionTitle(Facts facts) {
         this.facts = facts;
         run = facts.header();
         tolerance = new ToleranceText(facts);
+        contests = facts.evaluation().contests();
     }
 
     /** Returns which product to choose and why, in one line. */
@@ -52,7 +63,7 @@ public final class DecisionTitle {
             return application.get();
         }
         Optional<Targets> sole = facts.soleByTarget().map(CellResult::targets);
-        if (sole.isPresent() && facts.analysis.safety().violations().isEmpty()) {
+        if (sole.isPresent() && facts.analysis.safety().violations().isEmpty() && doubt(facts).isEmpty()) {
             return ServiceText.headline(sole.get());
         }
         Optional<String> recovery = RecoveryText.title(facts);
@@ -62,12 +73,23 @@ public final class DecisionTitle {
         return DataSizeText.title(facts).orElseGet(() -> DataSizeText.append(ranked(facts), facts));
     }
 
+    /** Returns "Run OpenBao on Raft in three regions", if the same products win in every topology. */
+    public static Optional<String> advice(Facts facts) {
+        return Optional.of(new DecisionTitle(facts)).filter(any -> facts.products()).flatMap(DecisionTitle::advice);
+    }
+
+    static boolean hasSeveralCategories(Facts facts) {
+        List<Contest> all = facts.evaluation().contests();
+        return all.stream().anyMatch(one -> all.stream().anyMatch(other -> one.topology().equals(other.topology())
+                && !one.category().equalsIgnoreCase(other.category())));
+    }
+
     private static String ranked(Facts facts) {
         DecisionTitle title = new DecisionTitle(facts);
         List<Ranking> rankings = facts.evaluation().rankings().stream().map(Ranking::current).toList();
-        return title.advice(rankings) + SlowRecovery.append(
+        return title.advice().map(advice -> advice + ". ").orElse("") + SlowRecovery.append(
                 rankings.size() == 1 ? title.of(rankings.get(0)) : title.of(rankings), facts,
-                rankings.stream().flatMap(ranking -> ranking.best().stream()).map(one -> one.choice().cell().cell()))
+                title.contests.stream().flatMap(contest -> contest.best().stream()).map(Assessment::cell))
                 + title.singlePoints() + title.otherNetworks(rankings);
     }
 
@@ -81,23 +103,20 @@ public final class DecisionTitle {
                 .collect(Collectors.joining());
     }
 
-    /** Returns "Run OpenBao on Raft in three regions. ", if the same products beat their rivals in every topology. */
-    private String advice(List<Ranking> rankings) {
-        boolean contested = rankings.stream().allMatch(one -> one.byCategory(run).size() == 1
-                && !one.passing().isEmpty() && one.offersChoice());
-        if (!contested || facts.severalFills() || !agree(rankings)) {
-            return "";
+    private Optional<String> advice() {
+        if (contests.size() != facts.evaluation().rankings().size() || facts.severalFills()
+                || !agree(contests.stream().map(Contest::best)) || contests.stream().map(Contest::basis)
+                        .anyMatch(basis -> basis == Basis.NO_RIVAL || basis == Basis.NO_CANDIDATE)) {
+            return Optional.empty();
         }
-        List<Assessment> best = rankings.get(0).best();
-        List<String> terms = best.stream().map(one -> new ProductTerms(facts, one.cell()))
-                .map(one -> rankings.size() == 1 ? one.deployment() : one.anywhere()).distinct().toList();
-        return tolerance.untestedBaseline().map(keep -> keep + ". ")
-                .orElse(terms.size() > 2 ? "" : "Run " + String.join(", or ", terms) + ". ");
+        List<String> terms = contests.get(0).winners().stream().map(one -> new ProductTerms(facts, one.cell()))
+                .map(one -> contests.size() == 1 ? one.deployment() : one.anywhere()).distinct().toList();
+        return tolerance.untestedBaseline()
+                .or(() -> Optional.of("Run " + String.join(", or ", terms)).filter(any -> terms.size() <= 2));
     }
 
-    private boolean agree(List<Ranking> rankings) {
-        return rankings.stream().map(ranking -> ranking.best().stream().map(this::name).toList()).distinct()
-                .count() == 1;
+    private boolean agree(Stream<List<Assessment>> best) {
+        return best.map(same -> same.stream().map(this::name).toList()).distinct().count() == 1;
     }
 
     private String singlePoints() {
@@ -116,45 +135,73 @@ public final class DecisionTitle {
 
     private String of(Ranking ranking) {
         List<Assessment> passing = ranking.passing();
-        List<Assessment> best = ranking.best();
         if (passing.isEmpty()) {
             return none(ranking.products());
         }
-        String passed = names(passing) + met(passing);
-        Assessment first = best.get(0);
-        Optional<String> undecided = tolerance.undecided();
-        if (undecided.isPresent()) {
-            return undecided.get() + ". " + passed
-                    + (ranking.byCategory(run).size() > 1 ? bestByCategory(ranking) : "");
+        if (contests.size() == 1) {
+            return reason(contests.get(0));
         }
-        if (ranking.byYearlyDowntime()) {
-            return "For " + tolerance.name(first) + ", "
-                    + tolerance.yearly(ranking.proven()) + ". " + (passing.size() > 2 ? passed : "Both" + met(passing));
-        }
-        if (passing.size() > 1 && (best.size() == 1 || ranking.byCategory(run).size() > 1)) {
-            return "Write downtime is " + downtimes(first, " and ", passing.get(1))
-                    + timeouts(passing.subList(0, 2)) + ". " + (passing.size() > 2 ? passed : "Both" + met(passing))
-                    + (ranking.byCategory(run).size() > 1 ? bestByCategory(ranking) : "");
-        }
-        if (best.size() > 1) {
-            return passed
-                    + (passing.size() > best.size()
-                            ? "; " + fastest(best)
-                            : " with no clear difference in write downtime")
-                    + ": " + downtimes(first, ", ", best.get(1)) + timeouts(passing);
-        }
-        boolean only = ranking.products().size() > 1 && unknown(ranking.products()) == 0;
-        return (only ? "Only " : "") + passed + ": write downtime is " + downtime(first)
-                + (only && Ranking.timeoutsDiffer(ranking.products())
-                        ? ". The products’ election timeouts differ"
-                        : "");
+        return passing.size() == 1
+                ? sole(passing.get(0), ranking.products())
+                : "Write downtime is " + downtimes(passing.get(0), " and ", passing.get(1))
+                        + timeouts(passing.subList(0, 2)) + ". " + (passing.size() > 2 ? names(passing) : "Both")
+                        + met(passing) + bestByCategory();
     }
 
-    private String bestByCategory(Ranking ranking) {
-        return ranking.byCategory(run).entrySet().stream().filter(rivals -> rivals.getValue().offersChoice()
-                && rivals.getValue().best().size() == 1)
-                .map(rivals -> ". Best " + rivals.getKey() + ": " + names(rivals.getValue().best()))
+    /** Returns one sentence on why the best is the best. */
+    private String reason(Contest contest) {
+        List<Assessment> proven = contest.proven();
+        String met = met(proven) + (contest.unproven().isEmpty() ? "" : " without relying on short timeouts");
+        return switch (contest.basis()) {
+            case NO_CANDIDATE -> none(contest.candidates());
+            case NO_RIVAL, ONLY_PASSING -> sole(contest.best().get(0), contest.candidates());
+            case PROVEN_TIMEOUTS -> only(contest.candidates()) + names(proven) + met;
+            case UNTESTED_BASELINE, TUNING_ORDER -> names(proven) + met;
+            case YEARLY_DOWNTIME -> {
+                Assessment first = contest.best().get(0);
+                Assessment next = proven.stream().filter(one -> one != first).findFirst().orElseThrow();
+                yield "Of the " + proven.size() + " candidates that" + met + ", " + tolerance.name(first)
+                        + " has the least expected write downtime: " + Numbers.about(first.yearlyDowntime())
+                        + " a year, against " + Numbers.about(next.yearlyDowntime()) + " for " + tolerance.name(next);
+            }
+            case DOWNTIME -> byDowntime(contest.best(), proven, met);
+        };
+    }
+
+    private String byDowntime(List<Assessment> best, List<Assessment> proven, String met) {
+        Assessment first = best.get(0);
+        if (best.size() == 1) {
+            Assessment next = proven.stream().filter(one -> one != first).findFirst().orElseThrow();
+            return "Of the " + proven.size() + " candidates that" + met + ", " + name(first)
+                    + " has the least write downtime: " + product(first).rankedDowntime() + ", against "
+                    + product(next).rankedDowntime() + " for " + name(next) + timeouts(List.of(first, next));
+        }
+        return names(proven) + met
+                + (proven.size() > best.size() ? "; " + fastest(best) : " with no clear difference in write downtime")
+                + ": " + downtimes(first, ", ", best.get(1)) + timeouts(proven);
+    }
+
+    private String sole(Assessment passing, List<Assessment> all) {
+        boolean only = all.size() - unknown(all) > 1;
+        return (only ? only(all) : "") + name(passing) + met(List.of(passing)) + ": write downtime is "
+                + downtime(passing)
+                + (only && Ranking.timeoutsDiffer(all) ? ". The products’ election timeouts differ" : "");
+    }
+
+    private static String only(List<Assessment> candidates) {
+        return unknown(candidates) == 0 ? "Only " : "Of the candidates with a verdict, only ";
+    }
+
+    private String bestByCategory() {
+        return contests.stream().filter(contest -> contest.winners().size() == 1 && hasSeveralCategories(facts))
+                .map(contest -> ". Best " + contest.category() + ": " + names(contest.winners()))
                 .collect(Collectors.joining());
+    }
+
+    /** Returns the best of each contest in a topology. */
+    private List<Assessment> best(Ranking ranking) {
+        return contests.stream().filter(contest -> contest.topology().equals(ranking.topology()))
+                .flatMap(contest -> contest.best().stream()).toList();
     }
 
     /** Between settings of one product, different timeouts are the point and no objection. */
@@ -166,40 +213,49 @@ public final class DecisionTitle {
     }
 
     private String of(List<Ranking> rankings) {
-        List<Assessment> best = rankings.stream().flatMap(ranking -> ranking.best().stream()).toList();
-        if (best.isEmpty()) {
+        if (rankings.stream().allMatch(ranking -> best(ranking).isEmpty())) {
             return none(rankings.stream().flatMap(ranking -> ranking.products().stream()).toList());
         }
         String timeouts = timeouts(rankings.stream().flatMap(ranking -> ranking.passing().stream()).toList());
-        Optional<String> undecided = tolerance.undecided();
-        if (agree(rankings) && undecided.isPresent()) {
-            return undecided.get();
-        }
-        if (agree(rankings)) {
-            List<Assessment> same = rankings.get(0).best();
-            boolean rivals = rankings.stream().anyMatch(ranking -> ranking.passing().size() > same.size());
-            String met = met(rankings.stream().flatMap(ranking -> ranking.passing().stream()).toList());
+        boolean unproven = contests.stream().anyMatch(contest -> !contest.unproven().isEmpty());
+        if (agree(rankings.stream().map(this::best))) {
+            List<Assessment> same = best(rankings.get(0));
+            boolean rivals = contests.stream().anyMatch(contest -> contest.proven().size() > contest.best().size());
+            String met = met(rankings.stream().flatMap(ranking -> ranking.passing().stream()).toList())
+                    + (unproven ? " without relying on short timeouts" : "");
             return (rivals ? "Of the products that" + met + ", " + fastest(same) : names(same) + met) + " in "
                     + (rankings.size() == 2 ? "both" : "all " + rankings.size()) + " topologies"
                     + (rivals ? timeouts : "");
         }
-        return (undecided.isPresent() ? "The best choice" : "The product with the least write downtime")
+        return (unproven || hasSeveralCategories(facts) ? "The best choice" : "The product with the least write downtime")
                 + " depends on the topology: "
                 + rankings.stream().map(ranking -> {
                     String none = unknown(ranking.products()) > 0 ? "not enough data" : "none";
-                    return (ranking.best().isEmpty() ? none : names(ranking.best())) + " in " + ranking.topology();
+                    return (best(ranking).isEmpty() ? none : names(best(ranking))) + " in " + ranking.topology();
                 }).collect(Collectors.joining("; ")) + timeouts;
+    }
+
+    /** Returns why a run's only product has no verdict, if more trials would not give it one. */
+    private static Optional<String> doubt(Facts facts) {
+        List<Assessment> all = facts.evaluation().assessments().stream().filter(one -> !one.cell().yardstick()).toList();
+        return all.stream().filter(one -> all.size() == 1).map(Assessment::evaluation).flatMap(one -> one.deciding()
+                .filter(why -> why.criterion() == Criterion.TESTED || why.criterion() == Criterion.SERVES)
+                .map(why -> VerdictWords.evidence(one, why)).stream()).findFirst();
     }
 
     private String none(List<Assessment> products) {
         if (unknown(products) == products.size()) {
-            return "Not enough data to recommend a product";
+            return "Not enough data to recommend a product"
+                    + doubt(facts).map(why -> ". " + Words.sentence(why)).orElse("");
         }
         if (products.size() > 1) {
             return "No " + (unknown(products) > 0 ? "measured " : "") + "product met all objectives";
         }
         return name(products.get(0)) + switch (products.get(0).status()) {
-            case UNSAFE -> " failed a safety check";
+            case UNSAFE -> " failed a safety check" + facts.analysis.clients(products.get(0).cell()).stream()
+                    .flatMap(clients -> clients.safety().violations().stream()).map(Violation::kind)
+                    .min(ViolationText.BY_SEVERITY)
+                    .map(kind -> ": " + ViolationText.name(kind).toLowerCase(Locale.ROOT)).orElse("");
             case FAIL -> " does not work in this topology";
             default -> " missed an objective";
         };
@@ -230,17 +286,19 @@ public final class DecisionTitle {
         return new ChoiceNames(run).of(product.choice().cell().cell());
     }
 
-    private String downtime(Assessment product) {
-        return Answer.typical(product.rankedDowntime()) + " after a "
-                + Words.kind(product.rankedFault(), run, product.choice().cell().cell());
+    private Product product(Assessment assessment) {
+        return new Product(facts, assessment, name(assessment));
     }
 
-    /** Naming two different faults would read as an unfair comparison. */
+    private String downtime(Assessment assessment) {
+        return product(assessment).rankedDowntime() + " after a " + product(assessment).rankedFaults();
+    }
+
+    /** Naming different faults would read as an unfair comparison. */
     private String downtimes(Assessment first, String separator, Assessment second) {
-        String others = " for " + name(first) + separator + Answer.typical(second.rankedDowntime()) + " for "
-                + name(second);
-        return first.rankedFault() == second.rankedFault()
+        String others = " for " + name(first) + separator + product(second).rankedDowntime() + " for " + name(second);
+        return first.rankedFaults().equals(second.rankedFaults())
                 ? downtime(first) + others
-                : Answer.typical(first.rankedDowntime()) + others + ", each after its worst fault";
+                : product(first).rankedDowntime() + others + ", each after its worst faults";
     }
 }

@@ -28,10 +28,19 @@ final class Differences {
     private final Facts facts;
     private final Collection<List<Product>> rivals;
 
-    /** One product's write downtime after one fault. */
-    private record Side(Product product, TrialKind fault) {
-        Sample downtime() {
-            return product.choice().downtime(fault, true).orElse(Sample.EMPTY);
+    /** One product's write downtime after some faults. */
+    private record Side(Product product, List<TrialKind> faults, Sample downtime) {
+        Side(Product product, TrialKind fault) {
+            this(product, List.of(fault), product.choice().downtime(fault, true).orElse(Sample.EMPTY));
+        }
+
+        /** Takes the figure that ranks the product. */
+        Side(Product product) {
+            this(product, product.assessment().rankedFaults(), product.assessment().rankedDowntime());
+        }
+
+        boolean needsOperator() {
+            return product.figures().disruptions().operated().containsAll(faults);
         }
 
         Quantile median() {
@@ -68,7 +77,8 @@ final class Differences {
         }
 
         boolean uneven() {
-            return shorter.fault == longer.fault && LeaderRegions.uneven(shorter.product, longer.product, longer.fault);
+            return shorter.faults.stream().filter(longer.faults::contains)
+                    .anyMatch(fault -> LeaderRegions.uneven(shorter.product, longer.product, fault));
         }
     }
 
@@ -85,7 +95,7 @@ final class Differences {
     /** Returns one statement on the two best products that pass, by the figures that rank them. */
     Optional<Prose> ofBest() {
         List<Side> best = rivals.stream().flatMap(List::stream).filter(product -> product.assessment().passes())
-                .map(product -> new Side(product, product.assessment().rankedFault())).toList();
+                .map(Side::new).toList();
         return rivals.size() > 1 || best.size() < 2
                 ? Optional.empty()
                 : Pair.of(best.get(0), best.get(1)).map(Differences::statement);
@@ -93,11 +103,11 @@ final class Differences {
 
     /** Says how far a product that passes lies behind the recommended one. */
     static Optional<String> lag(Product winner, Product other, boolean withEvidence) {
-        return Pair.of(new Side(winner, winner.assessment().rankedFault()),
-                new Side(other, other.assessment().rankedFault()))
-                .map(pair -> pair.shorter.product != winner || !pair.difference().clear()
-                        ? "Write downtime is longer once discarded trials count."
-                        : "Write downtime is " + pair.amount() + " longer"
+        if (other.assessment().needsOperator() && !winner.assessment().needsOperator()) {
+            return Optional.of("An operator must restore writes after a " + other.rankedFaults() + ".");
+        }
+        return Pair.of(new Side(winner), new Side(other)).filter(pair -> pair.shorter.product == winner)
+                .map(pair -> "Write downtime is " + pair.amount() + " longer"
                                 + (withEvidence ? " (" + pair.evidence() + ")." : ".")
                                 + (pair.uneven() ? UNEVEN : ""));
     }
@@ -106,9 +116,9 @@ final class Differences {
         Product first = pair.shorter.product;
         Product second = pair.longer.product;
         return new Prose().figure(pair.difference().clear() ? "Difference:" : "No clear difference:", "differences")
-                .text(" median write downtime " + first.after(pair.shorter.fault) + " was " + pair.amount()
+                .text(" median write downtime after a " + first.rankedFaults() + " was " + pair.amount()
                         + " shorter for " + first.name() + " than for " + second.name()
-                        + (pair.shorter.fault == pair.longer.fault ? "" : " " + second.after(pair.longer.fault))
+                        + (pair.shorter.faults.equals(pair.longer.faults) ? "" : " after a " + second.rankedFaults())
                         + " (" + pair.interval() + ")."
                         + (pair.uneven() ? UNEVEN : ""));
     }
@@ -136,6 +146,10 @@ final class Differences {
     }
 
     private static Value cell(Pair pair) {
+        if (pair.shorter.needsOperator() != pair.longer.needsOperator()) {
+            return Value.of("Not comparable").note(
+                    (pair.shorter.needsOperator() ? pair.shorter : pair.longer).product.name() + " needs an operator");
+        }
         String lead = pair.amount() + " shorter for " + pair.shorter.product.name();
         boolean clear = pair.difference().clear();
         return Value.of(clear ? Words.sentence(lead) : "No clear difference").note(clear ? "" : lead)

@@ -2,6 +2,7 @@ package dev.longhaul.results.report.decision;
 
 import dev.longhaul.results.chart.Numbers;
 import dev.longhaul.results.decision.Documented;
+import dev.longhaul.results.evaluation.Contest;
 import dev.longhaul.results.evaluation.Criterion;
 import dev.longhaul.results.evaluation.CriterionResult;
 import dev.longhaul.results.measure.CellResult;
@@ -41,9 +42,10 @@ record FirstScreen(Facts facts, List<Product> products) {
             new ApplicationSection(facts).summarize(top);
             return;
         }
-        RunNotes.addWarnings(top, facts,
-                products.stream().flatMap(one -> new TimelineText(facts, one.cell()).deadPod().stream()).toList());
-        top.statements(new Caveats(facts, products).all());
+        RunNotes.addDoubts(top, facts,
+ products.stream().flatMap(one -> new TimelineText(facts, one.cell()).deadPod().stream()).toList());
+        Caveats caveats = new Caveats(facts, products);
+        top.statements(caveats.all());
         LayoutCards cards = new LayoutCards(facts);
         products.forEach(product -> cards.add(product.cell(), product.name(), product.best()));
         top.cards(cards).grid(new CandidateTable(facts, products).grid());
@@ -53,6 +55,8 @@ record FirstScreen(Facts facts, List<Product> products) {
                 .flatMap(product -> reason(product).map(text -> line(product, "verdicts", text)).stream()).toList());
         lists.put("Ask the vendor", questions());
         top.lists(lists);
+        RunNotes.addOrigins(top, facts);
+        top.statements(caveats.method());
         new ApplicationSection(facts).summarize(top);
         new ProcedureText(facts).summarize(top, false);
         new KernelAdvice(facts).findings().forEach(top::text);
@@ -81,7 +85,7 @@ record FirstScreen(Facts facts, List<Product> products) {
             return unproven;
         }
         return products.stream().filter(winner -> winner.best() && !product.best() && winner.competesWith(product))
-                .findFirst().flatMap(winner -> product.rivals().orElseThrow().byYearlyDowntime()
+                .findFirst().flatMap(winner -> product.contest().orElseThrow().basis() == Contest.Basis.YEARLY_DOWNTIME
                         ? Optional.of("Expected write downtime is "
                                 + Numbers.duration(product.assessment().yearlyDowntime()) + " a year, against "
                                 + Numbers.duration(winner.assessment().yearlyDowntime()) + ".")

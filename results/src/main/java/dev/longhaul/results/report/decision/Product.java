@@ -7,8 +7,8 @@ import dev.longhaul.results.decision.ManualWork;
 import dev.longhaul.results.decision.Withdrawn;
 import dev.longhaul.results.evaluation.Assessment;
 import dev.longhaul.results.evaluation.Confidence.Claim;
+import dev.longhaul.results.evaluation.Contest;
 import dev.longhaul.results.evaluation.Criterion;
-import dev.longhaul.results.evaluation.Ranking;
 import dev.longhaul.results.evaluation.Status;
 import dev.longhaul.results.figure.FailedWrites;
 import dev.longhaul.results.figure.Figure;
@@ -39,14 +39,11 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalDouble;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/**
- * A product in one topology, and its figures in words.
- *
- * @param best whether it is the best of its category
- */
-record Product(Facts facts, Assessment assessment, String name, boolean best) {
+/** A product in one topology, and its figures in words. */
+record Product(Facts facts, Assessment assessment, String name) {
     Choice choice() {
         return assessment.choice();
     }
@@ -59,20 +56,34 @@ record Product(Facts facts, Assessment assessment, String name, boolean best) {
         return assessment.status();
     }
 
-    /** Returns the products of this one's topology and category; empty for earlier trials with other settings. */
-    Optional<Ranking> rivals() {
-        return facts.evaluation().rankings().stream()
-                .flatMap(ranking -> ranking.current().byCategory(facts.header()).values().stream())
-                .filter(this::isIn).findFirst();
+    /** Returns whether the run recommends this product. */
+    boolean best() {
+        return facts.evaluation().isRecommended(cell());
     }
 
-    private boolean isIn(Ranking ranking) {
-        return ranking.products().stream().map(Assessment::cell).anyMatch(cell()::equals);
+    /** Returns nothing for earlier trials with other settings. */
+    Optional<Contest> contest() {
+        return facts.evaluation().contest(cell());
     }
 
     /** Returns whether a user could choose another product instead of this one. */
     boolean competesWith(Product other) {
-        return cell().fillLabel().equals(other.cell().fillLabel()) && rivals().filter(other::isIn).isPresent();
+        return contest().filter(contest -> contest.includes(other.cell())).isPresent();
+    }
+
+    /** Returns the median by which the product is ranked: "14 s" or "operator + 2 s". */
+    String rankedDowntime() {
+        return (assessment.needsOperator() ? FigureText.OPERATOR : "") + Words.middle(assessment.rankedDowntime());
+    }
+
+    /** Returns the faults behind that median: "leader partition", or "leader failure" if all three are alike. */
+    String rankedFaults() {
+        List<TrialKind> faults = assessment.rankedFaults();
+        if (faults.size() == Assessment.FAULTS.size()) {
+            return facts.header().leaderless(cell()) ? "failure" : "leader failure";
+        }
+        return faults.stream().map(fault -> Words.kind(fault, facts.header(), cell()))
+                .collect(Collectors.joining(" or ")).replace(" or leader ", " or ");
     }
 
     /** Returns "after a leader kill". */
@@ -103,7 +114,10 @@ record Product(Facts facts, Assessment assessment, String name, boolean best) {
             String n = "n = " + writes.n() + (target.isEmpty() ? "" : " · " + target);
             String max = writes.n() > 1 && !range ? " · max " + Words.longest(writes) : "";
             String interval = Words.interval(writes.median().orElseThrow());
-            answer = Answer.of(Answer.typical(writes))
+            String operator = FigureText.operator(Figures.writeDowntime(fault), figures());
+            answer = (operator.isEmpty()
+                    ? Answer.of(Answer.typical(writes))
+                    : Answer.names(operator + Answer.typical(writes)))
                     .detail(n + max + (interval.isEmpty() ? "" : " · 95% CI " + interval))
                     .figure(range ? "" : Figures.writeDowntime(fault).key());
             answer = byLeaderRegion(Figures.writeDowntime(fault), answer);

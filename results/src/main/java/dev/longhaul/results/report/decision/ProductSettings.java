@@ -27,7 +27,7 @@ public final class ProductSettings {
         }
         String settings = " of the " + tried + " timeouts tested for " + new ChoiceNames(facts.header()).of(system)
                 + " in " + world;
-        return Optional.of(facts.evaluation().best(world, cell -> cell.system().equals(system.name()))
+        return Optional.of(facts.evaluation().bestTimeouts(world, system.name())
                 .map(best -> advice(system, settings, best))
                 .orElseGet(() -> Prose.of("The trials support none" + settings + ".")));
     }

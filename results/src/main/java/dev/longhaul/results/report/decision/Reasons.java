@@ -23,6 +23,8 @@ import dev.longhaul.results.report.size.DataSizeText;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** The reasons for a product's verdict. */
@@ -51,6 +53,10 @@ final class Reasons {
                 .filter(one -> one.missed() && one.claims().isEmpty() || one.open() && one.limit().chosen())
                 .forEach(one -> reasons.add(Words.sentence(ObjectiveText.result(one)) + ": "
                         + ObjectiveText.evidence(product.facts().header(), product.cell(), one) + "."));
+        Evaluation evaluation = product.assessment().evaluation();
+        reasons.addAll(product.status() == Status.UNKNOWN ? 0 : reasons.size(),
+                Stream.of(Criterion.TESTED, Criterion.SERVES).flatMap(one -> evaluation.result(one).stream())
+                        .map(one -> Words.sentence(VerdictWords.evidence(evaluation, one)) + ".").toList());
         if (reasons.isEmpty()) {
             reasons.add(product.assessment().passes() ? "No trial missed an objective." : unknown(product));
         }
@@ -76,18 +82,26 @@ final class Reasons {
 
     private static List<String> violations(Product product, boolean promoted) {
         Choice choice = product.choice();
-        long unreadable = product.facts().analysis.clients(product.cell()).stream()
+        Map<Violation.Kind, Long> found = product.facts().analysis.clients(product.cell()).stream()
                 .flatMap(clients -> clients.safety().violations().stream())
-                .filter(violation -> violation.kind() == Violation.Kind.UNREADABLE_VALUE).count();
-        // Lost keys have a sentence of their own.
-        long contradictions = choice.contradictions() - product.facts().analysis.clients(product.cell()).stream()
-                .flatMap(clients -> clients.safety().violations().stream())
-                .filter(violation -> violation.kind() == Violation.Kind.LOST_DATA).count() - unreadable;
+                .collect(Collectors.groupingBy(Violation::kind, Collectors.counting()));
+        long unreadable = found.getOrDefault(Violation.Kind.UNREADABLE_VALUE, 0L);
+        long returned = found.getOrDefault(Violation.Kind.DELETE_UNDONE, 0L);
+        long diverged = found.getOrDefault(Violation.Kind.DIVERGED, 0L);
+        // These have sentences of their own.
+        long contradictions = choice.contradictions() - found.getOrDefault(Violation.Kind.LOST_DATA, 0L) - unreadable
+                - returned - diverged;
         List<String> reasons = new ArrayList<>();
+        if (diverged > 0) {
+            reasons.add("Two primaries both acknowledged writes, and never converged.");
+        }
         long lost = choice.lost().writes();
         if (lost > 0) {
             reasons.add(Words.count(lost, "acknowledged write was", "acknowledged writes were")
                     + (unreadable > 0 ? " lost or left unreadable." : " lost."));
+        }
+        if (returned > 0) {
+            reasons.add(Words.count(returned, "deleted key", "deleted keys") + " returned.");
         }
         if (contradictions > 0) {
             reasons.add("Longhaul found " + Words.count(contradictions, "consistency violation",

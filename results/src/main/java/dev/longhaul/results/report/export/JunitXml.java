@@ -13,6 +13,7 @@ import dev.longhaul.results.measure.TrialResult;
 import dev.longhaul.results.record.HarnessFailure;
 import dev.longhaul.results.record.TrialKind;
 import dev.longhaul.results.record.TrialRecord;
+import dev.longhaul.results.report.page.EndingText;
 import dev.longhaul.results.report.page.Facts;
 import dev.longhaul.results.report.page.ObjectiveText;
 import dev.longhaul.results.report.page.TimelineText;
@@ -20,6 +21,7 @@ import dev.longhaul.results.report.page.UnfinishedRun;
 import dev.longhaul.results.report.page.VerdictWords;
 import dev.longhaul.results.report.page.Words;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
@@ -32,7 +34,7 @@ import org.apiguardian.api.API;
 
 /**
  * {@code junit.xml}: one test case for each suite and configuration, and one for each service objective and safety
- * check. A violation or a missed enforced objective is a failure. A harness failure or an enforced objective without a
+ * check. A violation, a product's Fail or a missed enforced objective is a failure. A harness failure or an enforced objective without a
  * result is an error. A case without a valid trial is skipped.
  */
 @API(status = API.Status.INTERNAL)
@@ -64,7 +66,7 @@ public final class JunitXml {
                     .forEach(t -> t.trial().suites()
                             .forEach(suite -> trials.computeIfAbsent(suite, s -> new ArrayList<>()).add(t)));
             Stream.concat(trials.entrySet().stream().map(own -> test(facts, own.getKey(), cell, own.getValue())),
-                    Stream.concat(otherObjectives(facts, cell, trials.keySet()), recovery(facts, cell).stream()))
+                    Stream.concat(otherObjectives(facts, cell, trials.keySet()), requirement(facts, cell).stream()))
                     .forEach(one -> suites.computeIfAbsent(one.suite, s -> new ArrayList<>())
                             .add(one.with(facts.evaluation(cell))));
         }
@@ -154,11 +156,16 @@ public final class JunitXml {
                         messages(facts, cell, Stream.of(one)) + (one.limit().enforced() ? "" : " Not enforced.")));
     }
 
-    private static Optional<Case> recovery(Facts facts, CellResult cell) {
-        return facts.evaluation(cell).result(Criterion.RECOVERS).map(missed -> new Case(OBJECTIVES,
-                cell.cell().label() + ": " + missed.criterion().key(), 0, missed.failsRun() ? "failure" : "skipped",
-                new TimelineText(facts, cell.cell()).unrecovered().orElseThrow()
-                        + (missed.failsRun() ? "" : " Not enforced.")));
+    /** Returns a case for a product that does not work, and for any other requirement that decides the exit code. */
+    private static Optional<Case> requirement(Facts facts, CellResult cell) {
+        Evaluation evaluation = facts.evaluation(cell);
+        return evaluation.results().stream().filter(one -> one.criterion().role() == Criterion.Role.REQUIREMENT)
+                .filter(one -> one.failsRun() || one.leavesRunOpen() || one.missed() && !cell.cell().own())
+                .min(Comparator.comparing(CriterionResult::open))
+                .map(one -> new Case(OBJECTIVES, cell.cell().label() + ": " + one.criterion().key(), 0,
+                        one.missed() ? "failure" : "error", one.criterion() == Criterion.RECOVERS
+                                ? new TimelineText(facts, cell.cell()).unrecovered().orElseThrow()
+                                : Words.sentence(VerdictWords.evidence(evaluation, one)) + "."));
     }
 
     private static String messages(Facts facts, CellResult cell, Stream<CriterionResult> objectives) {
@@ -179,24 +186,22 @@ public final class JunitXml {
                 && trial.phases().from() == 0;
     }
 
-    /** A product or the harness can fail between trials, which only the recorded exit code shows. */
+    /** Returns the errors that concern the whole run, and its exit code if no other case explains that. */
     private static List<Case> runErrors(Facts facts, List<Case> others) {
         List<Case> errors = UnmeasuredTopologies.of(facts.analysis).stream().map(name -> new Case(RUN, name, 0, "error",
                 "Not measured: " + name + ". Required trials were skipped or discarded.")).toList();
-        int exit = facts.header().exitCode();
-        Optional<String> harness = HarnessFailure.summary(facts.header());
-        boolean shown = !errors.isEmpty() || others.stream().anyMatch(one -> one.tag.equals("error"));
-        Optional<String> unfinished = UnfinishedRun.status(facts.header()).filter(any -> exit != 4);
-        if (unfinished.isPresent()) {
-            return Stream.concat(Stream.of(new Case(RUN, "exit code", 0, "error", unfinished.get())), errors.stream())
-                    .toList();
-        }
-        if (exit != 2 && exit != 4 || shown && harness.isEmpty()) {
-            return errors;
-        }
-        Case end = new Case(RUN, "exit code", 0, "error", "The run ended with exit code " + exit + ". "
-                + harness.orElse("The report lists the skipped trials with their reasons."));
-        return Stream.concat(Stream.of(end), errors.stream()).toList();
+        boolean explained = !errors.isEmpty() || others.stream().anyMatch(one -> one.tag.equals("error"));
+        Optional<String> reason = switch (facts.evaluation().ending().cause()) {
+            case SUCCESS -> Optional.empty();
+            case HARNESS_FAILURE -> Optional.of("The run ended with exit code 4. "
+                    + HarnessFailure.summary(facts.header()).orElse("The harness failed."));
+            case SAFETY_VIOLATION, FAILED, MISSED_OBJECTIVE, UNFINISHED -> UnfinishedRun.status(facts.header());
+            case MISSING_SHARD, GIVEN_UP, UNMEASURED_TOPOLOGY, OPEN_CRITERION, OPEN_SCHEDULE, MISSING_TRIAL,
+                    OPEN_SAFETY_CHECK ->
+                EndingText.of(facts).filter(any -> !explained);
+        };
+        return Stream.concat(reason.map(text -> new Case(RUN, "exit code", 0, "error", text)).stream(),
+                errors.stream()).toList();
     }
 
     private static Case check(CheckResult check, Facts facts) {

@@ -48,7 +48,7 @@ public final class MetricsJson {
         root.put("format", FORMAT);
         ObjectNode run = root.putObject("run");
         run.put("id", facts.header().id()).put("status", facts.header().status())
-                .put("exitCode", facts.header().exitCode())
+                .put("exitCode", facts.header().exitCode() < 0 ? -1 : facts.evaluation().ending().code())
                 .put("seed", facts.header().seed()).put("backend", facts.header().backend())
                 .put("command", facts.header().command()).put("trials", facts.analysis.trials().size())
                 .put("invalid", facts.analysis.trials().stream().filter(t -> !t.trial().valid()).count());
@@ -92,7 +92,7 @@ public final class MetricsJson {
         node.put("world", cell.cell().world()).put("system", cell.cell().system())
                 .put("timeoutMin", cell.cell().timeouts().min())
                 .put("timeoutMax", cell.cell().timeouts().max()).put("heartbeat", cell.cell().timeouts().heartbeat())
-                .put("protection", cell.cell().protection()).put("recommended", facts.isRecommended(cell.cell()));
+                .put("protection", cell.cell().protection()).put("recommended", facts.evaluation().isRecommended(cell.cell()));
         timeoutForm(node, cell.cell().timeouts());
         node.put("leaderless", cell.leaderless());
         node.put("toleratedPause", cell.toleratedPause());

@@ -76,7 +76,7 @@ public final class SummaryCsv {
         row.add(milliseconds(timeouts.heartbeat()));
         row.add(cell.cell().protection());
         row.add(cell.verdict().kind().name().toLowerCase(Locale.ROOT));
-        row.add(Boolean.toString(facts.isRecommended(cell.cell())));
+        row.add(Boolean.toString(facts.evaluation().isRecommended(cell.cell())));
         row.add(VerdictWords.finding(cell.verdict().deciding()));
     }
 

@@ -6,6 +6,7 @@ import dev.longhaul.results.check.TrialCheck;
 import dev.longhaul.results.check.Violation;
 import dev.longhaul.results.evaluation.Criterion;
 import dev.longhaul.results.evaluation.CriterionResult;
+import dev.longhaul.results.record.Probe;
 import dev.longhaul.results.record.TransferRecord;
 import dev.longhaul.results.record.TransferRecord.Keys;
 import dev.longhaul.results.record.TrialKind;
@@ -33,7 +34,10 @@ final class DataChecks {
         DataChecks checks = new DataChecks(subject, trials);
         subject.facts().analysis.clients(subject.cell())
                 .ifPresent(clients -> Stream.of(TrialKind.values())
-                        .forEach(kind -> checks.safety(clients.safety(), kind)));
+                        .forEach(kind -> {
+                            checks.safety(clients.safety(), kind);
+                            checks.returnedDeletes(clients.safety(), kind);
+                        }));
         Stream.of(TrialKind.values()).filter(TrialKind::movesData).forEach(checks::lostKeys);
         return checks.all;
     }
@@ -62,7 +66,7 @@ final class DataChecks {
                                                 ? " The loss is within the RPO."
                                                 : ""),
                         lossRemedy(corrupted, unreadable)));
-        List<CheckResult> others = safety.checks().stream().filter(one -> !one.name().equals(Safety.NOTHING_LOST))
+        List<CheckResult> others = safety.checks().stream().filter(one -> !one.name().equals(Safety.NOTHING_LOST) && !one.name().equals(Safety.DELETES_KEPT))
                 .filter(one -> one.violations().stream().noneMatch(found -> found.kind() == Violation.Kind.LOST_DATA))
                 .toList();
         List<TrialCheck> broken = checked(others, kind).filter(one -> one.violations() > 0).toList();
@@ -79,6 +83,22 @@ final class DataChecks {
                                         + "new one serves, and read through the quorum."
                                 : "Fix the lost writes first, because a read that misses a lost write also fails "
                                         + "these checks. Fence the old leader before a new one serves."));
+    }
+
+    private void returnedDeletes(Safety safety, TrialKind kind) {
+        List<TrialCheck> returned = checked(
+                safety.checks().stream().filter(one -> one.name().equals(Safety.DELETES_KEPT)).toList(), kind).toList();
+        long deleting = subject.facts().analysis.run().probes().stream()
+                .filter(one -> one.kind() == Probe.Kind.DELETE && one.result() == Probe.Result.OK).map(Probe::trial)
+                .distinct().map(trials::get).filter(one -> one != null && one.kind() == kind && one.valid()).count();
+        Check check = Check.of(Checks.name("returned-deletes", kind), Math.max(deleting, returned.size()));
+        all.add(returned.isEmpty()
+                ? check
+                : check.found("Deleted keys returned: " + subject.kind(kind),
+                        Words.count(returned.stream().mapToLong(TrialCheck::violations).sum(), "deleted key",
+                                "deleted keys") + " returned" + where(returned, check),
+                        "Replicate a delete before acknowledging it, and never let a returning node restore old "
+                                + "data."));
     }
 
     private static String lossRemedy(boolean corrupted, boolean unreadable) {

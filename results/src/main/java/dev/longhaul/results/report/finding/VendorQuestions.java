@@ -17,6 +17,7 @@ public final class VendorQuestions {
     /** By the start of a check's name. The first match counts. */
     private static final List<Map.Entry<String, String>> QUESTIONS = List.of(
             Map.entry("lost-writes", "Which setup keeps every acknowledged write?"),
+            Map.entry("returned-deletes", "Which setup keeps a deleted secret deleted?"),
             Map.entry("lost-keys", "How is restored or copied data verified?"),
             Map.entry("safety", "Which consistency is guaranteed during a failover?"),
             Map.entry("single-point", "Which supported setup survives any single failure?"),

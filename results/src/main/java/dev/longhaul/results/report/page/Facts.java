@@ -11,10 +11,8 @@ import dev.longhaul.results.measure.Analysis;
 import dev.longhaul.results.measure.CellResult;
 import dev.longhaul.results.measure.Schedules;
 import dev.longhaul.results.measure.TrialResult;
-import dev.longhaul.results.measure.summary.ScenarioFigures;
 import dev.longhaul.results.record.BackendDescription;
 import dev.longhaul.results.record.Cell;
-import dev.longhaul.results.record.EarlierVariant;
 import dev.longhaul.results.record.RunHeader;
 import dev.longhaul.results.record.SystemTrait;
 import dev.longhaul.results.record.TrialKind;
@@ -204,22 +202,15 @@ public final class Facts {
                 + (cell.protection().equals(protections.get(0)) ? "" : ", protection " + cell.protection());
     }
 
-    /** Returns the recommended setting. A run with products has none, because the decision page ranks those. */
-    public Optional<CellResult> recommended(String world) {
-        return products() || severalFills()
-                ? Optional.empty()
-                : evaluation().best(world, cell -> cell.earlierSettings().isEmpty())
-                        .or(() -> evaluation().best(world, this::hasNoNewerVerdict)).flatMap(analysis::cell);
-    }
-
-    private boolean hasNoNewerVerdict(Cell earlier) {
-        return analysis.cell(earlier.withSystem(EarlierVariant.base(earlier.system()))).map(this::status)
-                .orElse(Status.UNKNOWN) == Status.UNKNOWN;
+    /** Returns the best timeouts of the built-in node in a topology, if the run compares them. */
+    public Optional<CellResult> bestTimeouts(String world) {
+        return evaluation().contests().stream().filter(contest -> comparesTimeouts() && contest.topology().equals(world))
+                .flatMap(contest -> contest.best().stream()).findFirst().map(one -> one.choice().cell());
     }
 
     /** Returns whether the run compares election timeouts of the built-in node. */
     public boolean comparesTimeouts() {
-        return !products() && !severalFills() && !ScenarioFigures.onlySchedules(analysis);
+        return evaluation().comparesTimeouts();
     }
 
     /** Returns the configurations that a first screen is about: one setting for each topology, or all products. */
@@ -235,13 +226,13 @@ public final class Facts {
     /** Returns the recommended configuration, or else the one with the longest timeouts that did not fail. */
     private Optional<CellResult> featured(String topology) {
         List<CellResult> tested = usual(topology);
-        return recommended(topology)
-                .or(() -> tested.stream().filter(result -> !rejected(result)).reduce((shorter, longer) -> longer))
+        return bestTimeouts(topology)
+.or(() -> tested.stream().filter(result -> !rejected(result)).reduce((shorter, longer) -> longer))
                 .or(() -> tested.stream().reduce((shorter, longer) -> longer));
     }
 
-    public boolean isRecommended(Cell cell) {
-        return recommended(cell.world()).filter(c -> c.cell().equals(cell)).isPresent();
+    public boolean hasBestTimeouts(Cell cell) {
+        return bestTimeouts(cell.world()).filter(c -> c.cell().equals(cell)).isPresent();
     }
 
     /** Returns whether the verdict is Fail or Unsafe. */

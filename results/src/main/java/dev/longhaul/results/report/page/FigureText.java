@@ -23,6 +23,8 @@ import org.apiguardian.api.API;
 @API(status = API.Status.INTERNAL)
 public final class FigureText {
     /** Replaces a median that would pool failovers that end with failovers that never do. */
+    /** Precedes a downtime that was measured with an operator who acts at once. */
+    public static final String OPERATOR = "operator + ";
     public static final String WRITES_STOP = "writes stop";
     private static final double SMALLEST_EXPECTED = 0.01;
 
@@ -118,6 +120,11 @@ public final class FigureText {
         if (stall.isPresent()) {
             return Value.of(Words.sentence(WRITES_STOP)).note(stall.get());
         }
+        if (!operator(figure, figures).isEmpty()) {
+            // A bar would make it look like the fastest failover.
+            return Value.of(OPERATOR + value(figure, value)).note(basis(figure, value)).note(value.note())
+                    .figure(figure.key(), figures.result().cell());
+        }
         boolean median = figure.statistic() == Figure.Statistic.MEDIAN;
         Value cell = median && detailed && figure != Figures.WRITE_LATENCY
                 ? Value.median(value.times())
@@ -135,7 +142,7 @@ public final class FigureText {
         if (figures.coverage(figure).stall().isPresent()) {
             return WRITES_STOP;
         }
-        return (value(figure, value).replace("over ", ">") + switch (figure.statistic()) {
+        return (operator(figure, figures) + value(figure, value).replace("over ", ">") + switch (figure.statistic()) {
             case EXPECTED_COUNT, EXPECTED_TIME -> (" (" + basis(figure, value).replaceAll("^range |, simulated", "")
                     + ")").replace(" (" + value(figure, value) + ")", "");
             case MEDIAN, THRESHOLD -> " n=" + value.total();
@@ -143,6 +150,12 @@ public final class FigureText {
             case EVENTS -> " in " + Numbers.duration(value.total());
             case MAXIMUM, PROPORTION, RATE -> "";
         } + (value.simulated() ? "*" : "")).replace('–', '-');
+    }
+
+    /** Returns {@link #OPERATOR} for a write downtime that an operator had to end, and otherwise nothing. */
+    public static String operator(Figure figure, FigureSet figures) {
+        return Figures.WRITE_DOWNTIME.contains(figure)
+                && figures.disruptions().operated().contains(figure.scope().fault().orElseThrow()) ? OPERATOR : "";
     }
 
     /** Returns "writes stop while us-east-1 is down", if that replaces the figure. */

@@ -75,11 +75,18 @@ public final class RunNotes {
 
     /** Adds a banner for a run that did not finish, for harness failures, for skipped trials and for a busy host. */
     public static void addWarnings(Section top, Facts facts) {
-        addWarnings(top, facts, TimelineText.warnings(facts));
+        addDoubts(top, facts, TimelineText.warnings(facts));
+        addOrigins(top, facts);
     }
 
-    /** Adds the same banners, but only the given warnings about single configurations. */
-    public static void addWarnings(Section top, Facts facts, List<String> ofConfigurations) {
+    /** Adds a banner if the systems come from runs that differ. */
+    public static void addOrigins(Section top, Facts facts) {
+        OriginNotes.warning(facts.header())
+                .ifPresent(note -> top.warning(Prose.of(note + " ").figure("See the runs.", OriginNotes.ID)));
+    }
+
+    /** Adds the other banners, with only the given warnings about single configurations. */
+    public static void addDoubts(Section top, Facts facts, List<String> ofConfigurations) {
         UnfinishedRun.status(facts.header()).ifPresent(note -> top.error(Prose.of(note)));
         UnfinishedRun.trials(facts.analysis.run()).forEach(note -> top.warning(Prose.of(note)));
         MergedParts.missing(facts.header()).ifPresent(note -> top.error(Prose.of(note)));
@@ -88,8 +95,6 @@ public final class RunNotes {
         ImitatedTimers.addTo(top, facts.header());
         LinkNotes.warning(facts.header()).ifPresent(note -> top.warning(Prose.of(note)));
         addEarlierSettings(top, facts.header());
-        OriginNotes.warning(facts.header())
-                .ifPresent(note -> top.warning(Prose.of(note + " ").figure("See the runs.", OriginNotes.ID)));
         addInputWarnings(top, facts);
         SystemNotes.of(facts, RunEvent.Note.Kind.WARNING).forEach(note -> top.warning(Prose.of(note)));
         HarnessNotes.details(facts.header()).forEach(note -> top.warning(Prose.of(note)));

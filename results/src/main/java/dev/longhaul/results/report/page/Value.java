@@ -8,6 +8,7 @@ import dev.longhaul.results.record.Cell;
 import dev.longhaul.results.report.Markdown;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Stream;
 import org.apiguardian.api.API;
 
 /** A cell of a {@link Grid}: a figure or label in bold, with optional notes, status, bar and link. */
@@ -16,6 +17,8 @@ public final class Value {
     private final String text;
     private final List<String> notes = new ArrayList<>();
     private Status status;
+    private Status markStatus;
+    private String mark = "";
     private double magnitude = Double.NaN;
     private String link = "";
     private String figure = "";
@@ -63,6 +66,17 @@ public final class Value {
         return this;
     }
 
+    /** Adds a last line that says which limit was missed, and leaves the figure itself unmarked. */
+    public Value mark(Status shown, String missed) {
+        markStatus = shown;
+        mark = shown.symbol() + " " + missed;
+        return this;
+    }
+
+    private List<String> lines() {
+        return Stream.concat(notes.stream(), Stream.of(mark).filter(line -> !line.isEmpty())).toList();
+    }
+
     /** Sets the length of the bar, in any unit. A grid that {@link Grid#bars() has bars} scales them. */
     public Value bar(double length) {
         magnitude = length;
@@ -100,7 +114,7 @@ public final class Value {
 
     /** Returns the text with its notes. A phone shows it in each cell, in place of the column's heading. */
     String label() {
-        return text() + (notes.isEmpty() ? "" : " (" + String.join("; ", notes) + ")");
+        return text() + (lines().isEmpty() ? "" : " (" + String.join("; ", lines()) + ")");
     }
 
     double magnitude() {
@@ -123,11 +137,14 @@ public final class Value {
             html.add("span", "", "class", "bar", "style", "width:" + Math.round(100 * magnitude / full) + "%");
         }
         notes.stream().skip(1).forEach(note -> html.raw(" ").add("small", note));
+        if (markStatus != null) {
+            html.raw(" ").add("small", mark, "class", "mark " + markStatus.key().replace('_', '-'));
+        }
     }
 
     String markdown() {
         String main = Markdown.escape(text());
         return (highlighted ? "**" + main + "**" : main)
-                + (notes.isEmpty() ? "" : " (" + Markdown.escape(String.join("; ", notes)) + ")");
+                + (lines().isEmpty() ? "" : " (" + Markdown.escape(String.join("; ", lines())) + ")");
     }
 }

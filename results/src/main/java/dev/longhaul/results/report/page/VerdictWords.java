@@ -188,7 +188,12 @@ public final class VerdictWords {
                     + (open.isEmpty() ? "" : "; not confirmed: " + Words.list(open))
                     + condition(evaluation).map(text -> "; " + text).orElse("");
         }
-        CriterionResult deciding = evaluation.deciding().get();
+        return evidence(evaluation, evaluation.deciding().get());
+    }
+
+    /** Returns the evidence for a result that keeps a configuration from passing. */
+    public static String evidence(Evaluation evaluation, CriterionResult deciding) {
+        CellResult result = evaluation.configuration();
         if (explains(deciding)) {
             Verdict.Finding finding = deciding.finding().orElseThrow();
             return finding(finding) + (deciding.missed()
@@ -200,6 +205,9 @@ public final class VerdictWords {
             case SINGLE_POINTS -> ServiceText.singlePoints(result.targets());
             case SCHEDULES -> deciding.missed() ? "no recovery after a schedule" : "a schedule did not run as planned";
             case RECOVERS -> "the cluster did not recover: " + deciding.obstacle();
+            case TESTED -> "Longhaul stopped testing because " + deciding.obstacle().split(" \\| ")[0]
+                    .replaceFirst("\\.$", "");
+            case SERVES -> Numbers.percent(deciding.value()) + " of requests failed while no fault was active";
             case DOWNTIME_OBSERVED -> "too little downtime data to judge the RTO";
             case WRITES_CHECKED -> "some acknowledged writes could not be read back";
             default -> ObjectiveText.result(deciding);

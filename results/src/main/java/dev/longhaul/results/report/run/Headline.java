@@ -1,6 +1,6 @@
 package dev.longhaul.results.report.run;
 
-import dev.longhaul.results.evaluation.Assessment;
+import dev.longhaul.results.evaluation.Contest;
 import dev.longhaul.results.evaluation.Status;
 import dev.longhaul.results.measure.CellResult;
 import dev.longhaul.results.measure.summary.ScenarioFigures;
@@ -58,7 +58,7 @@ public final class Headline {
             return "Unsafe" + unsafeProducts(facts) + ": " + violation.get().toLowerCase(Locale.ROOT)
                     + facts.soleByTarget().map(CellResult::targets).filter(project -> project.worst().isPresent())
                             .map(project -> ". " + ServiceText.headline(project)).orElse("")
-                    + failure.map(cause -> ". " + cause).orElse("");
+                    + failure.or(() -> DecisionTitle.advice(facts)).map(next -> ". " + next).orElse("");
         }
         if (failure.isPresent()) {
             return failure.get();
@@ -71,7 +71,7 @@ public final class Headline {
         }
         return RecoveryText.title(facts).or(new ApplicationText(facts)::title).or(() -> DataSizeText.title(facts))
                 .orElseGet(() -> DataSizeText.append(SlowRecovery.append(settings(facts), facts,
-                        facts.analysis.cells().stream().map(CellResult::cell).filter(facts::isRecommended)), facts));
+                        facts.analysis.cells().stream().map(CellResult::cell).filter(facts::hasBestTimeouts)), facts));
     }
 
     private static String unsafeProducts(Facts facts) {
@@ -89,23 +89,21 @@ public final class Headline {
 
     private static String settings(Facts facts) {
         Map<String, List<String>> answers = new LinkedHashMap<>();
-        facts.worlds().stream().sorted(Comparator.comparing(topology -> facts.recommended(topology).isEmpty())).forEach(
+        facts.worlds().stream().sorted(Comparator.comparing(topology -> facts.bestTimeouts(topology).isEmpty())).forEach(
                 topology -> answers.computeIfAbsent(answer(facts, topology), any -> new ArrayList<>()).add(topology));
         answers.remove("");
         boolean everywhere = facts.worlds().size() > 1 && answers.containsValue(facts.worlds());
         String text = answers.entrySet().stream()
                 .map(answer -> answer.getKey().formatted(everywhere ? "" : " in " + Words.list(answer.getValue())))
                 .collect(Collectors.joining("; "));
-        ToleranceText timeouts = new ToleranceText(facts);
-        Optional<String> keep = timeouts.untestedBaseline().filter(any -> facts.settings().size() > 1);
-        return Stream.of(tooBusy(facts) ? BUSY : "", keep.orElse(Words.sentence(text)),
-                timeouts.undecided().filter(any -> keep.isEmpty()).orElse("")).filter(part -> !part.isEmpty())
+        Optional<String> keep = new ToleranceText(facts).untestedBaseline().filter(any -> facts.settings().size() > 1);
+        return Stream.of(tooBusy(facts) ? BUSY : "", keep.orElse(Words.sentence(text))).filter(part -> !part.isEmpty())
                 .collect(Collectors.joining(". "));
     }
 
     /** Returns a format with one place for the topologies that share the answer. */
     private static String answer(Facts facts, String topology) {
-        Optional<CellResult> best = facts.recommended(topology);
+        Optional<CellResult> best = facts.bestTimeouts(topology);
         if (best.isEmpty()) {
             List<Status> tested = facts.usual(topology).stream().map(facts::status).toList();
             if (tested.contains(Status.MISSES_OBJECTIVE) && !tested.contains(Status.UNKNOWN)) {
@@ -135,19 +133,26 @@ public final class Headline {
 
     /** Returns why the recommended timeouts beat the others, or nothing if the table of verdicts has to say it. */
     static String reason(Facts facts) {
-        List<CellResult> best = facts.worlds().stream().flatMap(topology -> facts.recommended(topology).stream())
+        List<CellResult> best = facts.worlds().stream().flatMap(topology -> facts.bestTimeouts(topology).stream())
                 .toList();
         if (best.size() < facts.worlds().size()
                 || best.stream().map(result -> Setting.of(result.cell())).distinct().count() != 1) {
             return "";
         }
-        List<Assessment> all = facts.evaluation().assessments();
-        if (all.stream().anyMatch(one -> one.isUnproven(all))) {
-            return "Longhaul recommends shorter timeouts only if evidence from your sites decides for them.";
-        }
-        if (new ToleranceText(facts).isForecast()) {
-            return "Of the settings that meet the objectives, this one has the least expected downtime a year.";
-        }
+        List<Contest> contests = facts.evaluation().contests();
+        List<Contest.Basis> bases = contests.stream().map(Contest::basis).distinct().toList();
+        return switch (bases.contains(Contest.Basis.PROVEN_TIMEOUTS)
+                ? Contest.Basis.PROVEN_TIMEOUTS
+                : bases.size() == 1 ? bases.get(0) : Contest.Basis.TUNING_ORDER) {
+            case PROVEN_TIMEOUTS, UNTESTED_BASELINE ->
+                "Longhaul recommends shorter timeouts only if evidence from your sites decides for them.";
+            case YEARLY_DOWNTIME ->
+                "Of the settings that meet the objectives, this one has the least expected downtime a year.";
+            default -> tuningOrder(facts, best);
+        };
+    }
+
+    private static String tuningOrder(Facts facts, List<CellResult> best) {
         List<String> decisive = facts.worlds().stream().filter(topology -> others(facts, topology).findAny().isPresent()
                 && others(facts, topology).allMatch(facts::rejected)).toList();
         if (!decisive.isEmpty()) {
@@ -165,6 +170,6 @@ public final class Headline {
     }
 
     private static Stream<CellResult> others(Facts facts, String topology) {
-        return facts.usual(topology).stream().filter(result -> !facts.isRecommended(result.cell()));
+        return facts.usual(topology).stream().filter(result -> !facts.hasBestTimeouts(result.cell()));
     }
 }

@@ -64,7 +64,7 @@ final class SafetySummary {
     /** Returns the violations, the most serious kind first. */
     private static List<ViolationGroup> bySeverity(Facts facts) {
         return ViolationGroup.of(facts.analysis.safety().violations()).stream()
-                .sorted(Comparator.comparing(ViolationGroup::kind)).toList();
+                .sorted(Comparator.comparing(ViolationGroup::kind, ViolationText.BY_SEVERITY)).toList();
     }
 
     /** Returns the most serious kind of violation in a few words, for a title. */

@@ -122,8 +122,7 @@ final class Summary {
 
     private Value tile(CellResult result, boolean crowded) {
         Status status = facts.status(result);
-        boolean recommended = facts.settings().size() > 1 && facts.isRecommended(result.cell())
-                && new ToleranceText(facts).untestedBaseline().isEmpty();
+        boolean recommended = facts.settings().size() > 1 && facts.evaluation().isRecommended(result.cell());
         return Value.of(status.label() + VerdictWords.simulated(facts.evaluation(result))).status(status)
                 .highlight(recommended)
                 .link("verdicts")

@@ -57,7 +57,7 @@ record Configurations(Facts facts, boolean opaque) {
         List<CellResult> order = new ArrayList<>(facts.usual(topology));
         order.removeIf(one -> !included(one));
         Collections.reverse(order);
-        order.sort(Comparator.comparing(one -> !facts.isRecommended(one.cell())));
+        order.sort(Comparator.comparing(one -> !facts.hasBestTimeouts(one.cell())));
         return order;
     }
 

@@ -57,7 +57,10 @@ record TestSetup(Facts facts, boolean service) {
         summary.put("Started", run.startedAt());
         summary.put("Duration", run.wall() == 0 ? "unknown: the run recorded no end" : Numbers.duration(run.wall()));
         summary.put("Status", run.status().replace('_', ' '));
-        summary.put("Exit code", run.exitCode() < 0 ? "none" : Integer.toString(run.exitCode()));
+        int exit = facts.evaluation().ending().code();
+        summary.put("Exit code", run.exitCode() < 0
+                ? "none"
+                : exit + (exit == run.exitCode() ? "" : " (the run itself ended with " + run.exitCode() + ")"));
         run.earlierRuns().forEach(earlier -> summary.put("Includes run " + earlier.id(), earlier.command()));
         OriginNotes.addTable(method, facts);
         method.details("run", "Repeat this run").code(run.command()).facts(summary);

@@ -16,6 +16,10 @@ import org.apiguardian.api.API;
 /** Names and descriptions of safety violations. */
 @API(status = API.Status.INTERNAL)
 public final class ViolationText {
+    /** The most serious kind first. Diverged primaries explain the stale reads and lost writes that follow. */
+    public static final Comparator<Violation.Kind> BY_SEVERITY = Comparator
+            .comparing((Violation.Kind kind) -> kind != Violation.Kind.DIVERGED).thenComparing(Comparator.naturalOrder());
+
     private static final int LONGEST_VALUE = 28;
 
     private ViolationText() {
@@ -79,6 +83,7 @@ public final class ViolationText {
             case CORRUPTED_VALUE -> "Acknowledged values corrupted";
             case DELETE_UNDONE -> "Deleted keys returned";
             case UNREADABLE_VALUE -> "Acknowledged values unreadable";
+            case DIVERGED -> "Two primaries diverged";
             case TWO_HOLDERS -> "Lock held by two clients";
         };
     }

@@ -2,10 +2,13 @@ package dev.longhaul.results.report.tolerance;
 
 import dev.longhaul.results.chart.Numbers;
 import dev.longhaul.results.evaluation.Assessment;
+import dev.longhaul.results.evaluation.Contest;
 import dev.longhaul.results.evaluation.Criterion;
 import dev.longhaul.results.evaluation.CriterionResult;
 import dev.longhaul.results.evaluation.Status;
 import dev.longhaul.results.measure.CellResult;
+import dev.longhaul.results.measure.Interval;
+import dev.longhaul.results.measure.MedianDifference;
 import dev.longhaul.results.measure.summary.Estimate;
 import dev.longhaul.results.record.Cell;
 import dev.longhaul.results.record.DisturbanceKind;
@@ -38,8 +41,7 @@ public final class ToleranceText {
     private final Facts facts;
     private final ChoiceNames names;
 
-    /** A recommended configuration, and the others that a user could choose instead. */
-    private record Contest(String topology, Assessment winner, List<Assessment> rivals) {}
+    
 
     public ToleranceText(Facts facts) {
         this.facts = facts;
@@ -65,15 +67,28 @@ public final class ToleranceText {
                 + " a month (95% CI " + FigureText.range(monthly, FigureText::expected) + ").";
     }
 
-    /** Returns the sentences for a first screen. Of several topologies, only the last has its break-even point. */
+    /** Returns the sentences for the console and the report's first screen. */
     public List<String> summary() {
-        List<String> trades = offeredTrades();
+        return Stream.of(cautions(), alternative().or(this::condition).stream().toList(), evidence())
+                .flatMap(List::stream).toList();
+    }
+
+    /** Returns what went wrong in the searches of the first screen's configurations. */
+    public List<String> cautions() {
         List<Cell> featured = facts.featured().stream().map(CellResult::cell).toList();
         // A cluster that did not recover has a warning of its own.
-        return Stream.of(troubles(trial -> trial.valid() && featured.contains(trial.cell())
-                && !facts.figures(trial.cell()).disruptions().unrecovered().contains(trial)),
-                trades.subList(Math.max(0, trades.size() - 1), trades.size()), doubts(),
-                new ForecastText(facts, this::name).observed().toList()).flatMap(List::stream).toList();
+        return troubles(trial -> trial.valid() && featured.contains(trial.cell())
+                && !facts.figures(trial.cell()).disruptions().unrecovered().contains(trial));
+    }
+
+    /** Returns the break-even point on which the recommendation rests; of several topologies, that of the last. */
+    public Optional<String> condition() {
+        return offeredTrades().stream().reduce((nearer, farther) -> farther);
+    }
+
+    /** Returns what is known about the user's sites, and how to learn more. */
+    public List<String> evidence() {
+        return Stream.concat(doubts().stream(), new ForecastText(facts, this::name).observed()).toList();
     }
 
     /** Returns what went wrong in any search, such as a cluster that did not recover. */
@@ -95,23 +110,26 @@ public final class ToleranceText {
     }
 
     /** Returns the break-even points of the rivals whose setting fails in no topology. */
-    public List<String> offeredTrades() {
+    private List<String> offeredTrades() {
         return trades(rival -> facts.evaluation().assessments().stream().noneMatch(
                 one -> one.status().rejects() && Setting.of(one.cell()).equals(Setting.of(rival.cell()))));
     }
 
     private List<String> trades(Predicate<Assessment> offered) {
-        return contests().stream().filter(contest -> !isForecast(contest))
-                .flatMap(contest -> contest.rivals.stream().filter(offered).flatMap(rival -> Stream
-                        .of(trade(contest, contest.winner, rival), trade(contest, rival, contest.winner)))
+        return contests().stream().filter(contest -> !contest.isForecast())
+                .flatMap(contest -> contest.rivals().stream().filter(offered).flatMap(rival -> Stream
+                        .of(trade(contest, best(contest), rival), trade(contest, rival, best(contest))))
                         .flatMap(Optional::stream).limit(1))
                 .toList();
     }
 
+    private static Optional<BreakEven> breakEven(Assessment faster, Assessment slower) {
+        return silence(faster).filter(any -> !slower.rankedDowntime().isEmpty()).flatMap(own -> silence(slower)
+                .flatMap(other -> BreakEven.of(own, faster.rankedDowntime(), other, slower.rankedDowntime())));
+    }
+
     private Optional<String> trade(Contest contest, Assessment faster, Assessment slower) {
-        TrialKind fault = faster.rankedFault();
-        return silence(faster).flatMap(own -> silence(slower).flatMap(other -> BreakEven.of(own,
-                faster.figures().writeDowntime(fault), other, slower.figures().writeDowntime(fault))))
+        return breakEven(faster, slower)
                 .map(even -> place(contest, faster.status() == Status.FRAGILE
                         ? name(faster) + " is fragile, but has less downtime than " + name(slower) + condition(even)
                         : trade(name(faster), name(slower), even)));
@@ -133,49 +151,57 @@ public final class ToleranceText {
                 : " only" + silences + "rare; the trials are too few to say how rare.";
     }
 
-    /** Returns what the fastest unproven setting would save, as a clause for a title. */
-    public Optional<String> undecided() {
-        return contests().stream().flatMap(contest -> unproven(contest).flatMap(rival -> saving(rival)
-                .map(saved -> "Undecided: " + name(rival) + " would save " + saved
-                        + (facts.evaluation().rankings().size() > 1 ? " in " + contest.topology : "")
-                        + ", but risks more spurious elections"))
+    /** Returns one sentence on what the fastest unproven setting would save, and at what risk. */
+    public Optional<String> alternative() {
+        return contests().stream().flatMap(contest -> contest.alternative().map(rival -> place(contest,
+                name(rival) + " would save " + saving(contest, rival) + ", but its short timeouts "
+                        + breakEven(rival, best(contest)).filter(any -> !contest.hasForecasts(rival))
+                                .map(even -> "pay off only if " + rarity(even.interval().low()))
+                                .orElse("risk more spurious elections")
+                        + "."))
                 .stream()).reduce((nearer, farther) -> farther);
     }
 
-    private Optional<Assessment> unproven(Contest contest) {
-        List<Assessment> all = facts.evaluation().assessments();
-        return contest.rivals.stream().filter(one -> one.isUnproven(all) && saving(one).isPresent())
-                .filter(one -> !Assessment.haveForecasts(List.of(one, contest.winner))
-                        || one.yearlyDowntime() < contest.winner.yearlyDowntime())
-                .min(Comparator.comparingDouble(one -> one.rankedDowntime().mean()));
-    }
-
-    private Assessment safeChoice(Assessment unproven) {
-        return unproven.yieldsTo(facts.evaluation().assessments()).orElseThrow();
-    }
-
-    private Optional<String> saving(Assessment unproven) {
-        Assessment safe = safeChoice(unproven);
-        if (Assessment.haveForecasts(List.of(unproven, safe))) {
-            return Optional.of(Numbers.duration(safe.yearlyDowntime() - unproven.yearlyDowntime()) + " a year");
+    private static String rarity(double silencesPerFailure) {
+        if (!(silencesPerFailure > 0)) {
+            return "brief network outages are rare";
         }
-        return safe.rankedDowntime().median()
-                .flatMap(slow -> unproven.rankedDowntime().median().map(fast -> slow.value() - fast.value()))
-                .filter(saved -> saved > 0).map(saved -> Numbers.duration(saved) + " after the worst fault");
+        long silences = Math.round(silencesPerFailure);
+        long failures = Math.round(1 / silencesPerFailure);
+        return "you have fewer than " + Words.count(Math.max(1, silences), "brief network outage",
+                "brief network outages") + " for "
+                + (silences > 1 || failures < 2 ? "each leader failure" : "every " + failures + " leader failures");
+    }
+
+    private static String saving(Contest contest, Assessment rival) {
+        return "about " + (contest.hasForecasts(rival)
+                ? Numbers.within(contest.saving(rival), Interval.UNKNOWN) + " a year"
+                : Numbers.within(contest.saving(rival), interval(contest, rival)) + " in each failover");
+    }
+
+    private static Interval interval(Contest contest, Assessment rival) {
+        return contest.difference(rival).flatMap(MedianDifference::interval).orElse(Interval.UNKNOWN);
     }
 
     /** Returns why a configuration that passes is not recommended, if its short timeouts lack evidence. */
     public Optional<String> whyUnproven(Assessment one) {
-        return Optional.of(one).filter(any -> one.isUnproven(facts.evaluation().assessments()))
-                .map(any -> saving(one).map(saved -> "Saves " + saved + ", but its").orElse("Its")
-                        + " short timeouts are unproven at your sites.");
+        return facts.evaluation().contest(one.cell()).filter(contest -> contest.isUnproven(one)).map(contest -> {
+            if (contest.best().isEmpty() || contest.saving(one) <= 0) {
+                return "Its";
+            }
+            Interval range = interval(contest, one);
+            return "Saves " + saving(contest, one) + (range.low() > 0 && range.bounded() && !contest.hasForecasts(one)
+                    ? " (95% CI " + Numbers.within(range.low(), range) + " to " + Numbers.within(range.high(), range)
+                            + ")"
+                    : "") + ", but its";
+        }).map(start -> start + " short timeouts are unproven at your sites.");
     }
 
     /** Returns the advice if the best setting is shorter than a baseline that was not tested. */
     public Optional<String> untestedBaseline() {
-        return contests().stream().map(Contest::winner)
-                .filter(best -> best.isBelowUntestedBaseline(facts.evaluation().assessments()))
-                .findFirst().map(best -> "Keep " + (best.baseline().current() ? "your current" : "the default")
+        return contests().stream().filter(contest -> contest.basis() == Contest.Basis.UNTESTED_BASELINE)
+                .map(ToleranceText::best).findFirst()
+                .map(best -> "Keep " + (best.baseline().current() ? "your current" : "the default")
                         + " timeouts until a run compares them with " + name(best));
     }
 
@@ -184,7 +210,7 @@ public final class ToleranceText {
     }
 
     /** Returns what the forecasts leave out, and how much longer to record. */
-    public List<String> doubts() {
+    List<String> doubts() {
         Stream<String> missing = new ForecastText(facts, this::name).limits();
         Stream<String> objectives = facts.featured().stream().flatMap(one -> objective(one.cell()).stream());
         Stream<String> choices = contests().stream().flatMap(contest -> choice(contest).stream()).distinct();
@@ -200,17 +226,17 @@ public final class ToleranceText {
 
     /** Says how certain the recommendation is, or how to decide it. */
     private Optional<String> choice(Contest contest) {
-        Optional<Assessment> unproven = unproven(contest);
+        Optional<Assessment> unproven = contest.alternative();
         if (unproven.isEmpty()) {
-            return contest.rivals.stream().filter(rival -> rival.passes() && isForecast(contest))
+            return contest.rivals().stream().filter(rival -> rival.passes() && contest.isForecast())
                     .min(Comparator.comparingDouble(Assessment::yearlyDowntime))
-                    .map(rival -> place(contest, odds(contest.winner, rival)));
+                    .map(rival -> place(contest, odds(best(contest), rival)));
         }
         Assessment shorter = unproven.get();
         if (shorter.figures().forecast().isEmpty()) {
-            return Optional.of("To decide, measure your sites with 'longhaul record'.");
+            return Optional.of("To find out whether short timeouts pay off, measure your sites with 'longhaul record'.");
         }
-        return Optional.of(safeChoice(shorter)).filter(safe -> Assessment.haveForecasts(List.of(shorter, safe)))
+        return Optional.of(best(contest)).filter(any -> contest.hasForecasts(shorter))
                 .map(safe -> place(contest, odds(shorter, safe)));
     }
 
@@ -234,49 +260,21 @@ public final class ToleranceText {
                 .findFirst();
     }
 
-    /** Returns the expected yearly downtime of a product and its closest rival, if that has ranked them. */
-    public String yearly(List<Assessment> ranked) {
-        return "expected write downtime is " + Numbers.duration(ranked.get(0).yearlyDowntime()) + " a year ("
-                + (ranked.size() > 2 ? "next is " : "") + name(ranked.get(1)) + ": "
-                + Numbers.duration(ranked.get(1).yearlyDowntime()) + ")";
-    }
-
     /** Returns whether the expected yearly downtime has decided every recommendation. */
     public boolean isForecast() {
-        return !contests().isEmpty() && contests().stream().allMatch(ToleranceText::isForecast);
-    }
-
-    private static boolean isForecast(Contest contest) {
-        return Assessment.haveForecasts(
-                Stream.concat(Stream.of(contest.winner), contest.rivals.stream()).filter(Assessment::passes).toList());
+        return !contests().isEmpty() && contests().stream().allMatch(Contest::isForecast);
     }
 
     private List<Contest> contests() {
-        if (facts.comparesTimeouts()) {
-            return facts.worlds().stream().flatMap(topology -> facts.recommended(topology).stream()
-                    .map(best -> contest(topology, facts.evaluation().assessment(best.cell()), facts.usual(topology)
-                            .stream().map(one -> facts.evaluation().assessment(one.cell())).toList())))
-                    .toList();
-        }
-        return facts.evaluation().rankings().stream()
-                .flatMap(ranking -> ranking.current().byCategory(facts.header()).values().stream())
-                .flatMap(same -> same.best().stream().limit(1)
-                        .map(best -> contest(same.topology(), best, same.products())))
-                .toList();
+        return facts.evaluation().contests().stream().filter(contest -> !contest.best().isEmpty()).toList();
     }
 
-    /** The rival with the most similar downtime comes first. */
-    private static Contest contest(String topology, Assessment winner, List<Assessment> all) {
-        return new Contest(topology, winner, all.stream()
-                .filter(one -> one != winner && (one.passes() || one.status() == Status.FRAGILE)
-                        && !one.rankedDowntime().isEmpty())
-                .sorted(Comparator.comparingDouble(
-                        one -> Math.abs(one.rankedDowntime().mean() - winner.rankedDowntime().mean())))
-                .toList());
+    private static Assessment best(Contest contest) {
+        return contest.best().get(0);
     }
 
     private String place(Contest contest, String clause) {
-        return facts.evaluation().rankings().size() > 1 ? "In " + contest.topology + ", " + clause : clause;
+        return facts.evaluation().rankings().size() > 1 ? "In " + contest.topology() + ", " + clause : clause;
     }
 
     /** Returns a configuration's name, with its timeouts if the run compares them. */

@@ -69,6 +69,8 @@ final class ReadBack {
     /** When a key was last suspected of damage. */
     private long lastSuspect;
     private long oldKeyMissed;
+    /** Since when two regions have each missed a marker that the other has read; 0 if they have not. */
+    private long divergedSince;
     private int rounds;
     private int waitingRounds;
     private int unreadInRound;
@@ -162,10 +164,12 @@ final class ReadBack {
         failing = plan.damage() > 0 && now() - started >= LASTING_ERRORS
                 && unread.stream().anyMatch(unanswered::contains);
         boolean down = failing && !markers.isEmpty() && markers.stream().allMatch(Set::isEmpty);
+        divergedSince = !areRegionsDiverged() ? 0 : divergedSince == 0 ? now() : divergedSince;
+        boolean diverged = divergedSince > 0 && now() - divergedSince >= plan.damage();
         // However slow the system is, the first markers get written, read and used.
         boolean stuck = now() - Math.max(lastProgress, lastSuspect) > patience
                 && (waitingRounds > 2 || down || regions.stream().noneMatch(Region::waitsForMarkers));
-        if (open && !stuck && now() < deadline) {
+        if (open && (!stuck || divergedSince > 0 && !diverged) && now() < deadline) {
             region(0).client.schedule(PAUSE, this::round);
             return;
         }
@@ -173,8 +177,16 @@ final class ReadBack {
         unread.stream().filter(unanswered::contains)
                 .forEach(key -> region(0).record(key, Result.FAILED, now(), Belief.NOBODY, "", ""));
         regions.forEach(region -> region.misses.keySet()
-                .forEach(key -> region.record(key, Result.FAILED, now(), Belief.NOBODY, "", "")));
+                .forEach(key -> region.record(key, Result.FAILED, now(), Belief.NOBODY, "",
+                        diverged ? Probe.DIVERGED : "")));
         done.complete(null);
+    }
+
+    /** Replicas of one primary lag in one direction only. Later markers would always be in transit somewhere. */
+    private boolean areRegionsDiverged() {
+        Set<String> first = markers.stream().filter(set -> !set.isEmpty()).findFirst().orElse(Set.of());
+        return plan.damage() > 0 && regions.stream().anyMatch(one -> regions.stream()
+                .anyMatch(other -> one.lacksSomeOf(other, first) && other.lacksSomeOf(one, first)));
     }
 
     /** A region rereads the keys that it missed itself. Another region might find them at a stale primary. */
@@ -183,6 +195,7 @@ final class ReadBack {
         /** For each missed key: its misses since the reads converged. */
         private final Map<String, Integer> misses = new LinkedHashMap<>();
         private final Set<String> seenMarkers = new HashSet<>();
+        private final Set<String> absentMarkers = new HashSet<>();
         private final Deque<String> due = new ArrayDeque<>();
         private boolean converged;
         /** Whether the region has read a whole set of markers, so that no shard is down. */
@@ -195,6 +208,11 @@ final class ReadBack {
 
         Region(ProbeClient client) {
             this.client = client;
+        }
+
+        boolean lacksSomeOf(Region other, Set<String> keys) {
+            return keys.stream().anyMatch(
+                    key -> absentMarkers.contains(key) && !seenMarkers.contains(key) && other.seenMarkers.contains(key));
         }
 
         boolean waitsForMarkers() {
@@ -263,7 +281,8 @@ final class ReadBack {
                         seenMarkers.add(key);
                         witness = failing && healthy ? node : Belief.NOBODY;
                         witnessed = rounds;
-
+                    } else if (absent) {
+                        absentMarkers.add(key);
                     }
                     readSoon(1 + plan.readers(site) / READERS_PER_PAUSE);
                     if (resting > 0 && plan.damage() > 0) {

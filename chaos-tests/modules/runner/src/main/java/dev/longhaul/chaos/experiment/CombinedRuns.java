@@ -90,6 +90,7 @@ record CombinedRuns(List<RunHeader> runs) {
             leftOut.merge(List.of(left.kind(), left.why()), left,
                     (a, b) -> new LeftOut(a.kind(), a.trials() + b.trials(), a.why(), a.cause()));
         }
-        return new PlannedCell(before.cell(), trials, List.copyOf(leftOut.values()));
+        return new PlannedCell(before.cell(), trials, List.copyOf(leftOut.values()),
+                before.givenUp().isEmpty() ? now.givenUp() : before.givenUp(), before.current() || now.current());
     }
 }

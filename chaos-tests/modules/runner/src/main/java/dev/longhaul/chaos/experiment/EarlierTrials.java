@@ -1,14 +1,14 @@
 package dev.longhaul.chaos.experiment;
 
-import dev.longhaul.chaos.scenario.LoadLevel;
-import dev.longhaul.results.record.Measurement.SustainedLoad;
 import dev.longhaul.chaos.scenario.BadChoice;
+import dev.longhaul.chaos.scenario.LoadLevel;
 import dev.longhaul.chaos.scenario.TrialSettings;
 import dev.longhaul.results.record.Access;
 import dev.longhaul.results.record.Cell;
 import dev.longhaul.results.record.EarlierVariant;
 import dev.longhaul.results.record.FaultRecord;
 import dev.longhaul.results.record.ManualStep;
+import dev.longhaul.results.record.Measurement.SustainedLoad;
 import dev.longhaul.results.record.Operation;
 import dev.longhaul.results.record.Origin;
 import dev.longhaul.results.record.Routing;
@@ -167,7 +167,7 @@ record EarlierTrials(Path directory, RunHeader header, long end, int clusters, i
         RunHeader main = both.main();
         UnaryOperator<Cell> moved = renaming(later);
         List<PlannedCell> cells = CombinedRuns.cells(Stream.concat(header.cells().stream()
-                .map(before -> new PlannedCell(moved.apply(before.cell()), before.trials(), before.leftOut())),
+                .map(before -> continued(before, moved.apply(before.cell()), later)),
                 later.cells().stream()));
         List<SystemRecord> systems = CombinedRuns
                 .systems(Stream.concat(variants(later).values().stream(), CombinedRuns.withSettings(later)));
@@ -185,6 +185,15 @@ record EarlierTrials(Path directory, RunHeader header, long end, int clusters, i
                 later.objectives(), machine, origins.isEmpty() ? later.versions() : both.distinct(RunHeader::versions),
                 later.status(), later.exitCode(), later.wall(), inside, runs, later.harnessFailures(),
                 main.backendDescription(), later.settings(), RunInputs.of(both.runs()), origins);
+    }
+
+    /** A product that ran no trial at all, as for want of an image, is judged by the later attempt alone. */
+    private static PlannedCell continued(PlannedCell before, Cell cell, RunHeader later) {
+        boolean retried = later.cells().stream().anyMatch(now -> now.cell().equals(cell))
+                && before.trials().entrySet().stream().allMatch(planned -> planned.getValue() <= before.leftOut()
+                        .stream().filter(left -> left.kind() == planned.getKey()).mapToInt(RunHeader.LeftOut::trials).sum());
+        return new PlannedCell(cell, before.trials(), before.leftOut(), retried ? "" : before.givenUp(),
+                before.current());
     }
 
     /** Returns whether the later run continues a run that measured this system. */

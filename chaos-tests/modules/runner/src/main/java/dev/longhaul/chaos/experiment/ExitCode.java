@@ -1,9 +1,8 @@
 package dev.longhaul.chaos.experiment;
 
+import dev.longhaul.results.evaluation.Ending;
+import dev.longhaul.results.evaluation.RunEvaluation;
 import dev.longhaul.results.measure.Analysis;
-import dev.longhaul.results.record.RunHeader;
-import dev.longhaul.results.record.SkipCause;
-import java.util.Optional;
 import java.util.stream.Stream;
 import org.apiguardian.api.API;
 
@@ -28,33 +27,16 @@ public enum ExitCode {
 
     /** The worst that is true of a run: a violation outweighs all else; a slow world is nothing to fail for unless an objective says so. */
     public static ExitCode of(Analysis analysis, boolean harnessFailed) {
-        int code = analysis.exitCode();
-        ExitCode judged = Stream.of(values()).filter(exit -> exit.code == code).findFirst().orElseThrow();
-        if (harnessFailed && judged != UNSAFE) {
-            return HARNESS_FAILED;
-        }
-        return judged == AS_WANTED && !Unmeasured.worlds(analysis).isEmpty() ? UNKNOWN : judged;
+        return of(new RunEvaluation(analysis).ending(harnessFailed));
     }
 
     /** Judges a run directory. One that lacks planned trials because it stopped early is at best unknown. */
     @API(status = API.Status.INTERNAL)
     public static ExitCode ofStored(Analysis analysis) {
-        RunHeader run = analysis.run().header();
-        ExitCode judged = of(analysis, run.status().equals("failed"));
-        return judged == AS_WANTED && (!run.status().equals("complete") || gaveUp(run)) ? UNKNOWN : judged;
+        return of(new RunEvaluation(analysis).ending());
     }
 
-    /** A shard is inconclusive by itself if it lacks a kind of trial. That only matters if it was meant to have one. */
-    static boolean gaveUp(RunHeader run) {
-        return run.exitCode() == UNKNOWN.code && givenUp(run).isPresent();
-    }
-
-    /** Says why Longhaul gave up trials of a configuration, as when its product did not start. */
-    static Optional<String> givenUp(RunHeader run) {
-        return run.cells().stream().flatMap(cell -> cell.leftOut().stream()
-                .filter(left -> left.cause() == SkipCause.OTHER && cell.trials().containsKey(left.kind()))
-                .map(left -> "trials of " + run.label(cell.cell()) + " were skipped (" + left.why().split(" \\| ")[0]
-                        + ")"))
-                .findFirst();
+    private static ExitCode of(Ending ending) {
+        return Stream.of(values()).filter(exit -> exit.code == ending.code()).findFirst().orElseThrow();
     }
 }

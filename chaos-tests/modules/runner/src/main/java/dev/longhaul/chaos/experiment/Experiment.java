@@ -270,10 +270,10 @@ public final class Experiment {
     /** The engine decided the links. From here on, the run is the one that its repeat command describes. */
     private void settleLinks(Backend backend) {
         try {
-            List<String> warnings = config.warnings();
+            RunConfig before = config;
             config = config.withLinks()
                     .apply(backend.description().packets() ? LinkServer.PACKETS : LinkServer.LONGHAUL);
-            warnings.forEach(config::note);
+            config.inherit(before);
             plan = Plan.of(config);
         } catch (RuntimeException changedFile) {
             backend.close();

@@ -131,7 +131,7 @@ final class FigureTables {
         for (FigureSet figures : all) {
             Cell cell = figures.result().cell();
             Optional<RecoveryTimes> headline = figures.recovery(Stage.SERVICE)
-                    .filter(any -> facts.products() || facts.isRecommended(cell))
+                    .filter(any -> facts.products() || facts.hasBestTimeouts(cell))
                     .filter(any -> !brief() || !RecoveryTimes.optimistic(facts.header()));
             figures.recoveries().stream().filter(times -> times.fixedLength() || headline.equals(Optional.of(times)))
                     .forEach(times -> rows.add(List.of("  " + cell.world() + " " + name(cell),

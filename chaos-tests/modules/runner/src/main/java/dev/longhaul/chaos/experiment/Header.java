@@ -54,7 +54,7 @@ final class Header {
     private volatile long wall;
     private volatile double insideTrials;
     private volatile Map<Cell, List<LeftOut>> leftOut = Map.of();
-    private volatile boolean unmeasured;
+    private volatile Map<Cell, String> givenUp = Map.of();
     private volatile List<HarnessFailure> failures = List.of();
 
     /** @param systems what stands in the nodes' place */
@@ -98,14 +98,11 @@ final class Header {
         wall = nanos;
         insideTrials = (double) log.inside() / Math.max(1, nanos - begun);
         leftOut = log.leftOut();
-        unmeasured = log.unmeasured();
+        givenUp = log.givenUp();
         failures = log.failures();
     }
 
-    /** Whether a system did not do what it has to, so that nothing, or not all, is known of it. */
-    boolean unmeasured() {
-        return unmeasured;
-    }
+    
 
     RunHeader running() {
         return header("running", -1);
@@ -137,7 +134,8 @@ final class Header {
     private RunHeader own(String status, int exitCode) {
         List<PlannedCell> cells = plan.cells().stream()
                 .map(cell -> new PlannedCell(cell.cell(), cell.trials(), Stream.concat(cell.never().stream(),
-                        leftOut.getOrDefault(cell.cell(), List.of()).stream()).toList()))
+                        leftOut.getOrDefault(cell.cell(), List.of()).stream()).toList(),
+ givenUp.getOrDefault(cell.cell(), ""), config.isCurrent(cell.cell())))
                 .toList();
         List<SystemRecord> withKernels = systems.stream()
                 .map(system -> system.withKernel(backend.kernel(system.name()))).toList();

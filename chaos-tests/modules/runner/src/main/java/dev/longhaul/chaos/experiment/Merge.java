@@ -36,6 +36,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.apiguardian.api.API;
 
@@ -48,6 +49,7 @@ public final class Merge {
     private final List<EarlierTrials> parts = new ArrayList<>();
     private final List<String> warnings = new ArrayList<>();
     private final PrintStream out;
+    private Predicate<Cell> current = cell -> false;
 
     /** @throws RunFormatException if a directory is damaged, or does not match the others */
     public Merge(List<Path> directories, PrintStream out) throws IOException {
@@ -84,6 +86,11 @@ public final class Merge {
     /** Adds a warning about an input that the parts have not seen. */
     public void note(String warning) {
         warnings.add(warning);
+    }
+
+    /** Marks the configurations with the user's own timeouts, which the parts have not seen either. */
+    public void markCurrent(Predicate<Cell> cells) {
+        current = cells;
     }
 
     /** Repeating a shard must not hide a safety violation or a missed RTO, even of an attempt that was killed. */
@@ -130,7 +137,7 @@ public final class Merge {
             throw FileFailure.at(directory, failed);
         }
         out.println(System.lineSeparator() + Summary.ending(ended, directory.resolve(Report.PAGE)));
-        return ExitCode.values()[ended.run().header().exitCode()];
+        return ExitCode.ofStored(ended);
     }
 
     /** The directory gets its name last, so that a failed merge leaves nothing and can be repeated. */
@@ -148,11 +155,7 @@ public final class Merge {
         writer.header(header(directory, status, ExitCode.UNKNOWN.code()));
         try {
             Analysis analysis = Analysis.of(RunReader.readOwn(writer.directory()));
-            ExitCode judged = ExitCode.of(analysis, failed);
-            ExitCode exit = judged == ExitCode.AS_WANTED && headers().anyMatch(ExitCode::gaveUp)
-                    ? ExitCode.UNKNOWN
-                    : judged;
-            Analysis ended = analysis.with(header(directory, status, exit.code()));
+            Analysis ended = analysis.with(header(directory, status, ExitCode.ofStored(analysis).code()));
             Report.write(ended, writer.directory());
             writer.header(ended.run().header());
             writer.publish();
@@ -197,7 +200,8 @@ public final class Merge {
                 Shard.removeFrom(pooled.command()), pooled.seed(), pooled.backend(), pooled.backendReason(),
                 all.distinct(RunHeader::backendFacts), all.worlds(),
                 CombinedRuns.systems(all.runs().stream().flatMap(CombinedRuns::withSettings)),
-                CombinedRuns.cells(all.runs().stream().flatMap(run -> run.cells().stream())),
+                CombinedRuns.cells(all.runs().stream().flatMap(run -> run.cells().stream())
+                        .map(one -> one.with(one.givenUp(), one.current() || current.test(one.cell())))),
                 pooled.objectives(), machine, all.distinct(RunHeader::versions), status, exitCode, wall,
                 headers().mapToDouble(run -> run.insideTrials() * run.wall()).sum() / Math.max(1, wall), partRecords(),
                 headers().flatMap(run -> run.harnessFailures().stream()).toList(), pooled.backendDescription(),

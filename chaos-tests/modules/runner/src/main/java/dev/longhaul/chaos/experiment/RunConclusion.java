@@ -63,8 +63,7 @@ record RunConclusion(RunConfig config, Console console, RunWriter writer, Header
     }
 
     private Finished finish(Analysis analysis, boolean failed) {
-        ExitCode measured = ExitCode.of(analysis, failed);
-        ExitCode exit = measured == ExitCode.AS_WANTED && header.unmeasured() ? ExitCode.UNKNOWN : measured;
+        ExitCode exit = ExitCode.of(analysis, failed);
         RunHeader ended = header.ended(exit);
         Path report;
         try {

@@ -20,6 +20,7 @@ import dev.longhaul.results.record.SystemTrait;
 import dev.longhaul.results.report.Report;
 import dev.longhaul.results.report.application.ApplicationTables;
 import dev.longhaul.results.report.application.ApplicationText;
+import dev.longhaul.results.report.page.EndingText;
 import dev.longhaul.results.report.page.Facts;
 import dev.longhaul.results.report.page.FigureText;
 import dev.longhaul.results.report.page.ObjectiveText;
@@ -112,8 +113,7 @@ public final class Summary {
         lines.addAll(gaps(analysis.run()));
         SystemNotes.of(facts, RunEvent.Note.Kind.WARNING)
                 .forEach(note -> lines.add(TerminalText.paragraph("Warning: " + note)));
-        Optional.of(ExitCode.ofStored(analysis)).filter(ExitCode.UNKNOWN::equals)
-                .flatMap(exit -> ExitReason.of(facts, exit)).ifPresent(lines::add);
+        exitReason(facts).ifPresent(lines::add);
         Path decision = report.resolveSibling(Report.DECISION);
         if (Files.exists(decision)) {
             lines.add("decision page: " + decision.toAbsolutePath().normalize());
@@ -125,6 +125,12 @@ public final class Summary {
         lines.add(TerminalText.paragraph("Result: " + headline));
         lines.add("report: " + report.toAbsolutePath().normalize());
         return String.join(NEWLINE, lines);
+    }
+
+    /** Returns a paragraph for exit code 2, 3 or 4. */
+    @API(status = API.Status.INTERNAL)
+    public static Optional<String> exitReason(Facts facts) {
+        return EndingText.of(facts).map(text -> TerminalText.paragraph(ascii(text)));
     }
 
     /** Returns a paragraph for each reason why a run is incomplete. */

@@ -55,7 +55,7 @@ final class TrialLog {
     private final List<Span> inside = new ArrayList<>();
     private final Map<Cell, List<LeftOut>> leftOut = new HashMap<>();
     private final List<HarnessFailure> failures = new CopyOnWriteArrayList<>();
-    private final Set<Cell> unmeasured = ConcurrentHashMap.newKeySet();
+    private final Map<Cell, String> givenUp = new ConcurrentHashMap<>();
 
     TrialLog(RunWriter writer, Console console, Set<Suite> suites, Supplier<Progress> progress) {
         this.writer = writer;
@@ -218,7 +218,7 @@ final class TrialLog {
     /** Ends a configuration whose product has failed. Its earlier trials stay valid, and the run continues. */
     void notMeasured(Backlog backlog, String why) {
         // Several clusters of a product may fail in the same way.
-        if (unmeasured.add(backlog.plan().cell())) {
+        if (givenUp.putIfAbsent(backlog.plan().cell(), oneLine(why)) == null) {
             console.line(writer.plan().label(backlog.plan().cell()) + ": NOT MEASURED: "
                     + why.strip().replaceAll("\\R", "\n            "));
         }
@@ -231,9 +231,9 @@ final class TrialLog {
                 .replaceAll("\\s*\\R\\s*", " | ");
     }
 
-    /** Whether there was such a system. */
-    boolean unmeasured() {
-        return !unmeasured.isEmpty();
+    /** Returns why Longhaul stopped testing each such configuration. */
+    Map<Cell, String> givenUp() {
+        return Map.copyOf(givenUp);
     }
 
     private void leftOut(Cell cell, Map<TrialKind, Integer> trials, Skip why) {

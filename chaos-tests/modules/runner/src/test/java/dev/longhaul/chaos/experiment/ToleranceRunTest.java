@@ -10,12 +10,11 @@ import dev.longhaul.chaos.experiment.Experiment.Finished;
 import dev.longhaul.chaos.scenario.BadChoice;
 import dev.longhaul.chaos.scenario.Plan;
 import dev.longhaul.chaos.scenario.RunProperties;
-import dev.longhaul.results.evaluation.Baseline;
 import dev.longhaul.results.figure.FigureSet;
 import dev.longhaul.results.measure.Analysis;
 import dev.longhaul.results.record.DisturbanceKind;
 import dev.longhaul.results.record.Run;
-import dev.longhaul.results.record.RunEvent;
+import dev.longhaul.results.record.RunHeader;
 import dev.longhaul.results.record.RunReader;
 import dev.longhaul.results.record.TrialKind;
 import dev.longhaul.results.record.TrialRecord;
@@ -81,8 +80,9 @@ class ToleranceRunTest {
                 .contains("Tolerance").doesNotContain("Expected");
 
         Run run = RunReader.read(finished.directory());
-        Run fromFile = run.withEvents(Stream.concat(Stream.of(RunEvent.Note.input(Baseline.FILE_NOTE + "ours.env")),
-                run.events().stream()).toList());
+        List<RunHeader.PlannedCell> planned = run.header().cells();
+        Run fromFile = run.withHeader(
+                run.header().withCells(planned.stream().map(one -> one.with("", one == planned.get(0))).toList()));
         assertThat(Summary.ending(Analysis.of(fromFile), finished.report())).as("the user's own timeouts")
                 .contains("Result: Use 400-600/50 ms").doesNotContain("Undecided");
     }

@@ -9,6 +9,7 @@ import dev.longhaul.chaos.system.DescribedSystem;
 import dev.longhaul.chaos.system.InstalledSystem;
 import dev.longhaul.chaos.workload.Workload;
 import dev.longhaul.regions.World;
+import dev.longhaul.results.record.Cell;
 import dev.longhaul.results.record.Timeouts;
 import dev.longhaul.results.record.TrialKind;
 import dev.longhaul.text.BadFile;
@@ -73,6 +74,24 @@ public record RunConfig(SettingValues values, List<World> worlds, List<SystemCho
     /** Keeps a warning for the report only, because the console has shown it in another form. */
     public void note(String text) {
         values.warnings.add(text);
+    }
+
+    /** Records that a system's timeouts are those of the user's own cluster. */
+    @API(status = API.Status.INTERNAL)
+    public void markCurrent(String system, Timeouts timeouts) {
+        values.current.put(system, timeouts);
+    }
+
+    @API(status = API.Status.INTERNAL)
+    public boolean isCurrent(Cell cell) {
+        return cell.timeouts().equals(values.current.get(cell.system()));
+    }
+
+    /** Takes over the warnings and the current timeouts of the configuration that this one replaces. */
+    @API(status = API.Status.INTERNAL)
+    public void inherit(RunConfig replaced) {
+        values.warnings.addAll(replaced.values.warnings);
+        values.current.putAll(replaced.values.current);
     }
 
     /** The warnings about this run's inputs. */

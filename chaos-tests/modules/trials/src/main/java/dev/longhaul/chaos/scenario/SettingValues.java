@@ -1,6 +1,7 @@
 package dev.longhaul.chaos.scenario;
 
 import dev.longhaul.chaos.scenario.Setting.Rule;
+import dev.longhaul.results.record.Timeouts;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashSet;
@@ -22,6 +23,8 @@ public final class SettingValues {
 
     /** The warnings about doubtful inputs, which the run stores for its report. */
     final Set<String> warnings = new LinkedHashSet<>();
+    /** The timeouts from the user's configuration file, by system. */
+    final Map<String, Timeouts> current = new HashMap<>();
     private final Map<String, String> given;
     private final Map<String, String> defaults = new HashMap<>();
     private final Set<Mode> modes = new HashSet<>();
@@ -109,6 +112,7 @@ public final class SettingValues {
         copy.defaults.putAll(defaults);
         copy.modes.addAll(modes);
         copy.warnings.addAll(warnings);
+        copy.current.putAll(current);
         copy.unused.addAll(unused);
         copy.parsed.putAll(parsed);
         copy.override(setting, Optional.of(value));
