@@ -13,6 +13,7 @@ import dev.longhaul.results.measure.Analysis;
 import dev.longhaul.results.measure.Interval;
 import dev.longhaul.results.measure.Proportion;
 import dev.longhaul.results.measure.Sample;
+import dev.longhaul.results.measure.Targets;
 import dev.longhaul.results.measure.TrialResult;
 import dev.longhaul.results.measure.Verdict;
 import dev.longhaul.results.measure.Verdict.Finding;
@@ -74,6 +75,7 @@ final class Criteria {
                                     ? Outcome.CONFIRMED
                                     : Outcome.UNDECIDED));
             uncheckedWrites(choice).ifPresent(results::add);
+            CoverageRule.of(run, choice.cell(), goals).filter(any -> !scenario).ifPresent(results::add);
             faultFreeFailures(figures, cell).ifPresent(results::add);
         }
         for (Criterion objective : Criterion.values()) {
@@ -94,8 +96,9 @@ final class Criteria {
         results.replaceAll(one -> one.criterion() == Criterion.SPURIOUS_ELECTIONS ? withExposure(one, figures) : one);
         results.replaceAll(one -> withEvidence(one, figures, cell));
         results.replaceAll(one -> enforced(one, cell));
-        Proportion tested = choice.cell().targets().coverage();
-        results.replaceAll(result -> scenario ? result : covered(result, tested));
+        Targets targets = choice.cell().targets();
+        Proportion tested = targets.coverage();
+        results.replaceAll(result -> scenario || targets.required().isEmpty() ? result : covered(result, tested));
         // An outage or an exit without a known cause keeps a pass provisional.
         return new Evaluation(choice.cell(), results,
                 (!tuning || measured.thorough()) && figures.disruptions().outages(Cause.Type.UNKNOWN).isEmpty()
@@ -204,7 +207,7 @@ final class Criteria {
      */
     private static boolean boundedByDowntime(CriterionResult result, Choice choice) {
         List<Gap> gaps = Stream.of(TrialKind.KILL, TrialKind.CUT_OFF).flatMap(choice::served).toList();
-        return result.outcome() == Outcome.UNDECIDED && choice.cell().targets().coverage().n() == 0 && !gaps.isEmpty()
+        return result.outcome() == Outcome.UNDECIDED && choice.cell().targets().required().isEmpty() && !gaps.isEmpty()
                 && gaps.stream().allMatch(gap -> !gap.writes().isEmpty() && gap.writes().censoredCount() == 0
                         && gap.writes().longest() + gap.late() <= result.limit().value());
     }

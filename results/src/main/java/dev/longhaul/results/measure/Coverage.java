@@ -55,14 +55,14 @@ public record Coverage(FaultStandard standard, boolean binding, List<Hit> hits, 
     static final class Builder {
         private final FaultStandard standard;
         private final boolean binding;
-        
+
         private final List<Hit> hits = new ArrayList<>();
         private final List<TargetTrial> roleFaults = new ArrayList<>();
 
         Builder(RunHeader run, WorldRecord world, Cell cell) {
             List<ServiceInstance> instances = ServiceInstance.of(run, world, cell);
             List<RoleRecord> roles = run.system(cell).map(SystemRecord::roles).orElse(List.of());
-            
+
             binding = !roles.isEmpty() || run.has(cell, SystemTrait.SERVICE_FAULTS);
             standard = FaultStandard.of(instances, world.clients(),
                     roles.isEmpty() ? RoleRecord.byKind(instances, !run.leaderless(cell)) : roles, world.nonVoters(),
@@ -77,7 +77,8 @@ public record Coverage(FaultStandard standard, boolean binding, List<Hit> hits, 
         /** @param trial measures the fault, given its kind and target */
         void acceptRoleFault(FaultRecord fault, BiFunction<TrialKind, TargetTrial.Target, TargetTrial> trial) {
             TrialKind kind = TrialKind.valueOf(fault.kind().toUpperCase(Locale.ROOT));
-            Optional<String> region = standard.regions().stream().filter(name -> fault.target().equals("region " + name))
+            Optional<String> region = standard.regions().stream()
+                    .filter(name -> fault.target().equals("region " + name))
                     .findFirst();
             standard.instances().stream().filter(one -> one.isHitBy(fault)).findFirst().ifPresent(first -> {
                 TargetTrial measured = trial.apply(kind, region.map(TargetTrial.Target::ofRegion)

@@ -102,8 +102,9 @@ public record Targets(List<Target> targets, List<String> clients, List<TargetTri
             return this;
         }
         FaultStandard standard = covered.standard();
-        return new Targets(standard.regions().stream().flatMap(region -> Stream.concat(Stream.of(Target.ofRegion(region)),
-                standard.in(region).stream().map(one -> new Target(one.name(), region, false)))).toList(),
+        return new Targets(
+                standard.regions().stream().flatMap(region -> Stream.concat(Stream.of(Target.ofRegion(region)),
+                        standard.in(region).stream().map(one -> new Target(one.name(), region, false)))).toList(),
                 standard.clients(), covered.roleFaults(), Map.of(), localReads, false, required, Set.of(), covered);
     }
 
@@ -139,7 +140,10 @@ public record Targets(List<Target> targets, List<String> clients, List<TargetTri
         Function<TargetTrial, Sample> downtime = writes ? TargetTrial::writes : TargetTrial::reads;
 
         return Stream
-                .concat(targets.stream().map(one -> new TargetDowntime(one.name(), pooled(of(one, kind).stream().filter(fault -> !onLeader(kind).contains(fault)).toList(), downtime))),
+                .concat(targets.stream()
+                        .map(one -> new TargetDowntime(one.name(),
+                                pooled(of(one, kind).stream().filter(fault -> !onLeader(kind).contains(fault)).toList(),
+                                        downtime))),
                         Stream.of(new TargetDowntime("the leader", pooled(onLeader(kind), downtime))))
                 .filter(one -> !one.times.isEmpty())
                 .max(Comparator.comparingLong(one -> one.times.median().orElseThrow().value()));
@@ -234,8 +238,10 @@ public record Targets(List<Target> targets, List<String> clients, List<TargetTri
                     && window.isPresent();
             List<Violation> own = violations.stream().filter(one -> one.trial().equals(trial.trial())).toList();
             if (counts && trial.kind() == TrialKind.ROLE_FAULT) {
-                coverage.ifPresent(all -> all.acceptRoleFault(result.fault().orElseThrow(), (kind, target) -> TargetTrial
-                        .of(run, result, kind, target, new TargetTrial.Leadership(List.of(), Sample.EMPTY, 0), own)));
+                coverage.ifPresent(all -> all.acceptRoleFault(result.fault().orElseThrow(),
+                        (kind, target) -> TargetTrial
+                                .of(run, result, kind, target, new TargetTrial.Leadership(List.of(), Sample.EMPTY, 0),
+                                        own)));
             } else if (inTurn) {
                 acceptInTurn(run, result, window.filter(any -> counts), own);
             } else if (counts && KINDS.contains(trial.kind())) {
@@ -244,7 +250,8 @@ public record Targets(List<Target> targets, List<String> clients, List<TargetTri
         }
 
         /** @param window empty unless the trial counts */
-        private void acceptInTurn(ClusterRun run, TrialResult result, Optional<Span> window, List<Violation> violations) {
+        private void acceptInTurn(ClusterRun run, TrialResult result, Optional<Span> window,
+                List<Violation> violations) {
             TrialRecord trial = result.trial();
             localReads = localReads || run.operations.stream().anyMatch(request -> request.op().equals("stale_get"));
             LeaderClaims claims = new LeaderClaims(run.events);
@@ -261,7 +268,8 @@ public record Targets(List<Target> targets, List<String> clients, List<TargetTri
                 FaultRecord fault = result.fault().orElseThrow();
                 Target first = nodes.get(fault.nodes().get(0));
                 boolean region = trial.kind() == TrialKind.REGION_LOSS || fault.nodes().size() > 1;
-                TargetTrial measured = TargetTrial.of(run, result, trial.kind(), region ? Target.ofRegion(first.region()) : first,
+                TargetTrial measured = TargetTrial.of(run, result, trial.kind(),
+                        region ? Target.ofRegion(first.region()) : first,
                         new TargetTrial.Leadership(claims.before(fault).stream().map(node -> nodes.get(node).name())
                                 .toList(), claims.timeToLeader(fault, window.get()),
                                 claims.splitBrain(new Span(fault.inEffect(), trial.phases().end()))),
@@ -275,7 +283,8 @@ public record Targets(List<Target> targets, List<String> clients, List<TargetTri
         Targets build() {
             Coverage covered = coverage.map(Coverage.Builder::build).orElse(Coverage.NONE);
             if (!inTurn) {
-                return new Targets(List.of(), List.of(), List.of(), Map.of(), false, false, List.of(), Set.of(), covered);
+                return new Targets(List.of(), List.of(), List.of(), Map.of(), false, false, List.of(), Set.of(),
+                        covered);
             }
             List<Target> targets = world.nodes().stream().distinct().flatMap(region -> Stream.concat(
                     Stream.of(Target.ofRegion(region)), nodes.stream().filter(node -> node.region().equals(region))))

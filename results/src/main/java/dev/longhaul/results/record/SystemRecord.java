@@ -134,13 +134,15 @@ public record SystemRecord(String name, String title, String version, String lic
     /** Returns this record with the values that were read from the kernel. */
     public SystemRecord withKernel(Map<String, String> read) {
         return new SystemRecord(name, title, version, licence, image, links, shipped, alone, timer, settings,
-                leaderless, descriptor, sysctls, read, services, fill, category, trialSettings, routing, companions, roles);
+                leaderless, descriptor, sysctls, read, services, fill, category, trialSettings, routing, companions,
+                roles);
     }
 
     /** Returns this record as that of a Compose project whose node {@code i} is the service {@code names.get(i)}. */
     public SystemRecord withServices(List<String> names) {
         return new SystemRecord(name, title, version, licence, image, links, shipped, alone, timer, settings,
-                leaderless, descriptor, sysctls, kernel, names, fill, category, trialSettings, routing, companions, roles);
+                leaderless, descriptor, sysctls, kernel, names, fill, category, trialSettings, routing, companions,
+                roles);
     }
 
     /** Returns the record of this system with a fill, under the name that the fill gives it. */
@@ -153,7 +155,8 @@ public record SystemRecord(String name, String title, String version, String lic
     /** Returns this record with the given category. */
     public SystemRecord withCategory(String job) {
         return new SystemRecord(name, title, version, licence, image, links, shipped, alone, timer, settings,
-                leaderless, descriptor, sysctls, kernel, services, fill, job, trialSettings, routing, companions, roles);
+                leaderless, descriptor, sysctls, kernel, services, fill, job, trialSettings, routing, companions,
+                roles);
     }
 
     /** Returns this record as a merged run has it: with the settings of its trials, and the name that they give it. */
@@ -165,7 +168,8 @@ public record SystemRecord(String name, String title, String version, String lic
     /** Returns this record with the routing of its clients. */
     public SystemRecord withRouting(Routing used) {
         return new SystemRecord(name, title, version, licence, image, links, shipped, alone, timer, settings,
-                leaderless, descriptor, sysctls, kernel, services, fill, category, trialSettings, Optional.of(used), companions, roles);
+                leaderless, descriptor, sysctls, kernel, services, fill, category, trialSettings, Optional.of(used),
+                companions, roles);
     }
 
     /** Returns this record with the roles of its processes. */
@@ -180,6 +184,7 @@ public record SystemRecord(String name, String title, String version, String lic
     @API(status = API.Status.INTERNAL)
     public SystemRecord withCompanions(List<CompanionRecord> placed) {
         return new SystemRecord(name, title, version, licence, image, links, shipped, alone, timer, settings,
-                leaderless, descriptor, sysctls, kernel, services, fill, category, trialSettings, routing, placed, roles);
+                leaderless, descriptor, sysctls, kernel, services, fill, category, trialSettings, routing, placed,
+                roles);
     }
 }

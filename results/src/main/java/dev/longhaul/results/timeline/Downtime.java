@@ -261,7 +261,8 @@ public final class Downtime {
             apart = apart.or(() -> Optional.of(Wait.ZERO));
         } else if (sawFault(after)) {
             // The failure of a leader interrupts the service, even if it is too brief for a probe to fail.
-            boolean certain = hasLeader && trial.kind().takesTheLeader() && failover().isPresent() && !after.get(0).failed();
+            boolean certain = hasLeader && trial.kind().takesTheLeader() && failover().isPresent()
+                    && !after.get(0).failed();
             Wait least = certain
                     ? Wait.longest(after.subList(0, 1), window.from(), Long.MAX_VALUE, ours(first))
                     : Wait.ZERO;

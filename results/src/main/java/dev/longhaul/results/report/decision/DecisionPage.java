@@ -9,6 +9,7 @@ import dev.longhaul.results.record.SystemRecord;
 import dev.longhaul.results.report.Report;
 import dev.longhaul.results.report.application.ApplicationSection;
 import dev.longhaul.results.report.finding.RecordInputs;
+import dev.longhaul.results.report.page.CoverageText;
 import dev.longhaul.results.report.page.Document;
 import dev.longhaul.results.report.page.Facts;
 import dev.longhaul.results.report.page.Grid;
@@ -138,6 +139,7 @@ public final class DecisionPage {
         references.forEach(reference -> grid.row(verdict(reference)));
         section.grid(grid).list(
                 facts.worlds().stream().flatMap(world -> ProductSettings.of(facts, world).stream()).toList());
+        products.forEach(product -> CoverageText.of(facts, product.choice().cell()).ifPresent(section::note));
         SystemNotes.of(facts, RunEvent.Note.Kind.FACT).forEach(section::note);
     }
 

@@ -2,17 +2,23 @@ package dev.longhaul.results.report.export;
 
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.longhaul.results.measure.Coverage;
 import dev.longhaul.results.measure.Sample;
 import dev.longhaul.results.measure.TargetTrial;
 import dev.longhaul.results.measure.TargetTrial.Target;
 import dev.longhaul.results.measure.Targets;
+import dev.longhaul.results.record.ServiceInstance;
+import dev.longhaul.results.report.page.CoverageText;
 
-/** The figures of a Compose project in {@code metrics.json}. */
+/** A product's coverage of the required faults, and the figures of a Compose project, in {@code metrics.json}. */
 final class MetricsProject {
     private MetricsProject() {
     }
 
     static void add(ObjectNode cell, Targets project) {
+        if (!project.covered().standard().faults().isEmpty()) {
+            coverage(cell.putObject("coverage"), project.covered());
+        }
         if (project.required().isEmpty()) {
             return;
         }
@@ -34,6 +40,20 @@ final class MetricsProject {
         }
         ObjectNode reads = node.putObject("readLatency");
         project.readLatency().forEach((client, sample) -> reads.set(client, MetricsJson.sample(sample)));
+    }
+
+    private static void coverage(ObjectNode node, Coverage coverage) {
+        node.put("binding", coverage.binding()).put("required", coverage.standard().faults().size());
+        ArrayNode roles = node.putArray("roles");
+        coverage.standard().roles().forEach(
+                role -> role.members().stream().map(ServiceInstance::name).forEach(roles.addArray()::add));
+        ArrayNode untested = node.putArray("untested");
+        coverage.untested().forEach(
+                fault -> untested.addObject().put("kind", fault.kind().name()).put("target",
+                        CoverageText.target(fault)));
+        ArrayNode faults = node.putArray("roleFaults");
+        coverage.roleFaults()
+                .forEach(fault -> fault(faults.addObject().put("target", fault.target().name()), fault, false));
     }
 
     private static ObjectNode target(ArrayNode list, Target target) {

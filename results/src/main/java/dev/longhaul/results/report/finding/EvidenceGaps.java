@@ -58,7 +58,7 @@ final class EvidenceGaps {
                         ? Check.of("untested-services", 1)
                         : Check.of("untested-services", 0).found("Faults not tested",
                                 faults + ", so a single point of failure may have been missed.",
-                                scenario ? RUN_SUITES : "Repeat the run with every fault, and without -Dbudget.")));
+                                scenario ? RUN_SUITES : "Repeat the run without -Dfaults, -Dtrials and -Dbudget.")));
         return all;
     }
 

@@ -14,7 +14,8 @@ final class TargetChecks {
     }
 
     static List<Check> of(Subject subject) {
-        Targets project = subject.assessment().choice().cell().targets();
+        Targets all = subject.assessment().choice().cell().targets();
+        Targets project = all.covered().roleFaults().isEmpty() ? all : all.byRole();
         return project.targets().stream().flatMap(target -> Targets.KINDS.stream().map(kind -> {
             List<TargetTrial> faults = project.of(target, kind).stream().filter(TargetTrial::conclusive).toList();
             List<TargetTrial> stopped = faults.stream().filter(TargetTrial::stoppedWrites).toList();

@@ -142,7 +142,11 @@ public final class ServiceText {
     public static String downtime(Targets project, Target target, TrialKind kind) {
         List<TargetTrial> trials = project.of(target, kind);
         return Targets.worst(trials).map(worst -> ProbeText.downtime(worst.writes()))
-                .orElse(!project.applies(target, kind) ? "–" : trials.isEmpty() ? "untested" : "inconclusive");
+                .orElse(!project.applies(target, kind)
+                        ? "–"
+                        : !trials.isEmpty()
+                                ? "inconclusive"
+                                : project.covered().isCoveredByRole(target.name(), kind) ? "same role" : "untested");
     }
 
     /** Explains what a single point of failure means in this run, or returns nothing if there is none. */

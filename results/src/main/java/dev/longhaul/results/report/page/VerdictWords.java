@@ -202,7 +202,9 @@ public final class VerdictWords {
         }
         return switch (deciding.criterion()) {
             case SAFETY -> "a safety check failed";
-            case SINGLE_POINTS -> ServiceText.singlePoints(result.targets());
+            case SINGLE_POINTS -> deciding.missed() || !result.targets().required().isEmpty()
+                    ? ServiceText.singlePoints(result.targets().byRole())
+                    : ServiceText.untested(result.targets());
             case SCHEDULES -> deciding.missed() ? "no recovery after a schedule" : "a schedule did not run as planned";
             case RECOVERS -> "the cluster did not recover: " + deciding.obstacle();
             case TESTED -> "Longhaul stopped testing because " + deciding.obstacle().split(" \\| ")[0]

@@ -11,6 +11,7 @@ import dev.longhaul.results.measure.TargetTrial.Target;
 import dev.longhaul.results.measure.Targets;
 import dev.longhaul.results.record.RunEvent;
 import dev.longhaul.results.record.TrialKind;
+import dev.longhaul.results.report.page.CoverageText;
 import dev.longhaul.results.report.page.Facts;
 import dev.longhaul.results.report.page.Prose;
 import dev.longhaul.results.report.page.Section;
@@ -20,7 +21,7 @@ import dev.longhaul.results.report.page.Words;
 import java.util.ArrayList;
 import java.util.List;
 
-/** What each fault did to the clients of each system whose nodes, services and regions failed in turn. */
+/** Which faults each product has had, and what those on its nodes, services and regions did to its clients. */
 record FaultsSection(Configurations run) {
     /** In the order of the decision page, so that each fault has the same symbol on both pages. */
     private static final List<TrialKind> SERIES = List.of(TrialKind.KILL, TrialKind.REGION_LOSS, TrialKind.CUT_OFF);
@@ -29,6 +30,10 @@ record FaultsSection(Configurations run) {
         for (CellResult result : run.facts().analysis.cells()) {
             Targets project = result.targets();
             List<Prose> recoveries = recoveries(result);
+            CoverageText.of(run.facts(), result).ifPresent(section::text);
+            if (!project.covered().roleFaults().isEmpty()) {
+                section.table("Role faults of " + run.name(result.cell()), table(project.byRole()));
+            }
             if (project.faults().isEmpty()
                     && (project.required().isEmpty() || result.writes().isEmpty() && recoveries.isEmpty())) {
                 continue;

@@ -46,7 +46,8 @@ public final class ServiceRoles {
     private static List<List<ComposeService>> group(List<ComposeService> services,
             Function<ComposeService, Object> key) {
         return List.copyOf(
-                services.stream().collect(Collectors.groupingBy(key, LinkedHashMap::new, Collectors.toList())).values());
+                services.stream().collect(Collectors.groupingBy(key, LinkedHashMap::new, Collectors.toList()))
+                        .values());
     }
 
     /** Maps each name of a service to a placeholder for its role. */

@@ -201,7 +201,7 @@ final class ClusterRecorder implements RunSink {
                 case CATCH_UP, REPLACE, RESTORE -> trial.transfer().map(ClusterRecorder::transfer).orElse("no result");
                 case BRIDGE -> result.elections().size() + " elections";
                 case ROLE_FAULT -> serviceFault.map(ServiceText::worstCase).orElse("no client writes");
- case TOLERANCE -> TrialWords.count(faults, "disturbance");
+                case TOLERANCE -> TrialWords.count(faults, "disturbance");
                 case SCHEDULE -> faults + " faults, " + result.elections().size() + " elections";
                 default -> trial.kind().takesTheLeader() || trial.kind() == TrialKind.COLD_START
                         ? failover(result, own)

@@ -59,7 +59,9 @@ final class PlanRunner {
     }
 
     private List<Phase> phases(Plan plan) {
-        return simulated ? Phase.simulated(plan) : Phase.real(plan).stream().map(phase -> phase.divided(workers.applyAsInt(phase))).toList();
+        return simulated
+                ? Phase.simulated(plan)
+                : Phase.real(plan).stream().map(phase -> phase.divided(workers.applyAsInt(phase))).toList();
     }
 
     /** Returns the nanoseconds until the deadline. */
@@ -83,7 +85,8 @@ final class PlanRunner {
         List<Block> blocks = phases.stream().flatMap(phase -> phase.blocks().stream()).toList();
         blocks.forEach(block -> backlog(block.plan()).add(block));
         log.planned(blocks.size());
-        pass = new Pass(plan, System.nanoTime(), simulated ? 0 : duration(plan), sum(Backlog::work), sum(Backlog::workDone));
+        pass = new Pass(plan, System.nanoTime(), simulated ? 0 : duration(plan), sum(Backlog::work),
+                sum(Backlog::workDone));
         for (Phase phase : phases) {
             int count = simulated ? 1 : workers.applyAsInt(phase);
             int clusters = simulated ? 1 : Math.min(phase.clusters(count), phase.blocks().size());
@@ -92,7 +95,8 @@ final class PlanRunner {
             int size = phase.blocks().size();
             Callable<Boolean> loop = () -> {
                 for (int next = taken.getAndIncrement(); next < size && goesOn(log); next = taken.getAndIncrement()) {
-                    run(phase.blocks().get(next), (size + clusters - 1) / clusters - next / clusters, host, count, log, worker);
+                    run(phase.blocks().get(next), (size + clusters - 1) / clusters - next / clusters, host, count, log,
+                            worker);
                 }
                 return true;
             };

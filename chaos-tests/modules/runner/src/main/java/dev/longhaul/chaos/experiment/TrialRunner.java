@@ -306,9 +306,10 @@ final class TrialRunner {
                     || result.cause().starved() && !step.is(Stage.START) || result.cause() == TrialCause.NODE_DOWN;
         }
         // An existing cluster gets no fault just for precision, and a small sample needs only one precise trial.
-        return step.isFault() && !step.is(Stage.ROLE_FAULT) && !result.effects().isEmpty() && cluster.faultsAreCheap() && (missedRegion(step, result)
-                || !precise && (isLargeSample(step) || !backlog.hasTimedFault(kind::equals)
-                        && backlog.pending().stream().noneMatch(other -> other.type().kind() == kind)));
+        return step.isFault() && !step.is(Stage.ROLE_FAULT) && !result.effects().isEmpty() && cluster.faultsAreCheap()
+                && (missedRegion(step, result)
+                        || !precise && (isLargeSample(step) || !backlog.hasTimedFault(kind::equals)
+                                && backlog.pending().stream().noneMatch(other -> other.type().kind() == kind)));
     }
 
     /** Whether an election has moved the leader to another region just before the fault. */
@@ -323,7 +324,7 @@ final class TrialRunner {
         // The service that led has lost that role, so its repeat would not fail a leader.
         if (!result.valid() && trials.traits().faultsServices() && step.is(Stage.FAILOVER)
                 && !new FaultPlan(trials).followsLeader(step.type().kind(), step.index()) && result.effects().stream()
-                .anyMatch(effect -> !Collections.disjoint(effect.nodes(), cluster.aimedAt().leaders()))) {
+                        .anyMatch(effect -> !Collections.disjoint(effect.nodes(), cluster.aimedAt().leaders()))) {
             backlog.addFirst(slot.block, step.withIndex(TrialType.ON_LEADER).repeated(true));
         }
     }

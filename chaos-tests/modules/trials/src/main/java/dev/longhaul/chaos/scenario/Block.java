@@ -81,8 +81,6 @@ public final class Block {
         return steps;
     }
 
-    
-
     /** Returns the expected nanoseconds of the trials that run alone, or of the others. */
     long estimate(boolean alone) {
         return steps.stream().filter(step -> step.runsAlone() == alone).mapToLong(Step::estimate).sum();

@@ -15,7 +15,7 @@ import java.util.stream.Stream;
 final class Blocks {
     /** The limit on one cluster's failovers, so that no single cluster shapes a configuration's figures. */
     private static final int FAILOVERS_PER_CLUSTER = 15;
-    
+
     /** A simulation runs its asymmetric partitions after this many failovers of each kind. */
     private static final int BEFORE_ASYMMETRIC = 3;
 
@@ -53,7 +53,8 @@ final class Blocks {
         List<Step> left = new ArrayList<>(failovers(0, Integer.MAX_VALUE));
         int limit = clusterLimit();
         int count = isDivisible() ? Math.max(clusters, (left.size() + limit - 1) / limit) : 1;
-        left.addAll(steps(Stage.ROLE_FAULT, Stage.ASYMMETRIC, Stage.STEADY_STATE, Stage.OPERATION, Stage.SCHEDULE, Stage.RECOVERY,
+        left.addAll(steps(Stage.ROLE_FAULT, Stage.ASYMMETRIC, Stage.STEADY_STATE, Stage.OPERATION, Stage.SCHEDULE,
+                Stage.RECOVERY,
                 Stage.TOLERANCE));
         List<Block> blocks = new ArrayList<>();
         do {
@@ -109,7 +110,8 @@ final class Blocks {
         return TrialTypes.in(Stage.FAILOVER).stream().flatMap(type -> steps(type, from, to))
                 .sorted(Comparator.comparingInt(step -> trials.traits().faultsServices() && !hitsOnlyLeaders
                         ? new FaultPlan(trials).rank(step.type().kind(), step.index())
-                        : step.index() - first(step.type()))).toList();
+                        : step.index() - first(step.type())))
+                .toList();
     }
 
     private List<Step> steps(Stage... stages) {

@@ -66,8 +66,8 @@ public final class Budget {
                 * switch (TrialTypes.of(kind).stage()) {
                     case FAILOVER, ASYMMETRIC, STEADY_STATE -> 1;
                     // Only together with a failover in each region do these give a verdict.
- case ROLE_FAULT -> repetitions < Math.max(2, cell.leaderRegions(world).size()) ? 0 : count;
- case SCHEDULE -> cell.rounds().choices().size();
+                    case ROLE_FAULT -> repetitions < Math.max(2, cell.leaderRegions(world).size()) ? 0 : count;
+                    case SCHEDULE -> cell.rounds().choices().size();
                     case RECOVERY -> RecoveryTrial.lengths(cell.settings()).size();
                     case OPERATION -> kind == TrialKind.WITHDRAWAL ? WithdrawalTrial.VARIANTS : count;
                     case START, WRITE_LATENCY, TOLERANCE -> count;

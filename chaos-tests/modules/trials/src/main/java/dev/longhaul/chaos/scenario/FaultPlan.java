@@ -44,7 +44,8 @@ public final class FaultPlan {
             return roleFaults();
         }
         List<RequiredFault> targets = new ArrayList<>(kind == TrialKind.REGION_LOSS
-                ? standard.regions().stream().map(one -> new RequiredFault(kind, Scope.REGION, standard.in(one))).toList()
+                ? standard.regions().stream().map(one -> new RequiredFault(kind, Scope.REGION, standard.in(one)))
+                        .toList()
                 : ofServices(kind));
         // Within one run, the first trial of a kind takes the leader's target. A shard may not have that target.
         boolean sharded = trials.settings().has(Settings.SHARD) && targets.stream().noneMatch(FaultPlan::isOnLeader)

@@ -135,7 +135,8 @@ public final class HealWatch {
         long patience = leaderMoved() && !trials.limitsDegradedLatency()
                 ? rejoined + trials.watch() - cluster.now()
                 : PATIENCE;
-        if (steady && !history.has(Fact.STAYS_SLOW) && !poll(patience, 3 * POLL, () -> timeline().slowPeriods().stream().allMatch(this::hasEnded))) {
+        if (steady && !history.has(Fact.STAYS_SLOW)
+                && !poll(patience, 3 * POLL, () -> timeline().slowPeriods().stream().allMatch(this::hasEnded))) {
             history.note(Fact.STAYS_SLOW);
         }
         history.watchUntil(steady ? rejoined + Math.min(trials.watch(), hadLateOutage() ? MAX : CLOSING) : 0);

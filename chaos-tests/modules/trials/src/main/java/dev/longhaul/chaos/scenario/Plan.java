@@ -142,7 +142,8 @@ public record Plan(List<WorldPlan> worlds) {
 
         /** Makes its trials in its world. */
         public Trials in(World world) {
-            return new Trials(cell.timeouts(), world, underLoad ? Clients.WORKING : Clients.RESTING, workload, system.traits(world), settings);
+            return new Trials(cell.timeouts(), world, underLoad ? Clients.WORKING : Clients.RESTING, workload,
+                    system.traits(world), settings);
         }
 
         /** Nanoseconds of the start, a short steady state and one trial of each failover. */

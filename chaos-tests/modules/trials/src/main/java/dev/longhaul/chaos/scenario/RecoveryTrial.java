@@ -67,7 +67,8 @@ record RecoveryTrial(Trials trials, String name, int index) implements Trial {
     /** Estimates one trial in nanoseconds. A product may wait for TCP, whereas the built-in node reconnects. */
     static long estimate(Trials trials, int index) {
         long length = length(trials, index);
-        return Trials.OVERHEAD + trials.probing() + length + (trials.isBuiltIn() ? trials.settle() : TcpBackoff.after(length));
+        return Trials.OVERHEAD + trials.probing() + length
+                + (trials.isBuiltIn() ? trials.settle() : TcpBackoff.after(length));
     }
 
     @Override

@@ -25,7 +25,8 @@ import java.util.stream.Collectors;
  * @param index the ordinal of this trial, which selects the target; or {@link TrialType#ON_LEADER}
  */
 record ServiceFaultTrial(TrialKind kind, Function<Target, Fault> fault, Trials trials, String name, int index)
-        implements Trial {
+        implements
+            Trial {
     static final TrialType ROLE_FAULT = new TrialType(TrialKind.ROLE_FAULT, Stage.ROLE_FAULT,
             Set.of(Suite.TIME_TO_LEADER), Optional.empty(), Set.of(), ServiceFaultTrial::roleFaults,
             ServiceFaultTrial::estimate, ServiceFaultTrial::roleFault);
@@ -41,7 +42,7 @@ record ServiceFaultTrial(TrialKind kind, Function<Target, Fault> fault, Trials t
         boolean losesRegions = config.faults().contains(TrialKind.REGION_LOSS);
         boolean allFaults = config.faults().containsAll(List.of(TrialKind.KILL, TrialKind.CUT_OFF))
                 && (losesRegions || !config.values().has(Settings.FAULTS)
-                        
+
                         || !TrialType.Need.SEVERAL_REGIONS.isMet(configuration));
         boolean wanted = allFaults && LeaderFault.failovers(configuration) >= LeaderFault.DEFAULT_TRIALS
                 && config.get(Settings.LOAD) && TrialType.Need.CLIENTS.isMet(configuration);

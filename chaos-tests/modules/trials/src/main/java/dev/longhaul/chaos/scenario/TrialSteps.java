@@ -123,7 +123,7 @@ final class TrialSteps implements SchedulePlayer.Hands {
         if (!outcome.reusable() || live == 0) {
             watch.afterFailedHeal(trials);
         } else if (!watch.afterHeal(trials, Math.max(live, rejoined), plannedWatch,
- () -> mayBeHarmless && watch.sawNoFailover(from))) {
+                () -> mayBeHarmless && watch.sawNoFailover(from))) {
             outcome.retireCluster();
             boolean down = outcome.outcome() == Outcome.OK && !trials.isBuiltIn() && watch.staysDown(trials)
                     && faults.effects().stream().noneMatch(cluster::needsOperator);

@@ -11,7 +11,8 @@ public final class TrialTypes {
             LeaderFault.REGION_LOSS, WritesTrial.TYPE, QuietTrial.TYPE, WithdrawalTrial.TYPE, LeaderFault.DEAF,
             LeaderFault.MUTE, LeaderFault.BRIDGE, LeaderFault.PAUSE, LeaderFault.POWER_CUT, LeaderFault.REFUSE,
             ScheduleTrial.TYPE, RecoveryTrial.TYPE, TransferTrial.CATCH_UP, TransferTrial.REPLACE,
-            TransferTrial.RESTORE, ApplicationTrial.OPERATIONS, ApplicationTrial.THROUGHPUT, ToleranceTrial.TYPE, ServiceFaultTrial.ROLE_FAULT);
+            TransferTrial.RESTORE, ApplicationTrial.OPERATIONS, ApplicationTrial.THROUGHPUT, ToleranceTrial.TYPE,
+            ServiceFaultTrial.ROLE_FAULT);
 
     private TrialTypes() {
     }

@@ -226,7 +226,7 @@ public record Trials(Timeouts timeouts, World world, Clients clients, Workload w
     long rtoWait() {
         boolean applies = isRealProduct() || objective(Goals.RTO).isPresent()
                 || objective(Goals.ENFORCE).orElse(0L) > 0;
-        
+
         return applies && clients == Clients.WORKING
                 ? objective(Goals.RTO).orElse(Goals.of(Map.of()).service()) + SECOND + 2 * probeInterval()
                 : 0;
@@ -261,7 +261,9 @@ public record Trials(Timeouts timeouts, World world, Clients clients, Workload w
     /** Returns how long the trial with this index watches after the rejoin, unless an outage prolongs that. */
     @API(status = API.Status.INTERNAL)
     public long watch(TrialKind kind, int index) {
-        int faults = kind == TrialKind.ROLE_FAULT || traits.faultsServices() && kind.takesTheLeader() ? targets(kind) : 1;
+        int faults = kind == TrialKind.ROLE_FAULT || traits.faultsServices() && kind.takesTheLeader()
+                ? targets(kind)
+                : 1;
         return index < faults && (Downtime.measures(kind) || kind == TrialKind.RECOVERY) ? watch() : 0;
     }
 
@@ -272,7 +274,9 @@ public record Trials(Timeouts timeouts, World world, Clients clients, Workload w
 
     /** How many of {@code planned} trials of this kind are likely to run: where no round can succeed, the first of each kind show it. */
     public int likely(TrialKind kind, int planned) {
-        return !traits.faultsServices() && cap(kind) > 0 && kind != TrialKind.ROLE_FAULT && election() >= leaderWait() ? Math.min(1, planned) : planned;
+        return !traits.faultsServices() && cap(kind) > 0 && kind != TrialKind.ROLE_FAULT && election() >= leaderWait()
+                ? Math.min(1, planned)
+                : planned;
     }
 
     /** @deprecated use {@link TrialType#estimate} */
