@@ -231,9 +231,11 @@ class PlantedStoresTest {
     void aSlowPeriodUnderALeaderInAnotherRegionNamesTheMove() throws IOException {
         report(ProgramRun.of(
                 ProgramRun.spec(VirtualCase.Style.LEADER, "us-eu-ap", TrialKind.KILL, Plant.Symptom.REFUSAL),
-                Program.of(FAILOVER, episode(Effect.SLOW, Anchor.FAULT, 0, 1.2, 60)), 1, 10));
+                Program.of(FAILOVER, episode(Effect.SLOW, Anchor.FAULT, 0, 1.2, 200)), 1, 10));
 
         assertEveryOutputSays("The leader had moved from ");
+        assertThat(analysis.run().trials().get(0).phases().end()).as("no wait for the old latency")
+                .isLessThan(analysis.run().faults().get(0).t() + 100 * SECOND);
         assertThat(folder.resolve("decision.html")).content().contains("return to a preferred region")
                 .doesNotContain("What keeps requests slow");
     }

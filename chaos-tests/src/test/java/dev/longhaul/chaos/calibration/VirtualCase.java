@@ -22,6 +22,7 @@ import dev.longhaul.results.decision.Goals;
 import dev.longhaul.results.measure.Analysis;
 import dev.longhaul.results.record.Cell;
 import dev.longhaul.results.record.FollowerTimer;
+import dev.longhaul.results.record.RoleRecord;
 import dev.longhaul.results.record.RunHeader;
 import dev.longhaul.results.record.RunReader;
 import dev.longhaul.results.record.RunWriter;
@@ -47,6 +48,9 @@ import java.util.stream.Stream;
  */
 record VirtualCase(long seed, Plant plant, Style style, String topology, TrialKind fault, boolean scheduled,
         Workload.Kind workload, double rate) {
+    /** A topology with two nodes in each of three regions: nodes 0 to 2, and nodes 3 to 5. */
+    static final String TWO_TIERS = "two-tiers";
+
     private static final long SECOND = Plant.SECOND;
     private static final Timeouts TIMEOUTS = new Timeouts(SECOND, 2 * SECOND, SECOND / 10);
     /** A Compose project's shortest fault. With this and the timeouts, the time limit of a fault is about 20 s. */
@@ -103,7 +107,9 @@ record VirtualCase(long seed, Plant plant, Style style, String topology, TrialKi
     }
 
     World world() {
-        return WORLDS.computeIfAbsent(topology, World::load);
+        return WORLDS.computeIfAbsent(topology, name -> name.equals(TWO_TIERS)
+                ? World.load("us-eu-ap").placed("shop", List.of("1", "2", "3", "1", "2", "3"))
+                : World.load(name));
     }
 
     Cell cell(String system) {
@@ -167,8 +173,12 @@ record VirtualCase(long seed, Plant plant, Style style, String topology, TrialKi
     }
 
     RunHeader header(Cell cell, Map<TrialKind, Integer> planned, Map<String, Long> objectives) {
+        return header(cell, planned, objectives, List.of());
+    }
+
+    RunHeader header(Cell cell, Map<TrialKind, Integer> planned, Map<String, Long> objectives, List<RoleRecord> roles) {
         SystemRecord system = new SystemRecord(cell.system(), "Calibration store", "1", "", "", "", TIMEOUTS, false,
-                FollowerTimer.RESET, Map.of(), style.leaderless());
+                FollowerTimer.RESET, Map.of(), style.leaderless()).withRoles(roles);
         if (style == Style.ENDPOINTS) {
             system = system.withServices(IntStream.range(0, world().nodes().size()).mapToObj(id -> "s" + id).toList());
         }

@@ -34,6 +34,7 @@ import dev.longhaul.results.record.TrialRecord;
 import java.lang.reflect.InvocationHandler;
 import java.lang.reflect.Proxy;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -86,6 +87,17 @@ final class VirtualCluster implements Cluster {
     Set<Integer> removed = Set.of();
     /** How the system's own check fails after a heal. */
     Optional<String> unrestored = Optional.empty();
+    /** Set if the nodes are the services of a project, whose leader only a fault on the leader replaces. */
+    private Optional<Project> project = Optional.empty();
+    private boolean harmed = true;
+
+    /**
+     * The services of a Compose project.
+     *
+     * @param databases the nodes that can lead
+     * @param vital the nodes without which the store stops
+     */
+    record Project(List<Integer> databases, List<Integer> vital) {}
 
     VirtualCluster(VirtualCase spec, RunSink sink, Consumer<String> truth) {
         this.spec = spec;
@@ -109,7 +121,15 @@ final class VirtualCluster implements Cluster {
         if (threshold.isPresent()) {
             return disturb(fault, hit, threshold.get());
         }
-        store.fault();
+        boolean failover = project.isEmpty() || hit.contains(leader);
+        if (failover) {
+            store.fault();
+        }
+        boolean stops = project.filter(one -> !Collections.disjoint(one.vital(), hit)).isPresent();
+        if (stops) {
+            store.stop(0);
+        }
+        harmed = failover || stops;
         if (!(fault instanceof Fault.Kill)) {
             isolated = hit.stream().map(world.nodes()::get).collect(Collectors.toCollection(HashSet::new));
             except(hit).forEach(node -> isolated.remove(world.nodes().get(node)));
@@ -117,10 +137,15 @@ final class VirtualCluster implements Cluster {
         if (!(fault instanceof Fault.CutOff)) {
             hit.forEach(node -> publish(new RunEvent.Down(now(), id(), trial, node)));
         }
-        if (!except(hit).isEmpty()) {
+        if (failover && !except(hit).isEmpty()) {
             clock.schedule(ELECTION, () -> replaceLeader(except(hit)));
         }
         return new Effect(fault, hit, now(), now(), now(), 0, 0, "planted");
+    }
+
+    void runAs(Project services) {
+        project = Optional.of(services);
+        elect(services.databases());
     }
 
     /** From now on, a fault stops the store only if it hits the leader, and elects only beyond a threshold. */
@@ -168,7 +193,8 @@ final class VirtualCluster implements Cluster {
     }
 
     private void elect(List<Integer> voters) {
-        leader = voters.get(0);
+        leader = voters.stream().filter(node -> project.map(one -> one.databases().contains(node)).orElse(true))
+                .findFirst().orElseThrow();
         term++;
         voters.forEach(this::follow);
     }
@@ -187,6 +213,9 @@ final class VirtualCluster implements Cluster {
     }
 
     private void follow(int node) {
+        if (project.isPresent() && node == leader) {
+            publish(new RunEvent.RoleChanged(now(), id(), trial, node, Role.Leader, term));
+        }
         if (!view.isLeaderless()) {
             Role role = node == leader
                     ? Role.Leader
@@ -208,7 +237,9 @@ final class VirtualCluster implements Cluster {
 
     void restart(List<Integer> nodes) {
         heals++;
-        store.heal();
+        if (harmed) {
+            store.heal();
+        }
         isolated = Set.of();
         advanceTo(now() + RESTART);
         for (int node : nodes) {

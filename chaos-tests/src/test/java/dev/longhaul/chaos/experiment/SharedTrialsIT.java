@@ -23,10 +23,10 @@ import org.junit.jupiter.api.io.TempDir;
 @Timeout(300)
 class SharedTrialsIT {
     @Test
-    void longTrialsGetTheirOwnClusterAndEveryRegionLosesItsLeader(@TempDir Path runs) throws IOException {
+    void twoClustersShareTheTrialsAndEveryRegionLosesItsLeader(@TempDir Path runs) throws IOException {
         Containers.system("etcd");
         RunProperties properties = new RunProperties(Map.of("systems", "etcd", "regions", "us-eu-ap", "suites",
-                "TimeToLeader,Recovery", "faults", "kill", "partitions", "30s", "trials", "6", "concurrency", "2",
+                "TimeToLeader,Recovery", "faults", "kill", "partitions", "60s", "trials", "6", "concurrency", "2",
                 "twin", "off"));
 
         Finished finished = new Experiment(properties.run(1), System.out).run(runs);
@@ -36,7 +36,7 @@ class SharedTrialsIT {
         List<TrialRecord> kills = trials.stream().filter(trial -> trial.kind() == TrialKind.KILL).toList();
         assertThat(kills.stream().collect(groupingBy(TrialRecord::leader, counting()))).containsOnlyKeys(0, 1, 2)
                 .allSatisfy((leader, count) -> assertThat(count).isGreaterThanOrEqualTo(2));
-        assertThat(trials).filteredOn(trial -> trial.kind() == TrialKind.RECOVERY).singleElement()
-                .satisfies(recovery -> assertThat(kills).noneMatch(kill -> kill.cluster().equals(recovery.cluster())));
+        assertThat(kills.stream().map(TrialRecord::cluster).distinct()).hasSizeGreaterThan(1);
+        assertThat(trials).filteredOn(trial -> trial.kind() == TrialKind.RECOVERY).hasSize(1);
     }
 }

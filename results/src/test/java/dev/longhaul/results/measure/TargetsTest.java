@@ -144,6 +144,20 @@ class TargetsTest {
     }
 
     @Test
+    void aTrialThatHitTheLeaderCountsForTheLeaderAlone() {
+        ComposeRun run = new ComposeRun().outage(KILL, "db1", 0, 2000).leads("db1", -1500, 0)
+                .outage(KILL, "db2", 0, 3000).leads("db2", -1500, 0)
+                .outage(KILL, "db3", 0, 4000).leads("db3", -1500, 0);
+        Targets.TargetDowntime worst = project(run).worstTarget(KILL, true).orElseThrow();
+        assertEquals(List.of("the leader", 3, 3100 * MS),
+                List.of(worst.name(), worst.times().n(), worst.times().median().orElseThrow().value()));
+
+        run.outage(KILL, "db3", 0, 6000).leads("db1", -1500, 9000);
+        worst = project(run).worstTarget(KILL, true).orElseThrow();
+        assertEquals(List.of("db3", 1), List.of(worst.name(), worst.times().n()));
+    }
+
+    @Test
     void aFaultThatNeverHitTheLeaderIsNotTested() {
         ComposeRun run = new ComposeRun().outage(KILL, "db2", 0, 0).leads("db1", -1500, 6000);
         assertEquals(List.of(KILL), project(run).missedLeader());

@@ -67,11 +67,14 @@ public record ComposeFile(ComposeStack stack, String topology, long failover, Ma
                 roles(stack, endpoints, leaderAt, images));
     }
 
-    /** The machines of a platform run different pods, so none stands for another. */
+    /**
+     * The machines of a platform run different pods, so none stands for another. Nor does a service if Longhaul cannot
+     * ask for the leader, because any of them may be that.
+     */
     private static List<RoleRecord> roles(ComposeStack stack, Map<Integer, List<Integer>> endpoints,
             List<Endpoint> leaderAt, Map<String, List<String>> images) {
         List<String> names = stack.names();
-        if (stack.platform().isPresent()) {
+        if (stack.platform().isPresent() || leaderAt.isEmpty()) {
             return names.stream().map(name -> new RoleRecord(List.of(name), false)).toList();
         }
         List<String> leaders = leaderAt.stream().map(Endpoint::node).map(names::get).toList();

@@ -1,10 +1,27 @@
 package dev.longhaul.chaos.experiment;
 
+import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import java.io.ByteArrayOutputStream;
+import java.io.PrintStream;
+import java.nio.charset.StandardCharsets;
 import org.junit.jupiter.api.Test;
 
 class ConsoleTest {
+    @Test
+    void aLogIsNeverSilentForAMinute() {
+        ByteArrayOutputStream bytes = new ByteArrayOutputStream();
+        Console console = new Console(new PrintStream(bytes, true, StandardCharsets.UTF_8));
+        console.beginPhase(() -> new Progress("trials", 1, 2, 0, Progress.UNKNOWN));
+        console.tick(System.nanoTime() + 59_000_000_000L);
+        console.endPhase();
+        console.breakSilence(System.nanoTime() + 59_000_000_000L, () -> "writing the report");
+
+        assertThat(bytes.toString(StandardCharsets.UTF_8)).contains("Still running: 1/2 trials.",
+                "Still writing the report.");
+    }
+
     @Test
     void timesHaveThreeDigitsAtTheMost() {
         assertEquals("1.62 s", Console.time(1_618_234_000L));

@@ -6,6 +6,7 @@ import static org.awaitility.Awaitility.await;
 import dev.longhaul.chaos.cluster.Backend;
 import dev.longhaul.chaos.engine.EngineSize;
 import dev.longhaul.chaos.engine.ImageNames;
+import dev.longhaul.chaos.scenario.Block;
 import dev.longhaul.chaos.scenario.Block.Step;
 import dev.longhaul.chaos.scenario.Phase;
 import dev.longhaul.chaos.scenario.Plan;
@@ -13,12 +14,14 @@ import dev.longhaul.chaos.scenario.RunConfig;
 import dev.longhaul.chaos.scenario.RunProperties;
 import dev.longhaul.chaos.scenario.Sharding;
 import dev.longhaul.results.record.HarnessFailure;
+import dev.longhaul.results.record.Measurement;
 import dev.longhaul.results.record.RunWriter;
 import java.io.OutputStream;
 import java.io.PrintStream;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -26,6 +29,7 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -89,6 +93,46 @@ class PlanRunnerTest {
         assertThat(log.failures()).isEmpty();
         assertThat(besideLatency).hasSize(10).containsOnly(0);
         assertThat(finished()).isEqualTo(Sharding.trials(plan));
+    }
+
+    @Test
+    void theOpenBlocksOfAConfigurationShareTheirTrialsFaultsFirst() {
+        Phase phase = Phase.real(Plan.of(new RunProperties(Map.of("systems", "etcd")).decision(1))).get(0).divided(3);
+        List<Block> blocks = phase.blocks();
+        Backlog backlog = new Backlog(blocks.get(0).plan(), blocks.get(0).topology());
+        blocks.forEach(backlog::add);
+        backlog.opened(blocks.get(2));
+        backlog.opened(blocks.get(0));
+
+        List<Step> taken = Stream.generate(() -> backlog.take(blocks.get(2), any -> true))
+                .takeWhile(Optional::isPresent).map(Optional::get).toList();
+
+        assertThat(taken).startsWith(blocks.get(0).steps().toArray(Step[]::new)).containsAll(blocks.get(2).steps());
+        assertThat(backlog.pending()).as("a block that has not begun keeps its trials")
+                .isEqualTo(blocks.get(1).steps());
+    }
+
+    @Test
+    void aLoweredLoadProlongsTheEstimateAtOnce() throws Exception {
+        Plan product = Plan.of(new RunProperties(Map.of("systems", "etcd")).decision(1));
+        PlanRunner pool = new PlanRunner(product, false, phase -> 1, () -> 0, Long.MAX_VALUE);
+        List<Long> left = new ArrayList<>();
+        try (Backend backend = Backend.open("simulated", ImageNames.DEFAULTS);
+                RunWriter writer = new RunWriter(runs.resolve("run"),
+                        new Header(config, product, backend, List.of(), "run", Instant.EPOCH).running())) {
+            pool.run(product, new TrialLog(writer, new Console(new PrintStream(OutputStream.nullOutputStream())),
+                    config.suites(), pool::progress), slot -> {
+                        left.add(pool.progress().left());
+                        slot.backlog.settleLoad(Optional.of(new Measurement.SustainedLoad(0, "c1", "",
+                                slot.block.plan().cell(), "", 0.25, 0.1, List.of())));
+                        left.add(pool.progress().left());
+                        drain(slot, (own, step) -> {});
+                    });
+        }
+        Plan slow = Plan.of(new RunProperties(Map.of("systems", "etcd", "probe.rate", "0.25")).decision(1));
+
+        assertThat((double) left.get(1) / pool.duration(slow)).isBetween(0.75, 1.25);
+        assertThat(left.get(1)).isGreaterThan(3 * left.get(0));
     }
 
     @Test

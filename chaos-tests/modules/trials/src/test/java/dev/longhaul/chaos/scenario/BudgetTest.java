@@ -10,10 +10,12 @@ class BudgetTest {
     private static final long MINUTE = 60_000_000_000L;
 
     @Test
-    void onlyAProjectNeedsTimeForEveryTarget() {
+    void everyProductNeedsTimeForItsRequiredFaults() {
         Plan plan = Plan
                 .unlimited(new RunProperties(Map.of("systems", "compose/patroni/longhaul.yaml,openbao")).decision(1));
         assertThat(Budget.withoutVerdict(plan, 18 * MINUTE, 1)).extracting(Cell::system)
+                .containsExactly("patroni-haproxy", "openbao");
+        assertThat(Budget.withoutVerdict(plan, plan.length() - 1, 1)).extracting(Cell::system)
                 .containsExactly("patroni-haproxy");
         assertThat(Budget.withoutVerdict(plan, plan.length(), 1)).isEmpty();
     }

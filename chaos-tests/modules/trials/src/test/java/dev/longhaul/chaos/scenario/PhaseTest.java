@@ -8,6 +8,7 @@ import static java.util.stream.Collectors.counting;
 import static java.util.stream.Collectors.groupingBy;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.longhaul.chaos.scenario.TrialType.Stage;
 import dev.longhaul.chaos.scenario.Block.Step;
 import dev.longhaul.chaos.scenario.Plan.CellPlan;
 import dev.longhaul.results.record.TrialKind;
@@ -77,19 +78,30 @@ class PhaseTest {
     }
 
     @Test
-    void aDecisionHasTwoBalancedRoundsAndRunsItsReferenceLast() {
+    void aDecisionFillsItsWorkersAndRunsItsReferenceLast() {
         Plan plan = Plan.of(properties().decision(1));
         List<Phase> phases = Phase.real(plan);
 
-        assertThat(phases.get(0).blocks()).map(Block::round).containsExactly(0, 0, 0, 0, 1, 1);
+        assertThat(phases.get(0).divided(1).blocks()).map(Block::round).containsExactly(0, 0, 1, 1);
+        assertThat(phases.get(0).divided(4).blocks()).map(block -> block.plan().cell().system())
+                .as("OpenBao needs no worker while it moves its leader").hasSize(6)
+                .filteredOn("openbao"::equals).hasSize(4);
         assertThat(phases.get(1).blocks()).allMatch(block -> block.plan().cell().own());
         for (TrialKind kind : List.of(KILL, CUT_OFF, REGION_LOSS)) {
-            for (int round : List.of(0, 1)) {
-                assertThat(byRegion(plan,
-                        block -> block.round() == round && block.plan().cell().system().equals("openbao"), kind))
-                        .isEqualTo(Map.of("us-east-1", 1L, "eu-west-1", 1L, "ap-northeast-1", 1L));
-            }
+            assertThat(byRegion(plan, block -> block.plan().cell().system().equals("openbao"), kind))
+                    .isEqualTo(Map.of("us-east-1", 2L, "eu-west-1", 2L, "ap-northeast-1", 2L));
         }
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {1, 2, 5, 16})
+    void dividingKeepsEveryTrialAndPutsTheFaultsFirst(int workers) {
+        Phase phase = Phase.real(Plan.of(properties("systems=openbao").decision(1))).get(0);
+        List<Step> divided = phase.divided(workers).blocks().stream().flatMap(block -> block.steps().stream()).toList();
+
+        assertThat(divided).isEqualTo(phase.blocks().stream().flatMap(block -> block.steps().stream()).toList());
+        assertThat(divided.stream().dropWhile(Step::runsAlone).dropWhile(Step::isFault)).isNotEmpty()
+                .noneMatch(Step::isFault);
     }
 
     @ParameterizedTest
@@ -97,7 +109,7 @@ class PhaseTest {
     void theBlocksHaveExactlyTheChosenTrialsAndNoClusterHasOverFifteenFailovers(int trials) {
         Plan plan = Plan.of(properties("systems=etcd", "suites=TimeToLeader", "trials=" + trials).decision(1));
 
-        assertThat(blocks(plan)).allMatch(block -> block.steps().size() <= 15);
+        assertThat(blocks(plan)).allMatch(block -> block.steps().stream().filter(step -> step.is(Stage.FAILOVER)).count() <= 15);
         assertThat(blocks(plan).stream().flatMap(block -> block.steps().stream())
                 .filter(step -> step.type().kind() == KILL).mapToInt(Step::index).sorted().toArray())
                 .isEqualTo(IntStream.range(0, trials).toArray());
@@ -144,7 +156,7 @@ class PhaseTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"systems=longhaul, 2, 3", "systems=longhaul, 1, 1", "systems=etcd, 2, 3", "systems=etcd, 64, 16",
+    @CsvSource({"systems=longhaul, 2, 3", "systems=longhaul, 1, 1", "systems=etcd, 2, 4", "systems=etcd, 64, 16",
             "systems=patroni, 2, 1", "systems=cassandra, 6, 4", "concurrency=5, 2, 5", "fill=1MB, 8, 1"})
     void thePoolFollowsFromTheCoresAndTheSystem(String setting, int cores, int workers) {
         assertThat(Phase.real(plan(setting, "trials=60")).get(0).workers(cores)).isEqualTo(workers);

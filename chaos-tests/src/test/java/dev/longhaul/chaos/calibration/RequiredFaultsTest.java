@@ -1,0 +1,203 @@
+package dev.longhaul.chaos.calibration;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.longhaul.chaos.Schemas;
+import dev.longhaul.chaos.calibration.Program.Anchor;
+import dev.longhaul.chaos.calibration.Program.Episode;
+import dev.longhaul.chaos.random.Streams;
+import dev.longhaul.chaos.scenario.ProbeWatch;
+import dev.longhaul.chaos.scenario.Traits;
+import dev.longhaul.chaos.scenario.TrialResult;
+import dev.longhaul.chaos.scenario.Trials;
+import dev.longhaul.results.evaluation.RunEvaluation;
+import dev.longhaul.results.evaluation.Status;
+import dev.longhaul.results.measure.Analysis;
+import dev.longhaul.results.measure.TargetTrial;
+import dev.longhaul.results.measure.Targets;
+import dev.longhaul.results.record.Cell;
+import dev.longhaul.results.record.FaultRecord;
+import dev.longhaul.results.record.Operation;
+import dev.longhaul.results.record.Probe;
+import dev.longhaul.results.record.RoleRecord;
+import dev.longhaul.results.record.Run;
+import dev.longhaul.results.record.RunEvent;
+import dev.longhaul.results.record.RunLine;
+import dev.longhaul.results.record.ServiceInstance;
+import dev.longhaul.results.record.TrialKind;
+import dev.longhaul.results.record.TrialRecord;
+import dev.longhaul.results.report.Report;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.function.Consumer;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/**
+ * The faults by role, and the brief watch, must hide nothing. In virtual time, three servers (s0 to s2) and three
+ * databases (s3 to s5) go through the default plan. The RTO is 10 s.
+ */
+class RequiredFaultsTest {
+    private static final long SECOND = Plant.SECOND;
+    private static final Episode FAILOVER = new Episode(Program.Effect.DOWN, Anchor.FAULT, 0, 0, 2 * SECOND);
+    private static final Map<String, String> PROPERTIES = Map.of("probe.rate", "5", "objective.rto", "10s",
+            "objective.enforce", "on");
+    private static final List<RoleRecord> ROLES = List.of(new RoleRecord(List.of("s0", "s1", "s2"), false),
+            new RoleRecord(List.of("s3", "s4", "s5"), true));
+
+    private final List<RunLine> lines = new ArrayList<>();
+    @TempDir
+    private Path folder;
+
+    private static Trials trials(VirtualCase spec, List<ServiceInstance> instances, List<RoleRecord> roles) {
+        Trials plain = spec.trials(PROPERTIES);
+        return new Trials(plain.timeouts(), plain.world(), plain.clients(), plain.workload(),
+                new Traits(false, false, false, false, true, false, plain.traits().leaderless(),
+                        plain.traits().failover(), new Traits.Processes(instances, roles, false)),
+                plain.settings());
+    }
+
+    private Analysis project(Program program, Integer... vital) {
+        VirtualCase spec = ProgramRun.spec(VirtualCase.Style.ENDPOINTS, VirtualCase.TWO_TIERS, TrialKind.KILL,
+                Plant.Symptom.REFUSAL);
+        Trials trials = trials(spec, ServiceInstance.of(spec.world().nodes(),
+                IntStream.range(0, 6).mapToObj(node -> "s" + node).toList(), List.of()), ROLES);
+        Map<TrialKind, Integer> plan = new TreeMap<>();
+        Targets.KINDS.forEach(kind -> plan.put(kind, trials.targets(kind)));
+        return run(spec, trials, plan, ROLES, cluster -> {
+            cluster.run(program);
+            cluster.runAs(new VirtualCluster.Project(List.of(3, 4, 5), List.of(vital)));
+        });
+    }
+
+    /** Three nodes with a leader, which each failover moves to the first other node. */
+    private Analysis descriptor(Map<TrialKind, Integer> plan, List<RoleRecord> roles, Integer... vital) {
+        VirtualCase spec = ProgramRun.spec(VirtualCase.Style.LEADER, "us-eu-ap", TrialKind.KILL, Plant.Symptom.REFUSAL);
+        return run(spec, trials(spec, List.of(), roles), new TreeMap<>(plan), roles, cluster -> {
+            cluster.run(Program.of(FAILOVER));
+            cluster.runAs(new VirtualCluster.Project(List.of(0, 1, 2), List.of(vital)));
+        });
+    }
+
+    private Analysis run(VirtualCase spec, Trials trials, Map<TrialKind, Integer> plan, List<RoleRecord> roles,
+            Consumer<VirtualCluster> setUp) {
+        Cell cell = spec.cell("store");
+        lines.clear();
+        try (VirtualCluster cluster = new VirtualCluster(spec, lines::add, truth -> {})) {
+            setUp.accept(cluster);
+            plan.forEach((kind, count) -> IntStream.range(0, count).forEach(index -> {
+                String name = kind + "-" + index;
+                cluster.trial(name);
+                TrialResult result = trials.fault(kind, name, index).run(cluster, new Streams(1).named(name));
+                cluster.trial("");
+                lines.addAll(result.faults(cluster, name));
+                lines.add(result.record(cluster, name, cell, kind, List.of(), 1, trials.cap(kind)));
+            }));
+            ProbeWatch.readAllBack(cluster);
+        }
+        return Analysis.of(Run.of(folder, spec.header(cell, plan, VirtualCase.config(PROPERTIES).objectives(), roles))
+                .withTrials(all(TrialRecord.class)).withEvents(all(RunEvent.class)).withFaults(all(FaultRecord.class))
+                .withOperations(all(Operation.class)).withProbes(all(Probe.class)));
+    }
+
+    private <T> List<T> all(Class<T> type) {
+        return lines.stream().filter(type::isInstance).map(type::cast).toList();
+    }
+
+    private static Status status(Analysis analysis) {
+        return new RunEvaluation(analysis).assessments().get(0).status();
+    }
+
+    private static long watched(Analysis analysis, String trial) {
+        return analysis.run().trials().stream().filter(one -> one.trial().equals(trial))
+                .mapToLong(one -> one.phases().end() - one.phases().healed()).sum() / SECOND;
+    }
+
+    private void assertPagesSay(Analysis analysis, String... texts) throws IOException {
+        Report.write(analysis, folder);
+        Schemas.check("metrics", folder.resolve("metrics.json"));
+        Stream.of("report.html", "decision.html")
+                .forEach(page -> assertThat(folder.resolve(page)).content().contains(texts));
+    }
+
+    @Test
+    void aSoundProjectPassesWithOneFaultForEachRoleAndABriefWatchWithoutAFailover() throws IOException {
+        Analysis analysis = project(Program.of(FAILOVER));
+
+        assertThat(status(analysis)).isEqualTo(Status.PROVISIONAL);
+        assertThat(analysis.run().faults()).hasSize(12);
+        assertThat(watched(analysis, "KILL-0")).as("the leader").isGreaterThanOrEqualTo(30);
+        assertThat(watched(analysis, "KILL-1")).as("a server").isBetween(10L, 15L);
+        assertThat(analysis.run().faults().get(2).nodes()).as("neither the old leader nor the new one")
+                .containsExactly(5);
+        assertPagesSay(analysis, "had all 12 faults", "These share a role: s0, s1 and s2; s3, s4 and s5.");
+        assertThat(folder.resolve("report.html")).content().contains("same role");
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {1, 2})
+    void anOutage25SecondsAfterTheHealOfAFailoverIsFound(int heal) {
+        Analysis analysis = project(
+                Program.of(FAILOVER, new Episode(Program.Effect.DOWN, Anchor.HEAL, heal, 25 * SECOND, 14 * SECOND)));
+        TargetTrial worst = analysis.cells().get(0).targets().worst().orElseThrow();
+
+        assertThat(worst.trial()).isEqualTo(heal == 1 ? "KILL-0" : "CUT_OFF-0");
+        assertThat(worst.afterHeal()).isTrue();
+        assertThat(worst.writes().longest()).isBetween(13 * SECOND, 15 * SECOND);
+        assertThat(analysis.exitCode()).isEqualTo(3);
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {0, 1, 2})
+    void aHiddenDependencyOnAnyOneServerIsFound(int vital) {
+        Analysis analysis = project(Program.of(FAILOVER), vital);
+
+        assertThat(status(analysis)).isEqualTo(Status.FAIL);
+        assertThat(analysis.cells().get(0).targets().singlePoints()).isNotEmpty().allMatch(
+                point -> point.target().region().equals(analysis.run().header().worlds().get(0).nodes().get(vital)));
+    }
+
+    @Test
+    void aDescriptorNeedsTheSameFaultsButANarrowedOrOlderRunKeepsItsExitCode() throws IOException {
+        List<RoleRecord> roles = List.of(new RoleRecord(List.of(ServiceInstance.NODE), true));
+        Map<TrialKind, Integer> failovers = Map.of(TrialKind.KILL, 1, TrialKind.CUT_OFF, 1, TrialKind.REGION_LOSS, 1);
+
+        Analysis narrowed = descriptor(failovers, roles);
+        assertThat(status(narrowed)).isEqualTo(Status.UNKNOWN);
+        assertPagesSay(narrowed, "had 4 of the 10 faults", "kill and partition of a follower");
+
+        Analysis older = descriptor(failovers, List.of());
+        assertThat(status(older)).isEqualTo(Status.PROVISIONAL);
+        assertThat(narrowed.exitCode()).isEqualTo(older.exitCode()).isZero();
+        assertPagesSay(older, "had 4 of the 10 faults", "keeps its verdict");
+
+        Map<TrialKind, Integer> whole = new HashMap<>(failovers);
+        whole.put(TrialKind.ROLE_FAULT, 1);
+        assertThat(descriptor(whole, roles).exitCode()).as("a whole plan that did not cover the rule").isEqualTo(2);
+
+        whole.put(TrialKind.ROLE_FAULT, 10);
+        Analysis covered = descriptor(whole, roles);
+        assertThat(status(covered)).isEqualTo(Status.PROVISIONAL);
+        assertThat(covered.cells().get(0).timeToLeader()).isEqualTo(narrowed.cells().get(0).timeToLeader());
+        assertPagesSay(covered, "had all 10 faults");
+    }
+
+    @Test
+    void aDescriptorsFollowerCanBeASinglePointOfFailure() throws IOException {
+        Analysis analysis = descriptor(Map.of(TrialKind.KILL, 1, TrialKind.ROLE_FAULT, 1),
+                List.of(new RoleRecord(List.of(ServiceInstance.NODE), true)), 2);
+
+        assertThat(status(analysis)).isEqualTo(Status.FAIL);
+        assertThat(analysis.exitCode()).isEqualTo(3);
+        assertPagesSay(analysis, "point of failure: node 2");
+    }
+}
