@@ -8,6 +8,7 @@ import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideOutsid
 import static com.tngtech.archunit.core.domain.properties.CanBeAnnotated.Predicates.annotatedWith;
 import static com.tngtech.archunit.core.domain.properties.HasName.Predicates.nameMatching;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.classes;
+import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.methods;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
 import static com.tngtech.archunit.library.dependencies.SlicesRuleDefinition.slices;
 import static org.junit.jupiter.api.Assertions.assertEquals;
@@ -24,6 +25,7 @@ import dev.longhaul.chaos.cluster.Cluster;
 import dev.longhaul.links.LinkCounts;
 import dev.longhaul.links.LinkLoss;
 import dev.longhaul.links.Links;
+import dev.longhaul.results.evaluation.Assessment;
 import dev.longhaul.results.record.RunHeader;
 import dev.longhaul.results.record.SystemTrait;
 import dev.longhaul.results.record.TrialRecord;
@@ -120,7 +122,20 @@ class HouseTest {
             .haveNameNotMatching(".*[.](MetricsJson|SummaryCsv|SweepCsv)").should().accessTargetWhere(
                     describe("a released verdict", access -> access.getTarget().getFullName().matches(
                             ".*[.]results[.].*[.](Verdict[$]Kind|Choice[$]Status|(Verdict|Evaluation)[.]kind|Decision[.]fails"
-                                    + "|Choice[.](service|loss|revocation|misses|acceptable))\\b.*")));
+                                    + "|Choice[.](service|loss|revocation|misses|acceptable)"
+                                    + "|Analysis[.](recommendations|best|exitCode))\\b.*")));
+
+    /** Outputs get the recommendation from a contest, and cannot repeat its steps. */
+    @ArchTest
+    static final ArchRule outputsDecideNoRecommendation = methods().that()
+            .haveNameMatching("yieldsTo|isUnproven|isBelowUntestedBaseline").and().areDeclaredIn(Assessment.class)
+            .should().notBePublic();
+
+    /** These classes only print or copy the stored exit code, or infer what older releases did not record. */
+    @ArchTest
+    static final ArchRule theStoredExitCodeDecidesNothing = noClasses().that()
+            .haveNameNotMatching(".*[.](MetricsJson|TestSetup|SparkShards|ShutdownHook|EarlierTrials|Origin|OlderPlans)")
+            .should().callMethod(RunHeader.class, "exitCode");
 
     @ArchTest
     static final ArchRule figuresKnowNoLimits = noClasses().that().resideInAPackage("dev.longhaul.results.figure")

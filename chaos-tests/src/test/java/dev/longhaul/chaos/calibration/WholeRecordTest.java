@@ -194,7 +194,7 @@ class WholeRecordTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"on, 3, failure", "off, 0, skipped"})
+    @CsvSource({"on, 3, failure", "off, 0, failure"})
     void aProjectWhoseOwnCheckFailsAfterTheHealFails(String enforce, int exitCode, String tag) throws IOException {
         report(ProgramRun.of(
                 ProgramRun.spec(VirtualCase.Style.ENDPOINTS, "single-zone", TrialKind.KILL, Plant.Symptom.ERROR),
@@ -280,9 +280,11 @@ class WholeRecordTest {
 
         assertThat(analysis.safety().violations()).isNotEmpty()
                 .allMatch(one -> one.kind() == Violation.Kind.DELETE_UNDONE);
-        assertThat(outcome(Criterion.RPO)).isEqualTo(Outcome.MISSED);
         assertThat(console).contains("Unsafe", "deleted keys returned");
-        assertThat(folder.resolve("findings.json")).content().contains("later reads found the key again");
+        assertThat(folder.resolve("findings.json")).content().contains("Deleted keys returned: ")
+                .doesNotContain("Lost writes: ");
+        assertThat(folder.resolve(Report.DECISION)).content().contains("deleted keys returned.")
+                .doesNotContain("were lost");
     }
 
     @ParameterizedTest

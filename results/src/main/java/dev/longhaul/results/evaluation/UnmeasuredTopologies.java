@@ -25,8 +25,10 @@ public final class UnmeasuredTopologies {
 
     /** Returns their names, in the order of the run. */
     public static List<String> of(Analysis analysis) {
-        List<TrialRecord> counted = analysis.trials().stream().filter(TrialResult::exact).map(TrialResult::trial)
-                .toList();
+        // A user's fault command is too slow to time an election, but the clients still measure the downtime.
+        List<TrialRecord> counted = analysis.trials().stream().filter(one -> one.exact()
+                || one.trial().valid() && analysis.run().header().existingCluster(one.trial().cell()))
+                .map(TrialResult::trial).toList();
         Map<String, List<PlannedCell>> worlds = analysis.run().header().cells().stream()
                 .filter(planned -> !planned.trials().isEmpty()).collect(Collectors
                         .groupingBy(planned -> planned.cell().world(), LinkedHashMap::new, Collectors.toList()));

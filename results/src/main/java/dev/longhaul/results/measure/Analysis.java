@@ -134,7 +134,10 @@ public record Analysis(Run run, List<Objective> objectives, List<CellResult> cel
         return clients.stream().filter(c -> c.cell().equals(cell)).findFirst();
     }
 
-    /** Of the cells of one system in a world the one to take; empty if none can be recommended. */
+    /**
+     * Returns the best timeouts of one system by the tuning criteria alone, as {@link #recommendations()} does. Do not
+     * use either for products: {@code metrics.json} has the recommendation that the pages give.
+     */
     public Optional<Cell> best(String world, String system) {
         return Recommendations.best(world,
                 cells.stream().filter(result -> result.cell().system().equals(system)).toList());

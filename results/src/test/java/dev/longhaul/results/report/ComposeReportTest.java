@@ -126,7 +126,7 @@ class ComposeReportTest {
                 "complete", 0, 1, 1))));
         ReportParts decision = firstScreen(files.get("decision.html"));
         assertHas(decision.text(), "shop has a single point of failure", "Single points of failure: lb and us");
-        assertHas(decision.row("shop"), "✕ Over 15 s worst trial: kill of lb");
+        assertHas(decision.row("shop"), "✕ over 15 s after the kill of lb");
         ReportParts report = new ReportParts(files.get("report.html"));
         assertHas(firstScreen(report.html()).text(), "wide/shop: Single points of failure: lb and us");
         assertHas(report.part("faults").row("lb"), "✕ over 15 s");

@@ -188,7 +188,7 @@ class DecisionPageTest {
     @Test
     void aMissedRtoIsMarkedAndExplainedOnTheFirstScreen() {
         assertHas(firstScreen(page(quick().objective(Goals.RTO, 1000 * MS).run())), "store missed an objective",
-                "! 3 s longest outage; RTO 1 s", "waited 3 s after a leader partition; the RTO is 1 s");
+                "! longest 3 s; RTO 1 s", "waited 3 s after a leader partition; the RTO is 1 s");
     }
 
     @Test

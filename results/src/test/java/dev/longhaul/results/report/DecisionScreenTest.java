@@ -126,12 +126,12 @@ class DecisionScreenTest {
         assertHas(page, "<h1>Run OpenBao on Raft in three regions, with default timeouts.",
                 "on &lt;PostgreSQL&gt;", "<desc id=\"layout-1-d\">us: 1 node; eu: 1 node, postgres; ap: 1 node",
                 "<pre>longhaul decision -Doptions=all -Dadd=");
-        assertHas(firstScreen(page), "Undecided: tuned would save 4 s after the worst fault",
-                "Condition To decide, measure",
-                "tuned: Saves 4 s after the worst fault, but its short timeouts are unproven",
-                "Low confidence: 3 trials", "Not tested Region loss, leader partition,",
-                "network silences");
-        Stream.of("-D", "far-copy", "1000-2000", "timeouts differ")
+        assertHas(firstScreen(page), "Only stretched provisionally met the tested objectives without relying on short",
+                "Cost A leader kill stops writes for about", "Alternative tuned would save about 4 s in each failover,"
+                        + " but its short timeouts risk more spurious elections.",
+                "tuned: Saves about 4 s in each failover, but its short timeouts are unproven",
+                "Low confidence: 3 trials", "Not tested Region loss, leader partition,", "'longhaul record'");
+        Stream.of("Undecided", "-D", "far-copy", "1000-2000", "timeouts differ")
                 .forEach(jargon -> assertFalse(firstScreen(page).contains(jargon), jargon));
     }
 
@@ -140,7 +140,7 @@ class DecisionScreenTest {
         String page = page(deployments().run());
 
         assertHas(new ReportParts(page).row("database"),
-                "database | ! Reads: 8.02 s longest outage; RTO 7 s; median for writes: 2.1 s");
+                "database | 2.1 s leader kill, n = 3; no figure for leader partition ! reads down 8.02 s; RTO 7 s");
         assertHas(firstScreen(page), "stretched: Write downtime is 4 s longer", "database: Clients waited 8.02 s after",
                 "far-replica: 1 acknowledged write was lost", "database: What is the longest downtime",
                 "far-replica: Which setup keeps every acknowledged write?");
@@ -152,7 +152,8 @@ class DecisionScreenTest {
 
         assertEquals(7, new ReportParts(page).row("tuned").split(" \\| ").length);
         assertHas(firstScreen(page), "until an election",
-                "Condition tuned is better than stretched if silences of");
+                "but its short timeouts pay off only if you have fewer than");
+        assertHas(page, "tuned is better than stretched if silences of");
         assertFalse(firstScreen(page).contains("network silences"), firstScreen(page));
     }
 

@@ -50,15 +50,15 @@ class DecisionTitleTest {
 
     @Test
     void theFastestProductThatPassesIsRecommended() {
-        assertEquals("Run etcd in three regions. Write downtime is 2.2 s after a leader kill for etcd and 8 s for"
-                + " OpenBao. Both provisionally met the objectives", title(three()));
+        assertEquals("Run etcd in three regions. Of the 2 candidates that provisionally met the objectives, etcd has"
+                + " the least write downtime: 2.2 s, against 8 s for OpenBao", title(three()));
     }
 
     @Test
     void onlySystemsThatDoTheSameJobAreRecommended() {
         Drill drill = tried(tried(new Drill(), "a", "A", 3200).category("cache"), "b", "B", 9000).category("vault");
-        assertEquals("Write downtime is 2.2 s after a leader kill for A and 8 s for B. Both provisionally met the"
-                + " objectives", title(drill));
+        assertEquals("Write downtime is 2.2 s after a leader kill or region loss for A and 8 s for B. Both"
+                + " provisionally met the objectives", title(drill));
         String screen = firstScreen(page(drill.run()));
         assertHas(screen, "different jobs (cache, vault)");
         assertFalse(screen.contains("Recommended"), screen);
@@ -70,7 +70,8 @@ class DecisionTitleTest {
     @Test
     void trialsWithOtherSettingsAreNoRival() {
         Drill drill = tried(tried(new Drill(), "a+earlier+client.rate=1", "A", 2000), "a", "A", 9000);
-        assertEquals("A provisionally met the objectives: write downtime is 8 s after a leader kill", title(drill));
+        assertEquals("A provisionally met the objectives: write downtime is 8 s after a leader kill or region loss",
+ title(drill));
     }
 
     @Test
@@ -78,7 +79,7 @@ class DecisionTitleTest {
         Drill drill = tried(new Drill(), "a", "A", 3200)
                 .system("b", "B", new Timeouts(5000 * Drill.MS, 10_000 * Drill.MS, 500 * Drill.MS))
                 .trial(TrialKind.KILL).write("eu", 1100, 9000, Outcome.OK);
-        assertHas(title(drill), "8 s for B, but their election timeouts differ.");
+        assertHas(title(drill), "8 s for B, but their election timeouts differ");
     }
 
     @Test
@@ -86,7 +87,7 @@ class DecisionTitleTest {
         Drill drill = tried(tried(tried(new Drill(), "a", "A", 3200), "b", "B", 3400), "c", "C", 9000);
         assertEquals("Run A in three regions, or B in three regions. "
                 + "A, B and C provisionally met the objectives; A and B had the least write downtime: 2.2 s"
-                + " after a leader kill for A, 2.4 s for B", title(drill));
+                + " after a leader kill or region loss for A, 2.4 s for B", title(drill));
     }
 
     @Test
@@ -100,7 +101,7 @@ class DecisionTitleTest {
         Drill drill = tried(new Drill(), "zookeeper", "ZooKeeper, a coordination service", 2000)
                 .trial(TrialKind.CUT_OFF).write("eu", 1100, 9000, Outcome.OK);
         assertHas(title(tried(drill, "etcd", "etcd, a key-value store", 3200)), "Run etcd",
-                "Write downtime is 2.2 s for etcd and 8 s for ZooKeeper, each after its worst fault.");
+                "least write downtime: 2.2 s, against 8 s for ZooKeeper");
     }
 
     @Test
@@ -116,7 +117,7 @@ class DecisionTitleTest {
         Drill strict = three().objective(Goals.RTO, 5000 * Drill.MS);
         assertHas(title(strict), "Only etcd provisionally met");
         strict.system("vault", "Vault, a secrets manager");
-        assertFalse(title(strict).contains("Only"), "Vault might pass too");
+        assertHas(title(strict), "Of the candidates with a verdict, only etcd");
         assertEquals(List.of(Status.MISSES_OBJECTIVE, Status.PROVISIONAL, Status.PROVISIONAL, Status.UNKNOWN),
                 statuses(strict));
         assertEquals("No product met all objectives", title(three().objective(Goals.RTO, 1000 * Drill.MS)));

@@ -7,11 +7,18 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import dev.longhaul.results.check.CheckResult;
 import dev.longhaul.results.check.CheckResult.Answer;
 import dev.longhaul.results.check.Safety;
+import dev.longhaul.results.evaluation.RunEvaluation;
+import dev.longhaul.results.evaluation.Status;
 import dev.longhaul.results.measure.Analysis;
+import dev.longhaul.results.record.FaultRecord;
+import dev.longhaul.results.record.Run;
+import dev.longhaul.results.record.RunReader;
 import dev.longhaul.results.record.TrialKind;
 import dev.longhaul.results.report.export.JunitXml;
 import dev.longhaul.results.report.page.Facts;
 import dev.longhaul.results.testdata.ComposeRun;
+import java.io.IOException;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
@@ -42,11 +49,30 @@ class OpenRunTest {
         assertFalse(junit(checked(PASSED, IDLE)).contains("<error"));
     }
 
-    @ParameterizedTest
-    @ValueSource(ints = {2, 4})
-    void aFailureOutsideTheTrialsIsAnError(int exitCode) {
-        assertTrue(junit(Analysis.of(new ComposeRun().everyTarget().run(Map.of(), exitCode)))
-                .contains("<error message=\"The run ended with exit code " + exitCode));
+    @Test
+    void slowFaultCommandsLeaveAnExistingClusterMeasured() throws IOException {
+        Run run = RunReader.read(Path.of("src/test/resources/stored-runs/existing-cluster"));
+        Analysis slow = Analysis.of(run.withFaults(run.faults().stream()
+                .map(one -> new FaultRecord(one.t() - 900 * ComposeRun.MS, one.cluster(), one.trial(), one.kind(),
+                        one.target(), one.nodes(), one.planned(), one.inEffect(), one.healBegun(), one.healed(),
+                        one.proof()))
+                .toList()));
+
+        assertTrue(slow.trials().stream().anyMatch(one -> one.trial().valid() && !one.exact()));
+        assertTrue(new RunEvaluation(slow).assessments().get(0).passes());
+        assertEquals(0, slow.exitCode());
+    }
+
+    @Test
+    void aProductThatLonghaulGaveUpOnIsAnErrorAndDoesNotPass() {
+        Run run = new ComposeRun().everyTarget().run();
+        Analysis givenUp = Analysis.of(run.withHeader(
+                run.header().withCells(List.of(run.header().cells().get(0).with("db did not restart", false)))));
+
+        assertEquals(2, givenUp.exitCode());
+        assertEquals(Status.UNKNOWN, new RunEvaluation(givenUp).assessments().get(0).status());
+        assertTrue(junit(givenUp).contains("<error message=\"Longhaul stopped testing because db did not restart."));
+        assertTrue(Report.headline(givenUp).contains("db did not restart"), Report.headline(givenUp));
     }
 
     @ParameterizedTest

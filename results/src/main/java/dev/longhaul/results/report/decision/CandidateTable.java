@@ -87,8 +87,9 @@ record CandidateTable(Facts facts, List<Product> products) {
             return Answer.missing("No valid trial").brief(product.rankedFaults() + ", " + times.n() + " discarded");
         }
         boolean valid = times.n() == kept;
+        String median = Words.middle(times);
         FigureValue yearly = product.figures().get(Figures.EXPECTED_DOWNTIME);
-        return (assessment.needsOperator() ? Answer.names(product.rankedDowntime()) : Answer.of(product.rankedDowntime()))
+        return (assessment.needsOperator() ? Answer.names(FigureText.OPERATOR + median) : Answer.of(median))
                 .figure(valid && faults.size() == 1 ? Figures.writeDowntime(faults.get(0)).key() : "")
                 .brief(product.rankedFaults() + ", n = " + times.n() + (valid ? "" : " with discarded trials")
                         + (Assessment.bimodal(times) ? "; range " + Answer.typical(times) : "")

@@ -59,7 +59,7 @@ final class Caveats {
         Optional<String> alternative = tolerance.alternative();
         all.put("Cost", Prose.of(cost()));
         all.put("Alternative", Prose.of(alternative.orElse("")));
-        all.put("Condition", sentences(Stream.of(categories(), alternative.isPresent() ? "" : timeouts())));
+        all.put("Condition", Prose.of(sentences(Stream.of(categories(), alternative.isPresent() ? "" : timeouts()))));
         all.put("Certainty", certainty());
         all.put("Caution", cautions());
         all.put("Not tested", Prose.of(Untested.of(facts, favorites.stream().map(Product::assessment).toList())));
@@ -67,14 +67,14 @@ final class Caveats {
     }
 
     /** Returns the loads and methods, which belong below the table. */
-    Map<String, Prose> method() {
-        return Map.of("Method", sentences(Stream.concat(
+    String method() {
+        return sentences(Stream.concat(
                 Stream.of(load(), ProbeText.loadBalancer(facts, products.stream().map(Product::cell).toList())),
-                tolerance.evidence().stream())));
+                tolerance.evidence().stream()));
     }
 
-    private static Prose sentences(Stream<String> all) {
-        return Prose.of(all.filter(text -> !text.isEmpty()).collect(Collectors.joining(" ")));
+    private static String sentences(Stream<String> all) {
+        return all.filter(text -> !text.isEmpty()).collect(Collectors.joining(" "));
     }
 
     /** Of several recommended products, such as one in each topology, this describes the slowest. */
@@ -95,7 +95,9 @@ final class Caveats {
 
     private static String downtime(Assessment product) {
         Quantile median = product.rankedDowntime().median().orElseThrow();
-        return (median.beyond() ? "over " : "about ") + Numbers.about(median.value())
+        return (Assessment.bimodal(product.rankedDowntime()) || median.beyond()
+                ? Answer.typical(product.rankedDowntime())
+                : "about " + Numbers.about(median.value()))
                 + (product.needsOperator() ? " plus the time until an operator acts" : "");
     }
 
@@ -142,7 +144,7 @@ final class Caveats {
         List<String> rates = favorites.stream()
                 .flatMapToDouble(one -> new LoadText(facts, one.cell()).requestRate().stream()).sorted()
                 .mapToObj(Numbers::rough).distinct().toList();
-        return "The figures hold for " + (facts.backend().existingCluster() ? "this cluster" : "the layout above")
+        return "The figures hold for this " + (facts.backend().existingCluster() ? "cluster" : "layout")
                 + (rates.isEmpty()
                         ? "."
                         : ", at about " + rates.get(0) + (rates.size() == 1 ? "" : " to " + rates.get(rates.size() - 1))

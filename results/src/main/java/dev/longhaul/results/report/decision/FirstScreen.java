@@ -56,12 +56,13 @@ record FirstScreen(Facts facts, List<Product> products) {
         lists.put("Ask the vendor", questions());
         top.lists(lists);
         RunNotes.addOrigins(top, facts);
-        top.statements(caveats.method());
+        
         new ApplicationSection(facts).summarize(top);
         new ProcedureText(facts).summarize(top, false);
         new KernelAdvice(facts).findings().forEach(top::text);
         String hidden = more == 0 ? "" : "Products not shown here: " + more + " (see Verdicts). ";
-        top.note((Terms.key(page.firstScreen()) + " " + hidden + (documented.isEmpty()
+        String method = caveats.method();
+        top.note((method + " " + Terms.key(page.firstScreen() + " " + method) + " " + hidden + (documented.isEmpty()
                 ? ""
                 : "The sections below also quote documentation for "
                         + Words.count(documented.size(), "unmeasured product.", "unmeasured products.")))

@@ -71,9 +71,9 @@ record Product(Facts facts, Assessment assessment, String name) {
         return contest().filter(contest -> contest.includes(other.cell())).isPresent();
     }
 
-    /** Returns the median by which the product is ranked: "14 s" or "operator + 2 s". */
+    /** Returns the downtime by which the product is ranked, for a sentence: "14 s" or "operator + 2 s". */
     String rankedDowntime() {
-        return (assessment.needsOperator() ? FigureText.OPERATOR : "") + Words.middle(assessment.rankedDowntime());
+        return (assessment.needsOperator() ? FigureText.OPERATOR : "") + Answer.typical(assessment.rankedDowntime());
     }
 
     /** Returns the faults behind that median: "leader partition", or "leader failure" if all three are alike. */

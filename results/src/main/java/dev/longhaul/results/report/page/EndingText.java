@@ -1,5 +1,6 @@
 package dev.longhaul.results.report.page;
 
+import dev.longhaul.results.evaluation.Criterion;
 import dev.longhaul.results.evaluation.CriterionResult;
 import dev.longhaul.results.evaluation.Ending;
 import dev.longhaul.results.evaluation.RunEvaluation;
@@ -42,6 +43,9 @@ public final class EndingText {
     private static String criterion(Facts facts, RunEvaluation.Entry entry) {
         CriterionResult result = entry.result();
         String where = facts.header().label(entry.cell());
+        if (result.criterion() == Criterion.RECOVERS) {
+            return "the cluster did not recover in " + where;
+        }
         return result.criterion().isObjective()
                 ? ObjectiveText.name(result) + " is " + ObjectiveText.outcome(result.outcome()) + " in " + where
                 : "in " + where + ", " + VerdictWords.evidence(facts.evaluation().of(entry.cell()), result);

@@ -234,7 +234,7 @@ public final class ToleranceText {
         }
         Assessment shorter = unproven.get();
         if (shorter.figures().forecast().isEmpty()) {
-            return Optional.of("To find out whether short timeouts pay off, measure your sites with 'longhaul record'.");
+            return Optional.of("To decide on short timeouts, measure your sites with 'longhaul record'.");
         }
         return Optional.of(best(contest)).filter(any -> contest.hasForecasts(shorter))
                 .map(safe -> place(contest, odds(shorter, safe)));

@@ -8,9 +8,11 @@ import dev.longhaul.chaos.fault.Effect;
 import dev.longhaul.chaos.scenario.Plan.CellPlan;
 import dev.longhaul.chaos.scenario.RunProperties;
 import dev.longhaul.chaos.scenario.SystemChoice;
+import dev.longhaul.results.measure.Analysis;
 import dev.longhaul.results.record.Run;
 import dev.longhaul.results.record.TrialRecord;
 import dev.longhaul.results.record.TrialRecord.Outcome;
+import dev.longhaul.results.report.Report;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
@@ -73,8 +75,12 @@ class FailedRestartTest {
     void aProductThatNeverRestartedIsNotMeasured() throws Exception {
         ScheduledRun scheduled = threeKills(1, "");
 
-        assertThat(scheduled.run(runs).trials()).hasSize(1);
+        Run run = scheduled.run(runs);
+
+        assertThat(run.trials()).hasSize(1);
         assertThat(scheduled.printed()).contains(GAVE_UP);
+        assertThat(ExitCode.ofStored(Analysis.of(run))).isEqualTo(ExitCode.UNKNOWN);
+        assertThat(Report.headline(Analysis.of(run))).contains("Not enough data", "did not restart");
     }
 
     @Test

@@ -74,9 +74,9 @@ class ToleranceRunTest {
 
         String sentence = "400-600/50 ms is better than 1500-2000/100 ms if silences of 0.[34]\\d* to 1.[45]"
                 + " seconds are under [\\d.]+ times as frequent as leader failures";
-        assertThat(ending(finished)).containsPattern(sentence).doesNotContain("Expected")
-                .contains("Result: Use 1500-2000/100 ms", "Undecided: 400-600/50 ms would save", "To decide");
-        assertThat(Files.readString(finished.directory().resolve("report.md"))).containsPattern(sentence)
+        assertThat(ending(finished)).doesNotContain("Expected", "Undecided").contains("Result: Use 1500-2000/100 ms",
+                "400-600/50 ms would save about", "pay off only if you have fewer than", "To decide");
+        assertThat(Files.readString(finished.report()).replace('\u00a0', ' ')).containsPattern(sentence)
                 .contains("Tolerance").doesNotContain("Expected");
 
         Run run = RunReader.read(finished.directory());
@@ -84,7 +84,7 @@ class ToleranceRunTest {
         Run fromFile = run.withHeader(
                 run.header().withCells(planned.stream().map(one -> one.with("", one == planned.get(0))).toList()));
         assertThat(Summary.ending(Analysis.of(fromFile), finished.report())).as("the user's own timeouts")
-                .contains("Result: Use 400-600/50 ms").doesNotContain("Undecided");
+                .contains("Result: Use 400-600/50 ms").doesNotContain("would save");
     }
 
     @Tag("extended")
@@ -139,7 +139,7 @@ class ToleranceRunTest {
                 + FAILURES);
 
         assertThat(ending(finished)).contains("The recording (24 h) is too short to decide the limit",
-                "Result: Use 1500-2000/100 ms", "Undecided: 400-600/50 ms would save", "s a year, but risks",
+                "Result: Use 1500-2000/100 ms", "400-600/50 ms would save", "s a year, but its short timeouts risks",
                 "record for another", "too short to confirm that 400-600/50 ms beats 1500-2000/100 ms");
     }
 
