@@ -58,6 +58,7 @@ processes:
       - --logger=zap
       - --log-outputs=stderr
     ready: ready to serve client requests
+    quorum: yes
 
   patroni:
     images: ["longhaul/patroni:4.1.5"]

@@ -67,6 +67,7 @@ processes:
       - --logger=zap
       - --log-outputs=stderr
     ready: ready to serve client requests
+    quorum: yes
 
 lists:
   stores: {of: etcd, each: '"${at.client}"', between: ", "}

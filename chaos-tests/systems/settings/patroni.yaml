@@ -14,6 +14,7 @@ names:
   ttl: {default: 30, range: max / 1000}
   loop_wait: {default: 10, range: (max - min) / 1000}
   retry_timeout: {default: 10}
+switches: [failsafe_mode]
 # The lease expires ttl after its last renewal. Longhaul's heartbeat interval must be below the minimum.
 range:
   min: 1000 * (ttl - loop_wait)

@@ -49,7 +49,7 @@ final class ProfileReader {
         Exposure exposure = recordings.exposure(measured.exposure());
         roundTrips.reportWarnings();
         return new World(profile.name(), title, nodes, clients, oneWay, jitter, drift, episodes, sources, roles, loss,
-                Map.of(), exposure);
+                Map.of(), exposure, roundTrips.spare());
     }
 
     private double jitter() {

@@ -9,6 +9,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalDouble;
 import java.util.Set;
+import java.util.stream.Stream;
 
 /**
  * The delays of a profile, looked up in this order: {@code local} for two sites in one region, {@code oneWay},
@@ -128,6 +129,19 @@ final class RoundTrips {
             String key = nodes.contains(pair.from()) && nodes.contains(pair.to()) ? "nodes" : "clients";
             double millis = pair.from().equals(pair.to()) ? local(local, pair) : between(pair, key);
             delays.put(pair, Math.round(millis * 1e6));
+        }
+        return delays;
+    }
+
+    /** One-way delays in nanoseconds of the sites that only {@code roundTrips} or {@code oneWay} names. */
+    Map<RegionPair, Long> spare() {
+        Map<RegionPair, Long> delays = new LinkedHashMap<>();
+        for (RegionPair given : Stream.concat(oneWay.keySet().stream(), roundTrips.keySet().stream()).toList()) {
+            RegionPair back = new RegionPair(given.to(), given.from());
+            if (!sites.containsAll(List.of(given.from(), given.to()))
+                    && oneWay.containsKey(given) == oneWay.containsKey(back)) {
+                Stream.of(given, back).forEach(pair -> delays.put(pair, Math.round(between(pair, "nodes") * 1e6)));
+            }
         }
         return delays;
     }

@@ -29,11 +29,12 @@ import org.apiguardian.api.API;
  * @param loss share of the packets, 0 to below 1, that are lost from one region to another; other pairs lose none
  * @param packets what the links from one region to another do to single packets; other pairs do nothing
  * @param exposure how often the sites are disturbed, and how often the leader fails
+ * @param spare like {@code oneWay}, for the sites that the topology's file gives neither a node nor a client
  */
 public record World(String name, String title, List<String> nodes, List<String> clients, Map<RegionPair, Long> oneWay,
         double jitterShare, Drift drift, Episodes episodes, Map<String, String> sources, List<NodeRole> roles,
         Map<RegionPair, Double> loss, Map<RegionPair, PacketEffects> packets,
-        Exposure exposure) implements Serializable {
+        Exposure exposure, Map<RegionPair, Long> spare) implements Serializable {
 
     static final int MOST_SITES = 101;
     /** The key in {@link #sources} of the warnings about doubtful measurements. */
@@ -48,6 +49,7 @@ public record World(String name, String title, List<String> nodes, List<String> 
         roles = List.copyOf(roles);
         loss = Collections.unmodifiableMap(new LinkedHashMap<>(loss));
         packets = Collections.unmodifiableMap(new LinkedHashMap<>(packets));
+        spare = Collections.unmodifiableMap(new LinkedHashMap<>(spare));
         if (nodes.isEmpty() || nodes.size() > MOST_SITES || clients.size() > MOST_SITES) {
             throw new IllegalArgumentException(
                     "a topology must have 1 to " + MOST_SITES + " nodes and at most " + MOST_SITES + " clients");
@@ -68,6 +70,14 @@ public record World(String name, String title, List<String> nodes, List<String> 
                         "no delay is defined from " + pair.from() + " to " + pair.to());
             }
         }
+    }
+
+    /** A topology without spare sites. */
+    public World(String name, String title, List<String> nodes, List<String> clients, Map<RegionPair, Long> oneWay,
+            double jitterShare, Drift drift, Episodes episodes, Map<String, String> sources, List<NodeRole> roles,
+            Map<RegionPair, Double> loss, Map<RegionPair, PacketEffects> packets, Exposure exposure) {
+        this(name, title, nodes, clients, oneWay, jitterShare, drift, episodes, sources, roles, loss, packets, exposure,
+                Map.of());
     }
 
     /** A topology without exposure. */
@@ -135,12 +145,11 @@ public record World(String name, String title, List<String> nodes, List<String> 
     public World with(List<String> regions) {
         List<String> all = new ArrayList<>(nodes);
         all.addAll(regions);
-        Map<RegionPair, Long> delays = new LinkedHashMap<>(oneWay);
-        regions.forEach(region -> delays.putIfAbsent(new RegionPair(region, region), 0L));
+        Map<RegionPair, Long> delays = new SpareSites(this).delaysWith(regions);
         List<NodeRole> allRoles = new ArrayList<>(roles);
         allRoles.addAll(Collections.nCopies(regions.size(), NodeRole.VOTER));
         return new World(name, title, all, clients, delays, jitterShare, drift, episodes, sources, allRoles, loss,
-                packets, exposure);
+                packets, exposure, spare);
     }
 
     /**
@@ -155,19 +164,19 @@ public record World(String name, String title, List<String> nodes, List<String> 
         Map<RegionPair, Long> delays = new LinkedHashMap<>(oneWay);
         sites.forEach(region -> delays.putIfAbsent(new RegionPair(region, region), 0L));
         return new World(name + "/" + as, title, sites, clients, delays, jitterShare, drift, episodes, sources,
-                Collections.nCopies(sites.size(), NodeRole.VOTER), loss, packets, exposure);
+                Collections.nCopies(sites.size(), NodeRole.VOTER), loss, packets, exposure, spare);
     }
 
     /** This topology with other roles, one for each node. */
     public World withRoles(List<NodeRole> newRoles) {
         return new World(name, title, nodes, clients, oneWay, jitterShare, drift, episodes, sources, newRoles, loss,
-                packets, exposure);
+                packets, exposure, spare);
     }
 
     /** This topology with other packet loss between its regions. */
     public World withLoss(Map<RegionPair, Double> newLoss) {
         return new World(name, title, nodes, clients, oneWay, jitterShare, drift, episodes, sources, roles, newLoss,
-                packets, exposure);
+                packets, exposure, spare);
     }
 
     /** This topology without its packet loss, if all of that comes from tables or logs; otherwise empty. */
@@ -179,20 +188,20 @@ public record World(String name, String title, List<String> nodes, List<String> 
         Map<String, String> origins = new LinkedHashMap<>(sources);
         origins.put(LossReader.KEY, "off: ignored, because " + reason + "; " + sources.get(LossReader.KEY));
         return Optional.of(new World(name, title, nodes, clients, oneWay, jitterShare, drift, episodes, origins, roles,
-                Map.of(), packets, exposure));
+                Map.of(), packets, exposure, spare));
     }
 
     /** This topology with other effects on single packets. */
     public World withPackets(Map<RegionPair, PacketEffects> newPackets) {
         return new World(name, title, nodes, clients, oneWay, jitterShare, drift, episodes, sources, roles, loss,
-                newPackets, exposure);
+                newPackets, exposure, spare);
     }
 
     /** This topology with another exposure. */
     @API(status = API.Status.INTERNAL)
     public World withExposure(Exposure newExposure) {
         return new World(name, title, nodes, clients, oneWay, jitterShare, drift, episodes, sources, roles, loss,
-                packets, newExposure);
+                packets, newExposure, spare);
     }
 
     /** The ids of the nodes that count toward a quorum: voters and witnesses. */

@@ -6,12 +6,14 @@ import dev.longhaul.chaos.scenario.RunProperties;
 import dev.longhaul.chaos.scenario.Settings;
 import dev.longhaul.chaos.system.ConfigurationFile;
 import dev.longhaul.chaos.tuning.Terms;
+import dev.longhaul.chaos.tuning.Tuning;
 import dev.longhaul.results.evaluation.Baseline;
 import dev.longhaul.results.record.RunEvent;
 import dev.longhaul.results.report.page.TerminalText;
 import dev.longhaul.text.BadFile;
 import dev.longhaul.text.WordList;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Consumer;
@@ -48,7 +50,7 @@ final class ConfigurationRun {
         // Spelled out, the defaults override a chosen system's own timeouts, and do not fit another product.
         String own = !terms.isEmpty() ? terms : chosen ? Terms.text(file.reading().tuning().defaults()) : "default";
         given.merge(Settings.TIMEOUTS.name(), own, (others, first) -> Stream
-                .concat(Stream.of(first), WordList.list(others).stream()).distinct()
+                .concat(Stream.of(first), WordList.list(others).stream().map(word -> variant(file, word))).distinct()
                 .collect(Collectors.joining(",")));
 
         List<String> lines = new ArrayList<>(
@@ -61,6 +63,22 @@ final class ConfigurationRun {
                 : " of " + file.reading().system()
                         + ". To choose another system, use --systems."));
         lines.forEach(line -> TerminalText.wrap(line, TerminalText.WIDTH).forEach(console));
+    }
+
+    /** An alternative keeps the file's switches, and one that sets only switches keeps the file's timeouts too. */
+    private static String variant(ConfigurationFile file, String word) {
+        Tuning tuning = file.reading().tuning();
+        Map<String, Long> chosen = new LinkedHashMap<>();
+        try {
+            Terms.parse(word).forEach((name, value) -> chosen.put(tuning.nameOrSwitch(name).orElse(""), value));
+        } catch (IllegalArgumentException reportedByTheRun) {
+            return word;
+        }
+        Map<String, Long> kept = tuning.switches().containsAll(chosen.keySet())
+                ? Terms.parse(file.timeouts().terms())
+                : file.reading().switches();
+        kept.keySet().removeAll(chosen.keySet());
+        return kept.isEmpty() || chosen.containsKey("") ? word : Terms.text(kept) + "+" + word;
     }
 
     /** Prints how the run differs from the file, and keeps that and the file's warnings for the report. */

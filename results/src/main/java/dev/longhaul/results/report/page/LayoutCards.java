@@ -5,6 +5,7 @@ import dev.longhaul.results.measure.summary.SiteRtts;
 import dev.longhaul.results.record.Cell;
 import dev.longhaul.results.record.CompanionRecord;
 import dev.longhaul.results.record.RunHeader;
+import dev.longhaul.results.record.ServiceInstance;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.LinkedHashMap;
@@ -38,7 +39,9 @@ public final class LayoutCards {
 
     private LayoutSketch sketch(Cell cell, RunHeader.WorldRecord topology) {
         SiteRtts rtts = new SiteRtts(topology);
-        List<String> sites = rtts.sites();
+        List<String> sites = Stream.concat(rtts.sites().stream(),
+                ServiceInstance.of(facts.header(), topology, cell).stream().map(ServiceInstance::region)).distinct()
+                .toList();
         return new LayoutSketch(
                 sites.stream().map(site -> new LayoutSketch.Site(site, contents(cell, topology, site))).toList(),
                 IntStream.range(0, sites.size()).boxed().flatMap(from -> IntStream.range(from + 1, sites.size())

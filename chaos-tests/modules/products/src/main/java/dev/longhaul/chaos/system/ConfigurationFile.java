@@ -12,6 +12,7 @@ import dev.longhaul.text.TextFile;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -132,7 +133,9 @@ public final class ConfigurationFile {
 
     /** The timeouts that the product has with this file, unless it refuses the file. */
     public Timeouts timeouts() {
-        return tuning.timeouts(tuning.effective(reading.values()), List.of());
+        Map<String, Long> values = new LinkedHashMap<>(tuning.effective(reading.values()));
+        values.putAll(reading.switches());
+        return tuning.timeouts(values, List.of());
     }
 
     /** Each setting, with its place and its default. */

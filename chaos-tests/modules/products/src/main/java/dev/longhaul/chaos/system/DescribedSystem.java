@@ -10,6 +10,7 @@ import dev.longhaul.chaos.compose.ComposeStack;
 import dev.longhaul.chaos.fault.FaultKind;
 import dev.longhaul.chaos.random.Streams;
 import dev.longhaul.regions.NodeRole;
+import dev.longhaul.regions.SpareSites;
 import dev.longhaul.regions.World;
 import dev.longhaul.results.record.FaultNature;
 import dev.longhaul.results.record.Timeouts;
@@ -93,14 +94,28 @@ public record DescribedSystem(SystemDescriptor descriptor, List<String> images) 
             return beside;
         }
         for (ProcessKind kind : descriptor.processes().subList(1, descriptor.processes().size())) {
-            List<String> places = kind.regions().isEmpty()
-                    ? world.nodes()
-                    : kind.regions().stream().map(place -> region(kind, place, world)).toList();
+            List<String> places = places(kind, world);
             for (int number = 0; number < kind.count().orElse(places.size()); number++) {
                 beside.add(new Companion(kind.name(), places.get(number % places.size()), kind.ports()));
             }
         }
+        try {
+            world.with(beside.stream().map(Companion::region).toList());
+        } catch (IllegalArgumentException noRtt) {
+            throw new IllegalArgumentException(name() + " has supporting processes in sites without a node, but "
+                    + noRtt.getMessage() + ". Add that RTT under 'roundTrips' in the topology.", noRtt);
+        }
         return beside;
+    }
+
+    /** An even number of members gets a tie-breaker if it is clear where that belongs. */
+    private List<String> places(ProcessKind kind, World world) {
+        if (!kind.regions().isEmpty()) {
+            return kind.regions().stream().map(place -> region(kind, place, world)).toList();
+        }
+        return Stream.concat(world.nodes().stream(), new SpareSites(world).only()
+                .filter(site -> kind.quorum() && kind.followsNodes() && world.nodes().size() % 2 == 0).stream())
+                .toList();
     }
 
     @Override
@@ -110,7 +125,7 @@ public record DescribedSystem(SystemDescriptor descriptor, List<String> images) 
 
     private String region(ProcessKind kind, String place, World world) {
         try {
-            return world.regionOf(place);
+            return new SpareSites(world).siteOf(place);
         } catch (IllegalArgumentException none) {
             throw new IllegalArgumentException(name() + " places '" + kind.name() + "' " + none.getMessage(), none);
         }

@@ -30,6 +30,7 @@ public final class EarlierText {
             Map.entry("        trap 'kill $!; wait $!; exit' TERM INT\n", ""),
             Map.entry("        trap 'kill -INT $!; wait $!; exit' TERM INT\n", ""),
             Map.entry("        . /prefer.sh\n", ""),
+            Map.entry("    quorum: yes\n", ""),
             Map.entry("    # A clean stop would hand leadership to another old node.\n", ""),
             Map.entry("touch /tmp/held; kill -9 $(cat /tmp/server); ", ""),
             Map.entry("            ${timeouts}\n          initdb", "          initdb"),

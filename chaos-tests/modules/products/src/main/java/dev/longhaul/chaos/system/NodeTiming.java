@@ -51,9 +51,17 @@ public record NodeTiming(Tuning tuning, Timeouts shipped, Map<String, Long> valu
 
     /** Returns the other settings of a system's nodes; empty if they are unclear or another product's. */
     public static Optional<OtherSettings> others(SystemDescriptor system, Tuning product) {
+        return others(system, product, Optional.empty());
+    }
+
+    /** The same, with the switches that these timeouts set. */
+    public static Optional<OtherSettings> others(SystemDescriptor system, Tuning product, Optional<Timeouts> chosen) {
+        Map<String, Long> switches = Terms.parse(chosen.map(Timeouts::terms).orElse(""));
+        switches.keySet().retainAll(product.switches());
         try {
             return system.timing().flatMap(Timing::settings).filter(own -> own.tuning.title().equals(product.title()))
-                    .map(own -> read(product, system.processes(), "", List.of()).others().inVersion(system.version()));
+                    .map(own -> read(product, system.processes(), product.text(switches), product.arguments(switches))
+                            .others().inVersion(system.version()));
         } catch (BadFile unclear) {
             return Optional.empty();
         }
@@ -88,9 +96,12 @@ public record NodeTiming(Tuning tuning, Timeouts shipped, Map<String, Long> valu
         Map<String, Long> chosen = new LinkedHashMap<>(values);
         List<String> named = new ArrayList<>();
         terms.forEach((spelling, value) -> {
-            String name = tuning.name(spelling).orElseThrow(() -> new IllegalArgumentException(tuning.title()
-                    + " has no timing setting '" + spelling + "'" + Nearest.hint(spelling, values.keySet()) + ". "
+            String name = tuning.nameOrSwitch(spelling).orElseThrow(() -> new IllegalArgumentException(tuning.title()
+                    + " has no timing setting '" + spelling + "'" + Nearest.hint(spelling, names()) + ". "
                     + hint()));
+            if (tuning.switches().contains(name) && value > 1) {
+                throw new IllegalArgumentException(name + " is a switch. Use " + name + "=1 or " + name + "=0.");
+            }
             named.add(name);
             chosen.put(name, value);
         });
@@ -105,7 +116,13 @@ public record NodeTiming(Tuning tuning, Timeouts shipped, Map<String, Long> valu
 
     /** Tells the user how to write timeouts in the product's terms. */
     public String hint() {
-        return "Its settings and their defaults are " + Terms.text(tuning.defaults()) + ".";
+        return "Its settings and their defaults are " + Terms.text(tuning.defaults())
+                + tuning.switches().stream().map(name -> "+" + name + "=0").collect(Collectors.joining()) + ".";
+    }
+
+    /** The names of the settings and the switches. */
+    public List<String> names() {
+        return Stream.concat(values.keySet().stream(), tuning.switches().stream()).toList();
     }
 
     /** @throws IllegalArgumentException if the descriptor's own text would keep the nodes from having these timeouts */
@@ -117,9 +134,12 @@ public record NodeTiming(Tuning tuning, Timeouts shipped, Map<String, Long> valu
         NodeTiming own = timing.settings().get();
         String why;
         try {
-            Map<String, Long> actual = own.tuning.effective(read(own.tuning, system.processes(),
-                    timing.fileText(chosen), timing.commandArguments(chosen)).values());
+            TuningReading reading = read(own.tuning, system.processes(), timing.fileText(chosen),
+                    timing.commandArguments(chosen));
+            Map<String, Long> actual = new LinkedHashMap<>(own.tuning.effective(reading.values()));
             Map<String, Long> named = Terms.parse(chosen.terms());
+            named.keySet().stream().filter(own.tuning.switches()::contains)
+                    .forEach(name -> actual.put(name, reading.switches().getOrDefault(name, 0L)));
             Timeouts result = own.tuning.timeouts(actual, named.keySet());
             if (named.isEmpty() ? result.min() == chosen.min() : result.equals(chosen)) {
                 return;

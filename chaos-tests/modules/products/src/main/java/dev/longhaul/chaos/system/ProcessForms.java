@@ -14,7 +14,7 @@ import java.util.Set;
 
 /** Reads the kinds of processes of a system, and the texts about several of them that they need. */
 final class ProcessForms {
-    private static final String[] KIND = {"images", "build", "count", "regions", "ports", "command", "files",
+    private static final String[] KIND = {"images", "build", "count", "regions", "quorum", "ports", "command", "files",
             "environment", "ready", "healthy", "user", "capabilities", SysctlForms.KEY};
     private static final int MOST_NODES = 100;
     private static final String PEERS = "nodes";
@@ -67,10 +67,11 @@ final class ProcessForms {
         Optional<Integer> count = Forms.optional(kind, "count", key -> (int) kind.whole(key, 1, MOST_NODES));
         List<String> regions = kind.has("regions") ? kind.texts("regions", 1, MOST_NODES) : List.of();
         if (isOfNodes(name)) {
-            List.of("count", "regions", "ready", "healthy").stream().filter(kind::has).findFirst().ifPresent(key -> {
-                throw kind.error(key, "this key applies only to auxiliary processes, not to the nodes"
-                        + (key.equals("ready") ? ". For the nodes, use the top-level 'ready' key." : ""));
-            });
+            List.of("count", "regions", "quorum", "ready", "healthy").stream().filter(kind::has).findFirst()
+                    .ifPresent(key -> {
+                        throw kind.error(key, "this key applies only to auxiliary processes, not to the nodes"
+                                + (key.equals("ready") ? ". For the nodes, use the top-level 'ready' key." : ""));
+                    });
         }
         if (kind.value("command") instanceof Yaml.Scalar) {
             throw kind.error("command", "must be a list: the path of the program, followed by its arguments");
@@ -80,7 +81,8 @@ final class ProcessForms {
                 regions, ports.get(name), Forms.templates(kind, "command", known),
                 Forms.templatesByName(kind, "files", inFiles), Forms.templatesByName(kind, "environment", known),
                 Forms.optional(kind, "ready", key -> Forms.pattern(kind, key)), Privileges.user(kind),
-                Privileges.capabilities(kind), SysctlForms.read(kind), Forms.templates(kind, "healthy", known));
+                Privileges.capabilities(kind), SysctlForms.read(kind), Forms.templates(kind, "healthy", known),
+                Forms.yes(kind, "quorum"));
         if (read.isOwnNode()) {
             Privileges.refuse(kind);
         }

@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.regex.Pattern;
+import org.apiguardian.api.API;
 
 /**
  * One kind of processes of a system.
@@ -24,13 +25,23 @@ import java.util.regex.Pattern;
  * @param capabilities Linux capabilities to add to the engine's defaults, without the prefix {@code CAP_}
  * @param sysctls the settings of its network namespace, by short name
  * @param healthy a command that succeeds while the process is fit for the next fault; empty if there is none
+ * @param quorum whether its instances need a majority, as the members of etcd do
  */
 public record ProcessKind(String name, List<String> images, Optional<String> build, Optional<Integer> count,
         List<String> regions, List<Port> ports, List<Template> command, Map<String, Template> files,
         Map<String, Template> environment, Optional<Pattern> ready, Optional<String> user, List<String> capabilities,
-        Map<String, String> sysctls, List<Template> healthy) {
+        Map<String, String> sysctls, List<Template> healthy, boolean quorum) {
     public ProcessKind {
         sysctls = Map.copyOf(sysctls);
+    }
+
+    /** Needs no quorum. */
+    public ProcessKind(String name, List<String> images, Optional<String> build, Optional<Integer> count,
+            List<String> regions, List<Port> ports, List<Template> command, Map<String, Template> files,
+            Map<String, Template> environment, Optional<Pattern> ready, Optional<String> user,
+            List<String> capabilities, Map<String, String> sysctls, List<Template> healthy) {
+        this(name, images, build, count, regions, ports, command, files, environment, ready, user, capabilities,
+                sysctls, healthy, false);
     }
 
     /** Runs with the kernel's default settings. */
@@ -55,12 +66,18 @@ public record ProcessKind(String name, List<String> images, Optional<String> bui
         Map<String, String> all = new HashMap<>(sysctls);
         all.putAll(more);
         return new ProcessKind(name, images, build, count, regions, ports, command, files, environment, ready, user,
-                capabilities, all, healthy);
+                capabilities, all, healthy, quorum);
     }
 
     /** Whether it is Longhaul's own node: its command has arguments alone, and it needs no container. */
     public boolean isOwnNode() {
         return images.equals(List.of(ImageNames.NODE));
+    }
+
+    /** Whether the descriptor leaves the number and the regions of the instances to the topology. */
+    @API(status = API.Status.INTERNAL)
+    public boolean followsNodes() {
+        return count.isEmpty() && regions.isEmpty();
     }
 
     /** The port that clients use. */
@@ -73,11 +90,11 @@ public record ProcessKind(String name, List<String> images, Optional<String> bui
         changes.forEach((from, to) -> changed
                 .replaceAll((path, file) -> Template.of(file.text().replace(from, to), file.names().toList())));
         return new ProcessKind(name, images, build, count, regions, ports, command, changed, environment, ready, user,
-                capabilities, sysctls, healthy);
+                capabilities, sysctls, healthy, quorum);
     }
 
     ProcessKind withImage(String image) {
         return new ProcessKind(name, List.of(image), Optional.empty(), count, regions, ports, command, files,
-                environment, ready, user, capabilities, sysctls, healthy);
+                environment, ready, user, capabilities, sysctls, healthy, quorum);
     }
 }

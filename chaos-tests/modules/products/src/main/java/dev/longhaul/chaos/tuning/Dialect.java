@@ -18,7 +18,8 @@ import java.util.stream.Stream;
  * How users' files hold a shipped product's configuration. Each product has a resource in this package, and
  * {@code common.yaml} describes its keys.
  */
-record Dialect(List<Condition> files, Pattern program, String variablePrefix, Pattern members, Pattern identity,
+record Dialect(List<Condition> files, Pattern program, String variablePrefix, Pattern members, Pattern lockMembers,
+        Pattern identity,
         List<Wrapper> wrappers, List<Check> checks, List<Selector> systems, List<Compared> compared,
         List<Selector> locks, List<PreVote.Declared> preVote, Pattern product) {
     private static final Map<String, Dialect> LOADED = new ConcurrentHashMap<>();
@@ -87,7 +88,8 @@ record Dialect(List<Condition> files, Pattern program, String variablePrefix, Pa
     private static Dialect of(YamlTree file, List<Wrapper> shared) {
         return new Dialect(list(file, "files", item -> Condition.of(item.text())),
                 Pattern.compile(file.text("program")), file.text("variablePrefix"),
-                Pattern.compile(file.text("members")), Pattern.compile(file.text("identity")),
+                Pattern.compile(file.text("members")), Pattern.compile(file.text("lockMembers")),
+                Pattern.compile(file.text("identity")),
                 Stream.concat(list(file, "wrappers", Dialect::wrapper).stream(), shared.stream()).toList(),
                 list(file, "checks", Dialect::check),
                 list(file, "systems", Dialect::selector),

@@ -66,6 +66,16 @@ public final class OtherSettings {
                 .map(Dialect.Selector::system);
     }
 
+    /** How many hosts of that product the sources list. Empty if they list none, or use a variable. */
+    public Optional<Integer> lockMembers() {
+        List<String> hosts = entries.stream().filter(entry -> dialect.lockMembers().matcher(entry.key()).matches())
+                .flatMap(entry -> Stream.of(entry.value().split("[\\s,\\[\\]'\"]+"))).filter(host -> !host.isEmpty())
+                .distinct()
+                .toList();
+        return Optional.of(hosts.size()).filter(size -> size > 0
+                && hosts.stream().noneMatch(host -> host.matches(".*[${<].*")));
+    }
+
     /** A setting that turns pre-vote off is compared like any other. */
     private Stream<String> lacksPreVote(String other) {
         return preVote().filter(own -> own.state() == PreVote.State.TOO_OLD).stream()

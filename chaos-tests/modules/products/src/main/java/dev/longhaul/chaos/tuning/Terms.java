@@ -10,7 +10,8 @@ import org.apiguardian.api.API;
 /** Settings as users and reports write them: {@code ttl=60+loop_wait=20}. */
 @API(status = API.Status.INTERNAL)
 public final class Terms {
-    private static final Pattern TERM = Pattern.compile("\\s*-{0,2}([A-Za-z][\\w-]{0,59})\\s*=\\s*(\\d{1,9})\\s*");
+    private static final Pattern TERM = Pattern
+            .compile("\\s*-{0,2}([A-Za-z][\\w-]{0,59})\\s*=\\s*(\\d{1,9}|true|false)\\s*");
 
     private Terms() {
     }
@@ -29,7 +30,8 @@ public final class Terms {
                 throw new IllegalArgumentException("invalid setting. Use NAME=NUMBER in the product's own unit, and"
                         + " join several with '+', as in ttl=60+loop_wait=20.");
             }
-            if (values.put(term.group(1), Long.valueOf(term.group(2))) != null) {
+            String number = term.group(2).replace("true", "1").replace("false", "0");
+            if (values.put(term.group(1), Long.valueOf(number)) != null) {
                 throw new IllegalArgumentException(term.group(1) + " is set twice. Separate alternatives with commas.");
             }
         }

@@ -27,6 +27,7 @@ public final class Tuning {
 
     final Syntax syntax;
     final Map<String, Knob> knobs;
+    private final List<String> switches;
     private final About about;
     private final List<Formula> range;
     private final Formula failover;
@@ -43,8 +44,9 @@ public final class Tuning {
 
     record About(String title, String source, String note, String adjustsSince) {}
 
-    Tuning(About about, Syntax syntax, Map<String, Knob> knobs, List<Formula> range, Formula failover,
-            List<Rule> rules) {
+    Tuning(About about, Syntax syntax, Map<String, Knob> knobs, List<String> switches, List<Formula> range,
+            Formula failover, List<Rule> rules) {
+        this.switches = switches;
         this.about = about;
         this.syntax = syntax;
         this.knobs = knobs;
@@ -144,7 +146,21 @@ public final class Tuning {
 
     /** Returns a setting's declared name. Case, hyphens and underscores do not matter. */
     public Optional<String> name(String spelling) {
-        return knobs.keySet().stream()
+        return among(knobs.keySet(), spelling);
+    }
+
+    /** The boolean settings that a run can apply. They are off by default, and in a map only if chosen, as 0 or 1. */
+    public List<String> switches() {
+        return switches;
+    }
+
+    /** Like {@link #name}, but also finds a switch. */
+    public Optional<String> nameOrSwitch(String spelling) {
+        return name(spelling).or(() -> among(switches, spelling));
+    }
+
+    private static Optional<String> among(Collection<String> names, String spelling) {
+        return names.stream()
                 .filter(name -> name.replace('-', '_').equalsIgnoreCase(spelling.replace('-', '_')))
                 .findFirst();
     }
@@ -198,7 +214,8 @@ public final class Tuning {
      */
     public Timeouts timeouts(Map<String, Long> values, Collection<String> named) {
         Map<String, Long> shown = new LinkedHashMap<>(values);
-        shown.keySet().removeIf(name -> !named.contains(name) && values.get(name) == knobs.get(name).usual());
+        shown.keySet().removeIf(name -> !named.contains(name)
+                && values.get(name) == (switches.contains(name) ? 0 : knobs.get(name).usual()));
         List<Long> millis = range.stream().map(formula -> formula.at(values)).toList();
         if (millis.get(1) > LONGEST_MILLIS || millis.get(2) < 1 || millis.get(0) <= millis.get(2)
                 || millis.get(1) < millis.get(0)) {
@@ -225,7 +242,9 @@ public final class Tuning {
 
     /** Returns the command-line flags that give a node these values; none if the product takes them in a file. */
     public List<String> arguments(Map<String, Long> values) {
-        return syntax.flags() ? values.entrySet().stream().map(entry -> "--" + entry).toList() : List.of();
+        return syntax.flags()
+                ? values.entrySet().stream().map(entry -> "--" + entry.getKey() + "=" + written(entry)).toList()
+                : List.of();
     }
 
     /** Returns the text that gives a node these values in its file; empty if the product takes them as flags. */
@@ -233,7 +252,13 @@ public final class Tuning {
         return syntax.flags()
                 ? ""
                 : values.entrySet().stream().map(entry -> syntax.write()
-                        .replace("${name}", entry.getKey()).replace("${value}", entry.getValue().toString()))
+                        .replace("${name}", entry.getKey()).replace("${value}", written(entry)))
                         .collect(Collectors.joining(syntax.between()));
+    }
+
+    private String written(Map.Entry<String, Long> setting) {
+        return switches.contains(setting.getKey())
+                ? String.valueOf(setting.getValue() != 0)
+                : setting.getValue().toString();
     }
 }

@@ -18,9 +18,11 @@ import org.apiguardian.api.API;
 @API(status = API.Status.INTERNAL)
 public final class TuningForms {
     public static final List<String> KEYS = List.of("title", "source", "note", "systems", "format", "file", "command",
-            "blocks", "withoutBlock", "excerpt", "onlyFile", "flags", "write", "between", "names", "range", "failover",
+            "blocks", "withoutBlock", "excerpt", "onlyFile", "flags", "write", "between", "names", "switches", "range",
+            "failover",
             "rules", "adjustsSince");
     private static final int MAX_ENTRIES = 20;
+    private static final String NAME = "[A-Za-z][\\w-]{0,59}";
     private static final long MAX_VALUE = 999_999_999;
 
     private TuningForms() {
@@ -40,7 +42,7 @@ public final class TuningForms {
         Fields declared = fields.fields("names");
         List<String> names = declared.keys();
         if (names.isEmpty() || names.size() > MAX_ENTRIES
-                || !names.stream().allMatch(name -> name.matches("[A-Za-z][\\w-]{0,59}"))) {
+                || !names.stream().allMatch(name -> name.matches(NAME))) {
             throw fields.error("names", "declare 1 to " + MAX_ENTRIES + " settings, with names of letters, digits,"
                     + " hyphens and underscores");
         }
@@ -53,8 +55,18 @@ public final class TuningForms {
                 : List.of();
         return new Tuning(new Tuning.About(fields.text("title"), text(fields, "source"), text(fields, "note"),
                 text(fields, "adjustsSince")),
-                syntax(fields, dialect), knobs, Tuning.RANGE.stream().map(key -> formula(range, key, names)).toList(),
+                syntax(fields, dialect), knobs, switches(fields),
+                Tuning.RANGE.stream().map(key -> formula(range, key, names)).toList(),
                 fields.has("failover") ? formula(fields, "failover", names) : formula(range, "max", names), rules);
+    }
+
+    private static List<String> switches(Fields fields) {
+        List<String> names = fields.has("switches") ? fields.texts("switches", 1, MAX_ENTRIES) : List.of();
+        if (!names.stream().allMatch(name -> name.matches(NAME) && !fields.fields("names").keys().contains(name))) {
+            throw fields.error("switches",
+                    "use names of letters, digits, hyphens and underscores that are not under 'names'");
+        }
+        return names;
     }
 
     private static Syntax syntax(Fields fields, Dialect dialect) {

@@ -90,7 +90,7 @@ record YamlTree(String key, int line, String prefix, Source value, List<YamlTree
         return Stream.concat(Stream.of(this), children.stream().flatMap(YamlTree::all));
     }
 
-    /** The keys below this node. Lists add nothing to a path. */
+    /** The keys below this node. Lists add nothing to a path, but a scalar item has the key '-'. */
     List<Entry> entries() {
         List<Entry> entries = new ArrayList<>();
         children.forEach(child -> child.collect(List.of(), entries));
@@ -101,6 +101,8 @@ record YamlTree(String key, int line, String prefix, Source value, List<YamlTree
         List<String> path = key.isEmpty() ? block : Entry.below(block, key);
         if (!key.isEmpty()) {
             entries.add(new Entry(path, text(), value, line, prefix, value));
+        } else if (!block.isEmpty() && !text().isEmpty()) {
+            entries.add(new Entry(Entry.below(block, "-"), text(), value, line, "", value));
         }
         children.forEach(child -> child.collect(path, entries));
     }

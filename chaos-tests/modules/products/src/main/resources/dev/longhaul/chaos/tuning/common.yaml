@@ -17,6 +17,7 @@
 # identity        The keys that have one value per cluster. @resource names each resource that runs the product.
 # systems         The first descriptor whose condition holds tests the file.
 # locks           Likewise, the product that holds the leader's lock.
+# lockMembers     The keys that list that product's hosts.
 # preVote         For each 'product', whose name begins those of its systems, 'since' is the first version with pre-vote
 #                 by default. The compared 'setting' turns it on with the value 'enabled', from the version 'settingSince'.
 # compared        Settings that can change a result. 'in' lists their blocks, by default those of the timing settings.

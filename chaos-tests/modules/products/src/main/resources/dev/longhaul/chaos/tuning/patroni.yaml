@@ -8,6 +8,7 @@ files:
 product: 'patroni|spilo'
 program: '.*(patroni|spilo|postgres|timescale).*'
 members: '@members'
+lockMembers: 'etcd3?\.hosts(\..*)?|\$(PATRONI_)?ETCD3?_HOSTS'
 identity: '@resource|@document'
 wrappers:
   # Crunchy Data's and Percona's operators
@@ -71,6 +72,8 @@ checks:
   - when: 'not bootstrap\.dcs|@excerpt'
     unknown: The file has no bootstrap.dcs. The output of 'patronictl show-config' has the timeouts and the replication mode.
   - {when: 'consul|zookeeper|exhibitor|kubernetes|raft|@members|@complete', difference: 'The test uses etcd as the DCS, with one member beside each node.'}
+  - when: 'etcd3?|\$(PATRONI_)?ETCD3?_(HOSTS?|URL) and not etcd3?\.use_proxies|\$PATRONI_ETCD3?_USE_PROXIES = true|on|yes|1'
+    difference: The test sets use_proxies, so a primary that loses etcd can demote itself up to retry_timeout sooner.
   - {when: 'watchdog\.mode = required|automatic', difference: The test has no watchdog to fence a stalled primary.}
   - when: '@commit|(bootstrap\.dcs\.)?postgresql\.parameters\.synchronous_commit = off|local|false|no|0'
     warning: With your synchronous_commit, a failover can lose acknowledged writes.

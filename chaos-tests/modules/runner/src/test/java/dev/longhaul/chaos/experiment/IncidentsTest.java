@@ -105,7 +105,7 @@ class IncidentsTest {
         String page = Files.readString(Path.of("../docs/guides/incidents.md"));
         try (Stream<Path> files = Files.list(Path.of("scenarios"))) {
             List<Path> scenarios = files.filter(file -> file.toString().endsWith(".yaml")).toList();
-            assertEquals(12, scenarios.size());
+            assertEquals(13, scenarios.size());
             for (Path file : scenarios) {
                 assertEquals(1, new RunProperties(Map.of()).scenario(file, 1).schedules().size(), file::toString);
                 assertTrue(page.contains("`" + file.getFileName().toString().replace(".yaml", "") + "`"),

@@ -133,7 +133,8 @@ public final class Differences {
 
     /** Returns a system's other settings; empty if it is not the file's product. */
     public static Optional<OtherSettings> tested(TuningReading file, SystemChoice system) {
-        return system.described().flatMap(product -> NodeTiming.others(product.descriptor(), file.tuning()));
+        return system.described().flatMap(product -> NodeTiming.others(product.descriptor(), file.tuning(),
+                system.timeouts().stream().findFirst()));
     }
 
     private static List<String> of(TuningReading file, SystemChoice system, RunConfig run) {
@@ -148,6 +149,7 @@ public final class Differences {
             all.add("Your file is closest to " + file.system() + ", but the run tests " + system.name() + ".");
         }
         all.addAll(ofSize(file, run.worlds().stream().map(system::place).toList()));
+        file.others().lockMembers().ifPresent(size -> all.addAll(Quorums.differences(system, run.worlds(), size)));
         return all;
     }
 

@@ -293,6 +293,9 @@ final class RunConfigReader {
         values.defaultTo(Settings.SEED, Long.toString(defaultSeed));
         values.validate();
         Differences.report(values, systems, schedules);
+        if (!values.isIn(Mode.EXISTING_CLUSTER)) {
+            Quorums.warnings(systems, worlds).forEach(Warnings::add);
+        }
         schedules = schedules.stream().map(choice -> Differences.checkable(choice, systems)).toList();
         systems = ApplicationChoices.apply(values, Maintenance.apply(values, systems));
         Maintenance.check(values, systems, worlds, schedules);

@@ -71,13 +71,13 @@ final class TermChoices {
 
     private static boolean takes(Optional<DescribedSystem> system, String word) {
         return settings(system).filter(own -> Terms.parse(word).keySet().stream()
-                .anyMatch(name -> own.tuning().name(name).isPresent())).isPresent();
+                .anyMatch(name -> own.tuning().nameOrSwitch(name).isPresent())).isPresent();
     }
 
     private static String refusal(String word, List<SystemChoice> systems) {
         String name = Terms.parse(word).keySet().iterator().next();
         return systems.stream().map(system -> settings(system.described())
-                .map(own -> system.name() + " has no setting '" + name + "'" + Nearest.hint(name, own.values().keySet())
+                .map(own -> system.name() + " has no setting '" + name + "'" + Nearest.hint(name, own.names())
                         + ". " + own.hint())
                 .orElse(system.own()
                         ? "the built-in node takes only MIN-MAX. Choose a product with -Dsystems."

@@ -14,7 +14,8 @@ import java.util.Optional;
 final class ShippedScenarios {
 
     static final ProjectFiles FILES = new ProjectFiles("scenarios",
-            List.of("bad-disk", "blocked-audit", "instance-refresh", "instance-refresh-vault", "lost-key-server",
+            List.of("bad-disk", "blocked-audit", "dcs-outage", "instance-refresh", "instance-refresh-vault",
+                    "lost-key-server",
                     "lost-quorum", "manual-unseal", "replace-members"));
 
     private ShippedScenarios() {
