@@ -121,8 +121,12 @@ final class InitCommand implements Callable<Integer>, Flags.TakesProperties {
         Path file = output.orElseGet(() -> files.get(0).resolveSibling(Draft.FILE));
         check(files, file);
         ComposeProject project = load(files);
-        Draft draft = new Draft(project,
-                written(topology, file), regions, file, chosen(project), product);
+        Draft draft;
+        try {
+            draft = new Draft(project, written(topology, file), regions, file, chosen(project), product);
+        } catch (EngineException tooLarge) {
+            throw new BadFile(tooLarge.getMessage());
+        }
         Files.createDirectories(file.toAbsolutePath().getParent());
         Files.writeString(file, draft.text());
         print(draft.plan(), draft.hazards(), draft.gaps(), file, "");

@@ -49,7 +49,7 @@ enum ComposeKeys {
             services: build cap_drop container_name depends_on deploy dns dns_opt dns_search domainname env_file expose
               extends extra_hosts hostname image label_file labels links network_mode networks ports profiles restart
               scale sysctls volumes volumes_from
-            services.deploy: replicas restart_policy
+            services.deploy: mode replicas restart_policy
             services.deploy.restart_policy: condition max_attempts
             services.networks: aliases ipv4_address
             services.pre_start: image
@@ -65,7 +65,7 @@ enum ComposeKeys {
             : models
             services: develop external_links logging mac_address pull_policy pull_refresh_after
             services.build: cache_to tags
-            services.deploy: endpoint_mode labels mode placement rollback_config update_config
+            services.deploy: endpoint_mode labels placement rollback_config update_config
             services.deploy.restart_policy: delay window
             services.networks: driver_opts gw_priority interface_name ipv6_address link_local_ips mac_address priority
             networks: driver_opts enable_ipv6 external labels

@@ -14,6 +14,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.apiguardian.api.API;
 
 /** A user's Compose project, after Compose has merged its files and resolved variables, paths and {@code env_file}. */
@@ -28,7 +29,7 @@ public final class ComposeProject {
     private final String defaultPlatform;
     private final List<ComposeService> services = new ArrayList<>();
     private final Map<String, String> values = new TreeMap<>();
-    private final Secrets secrets = new Secrets();
+    private final Secrets secrets;
 
     /**
      * What Compose reads.
@@ -64,6 +65,7 @@ public final class ComposeProject {
     public ComposeProject(Source source, JsonNode model, JsonNode withoutEnvFiles, Map<String, String> variables) {
         this.source = source;
         this.model = model;
+        secrets = new Secrets();
         defaultPlatform = variables.getOrDefault("DOCKER_DEFAULT_PLATFORM", "");
         ComposeService.fields(model.path("services")).forEach(this::addReplicas);
         collectEnvironments(withoutEnvFiles);
@@ -143,6 +145,30 @@ public final class ComposeProject {
         for (int replica = 1; replica <= replicas; replica++) {
             services.add(new ComposeService(replicas == 1 ? name : name + "-" + replica, name, definition));
         }
+    }
+
+    private ComposeProject(ComposeProject original, List<ComposeService> containers) {
+        source = original.source;
+        model = original.model;
+        defaultPlatform = original.defaultPlatform;
+        secrets = original.secrets;
+        services.addAll(containers);
+        values.putAll(original.values);
+    }
+
+    /**
+     * Returns this project with copies of a global service, which are named like replicas.
+     *
+     * @throws EngineException if that makes too many containers
+     */
+    public ComposeProject withCopies(ComposeService global, int count) {
+        if (count - 1 > MAX_SERVICES - services.size()) {
+            throw new EngineException(count + " copies of " + global.service() + " make more than " + MAX_SERVICES
+                    + " containers. Use fewer regions, or disable services with profiles");
+        }
+        return new ComposeProject(this, services.stream().flatMap(one -> one.equals(global)
+                ? GlobalServices.copies(this, one, count).stream()
+                : Stream.of(one)).toList());
     }
 
     private void collectEnvironments(JsonNode withoutEnvFiles) {

@@ -97,6 +97,12 @@ public record ComposeStack(ComposeProject project, List<Node> nodes, List<Compos
     public List<String> warnings() {
         List<String> warnings = new ArrayList<>(
                 platform.map(Platform::warnings).orElseGet(() -> Hazards.warnings(project, services())));
+        nodes.stream().map(Node::service).filter(one -> GlobalServices.isGlobal(one) && !GlobalServices.isCopy(one)
+                && !GlobalServices.isConstrained(one) && GlobalServices.obstacle(project, one).isEmpty()
+                && nodes.stream().anyMatch(node -> node.region() != nodes.get(0).region()))
+                .forEach(one -> warnings.add(one + " runs on every machine (deploy.mode: global), but this test has one"
+                        + " copy, which may be a single point of failure. Under 'regions', list " + one + "-1 in the first"
+                        + " region, " + one + "-2 in the second, and so on."));
         if (hasStaticSubnet()) {
             warnings.add(project.name() + " has a static subnet, so a run uses one cluster at a time.");
         }

@@ -120,6 +120,8 @@ public final class Hazards {
                 .filter(key -> key.matches("(networks|deploy)\\.(?!resources).*"))));
         ignored.addAll(byKey(services, service -> Stream.concat(ComposeKeys.IGNORED.in(service).stream(),
                 Stream.of("network_mode: none").filter(key -> service.text("network_mode").equals("none")))));
+        ignored.addAll(byKey(services, service -> Stream.of("deploy.mode")
+                .filter(key -> service.definition().at("/deploy/mode").asText().endsWith("-job"))));
         List<String> doubtful = byKey(services, service -> Stream.concat(ComposeKeys.DOUBTFUL.in(service).stream(),
                 service.texts("security_opt").stream().filter(option -> !option.startsWith("no-new-privileges"))
                         .map(option -> "security_opt")));

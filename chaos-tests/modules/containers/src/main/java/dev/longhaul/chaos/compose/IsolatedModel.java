@@ -8,10 +8,14 @@ import dev.longhaul.chaos.engine.NetworkPlan;
 import dev.longhaul.chaos.engine.OpenFiles;
 import dev.longhaul.chaos.engine.PodPlan;
 import dev.longhaul.chaos.engine.ServicePods;
+import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.apiguardian.api.API;
 
@@ -59,7 +63,24 @@ public final class IsolatedModel {
         return new PodPlan(attachments(service), service.text("hostname"), service.text("domainname"),
                 service.texts("extra_hosts").stream().map(entry -> entry.replaceFirst("=", ":")).toList(),
                 new PodPlan.Dns(service.texts("dns"), service.texts("dns_search"), service.texts("dns_opt")),
-                ownSysctls, sysctls, stack.hosts().get(node).ports());
+                ownSysctls, sysctls, stack.hosts().get(node).ports(), neighbors(stack.hosts().get(node)));
+    }
+
+    /** A name that several copies of a global service share leads to the copy of the caller's region first. */
+    private PodPlan.Neighbors neighbors(ComposeStack.Node caller) {
+        Set<String> reachable = attachments(caller.service()).keySet();
+        Map<String, List<Integer>> copies = new LinkedHashMap<>();
+        IntStream.range(0, stack.nodes().size()).boxed().filter(id -> GlobalServices.isCopy(stack.nodes().get(id).service()))
+                .sorted(Comparator.comparing(id -> stack.nodes().get(id).region() != caller.region()))
+                .forEach(id -> attachments(stack.nodes().get(id).service()).entrySet().stream()
+                        .filter(network -> reachable.contains(network.getKey()))
+                        .flatMap(network -> network.getValue().aliases().stream()).distinct()
+                        .forEach(alias -> copies.computeIfAbsent(alias, first -> new ArrayList<>()).add(id)));
+        copies.values().removeIf(ids -> ids.size() == 1);
+        // The engine lists a pod's own host name and extra hosts itself.
+        copies.keySet().removeIf(name -> name.equals(caller.service().text("hostname"))
+                || caller.service().texts("extra_hosts").stream().anyMatch(entry -> entry.split("[=:]")[0].equals(name)));
+        return new PodPlan.Neighbors(caller.region(), copies);
     }
 
     private Map<String, PodPlan.Attachment> attachments(ComposeService service) {
@@ -104,8 +125,11 @@ public final class IsolatedModel {
         stack.services().forEach(service -> services.set(service.name(), service(service, pods, copies)));
         ObjectNode volumes = model.putObject("volumes");
         // A volume's name, driver and options could lead to the user's data.
-        stack.project().model().path("volumes").fieldNames()
-                .forEachRemaining(name -> pods.labels().forEach(volumes.putObject(name).putObject("labels")::put));
+        Stream.concat(ComposeService.fields(stack.project().model().path("volumes")).keySet().stream(),
+                stack.services().stream().filter(GlobalServices::isCopy).flatMap(copy -> copy.mounts().stream())
+                        .filter(mount -> mount.path("type").asText().equals("volume") && mount.has("source"))
+                        .map(mount -> mount.get("source").asText()))
+                .forEach(name -> pods.labels().forEach(volumes.putObject(name).putObject("labels")::put));
         Stream.of("configs", "secrets").filter(stack.project().model()::has)
                 .forEach(key -> model.set(key, stack.project().model().get(key)));
         return model;

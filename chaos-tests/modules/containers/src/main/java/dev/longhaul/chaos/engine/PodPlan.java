@@ -17,7 +17,18 @@ import org.apiguardian.api.API;
  */
 @API(status = API.Status.INTERNAL)
 public record PodPlan(Map<String, Attachment> networks, String hostname, String domain, List<String> extraHosts,
-        Dns dns, Map<String, String> ownSysctls, Map<String, String> sysctls, List<Integer> ports) {
+        Dns dns, Map<String, String> ownSysctls, Map<String, String> sysctls, List<Integer> ports,
+        Neighbors neighbors) {
+    /**
+     * The names that a pod resolves in a fixed order, through its hosts file.
+     *
+     * @param region the position of the pod's region
+     * @param hosts for each name, the numbers of its pods; each shares a network with this one
+     */
+    public record Neighbors(int region, Map<String, List<Integer>> hosts) {
+        static final Neighbors NONE = new Neighbors(0, Map.of());
+    }
+
     /** The resolver's settings. An empty list stands for the engine's default. */
     public record Dns(List<String> servers, List<String> searchDomains, List<String> options) {
         static final Dns DEFAULT = new Dns(List.of(), List.of(), List.of());

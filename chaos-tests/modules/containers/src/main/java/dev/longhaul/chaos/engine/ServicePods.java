@@ -5,11 +5,13 @@ import dev.longhaul.links.packet.RouterClient;
 import dev.longhaul.regions.Site;
 import java.net.InetSocketAddress;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.function.BiConsumer;
@@ -67,9 +69,11 @@ public final class ServicePods implements PacketEnds, AutoCloseable {
             router = new RouterContainer(owner, image);
             subnets.values().forEach(subnet -> router.join(subnet.id(), subnet.router(), List.of()));
             router.open();
-            nodes = EngineCalls.each(pods, plan -> start(plan, ""));
+            List<Map<String, String>> addresses = pods.stream().map(plan -> allocate(plan, pods)).toList();
+            nodes = EngineCalls.each(IntStream.range(0, pods.size()).boxed().toList(),
+                    node -> start(pods.get(node), addresses.get(node), hosts(pods.get(node), addresses), ""));
             clients = EngineCalls.each(Collections.nCopies(clientRegions, clientPlan()),
-                    plan -> start(plan, forwardedPorts(pods)));
+                    plan -> start(plan, allocate(plan, List.of()), List.of(), forwardedPorts(pods)));
             networksHere = owner.engine().onThisKernel()
                     && subnets.values().stream().allMatch(subnet -> PodNetwork.isLocal(subnet.engine()))
                     && NodeContainer.seen(owner.client(), router.getContainerId(), owner.mark()).isPresent();
@@ -81,7 +85,7 @@ public final class ServicePods implements PacketEnds, AutoCloseable {
         Map<String, PodPlan.Attachment> all = new LinkedHashMap<>();
         subnets.keySet().forEach(name -> all.put(name, new PodPlan.Attachment(List.of(), Optional.empty())));
         return new PodPlan(all, "", "", List.of(), PodPlan.Dns.DEFAULT, Map.of(), Map.of(),
-                IntStream.range(0, nodes.size()).mapToObj(ServicePods::forwardedPort).toList());
+                IntStream.range(0, nodes.size()).mapToObj(ServicePods::forwardedPort).toList(), PodPlan.Neighbors.NONE);
     }
 
     private String forwardedPorts(List<PodPlan> pods) {
@@ -95,17 +99,35 @@ public final class ServicePods implements PacketEnds, AutoCloseable {
         return FIRST_FORWARDED_PORT + node;
     }
 
-    private Holder start(PodPlan plan, String forwarded) {
+    /**
+     * glibc sorts the addresses of a name by the prefix that they share with the caller's. If that order matters, each
+     * region therefore gets a block of its own.
+     */
+    private Map<String, String> allocate(PodPlan plan, List<PodPlan> all) {
+        boolean byRegion = all.stream().anyMatch(pod -> !pod.neighbors().hosts().isEmpty());
+        int regions = all.stream().mapToInt(pod -> pod.neighbors().region() + 1).max().orElse(0);
         Map<String, String> addresses = new LinkedHashMap<>();
-        plan.networks().forEach((name, attachment) -> addresses.put(name,
-                attachment.address().orElseGet(subnets.get(name)::allocate)));
+        plan.networks().forEach((name, attachment) -> addresses.put(name, attachment.address().orElseGet(() -> byRegion
+                ? subnets.get(name).allocate(plan.neighbors().region(), regions)
+                : subnets.get(name).allocate())));
+        return addresses;
+    }
+
+    private static List<String> hosts(PodPlan plan, List<Map<String, String>> addresses) {
+        List<String> hosts = new ArrayList<>(plan.extraHosts());
+        plan.neighbors().hosts().forEach((name, pods) -> pods.forEach(pod -> hosts.add(name + ":" + plan.networks().keySet()
+                .stream().map(addresses.get(pod)::get).filter(Objects::nonNull).findFirst().orElseThrow())));
+        return hosts;
+    }
+
+    private Holder start(PodPlan plan, Map<String, String> addresses, List<String> hosts, String forwarded) {
         List<Subnet> own = addresses.keySet().stream().map(subnets::get).toList();
         UnreapedContainer pod = PacketPods.wired(owner, image, Map.of("SUBNET", list(own, Subnet::cidr), "ENGINE",
                 list(own, Subnet::engine), "ROUTER", list(own, Subnet::router), "OWN",
                 String.join(",", addresses.values()), "FORWARD", forwarded, "CLOSED", "yes"));
         PodKernel kernel = new PodKernel(owner, pod, true, plan.sysctls());
         kernel.configure();
-        pod.withCreateContainerCmdModifier(create -> identify(create, plan, !forwarded.isEmpty()));
+        pod.withCreateContainerCmdModifier(create -> identify(create, plan, hosts, !forwarded.isEmpty()));
         addresses.forEach(
                 (name, address) -> pod.join(subnets.get(name).id(), address, plan.networks().get(name).aliases()));
         pod.startPublishing(plan.ports());
@@ -119,11 +141,11 @@ public final class ServicePods implements PacketEnds, AutoCloseable {
         return subnets.stream().map(address).collect(Collectors.joining(","));
     }
 
-    private static void identify(CreateContainerCmd create, PodPlan plan, boolean forwards) {
+    private static void identify(CreateContainerCmd create, PodPlan plan, List<String> hosts, boolean forwards) {
         Map<String, String> sysctls = new HashMap<>(forwards ? Map.of("net.ipv4.ip_forward", "1") : plan.ownSysctls());
         plan.sysctls().forEach((name, value) -> sysctls.put(Sysctls.fullName(name), value));
         create.withHostName(plan.hostname()).withDomainName(plan.domain()).getHostConfig().withSysctls(sysctls)
-                .withExtraHosts(plan.extraHosts().toArray(String[]::new)).withDns(plan.dns().servers())
+                .withExtraHosts(hosts.toArray(String[]::new)).withDns(plan.dns().servers())
                 .withDnsSearch(plan.dns().searchDomains()).withDnsOptions(plan.dns().options());
     }
 

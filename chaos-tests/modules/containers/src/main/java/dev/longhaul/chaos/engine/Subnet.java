@@ -13,6 +13,7 @@ import java.util.stream.Stream;
 /** A network that the engine has created for a {@link NetworkPlan}, and the addresses that are still free in it. */
 final class Subnet {
     private static final int TRIES = 8;
+    private static final int MAX_BLOCK = 64;
 
     private final String id;
     private final String cidr;
@@ -77,9 +78,24 @@ final class Subnet {
         return address(next);
     }
 
+    /** Takes a free address in one of several aligned blocks, or anywhere if that block is full. */
+    synchronized String allocate(int block, int blocks) {
+        long size = Math.min(MAX_BLOCK, Long.highestOneBit(size() / blocks));
+        for (long host = block * size + 1; host < (block + 1) * size - 1; host++) {
+            if (taken.add(address((int) host))) {
+                return address((int) host);
+            }
+        }
+        return allocate();
+    }
+
+    private long size() {
+        return 1L << Integer.SIZE - Integer.parseInt(cidr.substring(cidr.indexOf('/') + 1));
+    }
+
     private String address(int host) {
         String[] parts = cidr.split("[./]");
-        long size = 1L << Integer.SIZE - Integer.parseInt(parts[4]);
+        long size = size();
         if (host >= size - 1) {
             throw new EngineException("the subnet " + cidr + " is too small. Besides the services, it must hold the"
                     + " packet router and one address for each client region");

@@ -24,6 +24,28 @@ class ComposeProjectTest {
     private Path folder;
 
     @Test
+    void theCopiesOfAGlobalServiceHaveOwnVolumesAndServeTheirRegionFirst() {
+        ComposeProject single = Projects.of("""
+                name: shop
+                services:
+                  app: {volumes: [{type: volume, source: certs, target: /certs}]}
+                  lb:
+                    deploy: {mode: global}
+                    volumes: [{type: volume, source: state, target: /s}, {type: volume, source: certs, target: /c}]
+                """);
+        ComposeProject project = single.withCopies(single.named("lb").get(0), 2);
+        ComposeStack stack = Projects.stack(project, List.of(), 1, 0, 1);
+
+        assertThat(stack.names()).containsExactly("app", "lb-1", "lb-2");
+        assertThat(new IsolatedModel(stack, new Mounts(stack)).pod(0, Map.of()).neighbors().hosts())
+                .containsEntry("lb", List.of(2, 1)).doesNotContainKey("lb-1");
+        assertThat(new Mounts(stack).shared().get(1)).containsExactly("/c");
+        assertThat(stack.warnings()).isEmpty();
+        assertThat(Projects.stack(single, List.of(), 0, 1).warnings()).singleElement().asString()
+                .contains("lb runs on every machine", "lb-1");
+    }
+
+    @Test
     void replicasBecomeServicesThatKeepTheirCommonName() {
         ComposeProject project = Projects.of("""
                 name: shop

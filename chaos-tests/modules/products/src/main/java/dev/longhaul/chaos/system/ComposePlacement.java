@@ -3,6 +3,7 @@ package dev.longhaul.chaos.system;
 import dev.longhaul.chaos.compose.ComposeProject;
 import dev.longhaul.chaos.compose.ComposeService;
 import dev.longhaul.chaos.compose.ComposeStack;
+import dev.longhaul.chaos.compose.GlobalServices;
 import dev.longhaul.chaos.compose.Hazards;
 import dev.longhaul.chaos.system.ComposeFile.Endpoint;
 import dev.longhaul.regions.Fields;
@@ -72,6 +73,26 @@ final class ComposePlacement implements ServicePlacement {
                     throw file.error(ComposeFile.KEY, "cannot stretch the service " + service.name() + ": " + why
                             + ". Override that key in a second Compose file, or list the service under 'without'.");
                 }));
+    }
+
+    /** Gives each global service as many copies as {@code regions} lists, as in {@code gateway-1, gateway-2}. */
+    static ComposeProject withListedCopies(Fields file, ComposeProject original) {
+        Fields byRegion = file.fields(REGIONS);
+        List<String> listed = byRegion.keys().stream().flatMap(region -> oneOrMore(byRegion, region).stream())
+                .filter(name -> original.named(name).isEmpty()).toList();
+        ComposeProject project = original;
+        for (ComposeService service : original.services()) {
+            int copies = listed.stream().filter(name -> name.matches(Pattern.quote(service.name()) + "-[1-9]\\d?"))
+                    .mapToInt(name -> Integer.parseInt(name.substring(service.name().length() + 1))).max().orElse(0);
+            if (copies > 0 && GlobalServices.isGlobal(service)) {
+                GlobalServices.obstacle(original, service).ifPresent(why -> {
+                    throw file.error(REGIONS, service + " cannot have copies, because " + why + ". List it once, or"
+                            + " change that in a second Compose file.");
+                });
+                project = project.withCopies(service, copies);
+            }
+        }
+        return project;
     }
 
     private void requireNode(ComposeService service) {

@@ -89,9 +89,11 @@ public final class ChartDraft {
             found.add(product + " has 1 replica, so there is no failover to measure. Set the chart's"
                     + " high-availability values with --values or --set.");
         }
+        List<Evidence> onPath = RequestPath.unreplicated(inference.layout(), product);
         inference.layout().groups().stream()
                 .filter(group -> !group.isReplicated() && !group.first().set().equals(owner.name()))
-                .filter(group -> product.uses(group) || group.recipe().role() == Role.BALANCER && group.uses(product))
+                .filter(group -> product.uses(group) || group.recipe().role() == Role.BALANCER && group.uses(product)
+                        || onPath.contains(group.first()))
                 .forEach(group -> found.add(group + " has 1 replica, so it may be a single point of failure."));
         manifests.missing().forEach(object -> found.add("A pod needs " + object + ", which the release lacks. Add it"
                 + " with --manifests, unless a hook or an operator creates it."));

@@ -3,6 +3,7 @@ package dev.longhaul.chaos.compose.init;
 import dev.longhaul.chaos.compose.ComposeProject;
 import dev.longhaul.chaos.compose.ComposeService;
 import dev.longhaul.chaos.compose.ComposeStack;
+import dev.longhaul.chaos.compose.GlobalServices;
 import dev.longhaul.chaos.compose.Hazards;
 import dev.longhaul.chaos.compose.init.Recipe.Role;
 import dev.longhaul.text.BadFile;
@@ -11,6 +12,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.apiguardian.api.API;
@@ -42,9 +44,10 @@ public final class Draft {
     /** @param productName one of {@link #products()}, which the service under test runs; empty to infer it */
     public Draft(ComposeProject project, String topology, List<String> regions, Path output,
             List<ComposeService> chosen, Optional<String> productName) {
-        this.project = project;
-        Model model = new ComposeModel(project);
-        List<String> names = chosen.stream().map(ComposeService::name).toList();
+        this.project = withCopies(project, chosen, regions.size());
+        Model model = new ComposeModel(this.project);
+        List<String> names = chosen.stream().flatMap(one -> this.project.named(one.name()).stream())
+                .map(ComposeService::name).toList();
         Layout inferred = new Layout(model, names, Map.of());
         if (inferred.groups().isEmpty()) {
             throw new BadFile(project.source().files().get(0) + ": the project has no service to test. If its services"
@@ -64,6 +67,22 @@ public final class Draft {
         comment("To replace an image, add: images: {SERVICE: IMAGE}");
         lines.add("");
         lines.add(inference.text());
+    }
+
+    /** A global service that is a job or a monitoring agent needs no copies. */
+    private static ComposeProject withCopies(ComposeProject original, List<ComposeService> chosen, int regions) {
+        ComposeProject project = original;
+        if (regions > 1 && original.services().stream().anyMatch(GlobalServices::isGlobal)) {
+            Set<String> servers = new Layout(new ComposeModel(original), chosen.stream().map(ComposeService::name).toList(),
+                    Map.of()).groups().stream().flatMap(group -> group.names().stream()).collect(Collectors.toSet());
+            for (ComposeService service : original.services()) {
+                if (servers.contains(service.service()) && GlobalServices.isGlobal(service)
+                        && !GlobalServices.isConstrained(service) && GlobalServices.obstacle(original, service).isEmpty()) {
+                    project = project.withCopies(service, regions);
+                }
+            }
+        }
+        return project;
     }
 
     /** The products that have a recipe. */
@@ -108,9 +127,24 @@ public final class Draft {
                 comment(group + describeSingle(group));
             }
         }
+        project.services().stream().filter(one -> GlobalServices.isGlobal(one)
+                && placed.values().stream().anyMatch(names -> names.contains(one.name()))).map(this::describeGlobal)
+                .filter(text -> placed.size() > 1).distinct().forEach(this::comment);
         layout.doubts().forEach(doubt -> comment("TODO: " + doubt));
         lines.add("regions:");
         placed.forEach((region, names) -> lines.add("  " + YamlText.word(region) + ": " + YamlText.list(names)));
+    }
+
+    private String describeGlobal(ComposeService service) {
+        String name = service.service();
+        if (!service.name().equals(name)) {
+            return name + " runs on every machine, so each region has a copy.";
+        }
+        return GlobalServices.obstacle(project, service)
+                .map(why -> "TODO: " + name + " is global, but has one copy here, because " + why + ". Change that in a second"
+                        + " Compose file, and repeat 'longhaul init' with --force.")
+                .orElse("TODO: check that the constraints of the global service " + name + " select one machine. Otherwise"
+                        + " replace it with " + name + "-1, " + name + "-2 and so on, one in each region.");
     }
 
     private String describeSingle(Group group) {
@@ -157,6 +191,11 @@ public final class Draft {
         addRows(plan, "Not started", List.of(joined(layout.roles().without())));
         if (sets.isEmpty()) {
             plan.add("Warning: no service has a replica, so there is no failover to measure.");
+        }
+        if (layout.sets().size() > 1) {
+            RequestPath.unreplicated(layout, inference.product()).forEach(one -> plan.add("Warning: requests pass through "
+                    + one + ", which has no replica. If they need it, the verdict will be Fail. Add replicas in a second"
+                    + " Compose file."));
         }
         return plan;
     }
