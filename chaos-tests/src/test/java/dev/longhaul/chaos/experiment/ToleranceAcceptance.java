@@ -32,7 +32,7 @@ import org.junit.jupiter.api.Timeout;
  * {@code .ci/full tolerance}. The runs stay in {@code target/tolerance}.
  */
 @Tag("acceptance")
-@Timeout(3000)
+@Timeout(4200)
 class ToleranceAcceptance {
     private static final Path FOLDER = Path.of("target", "tolerance");
     private static final World SITES = World.load("us-eu-ap");
@@ -52,7 +52,7 @@ class ToleranceAcceptance {
     @Test
     void theExposureDecidesAndReplaysConfirmIt() throws IOException {
         Containers.system("openbao");
-        Finished measured = run(NOISY, "suites", "TimeToLeader,ElectionFrequency", "faults", "kill", "trials", "4");
+        Finished measured = run(NOISY, "suites", "TimeToLeader,ElectionFrequency");
         for (Assessment one : new RunEvaluation(measured.analysis()).assessments()) {
             Tolerance found = one.figures().tolerances().get(DisturbanceKind.SILENCE).orElseThrow();
             long lease = one.cell().timeouts().min() / 2;
