@@ -75,7 +75,7 @@ class RequiredFaultsTest {
         Targets.KINDS.forEach(kind -> plan.put(kind, trials.targets(kind)));
         return run(spec, trials, plan, ROLES, cluster -> {
             cluster.run(program);
-            cluster.runAs(new VirtualCluster.Project(List.of(3, 4, 5), List.of(vital)));
+            cluster.runAs(new VirtualProject(List.of(3, 4, 5), List.of(vital)));
         });
     }
 
@@ -84,7 +84,7 @@ class RequiredFaultsTest {
         VirtualCase spec = ProgramRun.spec(VirtualCase.Style.LEADER, "us-eu-ap", TrialKind.KILL, Plant.Symptom.REFUSAL);
         return run(spec, trials(spec, List.of(), roles), new TreeMap<>(plan), roles, cluster -> {
             cluster.run(Program.of(FAILOVER));
-            cluster.runAs(new VirtualCluster.Project(List.of(0, 1, 2), List.of(vital)));
+            cluster.runAs(new VirtualProject(List.of(0, 1, 2), List.of(vital)));
         });
     }
 

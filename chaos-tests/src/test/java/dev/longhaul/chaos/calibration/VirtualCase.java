@@ -16,6 +16,7 @@ import dev.longhaul.chaos.scenario.TrialResult;
 import dev.longhaul.chaos.scenario.Trials;
 import dev.longhaul.chaos.scenario.WorldRecords;
 import dev.longhaul.chaos.schedule.Schedule;
+import dev.longhaul.chaos.workload.LoadSite;
 import dev.longhaul.chaos.workload.Workload;
 import dev.longhaul.regions.World;
 import dev.longhaul.results.decision.Goals;
@@ -30,12 +31,15 @@ import dev.longhaul.results.record.SystemRecord;
 import dev.longhaul.results.record.Timeouts;
 import dev.longhaul.results.record.TrialKind;
 import java.io.IOException;
+import java.lang.reflect.InvocationHandler;
+import java.lang.reflect.Proxy;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.random.RandomGenerator;
 import java.util.stream.IntStream;
@@ -110,6 +114,26 @@ record VirtualCase(long seed, Plant plant, Style style, String topology, TrialKi
         return WORLDS.computeIfAbsent(topology, name -> name.equals(TWO_TIERS)
                 ? World.load("us-eu-ap").placed("shop", List.of("1", "2", "3", "1", "2", "3"))
                 : World.load(name));
+    }
+
+    /** Trials take shortcuts on the simulated backend, so this one poses as real processes. */
+    static Backend backend() {
+        InvocationHandler handler = (proxy, method, arguments) -> switch (method.getName()) {
+            case "name" -> Backend.PROCESSES;
+            case "facts" -> Map.of();
+            default -> InvocationHandler.invokeDefault(proxy, method, arguments);
+        };
+        return (Backend) Proxy.newProxyInstance(Backend.class.getClassLoader(), new Class<?>[]{Backend.class}, handler);
+    }
+
+    List<LoadSite.ClientSite> clients() {
+        return IntStream.range(0, world().clients().size()).mapToObj(client -> LoadSite.ClientSite.of(world(), client))
+                .map(site -> style == Style.ENDPOINTS ? site.through(site.nearest()) : site).toList();
+    }
+
+    /** How long a client stays with the node that it has chosen; empty if it follows the leader. */
+    OptionalLong stay() {
+        return style == Style.LEADER ? OptionalLong.empty() : OptionalLong.of(5 * SECOND);
     }
 
     Cell cell(String system) {

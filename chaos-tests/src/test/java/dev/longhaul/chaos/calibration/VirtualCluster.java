@@ -31,15 +31,10 @@ import dev.longhaul.results.record.Measurement;
 import dev.longhaul.results.record.Role;
 import dev.longhaul.results.record.RunEvent;
 import dev.longhaul.results.record.TrialRecord;
-import java.lang.reflect.InvocationHandler;
-import java.lang.reflect.Proxy;
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.HashSet;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
-import java.util.OptionalLong;
 import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.IntConsumer;
@@ -88,16 +83,10 @@ final class VirtualCluster implements Cluster {
     /** How the system's own check fails after a heal. */
     Optional<String> unrestored = Optional.empty();
     /** Set if the nodes are the services of a project, whose leader only a fault on the leader replaces. */
-    private Optional<Project> project = Optional.empty();
+    private Optional<VirtualProject> project = Optional.empty();
     private boolean harmed = true;
 
-    /**
-     * The services of a Compose project.
-     *
-     * @param databases the nodes that can lead
-     * @param vital the nodes without which the store stops
-     */
-    record Project(List<Integer> databases, List<Integer> vital) {}
+    
 
     VirtualCluster(VirtualCase spec, RunSink sink, Consumer<String> truth) {
         this.spec = spec;
@@ -122,14 +111,10 @@ final class VirtualCluster implements Cluster {
             return disturb(fault, hit, threshold.get());
         }
         boolean failover = project.isEmpty() || hit.contains(leader);
+        harmed = project.filter(one -> one.stops(store, hit)).isPresent() || failover;
         if (failover) {
             store.fault();
         }
-        boolean stops = project.filter(one -> !Collections.disjoint(one.vital(), hit)).isPresent();
-        if (stops) {
-            store.stop(0);
-        }
-        harmed = failover || stops;
         if (!(fault instanceof Fault.Kill)) {
             isolated = hit.stream().map(world.nodes()::get).collect(Collectors.toCollection(HashSet::new));
             except(hit).forEach(node -> isolated.remove(world.nodes().get(node)));
@@ -143,7 +128,7 @@ final class VirtualCluster implements Cluster {
         return new Effect(fault, hit, now(), now(), now(), 0, 0, "planted");
     }
 
-    void runAs(Project services) {
+    void runAs(VirtualProject services) {
         project = Optional.of(services);
         elect(services.databases());
     }
@@ -193,8 +178,7 @@ final class VirtualCluster implements Cluster {
     }
 
     private void elect(List<Integer> voters) {
-        leader = voters.stream().filter(node -> project.map(one -> one.databases().contains(node)).orElse(true))
-                .findFirst().orElseThrow();
+        leader = project.map(one -> one.successor(voters)).orElse(voters.get(0));
         term++;
         voters.forEach(this::follow);
     }
@@ -291,14 +275,8 @@ final class VirtualCluster implements Cluster {
     }
 
     private LoadSite site() {
-        List<LoadSite.ClientSite> clients = IntStream.range(0, world.clients().size())
-                .mapToObj(client -> LoadSite.ClientSite.of(world, client))
-                .map(site -> spec.style() == VirtualCase.Style.ENDPOINTS ? site.through(site.nearest()) : site)
-                .toList();
-        OptionalLong stay = spec.style() == VirtualCase.Style.LEADER
-                ? OptionalLong.empty()
-                : OptionalLong.of(5 * Plant.SECOND);
-        return new LoadSite(id(), clients, this::now, () -> trial, () -> view.leader(), sink::accept, stay, true,
+        
+        return new LoadSite(id(), spec.clients(), this::now, () -> trial, () -> view.leader(), sink::accept, spec.stay(), true,
                 store.has(Program.Feature.LOCAL_READS), view.isLeaderless(), sink::accept);
     }
 
@@ -333,15 +311,10 @@ final class VirtualCluster implements Cluster {
         return new VirtualTransport(this, store, spec.plant(), client);
     }
 
-    /** Trials take shortcuts on the simulated backend, so this one poses as real processes. */
+    
     @Override
     public Backend backend() {
-        InvocationHandler handler = (proxy, method, arguments) -> switch (method.getName()) {
-            case "name" -> Backend.PROCESSES;
-            case "facts" -> Map.of();
-            default -> InvocationHandler.invokeDefault(proxy, method, arguments);
-        };
-        return (Backend) Proxy.newProxyInstance(getClass().getClassLoader(), new Class<?>[]{Backend.class}, handler);
+        return VirtualCase.backend();
     }
 
     private List<Integer> except(List<Integer> nodes) {

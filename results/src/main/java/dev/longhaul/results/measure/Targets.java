@@ -133,8 +133,8 @@ public record Targets(List<Target> targets, List<String> clients, List<TargetTri
     public record TargetDowntime(String name, Sample times) {}
 
     /**
-     * Returns the target with the highest median downtime after one kind of fault. A trial that hit the leader counts for the
-     * leader alone, which moves between trials. A service keeps the trials in which it did not lead.
+     * Returns the target with the highest median downtime after one kind of fault. A trial that hit the leader counts
+     * for the leader alone, which moves between trials. A service keeps the trials in which it did not lead.
      */
     public Optional<TargetDowntime> worstTarget(TrialKind kind, boolean writes) {
         Function<TargetTrial, Sample> downtime = writes ? TargetTrial::writes : TargetTrial::reads;

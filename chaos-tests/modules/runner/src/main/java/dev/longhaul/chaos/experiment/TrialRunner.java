@@ -330,7 +330,7 @@ final class TrialRunner {
     }
 
     private void giveUpIfFutile(Step step, TrialResult result) {
-        // Each role fault, and each trial of a Compose project, has another target, so one outage says nothing about the next.
+        // Role faults and the trials of a Compose project differ in their targets, so one says nothing about the next.
         boolean telling = !result.cause().starved() && !trials.traits().faultsServices() && !step.is(Stage.ROLE_FAULT);
         String region = chooser.region(step);
         LeaderlessStreaks.Streak streak = backlog.streaks.add(step.type().kind(), region,

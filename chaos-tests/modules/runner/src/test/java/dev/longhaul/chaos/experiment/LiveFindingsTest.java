@@ -2,20 +2,36 @@ package dev.longhaul.chaos.experiment;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.longhaul.results.measure.Analysis;
+import dev.longhaul.results.measure.Proportion;
+import dev.longhaul.results.measure.Sample;
+import dev.longhaul.results.measure.TargetTrial;
+import dev.longhaul.results.record.Cell;
 import dev.longhaul.results.record.Probe;
-import dev.longhaul.results.record.Run;
+import dev.longhaul.results.record.RunEvent;
+import dev.longhaul.results.record.Timeouts;
 import dev.longhaul.results.record.TrialKind;
-import dev.longhaul.results.testdata.ComposeRun;
+import dev.longhaul.results.record.TrialRecord;
+import java.util.List;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.stream.LongStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 class LiveFindingsTest {
     private final LiveFindings findings = new LiveFindings();
 
-    private void trial(ComposeRun built) {
-        Run run = built.run();
-        findings.accept(run.trials().get(0), Analysis.of(run).cells().get(0).targets().worst());
+    private void kill(String service, List<String> stopped) {
+        long length = 15_000_000_000L;
+        Sample downtime = Sample.of(LongStream.empty(), LongStream.of(length));
+        Cell cell = new Cell("wide", "shop", new Timeouts(length, length, length / 10), "all");
+        findings.accept(
+                new TrialRecord(1, "c1", "s1", cell, "containers", TrialKind.KILL, List.of(), 1, 0,
+                        new TrialRecord.Phases(1, 2, 3, 4, 5, 6, 7), TrialRecord.Outcome.OK, true, "",
+                        RunEvent.NO_LEADER, List.of(), List.of(), List.of()),
+                Optional.of(new TargetTrial("s1", TrialKind.KILL, new TargetTrial.Target(service, "us", false), length,
+                        downtime, downtime, stopped, 1, true, Proportion.of(0, 0), Sample.EMPTY, OptionalLong.empty(),
+                        0, new TargetTrial.Leadership(List.of(), Sample.EMPTY, 0), Optional.empty())));
     }
 
     private void readBack(String key, Probe.Result result) {
@@ -24,7 +40,7 @@ class LiveFindingsTest {
 
     @Test
     void aSinglePointOfFailureIsReportedOnceWithItsTrial() {
-        trial(new ComposeRun().stops(TrialKind.KILL, "lb"));
+        kill("lb", List.of("eu"));
 
         assertThat(findings.take()).map(LiveFindings.Finding::text).containsExactly(
                 "a single point of failure: no writes for over 15 s after the kill of lb (trial s1)");
@@ -33,7 +49,7 @@ class LiveFindingsTest {
 
     @Test
     void onlyWritesThatStayMissingAreLost() {
-        trial(new ComposeRun().outage(TrialKind.KILL, "db1", 0, 2000));
+        kill("db1", List.of());
         Stream.of("a", "b", "c").forEach(key -> readBack(key, Probe.Result.MISSING));
         readBack("b", Probe.Result.OK);
         readBack("c", Probe.Result.FAILED);

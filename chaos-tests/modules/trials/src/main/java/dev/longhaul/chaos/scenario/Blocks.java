@@ -151,6 +151,8 @@ final class Blocks {
             default -> type.estimate(trials) + (region.isEmpty() ? 0 : trials.move());
         };
         boolean likely = trials.likely(type.kind(), ordinal + 1) > ordinal;
-        return new Step(type, ordinal, region, likely ? estimate + trials.watch(type.kind(), hitsOnlyLeaders && type.stage() == Stage.FAILOVER ? 0 : ordinal) : 0);
+        return new Step(type, ordinal, region, likely
+                ? estimate + trials.watch(type.kind(), hitsOnlyLeaders && type.stage() == Stage.FAILOVER ? 0 : ordinal)
+                : 0);
     }
 }

@@ -93,7 +93,7 @@ public record Phase(List<Block> blocks) {
         return List.of(new Phase(blocks));
     }
 
-    /** Returns how many such clusters one core carries. Some products need much CPU time, or suffer if they lack any. */
+    /** Returns how many such clusters a core carries. Some products need much CPU time, or suffer without it. */
     private static double clustersPerCore(Block block) {
         CellPlan cell = block.plan();
         Trials trials = cell.in(block.topology());

@@ -19,8 +19,8 @@ import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
 /**
- * Fails one target of a {@link FaultPlan}, and lets the clients judge the outcome. The fault lasts at least as long as a
- * failover may take, because an outage can begin late, for example when a primary demotes itself.
+ * Fails one target of a {@link FaultPlan}, and lets the clients judge the outcome. The fault lasts at least as long as
+ * a failover may take, because an outage can begin late, for example when a primary demotes itself.
  *
  * @param index the ordinal of this trial, which selects the target; or {@link TrialType#ON_LEADER}
  */

@@ -109,7 +109,8 @@ class PhaseTest {
     void theBlocksHaveExactlyTheChosenTrialsAndNoClusterHasOverFifteenFailovers(int trials) {
         Plan plan = Plan.of(properties("systems=etcd", "suites=TimeToLeader", "trials=" + trials).decision(1));
 
-        assertThat(blocks(plan)).allMatch(block -> block.steps().stream().filter(step -> step.is(Stage.FAILOVER)).count() <= 15);
+        assertThat(blocks(plan))
+                .allMatch(block -> block.steps().stream().filter(step -> step.is(Stage.FAILOVER)).count() <= 15);
         assertThat(blocks(plan).stream().flatMap(block -> block.steps().stream())
                 .filter(step -> step.type().kind() == KILL).mapToInt(Step::index).sorted().toArray())
                 .isEqualTo(IntStream.range(0, trials).toArray());
