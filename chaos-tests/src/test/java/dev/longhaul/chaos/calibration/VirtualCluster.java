@@ -82,7 +82,7 @@ final class VirtualCluster implements Cluster {
     Set<Integer> removed = Set.of();
     /** How the system's own check fails after a heal. */
     Optional<String> unrestored = Optional.empty();
-    /** Set if the nodes are the services of a project, whose leader only a fault on the leader replaces. */
+    /** If it is set, only a fault on the leader replaces the leader. */
     private Optional<VirtualProject> project = Optional.empty();
     private boolean harmed = true;
 
@@ -197,10 +197,7 @@ final class VirtualCluster implements Cluster {
     }
 
     private void follow(int node) {
-        if (project.isPresent() && node == leader) {
-            publish(new RunEvent.RoleChanged(now(), id(), trial, node, Role.Leader, term));
-        }
-        if (!view.isLeaderless()) {
+        if (!view.isLeaderless() || project.isPresent() && node == leader) {
             Role role = node == leader
                     ? Role.Leader
                     : removed.contains(node) && heals > 0 ? Role.PreCandidate : Role.Follower;

@@ -46,6 +46,7 @@ final class Backlog {
     private boolean damagedBySearch;
     private int clusters;
     private long done;
+    private OptionalLong workingSince = OptionalLong.empty();
     private int finished;
     private int faults;
 
@@ -63,6 +64,7 @@ final class Backlog {
     }
 
     synchronized void add(Block block) {
+        workingSince = OptionalLong.empty();
         pending.put(block, new LinkedList<>(block.steps().stream().filter(skipped.negate()).toList()));
     }
 
@@ -152,6 +154,12 @@ final class Backlog {
 
     synchronized void started(Step step) {
         running.add(step);
+        workingSince = OptionalLong.of(workingSince.orElseGet(System::nanoTime));
+    }
+
+    /** Returns the {@link System#nanoTime()} at which the first trial of the latest blocks began. */
+    synchronized OptionalLong workingSince() {
+        return workingSince;
     }
 
     synchronized void stopped(Step step) {

@@ -34,9 +34,10 @@ final class PlanRunner {
     private final long deadline;
     private final long begun = System.nanoTime();
     private volatile Pass pass;
+    
 
     /** The plan that is running: the whole plan, or a batch that {@link UntilConfident} has added. */
-    private record Pass(Plan plan, long begun, long duration, long work, long workBefore) {}
+    private record Pass(Plan plan, long duration, long work, long workBefore) {}
 
     /**
      * Creates a runner.
@@ -51,7 +52,7 @@ final class PlanRunner {
         this.workers = workers;
         this.clock = clock;
         this.deadline = deadline;
-        this.pass = new Pass(plan, begun, 0, 0, 0);
+        this.pass = new Pass(plan, 0, 0, 0);
     }
 
     Collection<Backlog> backlogs() {
@@ -85,7 +86,7 @@ final class PlanRunner {
         List<Block> blocks = phases.stream().flatMap(phase -> phase.blocks().stream()).toList();
         blocks.forEach(block -> backlog(block.plan()).add(block));
         log.planned(blocks.size());
-        pass = new Pass(plan, System.nanoTime(), simulated ? 0 : duration(plan), sum(Backlog::work),
+        pass = new Pass(plan, simulated ? 0 : duration(plan), sum(Backlog::work),
                 sum(Backlog::workDone));
         for (Phase phase : phases) {
             int count = simulated ? 1 : workers.applyAsInt(phase);
@@ -160,10 +161,10 @@ final class PlanRunner {
         double whole = Math.max(1, current.work());
         double left = sum(Backlog::work) / whole;
         double done = (sum(Backlog::workDone) - current.workBefore()) / whole;
-        // Until a trial has ended, the clusters were starting, which says nothing about the pace.
-        double pace = finished == 0
-                ? current.duration()
-                : (now - current.begun() + PRIOR * current.duration()) / (done + PRIOR);
+        // Opening the first clusters and searching for their load say nothing about the pace.
+        long working = backlogs().stream().flatMapToLong(backlog -> backlog.workingSince().stream())
+                .map(since -> now - since).max().orElse(0);
+        double pace = (working + PRIOR * current.duration()) / (done + PRIOR);
         return new Progress("trials", finished, total, now - begun,
                 left == 0 ? Progress.UNKNOWN : (long) (left * pace));
     }

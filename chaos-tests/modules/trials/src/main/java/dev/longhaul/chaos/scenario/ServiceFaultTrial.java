@@ -72,7 +72,7 @@ record ServiceFaultTrial(TrialKind kind, Function<Target, Fault> fault, Trials t
         long watch = trials.watch(kind, ordinal);
         return scope == RequiredFault.Scope.LEADER || scope == RequiredFault.Scope.REGION
                 ? estimate(trials) + watch
-                : estimate(trials) - hold(trials) / 2 + watch / 2;
+                : Trials.OVERHEAD + Math.max(hold(trials), trials.probing()) + (hold(trials) + watch) * 2 / 3;
     }
 
     private static long hold(Trials trials) {

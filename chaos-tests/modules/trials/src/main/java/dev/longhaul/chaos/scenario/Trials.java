@@ -46,7 +46,7 @@ public record Trials(Timeouts timeouts, World world, Clients clients, Workload w
     /** Start of a cell's nodes, or of each service of a Compose project. */
     private static final long OPENING = 5 * SECOND;
     /** Fitted to real runs at 0.25, 2 and 5 probes per second. */
-    private static final int PROBES_PER_FAULT = 50;
+    private static final int PROBES_PER_FAULT = 35;
     private static final long MAX_PROBE_LEAD = 30 * SECOND;
     /** A product that does not recover fails, so a slow one must get the time to merely miss its RTO. */
     private static final long MIN_RECOVERY_WAIT = 60 * SECOND;
@@ -343,7 +343,9 @@ public record Trials(Timeouts timeouts, World world, Clients clients, Workload w
 
     /** Returns the mean nanoseconds to move the leader before a trial. Most trials find it in place. */
     long move() {
-        return !rotatesLeader() ? 0 : isBuiltIn() ? longestRtt() : 2 * election();
+        // A placement moves a database's primary back, and then waits for the leader to notice.
+        long placement = traits.processes().placed() ? 2 * settle() : 0;
+        return !rotatesLeader() ? 0 : isBuiltIn() ? longestRtt() : 2 * election() + placement;
     }
 
     /** Returns how many targets of a {@link FaultPlan} the trials of a kind fail in turn. */
