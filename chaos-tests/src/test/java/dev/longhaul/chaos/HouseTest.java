@@ -134,7 +134,8 @@ class HouseTest {
     /** These classes only print or copy the stored exit code, or infer what older releases did not record. */
     @ArchTest
     static final ArchRule theStoredExitCodeDecidesNothing = noClasses().that()
-            .haveNameNotMatching(".*[.](MetricsJson|TestSetup|SparkShards|ShutdownHook|EarlierTrials|Origin|OlderPlans)")
+            .haveNameNotMatching(
+                    ".*[.](MetricsJson|TestSetup|SparkShards|ShutdownHook|EarlierTrials|Origin|OlderPlans)")
             .should().callMethod(RunHeader.class, "exitCode");
 
     @ArchTest

@@ -84,6 +84,7 @@ final class RunChecks {
         return new RunEvaluation(run.analysis()).unmet().stream().filter(one -> one.result().limit().enforced())
                 .map(one -> ObjectiveText.sentence(run.analysis().run().header(), one))
                 .reduce((first, next) -> first + " " + next)
-                .or(() -> Summary.exitReason(new Facts(run.analysis())).filter(any -> run.exit() == ExitCode.OBJECTIVE_MISSED));
+                .or(() -> Summary.exitReason(new Facts(run.analysis()))
+                        .filter(any -> run.exit() == ExitCode.OBJECTIVE_MISSED));
     }
 }

@@ -71,7 +71,7 @@ class DecisionTitleTest {
     void trialsWithOtherSettingsAreNoRival() {
         Drill drill = tried(tried(new Drill(), "a+earlier+client.rate=1", "A", 2000), "a", "A", 9000);
         assertEquals("A provisionally met the objectives: write downtime is 8 s after a leader kill or region loss",
- title(drill));
+                title(drill));
     }
 
     @Test

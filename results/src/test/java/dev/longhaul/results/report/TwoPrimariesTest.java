@@ -18,7 +18,8 @@ class TwoPrimariesTest {
     /** The leader in "us" is cut off, a node in "eu" takes over, and the old leader never steps down. */
     private static String headline(Outcome atOldLeader, boolean stepsDown) {
         Run run = new Drill().system("db", "DB").trial(TrialKind.CUT_OFF).write("eu", 3000, 3100, Outcome.OK)
-                .write("us", 3200, 3300, atOldLeader).ended(TrialRecord.Outcome.NOT_RECOVERED, true, "n0 did not rejoin")
+                .write("us", 3200, 3300, atOldLeader)
+                .ended(TrialRecord.Outcome.NOT_RECOVERED, true, "n0 did not rejoin")
                 .run();
         TrialRecord trial = run.trials().get(0);
         List<RunEvent> events = new ArrayList<>(run.events());

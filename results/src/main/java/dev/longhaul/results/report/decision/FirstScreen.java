@@ -43,7 +43,7 @@ record FirstScreen(Facts facts, List<Product> products) {
             return;
         }
         RunNotes.addDoubts(top, facts,
- products.stream().flatMap(one -> new TimelineText(facts, one.cell()).deadPod().stream()).toList());
+                products.stream().flatMap(one -> new TimelineText(facts, one.cell()).deadPod().stream()).toList());
         Caveats caveats = new Caveats(facts, products);
         top.statements(caveats.all());
         LayoutCards cards = new LayoutCards(facts);
@@ -56,7 +56,7 @@ record FirstScreen(Facts facts, List<Product> products) {
         lists.put("Ask the vendor", questions());
         top.lists(lists);
         RunNotes.addOrigins(top, facts);
-        
+
         new ApplicationSection(facts).summarize(top);
         new ProcedureText(facts).summarize(top, false);
         new KernelAdvice(facts).findings().forEach(top::text);

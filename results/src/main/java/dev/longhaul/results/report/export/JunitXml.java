@@ -34,8 +34,8 @@ import org.apiguardian.api.API;
 
 /**
  * {@code junit.xml}: one test case for each suite and configuration, and one for each service objective and safety
- * check. A violation, a product's Fail or a missed enforced objective is a failure. A harness failure or an enforced objective without a
- * result is an error. A case without a valid trial is skipped.
+ * check. A violation, a product's Fail or a missed enforced objective is a failure. Whatever gives the run exit code 2
+ * or 4 is an error. A case without a valid trial is skipped.
  */
 @API(status = API.Status.INTERNAL)
 public final class JunitXml {

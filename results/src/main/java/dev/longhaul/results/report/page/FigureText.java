@@ -22,9 +22,10 @@ import org.apiguardian.api.API;
 /** Formats any registered figure for pages and the console. */
 @API(status = API.Status.INTERNAL)
 public final class FigureText {
-    /** Replaces a median that would pool failovers that end with failovers that never do. */
+
     /** Precedes a downtime that was measured with an operator who acts at once. */
     public static final String OPERATOR = "operator + ";
+    /** Replaces a median that would pool failovers that end with failovers that never do. */
     public static final String WRITES_STOP = "writes stop";
     private static final double SMALLEST_EXPECTED = 0.01;
 

@@ -41,8 +41,6 @@ public final class ToleranceText {
     private final Facts facts;
     private final ChoiceNames names;
 
-    
-
     public ToleranceText(Facts facts) {
         this.facts = facts;
         names = new ChoiceNames(facts.header());

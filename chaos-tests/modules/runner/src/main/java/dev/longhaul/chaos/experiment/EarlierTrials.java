@@ -191,7 +191,8 @@ record EarlierTrials(Path directory, RunHeader header, long end, int clusters, i
     private static PlannedCell continued(PlannedCell before, Cell cell, RunHeader later) {
         boolean retried = later.cells().stream().anyMatch(now -> now.cell().equals(cell))
                 && before.trials().entrySet().stream().allMatch(planned -> planned.getValue() <= before.leftOut()
-                        .stream().filter(left -> left.kind() == planned.getKey()).mapToInt(RunHeader.LeftOut::trials).sum());
+                        .stream().filter(left -> left.kind() == planned.getKey()).mapToInt(RunHeader.LeftOut::trials)
+                        .sum());
         return new PlannedCell(cell, before.trials(), before.leftOut(), retried ? "" : before.givenUp(),
                 before.current());
     }

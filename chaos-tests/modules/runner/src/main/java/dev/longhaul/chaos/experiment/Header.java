@@ -102,8 +102,6 @@ final class Header {
         failures = log.failures();
     }
 
-    
-
     RunHeader running() {
         return header("running", -1);
     }
@@ -135,7 +133,7 @@ final class Header {
         List<PlannedCell> cells = plan.cells().stream()
                 .map(cell -> new PlannedCell(cell.cell(), cell.trials(), Stream.concat(cell.never().stream(),
                         leftOut.getOrDefault(cell.cell(), List.of()).stream()).toList(),
- givenUp.getOrDefault(cell.cell(), ""), config.isCurrent(cell.cell())))
+                        givenUp.getOrDefault(cell.cell(), ""), config.isCurrent(cell.cell())))
                 .toList();
         List<SystemRecord> withKernels = systems.stream()
                 .map(system -> system.withKernel(backend.kernel(system.name()))).toList();

@@ -139,7 +139,7 @@ class ToleranceRunTest {
                 + FAILURES);
 
         assertThat(ending(finished)).contains("The recording (24 h) is too short to decide the limit",
-                "Result: Use 1500-2000/100 ms", "400-600/50 ms would save", "s a year, but its short timeouts risks",
+                "Result: Use 1500-2000/100 ms", "400-600/50 ms would save", "s a year, but its short timeouts risk",
                 "record for another", "too short to confirm that 400-600/50 ms beats 1500-2000/100 ms");
     }
 
