@@ -56,7 +56,7 @@ record FirstScreen(Facts facts, List<Product> products) {
         lists.put("Ask the vendor", questions());
         top.lists(lists);
         RunNotes.addOrigins(top, facts);
-        
+
         new ApplicationSection(facts).summarize(top);
         new ProcedureText(facts).summarize(top, false);
         new KernelAdvice(facts).findings().forEach(top::text);
