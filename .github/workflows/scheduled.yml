@@ -37,6 +37,7 @@ jobs:
           - proxy
           - maintenance
           - refresh
+          - dcs
           - disks
           - node
           - systems

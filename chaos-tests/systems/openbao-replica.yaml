@@ -18,6 +18,8 @@ processes:
       /openbao.hcl: |
         storage "postgresql" {
           connection_url = "postgres://openbao:${secret.database|url}@${database}/postgres?sslmode=disable"
+          # Non-default: otherwise only two idle connections are kept, and each new one costs about five RTTs.
+          max_idle_connections = "64"
           ha_enabled = "true"
           # Wait for the database to start instead of exiting.
           max_connect_retries = "0"

@@ -64,8 +64,6 @@ public record Ranking(String topology, List<Assessment> products, List<Assessmen
                         builtIn);
     }
 
-    
-
     /** Products are rivals only if their trials had the same network and fill, and are equally current. */
     static String conditions(Assessment product) {
         return network(product) + " " + product.cell().fillLabel() + " " + product.cell().earlierSettings();
@@ -91,5 +89,4 @@ public record Ranking(String topology, List<Assessment> products, List<Assessmen
                 && timed.stream().map(cell -> cell.timeouts().min()).distinct().count() > 1;
     }
 
-    
 }

@@ -88,7 +88,9 @@ record CandidateTable(Facts facts, List<Product> products) {
         }
         boolean valid = times.n() == kept;
         FigureValue yearly = product.figures().get(Figures.EXPECTED_DOWNTIME);
-        return (assessment.needsOperator() ? Answer.names(product.rankedDowntime()) : Answer.of(product.rankedDowntime()))
+        return (assessment.needsOperator()
+                ? Answer.names(product.rankedDowntime())
+                : Answer.of(product.rankedDowntime()))
                 .figure(valid && faults.size() == 1 ? Figures.writeDowntime(faults.get(0)).key() : "")
                 .brief(product.rankedFaults() + ", n = " + times.n() + (valid ? "" : " with discarded trials")
                         + (Assessment.bimodal(times) ? "; range " + Answer.typical(times) : "")

@@ -41,8 +41,6 @@ public final class ToleranceText {
     private final Facts facts;
     private final ChoiceNames names;
 
-    
-
     public ToleranceText(Facts facts) {
         this.facts = facts;
         names = new ChoiceNames(facts.header());
@@ -234,7 +232,8 @@ public final class ToleranceText {
         }
         Assessment shorter = unproven.get();
         if (shorter.figures().forecast().isEmpty()) {
-            return Optional.of("To find out whether short timeouts pay off, measure your sites with 'longhaul record'.");
+            return Optional
+                    .of("To find out whether short timeouts pay off, measure your sites with 'longhaul record'.");
         }
         return Optional.of(best(contest)).filter(any -> contest.hasForecasts(shorter))
                 .map(safe -> place(contest, odds(shorter, safe)));

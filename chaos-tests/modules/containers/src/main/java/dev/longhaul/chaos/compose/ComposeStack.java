@@ -101,7 +101,8 @@ public record ComposeStack(ComposeProject project, List<Node> nodes, List<Compos
                 && !GlobalServices.isConstrained(one) && GlobalServices.obstacle(project, one).isEmpty()
                 && nodes.stream().anyMatch(node -> node.region() != nodes.get(0).region()))
                 .forEach(one -> warnings.add(one + " runs on every machine (deploy.mode: global), but this test has one"
-                        + " copy, which may be a single point of failure. Under 'regions', list " + one + "-1 in the first"
+                        + " copy, which may be a single point of failure. Under 'regions', list " + one
+                        + "-1 in the first"
                         + " region, " + one + "-2 in the second, and so on."));
         if (hasStaticSubnet()) {
             warnings.add(project.name() + " has a static subnet, so a run uses one cluster at a time.");

@@ -14,7 +14,8 @@ import org.apiguardian.api.API;
 @API(status = API.Status.INTERNAL)
 public final class GlobalServices {
     /** Any other constraint may pin the service to one machine. */
-    private static final Pattern BROAD_CONSTRAINT = Pattern.compile("\\s*node\\.(role|platform\\.\\w+)\\s*[=!]=.*|.*!=.*");
+    private static final Pattern BROAD_CONSTRAINT = Pattern
+            .compile("\\s*node\\.(role|platform\\.\\w+)\\s*[=!]=.*|.*!=.*");
 
     private GlobalServices() {
     }
@@ -35,8 +36,10 @@ public final class GlobalServices {
         }
         String copy = Pattern.quote(service.service()) + "-\\d+";
         return project.services().stream()
-                .filter(other -> other.service().matches(copy) || other.sidecarOf().equals(Optional.of(service.service()))
-                        || other.texts("volumes_from").stream().anyMatch(from -> from.split(":")[0].equals(service.service())))
+                .filter(other -> other.service().matches(copy)
+                        || other.sidecarOf().equals(Optional.of(service.service()))
+                        || other.texts("volumes_from").stream()
+                                .anyMatch(from -> from.split(":")[0].equals(service.service())))
                 .findFirst().map(other -> other.service() + (other.service().matches(copy)
                         ? " has the name of a copy"
                         : " shares its network or volumes"));

@@ -70,7 +70,8 @@ public final class IsolatedModel {
     private PodPlan.Neighbors neighbors(ComposeStack.Node caller) {
         Set<String> reachable = attachments(caller.service()).keySet();
         Map<String, List<Integer>> copies = new LinkedHashMap<>();
-        IntStream.range(0, stack.nodes().size()).boxed().filter(id -> GlobalServices.isCopy(stack.nodes().get(id).service()))
+        IntStream.range(0, stack.nodes().size()).boxed()
+                .filter(id -> GlobalServices.isCopy(stack.nodes().get(id).service()))
                 .sorted(Comparator.comparing(id -> stack.nodes().get(id).region() != caller.region()))
                 .forEach(id -> attachments(stack.nodes().get(id).service()).entrySet().stream()
                         .filter(network -> reachable.contains(network.getKey()))
@@ -79,7 +80,8 @@ public final class IsolatedModel {
         copies.values().removeIf(ids -> ids.size() == 1);
         // The engine lists a pod's own host name and extra hosts itself.
         copies.keySet().removeIf(name -> name.equals(caller.service().text("hostname"))
-                || caller.service().texts("extra_hosts").stream().anyMatch(entry -> entry.split("[=:]")[0].equals(name)));
+                || caller.service().texts("extra_hosts").stream()
+                        .anyMatch(entry -> entry.split("[=:]")[0].equals(name)));
         return new PodPlan.Neighbors(caller.region(), copies);
     }
 

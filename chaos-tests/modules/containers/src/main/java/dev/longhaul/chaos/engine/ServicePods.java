@@ -115,8 +115,9 @@ public final class ServicePods implements PacketEnds, AutoCloseable {
 
     private static List<String> hosts(PodPlan plan, List<Map<String, String>> addresses) {
         List<String> hosts = new ArrayList<>(plan.extraHosts());
-        plan.neighbors().hosts().forEach((name, pods) -> pods.forEach(pod -> hosts.add(name + ":" + plan.networks().keySet()
-                .stream().map(addresses.get(pod)::get).filter(Objects::nonNull).findFirst().orElseThrow())));
+        plan.neighbors().hosts()
+                .forEach((name, pods) -> pods.forEach(pod -> hosts.add(name + ":" + plan.networks().keySet()
+                        .stream().map(addresses.get(pod)::get).filter(Objects::nonNull).findFirst().orElseThrow())));
         return hosts;
     }
 

@@ -102,7 +102,8 @@ final class ComposeReader {
         ComposeProject.Source source = new ComposeProject.Source(files, variables,
                 ComposePlacement.oneOrMore(file, "profiles"));
         try {
-            return ComposePlacement.withListedCopies(file, ComposeProject.load(directory.map(source::in).orElse(source)));
+            return ComposePlacement.withListedCopies(file,
+                    ComposeProject.load(directory.map(source::in).orElse(source)));
         } catch (EngineException rejected) {
             throw Forms.rejected(file, ComposeFile.KEY, rejected);
         }

@@ -31,6 +31,10 @@ public final class EarlierText {
             Map.entry("        trap 'kill -INT $!; wait $!; exit' TERM INT\n", ""),
             Map.entry("        . /prefer.sh\n", ""),
             Map.entry("    quorum: yes\n", ""),
+            Map.entry(
+                    "          # Non-default: otherwise only two idle connections are kept, and each new one costs about"
+                            + " five RTTs.\n          max_idle_connections = \"64\"\n",
+                    ""),
             Map.entry("    # A clean stop would hand leadership to another old node.\n", ""),
             Map.entry("touch /tmp/held; kill -9 $(cat /tmp/server); ", ""),
             Map.entry("            ${timeouts}\n          initdb", "          initdb"),

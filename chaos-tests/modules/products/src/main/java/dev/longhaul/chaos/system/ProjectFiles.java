@@ -22,7 +22,7 @@ public record ProjectFiles(String folder, List<String> packed) {
     /** What {@code -Doptions} can name. */
     public static final ProjectFiles OPTIONS = new ProjectFiles("options", List.of("far-copy", "one-database",
             "patroni-database", "replica", "snapshots", "stretched", "stretched-tuned", "strict-database",
-            "synchronous-database", "witness"));
+            "synchronous-database", "two-region-database", "witness"));
     private static final String ENDING = ".yaml";
 
     /** All names, first those that are always there. */

@@ -18,7 +18,7 @@ public final class SystemFiles {
     static final ProjectFiles FILES = new ProjectFiles("systems", List.of("consul", "etcd", "etcd-leader", "etcd-tls",
             "galera", "longhaul-paxos", "openbao",
             "openbao-far-copy", "openbao-patroni", "openbao-patroni-strict", "openbao-patroni-synchronous",
-            "openbao-postgres", "openbao-replica",
+            "openbao-patroni-tuned", "openbao-postgres", "openbao-replica",
             "openbao-forwarding",
             "openbao-snapshots", "openbao-standby-reads", "openbao-tls", "patroni", "patroni-strict",
             "patroni-synchronous",

@@ -32,7 +32,7 @@ public final class SystemInputs {
         Map<String, Digest> keys = new LinkedHashMap<>();
         ((Yaml.Mapping) system.spots().document()).fields().forEach((key, value) -> {
             if (!NEUTRAL.contains(key)) {
-                Yaml part = key.equals(KubernetesPlacement.KEY) ? withoutFiles(value) : value;
+                Yaml part = key.equals(KubernetesPlacement.KEY) ? withoutFiles(value) : withoutQuorum(key, value);
                 keys.put(key, Digest.of(part).orReleased(Digest.of(asReleased(Digest.json(part)))));
             }
         });
@@ -72,13 +72,27 @@ public final class SystemInputs {
                 .anyMatch(name -> List.copyOf(digests(SystemFiles.load(name)).values()).equals(own));
     }
 
+    /** The key {@code quorum} only places processes, and a run records their places. */
+    private static Yaml withoutQuorum(String key, Yaml value) {
+        if (!key.equals("processes") || !(value instanceof Yaml.Mapping processes)) {
+            return value;
+        }
+        Map<String, Yaml> kinds = new LinkedHashMap<>(processes.fields());
+        kinds.replaceAll((name, kind) -> without(kind, Set.of("quorum")));
+        return new Yaml.Mapping(kinds, processes.keyPlaces(), processes.place());
+    }
+
     private static Yaml withoutFiles(Yaml release) {
         if (release instanceof Yaml.Sequence list) {
             return new Yaml.Sequence(list.items().stream().map(SystemInputs::withoutFiles).toList(), list.place());
         }
-        Yaml.Mapping mapping = (Yaml.Mapping) release;
+        return without(release, RELEASE_FILES);
+    }
+
+    private static Yaml without(Yaml value, Set<String> keys) {
+        Yaml.Mapping mapping = (Yaml.Mapping) value;
         Map<String, Yaml> fields = new LinkedHashMap<>(mapping.fields());
-        fields.keySet().removeAll(RELEASE_FILES);
+        fields.keySet().removeAll(keys);
         return new Yaml.Mapping(fields, mapping.keyPlaces(), mapping.place());
     }
 

@@ -31,6 +31,7 @@ final class RunInputs {
                     Map<String, Map<String, Digest>> digests = SystemInputs.digests(product.descriptor());
                     boolean shipped = SystemInputs.isShipped(product.descriptor(), digests);
                     digests.forEach((name, parts) -> inputs.put(name, stored(parts, shipped)));
+                    inputs.putAll(SystemChanges.markers(product.descriptor()));
                 });
         config.installation().ifPresent(
                 cluster -> SystemInputs.digests(cluster)
@@ -83,7 +84,7 @@ final class RunInputs {
 
     /** Names the first part that differs, such as "the schedule drill (step 1)", among the inputs of both runs. */
     static Optional<String> difference(RunHeader first, RunHeader second) {
-        return find(Match.DIFFERENT, first.inputs(), second.inputs());
+        return find(Match.DIFFERENT, first.inputs(), second.inputs()).or(() -> SystemChanges.difference(first, second));
     }
 
     /** Warns if runs without a {@link #difference} may still have had different inputs. */

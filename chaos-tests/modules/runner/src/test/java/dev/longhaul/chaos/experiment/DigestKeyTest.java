@@ -130,11 +130,15 @@ class DigestKeyTest {
             JsonNode released = new ObjectMapper().readTree(line.split(" ")[1]);
             Map<String, Map<String, Digest>> inputs = SystemInputs.digests(system);
 
+            boolean gainedPool = system.name().matches("openbao-(patroni.*|postgres|replica)");
+
             assertThat(SystemInputs.isShipped(system, inputs)).isTrue();
             assertThat(inputs.get("the descriptor of " + system.name())).hasSize(released.size())
                     .allSatisfy(
                             (part, now) -> assertThat(OURS.compare(released.path(part).asText(), DigestKey.plain(now)))
-                                    .as(system.name() + " " + part).isEqualTo(Match.SAME));
+                                    .as(system.name() + " " + part).isEqualTo(gainedPool && part.equals("processes")
+                                            ? Match.DIFFERENT
+                                            : Match.SAME));
         }
     }
 

@@ -10,11 +10,13 @@ import dev.longhaul.chaos.engine.EngineException;
 import dev.longhaul.chaos.engine.Images.Image;
 import dev.longhaul.chaos.random.Streams;
 import dev.longhaul.chaos.scenario.BadChoice;
+import dev.longhaul.chaos.scenario.Plan;
 import dev.longhaul.chaos.scenario.RunConfig;
 import dev.longhaul.chaos.scenario.RunProperties;
 import dev.longhaul.results.record.BackendDescription;
 import dev.longhaul.results.record.Cell;
 import dev.longhaul.results.record.CompanionRecord;
+import dev.longhaul.results.record.RunHeader;
 import dev.longhaul.results.record.RunReader;
 import dev.longhaul.results.record.SystemRecord;
 import dev.longhaul.results.record.Timeouts;
@@ -24,6 +26,8 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.function.UnaryOperator;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -75,6 +79,35 @@ class RunSystemsTest {
 
         assertEquals(List.of(List.of(), List.of(new CompanionRecord("us-eu-ap", "postgres", "us-east-1"))),
                 new RunSystems(config, BACKEND).records().stream().map(SystemRecord::companions).toList());
+    }
+
+    private static RunHeader header(String deployment, boolean digests, UnaryOperator<SystemRecord> change) {
+        RunConfig config = new RunProperties(Map.of("deployments", deployment, "regions", "us-eu-ap")).run(1);
+        return new RunHeader(0, "", "", "", 1, "containers", "", Map.of(), List.of(),
+                new RunSystems(config, BACKEND).records().stream().map(change).toList(), List.of(), Map.of(), Map.of(), Map.of(), "",
+                0, 0, 0, List.of(), List.of(), BackendDescription.implied("containers", Map.of()), Map.of(),
+                digests ? RunInputs.digests(config, Plan.of(config)) : Map.of());
+    }
+
+    @Test
+    void aRunFromBeforeDigestsIsNotPooledWithOneThatHasAConnectionPool() {
+        UnaryOperator<SystemRecord> same = UnaryOperator.identity();
+        RunHeader now = header("strict-database", true, same);
+
+        assertEquals(Optional.of("the connection pool of strict-database"),
+                RunInputs.difference(header("strict-database", false, same), now));
+        assertEquals(Optional.empty(), RunInputs.difference(now, now));
+        assertEquals(Optional.empty(),
+                RunInputs.difference(header("stretched", false, same), header("stretched", true, same)));
+    }
+
+    @Test
+    void runsWithAndWithoutATieBreakerAreNotPooled() {
+        RunHeader fewer = header("two-region-database", true,
+                system -> system.withCompanions(system.companions().subList(1, system.companions().size())));
+
+        assertTrue(RunInputs.difference(fewer, header("two-region-database", true, UnaryOperator.identity())).orElseThrow()
+                .startsWith("the number of supporting processes"));
     }
 
     @Test

@@ -11,7 +11,6 @@ import java.util.stream.Stream;
 
 /** Checks the supporting processes that need a quorum, such as Patroni's etcd, before a run starts. */
 final class Quorums {
-    
 
     /** The instances of one process in one topology. */
     private record Members(SystemChoice system, World topology, ProcessKind kind, List<String> sites) {

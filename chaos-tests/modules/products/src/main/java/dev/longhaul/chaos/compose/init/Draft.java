@@ -73,11 +73,13 @@ public final class Draft {
     private static ComposeProject withCopies(ComposeProject original, List<ComposeService> chosen, int regions) {
         ComposeProject project = original;
         if (regions > 1 && original.services().stream().anyMatch(GlobalServices::isGlobal)) {
-            Set<String> servers = new Layout(new ComposeModel(original), chosen.stream().map(ComposeService::name).toList(),
+            Set<String> servers = new Layout(new ComposeModel(original),
+                    chosen.stream().map(ComposeService::name).toList(),
                     Map.of()).groups().stream().flatMap(group -> group.names().stream()).collect(Collectors.toSet());
             for (ComposeService service : original.services()) {
                 if (servers.contains(service.service()) && GlobalServices.isGlobal(service)
-                        && !GlobalServices.isConstrained(service) && GlobalServices.obstacle(original, service).isEmpty()) {
+                        && !GlobalServices.isConstrained(service)
+                        && GlobalServices.obstacle(original, service).isEmpty()) {
                     project = project.withCopies(service, regions);
                 }
             }
@@ -141,9 +143,11 @@ public final class Draft {
             return name + " runs on every machine, so each region has a copy.";
         }
         return GlobalServices.obstacle(project, service)
-                .map(why -> "TODO: " + name + " is global, but has one copy here, because " + why + ". Change that in a second"
+                .map(why -> "TODO: " + name + " is global, but has one copy here, because " + why
+                        + ". Change that in a second"
                         + " Compose file, and repeat 'longhaul init' with --force.")
-                .orElse("TODO: check that the constraints of the global service " + name + " select one machine. Otherwise"
+                .orElse("TODO: check that the constraints of the global service " + name
+                        + " select one machine. Otherwise"
                         + " replace it with " + name + "-1, " + name + "-2 and so on, one in each region.");
     }
 
@@ -193,9 +197,11 @@ public final class Draft {
             plan.add("Warning: no service has a replica, so there is no failover to measure.");
         }
         if (layout.sets().size() > 1) {
-            RequestPath.unreplicated(layout, inference.product()).forEach(one -> plan.add("Warning: requests pass through "
-                    + one + ", which has no replica. If they need it, the verdict will be Fail. Add replicas in a second"
-                    + " Compose file."));
+            RequestPath.unreplicated(layout, inference.product())
+                    .forEach(one -> plan.add("Warning: requests pass through "
+                            + one
+                            + ", which has no replica. If they need it, the verdict will be Fail. Add replicas in a second"
+                            + " Compose file."));
         }
         return plan;
     }

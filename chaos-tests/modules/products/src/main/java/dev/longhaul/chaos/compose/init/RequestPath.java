@@ -23,9 +23,13 @@ final class RequestPath {
         for (int index = 0; index < path.size(); index++) {
             Group front = path.get(index);
             // A shared load balancer also leads to services that the product does not use.
-            Stream<Group> stores = front.recipe().role() == Role.BALANCER ? Stream.empty() : Stores.of(layout, front).stream();
-            Stream.concat(stores, layout.groups().stream().filter(next -> next.recipe().role() != Role.PRODUCT && front.uses(next)
-                    || next.recipe().role() == Role.LOCATOR && next.recipe().locates().equals(front.recipe().name())))
+            Stream<Group> stores = front.recipe().role() == Role.BALANCER
+                    ? Stream.empty()
+                    : Stores.of(layout, front).stream();
+            Stream.concat(stores,
+                    layout.groups().stream().filter(next -> next.recipe().role() != Role.PRODUCT && front.uses(next)
+                            || next.recipe().role() == Role.LOCATOR
+                                    && next.recipe().locates().equals(front.recipe().name())))
                     .distinct().filter(next -> !path.contains(next)).toList().forEach(path::add);
         }
         return path;

@@ -43,7 +43,8 @@ class RequestPathTest {
             assertThat(file.path("regions").path(Drafts.REGIONS.get(region)).toString()).containsOnlyOnce("gateway")
                     .contains("gateway-" + (region + 1));
         }
-        assertThat(file.at("/clients/connect").toString()).contains("gateway-1:8080", "gateway-2:8080", "gateway-3:8080");
+        assertThat(file.at("/clients/connect").toString()).contains("gateway-1:8080", "gateway-2:8080",
+                "gateway-3:8080");
         assertThat(file.path("without").toString()).isEqualTo("[\"exporter\"]");
         assertThat(warned(draft)).containsExactly("db");
     }
