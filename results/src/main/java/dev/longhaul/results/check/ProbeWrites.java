@@ -165,8 +165,7 @@ public final class ProbeWrites {
 
     /** Returns whether a violation is the loss or the corruption of a probe write, or the return of a deleted key. */
     public static boolean isLost(Violation violation) {
-        return (violation.losesWrite() || violation.kind() == Violation.Kind.DELETE_UNDONE)
-                && !violation.evidence().isEmpty()
+        return (violation.losesWrite() || violation.kind() == Violation.Kind.DELETE_UNDONE) && !violation.evidence().isEmpty()
                 && violation.evidence().get(0).process() == Probe.PROCESS;
     }
 

@@ -68,7 +68,7 @@ public record Violation(long t, long end, String cluster, String trial, Kind kin
     /** Returns whether an acknowledged write was lost, corrupted or left unreadable. */
     @API(status = API.Status.INTERNAL)
     public boolean losesWrite() {
-        return kind == Kind.LOST_WRITE || kind == Kind.CORRUPTED_VALUE
+        return kind == Kind.LOST_WRITE || kind == Kind.CORRUPTED_VALUE 
                 || kind == Kind.UNREADABLE_VALUE;
     }
 

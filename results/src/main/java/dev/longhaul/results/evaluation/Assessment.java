@@ -72,7 +72,7 @@ public record Assessment(Choice choice, FigureSet figures, Goals goals, Confiden
         List<TrialKind> measured = FAULTS.stream().filter(fault -> !ranked(fault).isEmpty()).toList();
         return measured.stream()
                 .max(Comparator.comparing((TrialKind fault) -> needsOperator(fault))
-                        .thenComparingLong(fault -> median(ranked(fault))))
+.thenComparingLong(fault -> median(ranked(fault))))
                 .map(worst -> measured.stream().filter(fault -> fault == worst || isAlike(fault, worst)).toList())
                 .orElse(List.of());
     }

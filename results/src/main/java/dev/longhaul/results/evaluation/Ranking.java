@@ -64,6 +64,8 @@ public record Ranking(String topology, List<Assessment> products, List<Assessmen
                         builtIn);
     }
 
+    
+
     /** Products are rivals only if their trials had the same network and fill, and are equally current. */
     static String conditions(Assessment product) {
         return network(product) + " " + product.cell().fillLabel() + " " + product.cell().earlierSettings();
@@ -89,4 +91,5 @@ public record Ranking(String topology, List<Assessment> products, List<Assessmen
                 && timed.stream().map(cell -> cell.timeouts().min()).distinct().count() > 1;
     }
 
+    
 }

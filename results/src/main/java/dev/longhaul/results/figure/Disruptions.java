@@ -42,9 +42,9 @@ import org.apiguardian.api.API;
 @API(status = API.Status.INTERNAL)
 public record Disruptions(List<Downtime> trials, List<Timeline> timelines, List<SearchOutage> searches,
         List<IncidentalOutage> incidental, List<RunEvent.Exited> exits, List<TrialRecord> unrecovered,
-        Set<TrialKind> operated) {
+ Set<TrialKind> operated) {
     static final Disruptions NONE = new Disruptions(List.of(), List.of(), List.of(), List.of(), List.of(), List.of(),
-            Set.of());
+ Set.of());
 
     public static Disruptions of(Run run, Cell cell) {
         Timelines all = Timelines.of(run);

@@ -149,8 +149,7 @@ class DataSizeReportTest {
         assertEquals(List.of("store+fill=1MB", "other+fill=1MB", "store+fill=100MB", "other+fill=100MB"),
                 systems(ranking.products()));
         assertTrue(systems(new RunEvaluation(analysis).contests().stream()
-                .flatMap(contest -> contest.best().stream()).toList())
-                .containsAll(List.of("store+fill=1MB", "store+fill=100MB")));
+.flatMap(contest -> contest.best().stream()).toList()).containsAll(List.of("store+fill=1MB", "store+fill=100MB")));
         assertEquals("With a fill of 100MB, catch-up takes 12 s for other and 9 s for store."
                 + " A safety check was inconclusive",
                 Report.headline(analysis));

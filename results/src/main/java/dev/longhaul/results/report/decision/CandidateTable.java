@@ -89,13 +89,7 @@ record CandidateTable(Facts facts, List<Product> products) {
         boolean valid = times.n() == kept;
         String median = Words.middle(times);
         FigureValue yearly = product.figures().get(Figures.EXPECTED_DOWNTIME);
-<<<<<<< HEAD
-        return (assessment.needsOperator()
-                ? Answer.names(product.rankedDowntime())
-                : Answer.of(product.rankedDowntime()))
-=======
         return (assessment.needsOperator() ? Answer.names(FigureText.OPERATOR + median) : Answer.of(median))
->>>>>>> main
                 .figure(valid && faults.size() == 1 ? Figures.writeDowntime(faults.get(0)).key() : "")
                 .brief(product.rankedFaults() + ", n = " + times.n() + (valid ? "" : " with discarded trials")
                         + (Assessment.bimodal(times) ? "; range " + Answer.typical(times) : "")

@@ -209,10 +209,8 @@ final class Caveats {
     }
 
     private Prose cautions() {
-        List<String> all = Stream
-                .concat(favorites.stream().flatMap(one -> Stream.concat(HandoverText.of(facts, one.cell()),
-                        new TimelineText(facts, one.cell()).cautions())), tolerance.cautions().stream())
-                .toList();
+        List<String> all = Stream.concat(favorites.stream().flatMap(one -> Stream.concat(HandoverText.of(facts, one.cell()),
+                new TimelineText(facts, one.cell()).cautions())), tolerance.cautions().stream()).toList();
         Prose text = Prose.of(all.stream().limit(MOST_CAUTIONS).collect(Collectors.joining(" ")));
         return all.size() <= MOST_CAUTIONS
                 ? text

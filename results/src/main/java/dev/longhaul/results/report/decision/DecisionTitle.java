@@ -227,9 +227,7 @@ public final class DecisionTitle {
                     + (rankings.size() == 2 ? "both" : "all " + rankings.size()) + " topologies"
                     + (rivals ? timeouts : "");
         }
-        return (unproven || hasSeveralCategories(facts)
-                ? "The best choice"
-                : "The product with the least write downtime")
+        return (unproven || hasSeveralCategories(facts) ? "The best choice" : "The product with the least write downtime")
                 + " depends on the topology: "
                 + rankings.stream().map(ranking -> {
                     String none = unknown(ranking.products()) > 0 ? "not enough data" : "none";
@@ -239,8 +237,7 @@ public final class DecisionTitle {
 
     /** Returns why a run's only product has no verdict, if more trials would not give it one. */
     private static Optional<String> doubt(Facts facts) {
-        List<Assessment> all = facts.evaluation().assessments().stream().filter(one -> !one.cell().yardstick())
-                .toList();
+        List<Assessment> all = facts.evaluation().assessments().stream().filter(one -> !one.cell().yardstick()).toList();
         return all.stream().filter(one -> all.size() == 1).map(Assessment::evaluation).flatMap(one -> one.deciding()
                 .filter(why -> why.criterion() == Criterion.TESTED || why.criterion() == Criterion.SERVES)
                 .map(why -> VerdictWords.evidence(one, why)).stream()).findFirst();

@@ -108,8 +108,8 @@ final class Differences {
         }
         return Pair.of(new Side(winner), new Side(other)).filter(pair -> pair.shorter.product == winner)
                 .map(pair -> "Write downtime is " + pair.amount() + " longer"
-                        + (withEvidence ? " (" + pair.evidence() + ")." : ".")
-                        + (pair.uneven() ? UNEVEN : ""));
+                                + (withEvidence ? " (" + pair.evidence() + ")." : ".")
+                                + (pair.uneven() ? UNEVEN : ""));
     }
 
     private static Prose statement(Pair pair) {

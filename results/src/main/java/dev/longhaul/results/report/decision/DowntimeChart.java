@@ -36,8 +36,7 @@ final class DowntimeChart {
                             Table.Cell.of(Words.longest(time), time.longest()));
                 }
             }
-            rows.add(new DotChart.Row(product.name() + (product.assessment().needsOperator() ? " (+ operator)" : ""),
-                    dots));
+            rows.add(new DotChart.Row(product.name() + (product.assessment().needsOperator() ? " (+ operator)" : ""), dots));
         }
         if (data.rows().isEmpty()) {
             return Optional.empty();

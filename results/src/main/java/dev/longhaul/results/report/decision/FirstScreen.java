@@ -43,7 +43,7 @@ record FirstScreen(Facts facts, List<Product> products) {
             return;
         }
         RunNotes.addDoubts(top, facts,
-                products.stream().flatMap(one -> new TimelineText(facts, one.cell()).deadPod().stream()).toList());
+ products.stream().flatMap(one -> new TimelineText(facts, one.cell()).deadPod().stream()).toList());
         Caveats caveats = new Caveats(facts, products);
         top.statements(caveats.all());
         LayoutCards cards = new LayoutCards(facts);

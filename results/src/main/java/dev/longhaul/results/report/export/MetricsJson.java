@@ -92,8 +92,7 @@ public final class MetricsJson {
         node.put("world", cell.cell().world()).put("system", cell.cell().system())
                 .put("timeoutMin", cell.cell().timeouts().min())
                 .put("timeoutMax", cell.cell().timeouts().max()).put("heartbeat", cell.cell().timeouts().heartbeat())
-                .put("protection", cell.cell().protection())
-                .put("recommended", facts.evaluation().isRecommended(cell.cell()));
+                .put("protection", cell.cell().protection()).put("recommended", facts.evaluation().isRecommended(cell.cell()));
         timeoutForm(node, cell.cell().timeouts());
         node.put("leaderless", cell.leaderless());
         node.put("toleratedPause", cell.toleratedPause());

@@ -66,8 +66,7 @@ final class DataChecks {
                                                 ? " The loss is within the RPO."
                                                 : ""),
                         lossRemedy(corrupted, unreadable)));
-        List<CheckResult> others = safety.checks().stream()
-                .filter(one -> !one.name().equals(Safety.NOTHING_LOST) && !one.name().equals(Safety.DELETES_KEPT))
+        List<CheckResult> others = safety.checks().stream().filter(one -> !one.name().equals(Safety.NOTHING_LOST) && !one.name().equals(Safety.DELETES_KEPT))
                 .filter(one -> one.violations().stream().noneMatch(found -> found.kind() == Violation.Kind.LOST_DATA))
                 .toList();
         List<TrialCheck> broken = checked(others, kind).filter(one -> one.violations() > 0).toList();

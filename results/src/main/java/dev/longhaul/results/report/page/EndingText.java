@@ -23,7 +23,7 @@ public final class EndingText {
             case FAILED, MISSED_OBJECTIVE, GIVEN_UP -> criterion(facts, ending.entry().orElseThrow());
             case UNFINISHED -> inconclusive("not every trial finished");
             case MISSING_SHARD -> inconclusive("a part of the plan is missing");
-
+            
             case UNMEASURED_TOPOLOGY ->
                 inconclusive(Words.list(UnmeasuredTopologies.of(facts.analysis)) + " could not be measured");
             case OPEN_CRITERION -> inconclusive(criterion(facts, ending.entry().orElseThrow()));

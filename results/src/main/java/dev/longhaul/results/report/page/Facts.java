@@ -204,8 +204,7 @@ public final class Facts {
 
     /** Returns the best timeouts of the built-in node in a topology, if the run compares them. */
     public Optional<CellResult> bestTimeouts(String world) {
-        return evaluation().contests().stream()
-                .filter(contest -> comparesTimeouts() && contest.topology().equals(world))
+        return evaluation().contests().stream().filter(contest -> comparesTimeouts() && contest.topology().equals(world))
                 .flatMap(contest -> contest.best().stream()).findFirst().map(one -> one.choice().cell());
     }
 
@@ -228,7 +227,7 @@ public final class Facts {
     private Optional<CellResult> featured(String topology) {
         List<CellResult> tested = usual(topology);
         return bestTimeouts(topology)
-                .or(() -> tested.stream().filter(result -> !rejected(result)).reduce((shorter, longer) -> longer))
+.or(() -> tested.stream().filter(result -> !rejected(result)).reduce((shorter, longer) -> longer))
                 .or(() -> tested.stream().reduce((shorter, longer) -> longer));
     }
 

@@ -89,10 +89,8 @@ public final class Headline {
 
     private static String settings(Facts facts) {
         Map<String, List<String>> answers = new LinkedHashMap<>();
-        facts.worlds().stream().sorted(Comparator.comparing(topology -> facts.bestTimeouts(topology).isEmpty()))
-                .forEach(
-                        topology -> answers.computeIfAbsent(answer(facts, topology), any -> new ArrayList<>())
-                                .add(topology));
+        facts.worlds().stream().sorted(Comparator.comparing(topology -> facts.bestTimeouts(topology).isEmpty())).forEach(
+                topology -> answers.computeIfAbsent(answer(facts, topology), any -> new ArrayList<>()).add(topology));
         answers.remove("");
         boolean everywhere = facts.worlds().size() > 1 && answers.containsValue(facts.worlds());
         String text = answers.entrySet().stream()

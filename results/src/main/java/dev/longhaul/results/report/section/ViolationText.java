@@ -18,8 +18,7 @@ import org.apiguardian.api.API;
 public final class ViolationText {
     /** The most serious kind first. Diverged primaries explain the stale reads and lost writes that follow. */
     public static final Comparator<Violation.Kind> BY_SEVERITY = Comparator
-            .comparing((Violation.Kind kind) -> kind != Violation.Kind.DIVERGED)
-            .thenComparing(Comparator.naturalOrder());
+            .comparing((Violation.Kind kind) -> kind != Violation.Kind.DIVERGED).thenComparing(Comparator.naturalOrder());
 
     private static final int LONGEST_VALUE = 28;
 

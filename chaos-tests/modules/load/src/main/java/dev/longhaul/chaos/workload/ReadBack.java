@@ -212,8 +212,7 @@ final class ReadBack {
 
         boolean lacksSomeOf(Region other, Set<String> keys) {
             return keys.stream().anyMatch(
-                    key -> absentMarkers.contains(key) && !seenMarkers.contains(key)
-                            && other.seenMarkers.contains(key));
+                    key -> absentMarkers.contains(key) && !seenMarkers.contains(key) && other.seenMarkers.contains(key));
         }
 
         boolean waitsForMarkers() {
