@@ -13,6 +13,7 @@ import dev.longhaul.chaos.scenario.BadChoice;
 import dev.longhaul.chaos.scenario.RunProperties;
 import dev.longhaul.chaos.scenario.Setting;
 import dev.longhaul.chaos.scenario.Settings;
+import dev.longhaul.chaos.system.ConfigurationFile;
 import dev.longhaul.results.record.SweepDirectory;
 import dev.longhaul.results.report.RoundTripPage;
 import java.io.IOException;
@@ -118,6 +119,7 @@ final class DistanceCommand implements Callable<Integer>, Flags.TakesProperties 
 
     private static String command(Map<String, String> properties) {
         return "longhaul distance" + properties.entrySet().stream()
-                .map(property -> " -D" + property.getKey() + "=" + property.getValue()).collect(Collectors.joining());
+                .map(property -> " -D" + property.getKey() + "=" + ConfigurationFile.word(property.getValue()))
+                .collect(Collectors.joining());
     }
 }

@@ -11,7 +11,6 @@ import dev.longhaul.chaos.scenario.RunProperties;
 import dev.longhaul.chaos.scenario.Setting;
 import dev.longhaul.chaos.scenario.Settings;
 import dev.longhaul.chaos.system.ConfigurationFile;
-import dev.longhaul.chaos.system.Template;
 import dev.longhaul.regions.World;
 import dev.longhaul.text.BadFile;
 import dev.longhaul.text.UserPaths;
@@ -222,7 +221,7 @@ final class InitCommand implements Callable<Integer>, Flags.TakesProperties {
     private static void print(List<String> plan, List<String> hazards, List<String> gaps, Path file, String flags) {
         Path here = Path.of("").toAbsolutePath();
         String path = (file.startsWith(here) ? here.relativize(file) : file).toString();
-        String word = path.matches("[\\w./][\\w./-]*") ? path : Template.shellWord(path);
+        String word = ConfigurationFile.word(path);
         System.out.println("Wrote " + path + " with this plan:");
         plan.forEach(System.out::println);
         hazards.forEach(hazard -> System.out.println("Warning: " + hazard));

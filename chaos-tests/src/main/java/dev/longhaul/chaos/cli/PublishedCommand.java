@@ -11,6 +11,7 @@ import dev.longhaul.chaos.published.Source;
 import dev.longhaul.chaos.published.Theory;
 import dev.longhaul.chaos.published.Theory.Check;
 import dev.longhaul.chaos.random.Streams;
+import dev.longhaul.chaos.system.ConfigurationFile;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -142,8 +143,9 @@ final class PublishedCommand implements Callable<Integer> {
 
     private String command() {
         return "longhaul published --trials " + trials + " --seed " + seed
-                + rows.stream().map(file -> " --rows " + file).collect(Collectors.joining())
-                + (setUps == null ? "" : " --set-ups " + setUps)
+                + rows.stream().map(file -> " --rows " + ConfigurationFile.word(file.toString()))
+                        .collect(Collectors.joining())
+                + (setUps == null ? "" : " --set-ups " + ConfigurationFile.word(setUps.toString()))
                 + (noTheory ? " --no-theory" : "");
     }
 

@@ -18,6 +18,7 @@ import dev.longhaul.chaos.scenario.RunConfig;
 import dev.longhaul.chaos.scenario.Setting;
 import dev.longhaul.chaos.scenario.Settings;
 import dev.longhaul.chaos.scenario.SystemChoice;
+import dev.longhaul.chaos.system.ConfigurationFile;
 import dev.longhaul.chaos.system.DescribedSystem;
 import dev.longhaul.chaos.system.ProcessKind;
 import dev.longhaul.chaos.system.RequestSession;
@@ -187,7 +188,8 @@ final class SystemsCommand implements Callable<Integer>, Flags.TakesProperties {
                                 ? "All checks passed. Measure"
                                 : "Review the warnings. Then measure")
                                 + " the system with: longhaul run "
-                                + (system.descriptor().packaging().placesNodes() ? "" : "-Dsystems=") + name));
+                                + (system.descriptor().packaging().placesNodes() ? "" : "-Dsystems=")
+                                + ConfigurationFile.word(name)));
         return wrong.isEmpty();
     }
 
@@ -254,7 +256,7 @@ final class SystemsCommand implements Callable<Integer>, Flags.TakesProperties {
     }
 
     private static String cure(ProcessKind kind) {
-        return kind.build().map(build -> "build one with chaos-tests/images/build " + build)
+        return kind.build().map(build -> "build one with chaos-tests/images/build " + build + " in a source checkout")
                 .orElse("list a local image under 'images' in the descriptor");
     }
 

@@ -15,6 +15,7 @@ import dev.longhaul.results.measure.Interval;
 import dev.longhaul.results.record.Cell;
 import dev.longhaul.results.record.RunHeader;
 import dev.longhaul.results.report.page.Backends;
+import dev.longhaul.results.report.page.CommandText;
 import dev.longhaul.results.report.page.Document;
 import dev.longhaul.results.report.page.Facts;
 import dev.longhaul.results.report.page.Grid;
@@ -224,7 +225,7 @@ public final class ComparisonPage {
         row(table, "Versions", run -> list(run.run().header().versions(), Function.identity()));
         row(table, "Host", run -> list(run.run().header().machine(), Function.identity()));
         row(table, "Seed", run -> Long.toString(run.run().header().seed()));
-        row(table, "Command", run -> run.run().header().command());
+        row(table, "Command", run -> CommandText.shown(run.run().header().command()));
         return table;
     }
 

@@ -14,6 +14,7 @@ import dev.longhaul.results.record.RunHeader;
 import dev.longhaul.results.record.RunHeader.WorldRecord;
 import dev.longhaul.results.record.SystemTrait;
 import dev.longhaul.results.report.page.ChoiceNames;
+import dev.longhaul.results.report.page.CommandText;
 import dev.longhaul.results.report.page.Document;
 import dev.longhaul.results.report.page.Facts;
 import dev.longhaul.results.report.page.Grid;
@@ -76,7 +77,7 @@ public final class ProtocolsPage {
                         + "Latency depends on where the leader is. Longhaul therefore finds the region that held the "
                         + "leader most often, and counts only requests made while the leader was there. These commands "
                         + "repeat the two runs:")
-                .code(first.command() + "\n" + runs.run(Keys.OWN).command());
+                .code(CommandText.shown(first.command() + "\n" + runs.run(Keys.OWN).command()));
         return page;
     }
 

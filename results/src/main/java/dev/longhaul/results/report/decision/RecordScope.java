@@ -11,6 +11,7 @@ import dev.longhaul.results.record.SystemRecord;
 import dev.longhaul.results.report.finding.RecordInputs;
 import dev.longhaul.results.report.finding.Subject;
 import dev.longhaul.results.report.page.ChoiceNames;
+import dev.longhaul.results.report.page.CommandText;
 import dev.longhaul.results.report.page.Facts;
 import dev.longhaul.results.report.page.Grid;
 import dev.longhaul.results.report.page.LinkNotes;
@@ -118,7 +119,7 @@ record RecordScope(Facts facts, RecordInputs inputs) {
                     .text(own.settings().isEmpty() ? NOT_RECORDED : pairs(own.settings())));
         }
         section.text(new Prose().strong("Command:"))
-                .code(Origin.all(run).stream().map(origin -> origin.run().command())
+                .code(Origin.all(run).stream().map(origin -> CommandText.shown(origin.run().command()))
                         .map(command -> run.earlierRuns().isEmpty() ? command : Shard.removeFrom(command)).distinct()
                         .collect(Collectors.joining("\n")));
     }

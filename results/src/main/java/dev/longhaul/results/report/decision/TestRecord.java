@@ -12,6 +12,7 @@ import dev.longhaul.results.record.RunHeader;
 import dev.longhaul.results.record.Shard;
 import dev.longhaul.results.record.TrialKind;
 import dev.longhaul.results.report.page.ChoiceNames;
+import dev.longhaul.results.report.page.CommandText;
 import dev.longhaul.results.report.page.Facts;
 import dev.longhaul.results.report.page.Grid;
 import dev.longhaul.results.report.page.OriginNotes;
@@ -80,6 +81,7 @@ final class TestRecord {
         boolean pooled = run.cells().stream().allMatch(planned -> planned.cell().earlierSettings().isEmpty());
         return Origin.systems(run).stream().map(system -> Origin.measuring(run, List.of(system)))
                 .map(runs -> Shard.removeFrom(runs.get(pooled ? 0 : runs.size() - 1).run().command()))
+                .map(CommandText::shown)
                 .map(command -> command.replaceAll(" -D(seed|add)=.*?(?= -D|$)", "") + suffix).distinct()
                 .collect(Collectors.joining("\n"));
     }

@@ -11,6 +11,7 @@ import dev.longhaul.results.record.SimulatedCell;
 import dev.longhaul.results.record.SweepHeader;
 import dev.longhaul.results.record.SweepRecord;
 import dev.longhaul.results.report.page.ChoiceNames;
+import dev.longhaul.results.report.page.CommandText;
 import dev.longhaul.results.report.page.Document;
 import dev.longhaul.results.report.page.HarnessNotes;
 import dev.longhaul.results.report.page.LinkNotes;
@@ -144,7 +145,7 @@ public final class DistancePage {
         Map<String, String> facts = new LinkedHashMap<>(header.settings());
         facts.put("Version", header.version());
         facts.put("Seed", Long.toString(header.seed()));
-        section.facts(facts).text("To repeat the measurement:").code(header.command());
+        section.facts(facts).text("To repeat the measurement:").code(CommandText.shown(header.command()));
         Table sources = new Table("Network parameter", "Source");
         header.worlds().get(0).sources().forEach((parameter, source) -> sources.row(parameter, source));
         section.table("Sources of the network parameters", sources);

@@ -9,6 +9,7 @@ import dev.longhaul.results.measure.summary.SysctlEffect;
 import dev.longhaul.results.record.Cell;
 import dev.longhaul.results.record.RunHeader;
 import dev.longhaul.results.record.SystemRecord;
+import dev.longhaul.results.report.page.CommandText;
 import dev.longhaul.results.report.page.Facts;
 import dev.longhaul.results.report.page.Prose;
 import dev.longhaul.results.report.page.Section;
@@ -107,7 +108,8 @@ public final class KernelAdvice {
 
     /** Returns a configuration's command, changed to run only recovery trials, and enough to rule out chance. */
     private String repeat(Cell cell, long length) {
-        return run.of(cell).command().replaceAll(" -D(seed|add|budget|suites|partitions|trials)=.*?(?= -D|$)", "")
+        return CommandText.shown(run.of(cell).command())
+                .replaceAll(" -D(seed|add|budget|suites|partitions|trials)=.*?(?= -D|$)", "")
                 + " -Dsuites=Recovery -Dpartitions="
                 + BigDecimal.valueOf(length, 9).stripTrailingZeros().toPlainString()
                 + "s -Dtrials=" + ENOUGH_TRIALS;

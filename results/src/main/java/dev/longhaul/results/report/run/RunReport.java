@@ -9,6 +9,7 @@ import dev.longhaul.results.report.Report;
 import dev.longhaul.results.report.application.ApplicationSection;
 import dev.longhaul.results.report.application.ApplicationText;
 import dev.longhaul.results.report.page.ChoiceNames;
+import dev.longhaul.results.report.page.CommandText;
 import dev.longhaul.results.report.page.Document;
 import dev.longhaul.results.report.page.Facts;
 import dev.longhaul.results.report.page.HarnessNotes;
@@ -55,7 +56,7 @@ public final class RunReport {
         Document page = firstScreen();
         page.top().text(new Prose().link(Report.PAGE, Report.PAGE)
                 .text(" has the charts and the method. This command repeats the run:"))
-                .code(facts.header().command().replace('\n', ' '));
+                .code(CommandText.shown(facts.header().command()).replace('\n', ' '));
         return page.markdown();
     }
 

@@ -13,6 +13,7 @@ import dev.longhaul.results.record.RunHeader;
 import dev.longhaul.results.record.SystemRecord;
 import dev.longhaul.results.report.page.Backends;
 import dev.longhaul.results.report.page.ChoiceNames;
+import dev.longhaul.results.report.page.CommandText;
 import dev.longhaul.results.report.page.Facts;
 import dev.longhaul.results.report.page.ImitatedTimers;
 import dev.longhaul.results.report.page.OriginNotes;
@@ -61,9 +62,10 @@ record TestSetup(Facts facts, boolean service) {
         summary.put("Exit code", run.exitCode() < 0
                 ? "none"
                 : exit + (exit == run.exitCode() ? "" : " (the run itself ended with " + run.exitCode() + ")"));
-        run.earlierRuns().forEach(earlier -> summary.put("Includes run " + earlier.id(), earlier.command()));
+        run.earlierRuns()
+                .forEach(earlier -> summary.put("Includes run " + earlier.id(), CommandText.shown(earlier.command())));
         OriginNotes.addTable(method, facts);
-        method.details("run", "Repeat this run").code(run.command()).facts(summary);
+        method.details("run", "Repeat this run").code(CommandText.shown(run.command())).facts(summary);
         method.details("remarks", "Data that was skipped").list(
                 Stream.concat(facts.analysis.run().remarks().stream(),
                         Stream.of(ForeignValues.told(facts.analysis.run())))

@@ -199,7 +199,8 @@ public record Images(Image node, Image toxiproxy) {
     }
 
     private static String cure(String property) {
-        return "build the images with chaos-tests/images/build, or specify an existing image with -D" + property + "=";
+        return "build the images with chaos-tests/images/build in a source checkout, or specify an existing image with -D"
+                + property + "=";
     }
 
     /** With the tag that is meant where a name has neither tag nor digest: the engine would pull all that there are. */

@@ -142,7 +142,7 @@ public final class Doctor {
         }
         if (steps.stream().anyMatch(step -> step.startsWith("pulls"))) {
             return new Check(Status.WARN, "images",
-                    run + "; without a registry, build substitutes with chaos-tests/images/build");
+                    run + "; without a registry, build substitutes with chaos-tests/images/build in a source checkout");
         }
         return new Check(Status.OK, "images", (steps.isEmpty() ? "the default run has its images" : run)
                 + "; 'longhaul systems' checks the images of products");

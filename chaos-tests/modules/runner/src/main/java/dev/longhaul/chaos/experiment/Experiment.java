@@ -15,6 +15,7 @@ import dev.longhaul.chaos.scenario.RunConfig;
 import dev.longhaul.chaos.scenario.Settings;
 import dev.longhaul.chaos.schedule.Schedule;
 import dev.longhaul.chaos.simulation.invariant.Invariants;
+import dev.longhaul.chaos.system.ConfigurationFile;
 import dev.longhaul.chaos.system.DescribedSystem;
 import dev.longhaul.chaos.system.SystemDescriptor;
 import dev.longhaul.chaos.twin.MeasuredPlaces;
@@ -367,7 +368,8 @@ public final class Experiment {
 
     /** Told once, and nothing of what then fails in this process's threads and in the hooks of libraries. */
     private void stopping(Path directory) {
-        console.last("stopped: the results so far are in " + directory + ". Run 'longhaul report " + directory
+        console.last("stopped: the results so far are in " + directory + ". Run 'longhaul report "
+                + ConfigurationFile.word(directory.toString())
                 + "' to write the report.");
         Thread.setDefaultUncaughtExceptionHandler((thread, failure) -> {});
     }

@@ -3,6 +3,7 @@ package dev.longhaul.chaos.experiment;
 import dev.longhaul.chaos.experiment.Experiment.Finished;
 import dev.longhaul.chaos.scenario.RunConfig;
 import dev.longhaul.chaos.scenario.Settings;
+import dev.longhaul.chaos.system.ConfigurationFile;
 import dev.longhaul.results.decision.Documented;
 import dev.longhaul.results.measure.Analysis;
 import dev.longhaul.results.record.Run;
@@ -40,8 +41,9 @@ record RunConclusion(RunConfig config, Console console, RunWriter writer, Header
         stop.header(ended);
         console.block("UNKNOWN: the run is too large to analyze in " + (Runtime.getRuntime().maxMemory() >> 20)
                 + " MiB of heap. All data is saved in " + directory
-                + ". Set a larger heap with JAVA_TOOL_OPTIONS=-XmxSIZE, then run 'longhaul recheck " + directory
-                + "' and 'longhaul report " + directory + "'.");
+                + ". Set a larger heap with JAVA_TOOL_OPTIONS=-XmxSIZE, then run 'longhaul recheck "
+                + ConfigurationFile.word(directory.toString())
+                + "' and 'longhaul report " + ConfigurationFile.word(directory.toString()) + "'.");
         return new Finished(directory, directory, Analysis.of(Run.of(directory, ended)), exit);
     }
 
@@ -58,7 +60,8 @@ record RunConclusion(RunConfig config, Console console, RunWriter writer, Header
         console.block(System.lineSeparator() + Summary.of(analysis));
         console.block("Run cut short: cannot write to " + directory + " (" + writer.failure().orElseThrow().getMessage()
                 + "). The data written so far is readable. Free some disk"
-                + " space, then repeat the run or run 'longhaul report " + directory + "'." + end);
+                + " space, then repeat the run or run 'longhaul report " + ConfigurationFile.word(directory.toString())
+                + "'." + end);
         return new Finished(directory, directory, analysis, exit);
     }
 

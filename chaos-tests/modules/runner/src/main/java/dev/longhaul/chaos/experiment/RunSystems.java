@@ -199,7 +199,8 @@ public final class RunSystems {
     /** Empty if there is none: the other systems run all the same. */
     private Optional<Image> image(SystemDescriptor system, ProcessKind kind) {
         String cure = kind.build()
-                .map(name -> "build one with chaos-tests/images/build " + name).orElse("pull the image from a registry")
+                .map(name -> "build one with chaos-tests/images/build " + name + " in a source checkout")
+                .orElse("pull the image from a registry")
                 + ", or list a local image under 'images' in "
                 + (system.packaging().services().isEmpty() ? "the descriptor" : system.file());
         try {

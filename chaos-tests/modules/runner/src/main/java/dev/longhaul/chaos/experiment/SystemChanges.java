@@ -46,8 +46,10 @@ final class SystemChanges {
     private static Optional<String> placement(SystemRecord one, SystemRecord other) {
         Map<String, List<CompanionRecord>> others = byTopology(other);
         return byTopology(one).entrySet().stream()
-                .filter(placed -> others.getOrDefault(placed.getKey(), placed.getValue()).size() != placed.getValue().size())
-                .findFirst().map(placed -> "the number of supporting processes of " + one.name() + " in " + placed.getKey());
+                .filter(placed -> others.getOrDefault(placed.getKey(), placed.getValue()).size() != placed.getValue()
+                        .size())
+                .findFirst()
+                .map(placed -> "the number of supporting processes of " + one.name() + " in " + placed.getKey());
     }
 
     private static Map<String, List<CompanionRecord>> byTopology(SystemRecord system) {

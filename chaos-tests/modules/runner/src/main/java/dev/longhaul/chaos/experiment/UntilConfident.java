@@ -5,6 +5,7 @@ import dev.longhaul.chaos.scenario.Plan;
 import dev.longhaul.chaos.scenario.Plan.CellPlan;
 import dev.longhaul.chaos.scenario.Plan.WorldPlan;
 import dev.longhaul.chaos.scenario.Sharding;
+import dev.longhaul.chaos.system.ConfigurationFile;
 import dev.longhaul.results.evaluation.Assessment;
 import dev.longhaul.results.evaluation.Confidence;
 import dev.longhaul.results.evaluation.Confidence.Claim;
@@ -173,6 +174,7 @@ final class UntilConfident {
         console.block(TerminalText.paragraph(open.isEmpty()
                 ? "Every tested objective is settled at 95% confidence."
                 : "Some objectives are not yet settled for " + String.join(", ", open) + ". To resume, repeat the"
-                        + " command without -Dseed and with -Dadd=" + writer.directory()));
+                        + " command without -Dseed and with -Dadd="
+                        + ConfigurationFile.word(writer.directory().toString())));
     }
 }

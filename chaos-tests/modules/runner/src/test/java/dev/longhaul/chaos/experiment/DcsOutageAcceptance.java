@@ -35,12 +35,14 @@ class DcsOutageAcceptance {
     /** Returns whether a write probe failed after each fault, and before the next one. */
     private static List<Boolean> stoppedWrites(Run run, TrialRecord trial) {
         List<Long> begins = Stream.concat(run.faults().stream()
-                .filter(fault -> fault.trial().equals(trial.trial()) && !fault.services().isEmpty()).map(FaultRecord::t).sorted(),
+                .filter(fault -> fault.trial().equals(trial.trial()) && !fault.services().isEmpty()).map(FaultRecord::t)
+                .sorted(),
                 Stream.of(trial.phases().to())).toList();
         List<Outage> outages = Timelines.of(run).of(trial.cell()).stream().flatMap(line -> line.outages().stream())
                 .filter(outage -> outage.writes() && outage.span().length() > 2 * SECOND).toList();
         return IntStream.range(1, begins.size()).mapToObj(next -> outages.stream()
-                .anyMatch(outage -> new Span(begins.get(next - 1), begins.get(next)).contains(outage.span().from()))).toList();
+                .anyMatch(outage -> new Span(begins.get(next - 1), begins.get(next)).contains(outage.span().from())))
+                .toList();
     }
 
     @Test
@@ -76,16 +78,20 @@ class DcsOutageAcceptance {
                   - {at: 35s, fault: partition, target: leader, for: 45s}
                 """);
 
-        Run run = new Experiment(new RunProperties(Map.of()).scenario(scenario, 1), System.out).run(folder.resolve("runs"))
+        Run run = new Experiment(new RunProperties(Map.of()).scenario(scenario, 1), System.out)
+                .run(folder.resolve("runs"))
                 .analysis().run();
 
-        List<FaultRecord> faults = run.faults().stream().sorted(Comparator.comparingLong(FaultRecord::t)).limit(3).toList();
+        List<FaultRecord> faults = run.faults().stream().sorted(Comparator.comparingLong(FaultRecord::t)).limit(3)
+                .toList();
         assertThat(faults.subList(0, 2)).allSatisfy(fault -> {
             assertThat(fault.services()).containsExactly("etcd-3");
             assertThat(fault.healed()).isPositive();
         });
         FaultRecord partition = faults.get(2);
-        assertThat(run.probes()).as("the standby takes writes during the partition").anyMatch(probe -> probe.kind() == Probe.Kind.WRITE
-                && probe.result() == Probe.Result.OK && partition.activeAt(probe.end()) && !partition.nodes().contains(probe.node()));
+        assertThat(run.probes()).as("the standby takes writes during the partition")
+                .anyMatch(probe -> probe.kind() == Probe.Kind.WRITE
+                        && probe.result() == Probe.Result.OK && partition.activeAt(probe.end())
+                        && !partition.nodes().contains(probe.node()));
     }
 }

@@ -82,9 +82,11 @@ class RunSystemsTest {
     }
 
     private static RunHeader header(String deployment, boolean digests, UnaryOperator<SystemRecord> change) {
-        RunConfig config = new RunProperties(Map.of("deployments", deployment, "regions", "us-eu-ap")).run(1);
+        RunConfig config = new RunProperties(
+                Map.of("deployments", deployment, "systems", "etcd", "regions", "us-eu-ap")).run(1);
         return new RunHeader(0, "", "", "", 1, "containers", "", Map.of(), List.of(),
-                new RunSystems(config, BACKEND).records().stream().map(change).toList(), List.of(), Map.of(), Map.of(), Map.of(), "",
+                new RunSystems(config, BACKEND).records().stream().map(change).toList(), List.of(), Map.of(), Map.of(),
+                Map.of(), "",
                 0, 0, 0, List.of(), List.of(), BackendDescription.implied("containers", Map.of()), Map.of(),
                 digests ? RunInputs.digests(config, Plan.of(config)) : Map.of());
     }
@@ -104,10 +106,11 @@ class RunSystemsTest {
     @Test
     void runsWithAndWithoutATieBreakerAreNotPooled() {
         RunHeader fewer = header("two-region-database", true,
-                system -> system.withCompanions(system.companions().subList(1, system.companions().size())));
+                system -> system.withCompanions(system.companions().stream().skip(1).toList()));
 
-        assertTrue(RunInputs.difference(fewer, header("two-region-database", true, UnaryOperator.identity())).orElseThrow()
-                .startsWith("the number of supporting processes"));
+        assertTrue(
+                RunInputs.difference(fewer, header("two-region-database", true, UnaryOperator.identity())).orElseThrow()
+                        .startsWith("the number of supporting processes"));
     }
 
     @Test

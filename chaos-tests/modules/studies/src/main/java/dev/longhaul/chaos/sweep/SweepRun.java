@@ -1,6 +1,7 @@
 package dev.longhaul.chaos.sweep;
 
 import dev.longhaul.chaos.scenario.WorldRecords;
+import dev.longhaul.chaos.system.ConfigurationFile;
 import dev.longhaul.chaos.twin.Extent;
 import dev.longhaul.raft.ElectionTimer;
 import dev.longhaul.results.chart.Numbers;
@@ -127,7 +128,7 @@ public final class SweepRun {
             version += " with leader lease";
         }
         return new SweepHeader(SweepHeader.FORMAT, plan.title(), plan.file(), plan.digest(), version,
-                plan.seed(), "longhaul sweep " + plan.file(), settings,
+                plan.seed(), "longhaul sweep " + ConfigurationFile.word(plan.file().toString()), settings,
                 plan.worlds().stream().map(WorldRecords::of).toList(), plan.cells());
     }
 }

@@ -4,6 +4,7 @@ import dev.longhaul.chaos.runtime.NodeRuntimes;
 import dev.longhaul.chaos.schedule.Scenario;
 import dev.longhaul.chaos.schedule.Schedule;
 import dev.longhaul.chaos.schedule.ScheduleChoice;
+import dev.longhaul.chaos.system.ConfigurationFile;
 import dev.longhaul.chaos.system.NodeTiming;
 import dev.longhaul.chaos.system.SystemDescriptor;
 import dev.longhaul.chaos.system.Timing;
@@ -96,7 +97,8 @@ public final class Differences {
         dropped.removeIf(name -> values.has(Settings.named(name).orElseThrow()));
         if (!dropped.isEmpty()) {
             report("-Dfaults takes only the schedule of " + file + ". To apply its other settings, use"
-                    + " 'longhaul run " + file + "', or pass -D" + String.join(", -D", dropped) + ".");
+                    + " 'longhaul run " + ConfigurationFile.word(file) + "', or pass -D" + String.join(", -D", dropped)
+                    + ".");
         }
     }
 

@@ -5,6 +5,7 @@ import dev.longhaul.chaos.schedule.RecordedSchedule;
 import dev.longhaul.chaos.schedule.Scenario;
 import dev.longhaul.chaos.schedule.ScheduleChoice;
 import dev.longhaul.chaos.schedule.ScheduleReader;
+import dev.longhaul.chaos.system.ConfigurationFile;
 import dev.longhaul.chaos.system.InstallationFile;
 import dev.longhaul.chaos.system.InstalledSystem;
 import dev.longhaul.regions.World;
@@ -70,7 +71,7 @@ record FaultChoices(SettingValues values, List<World> worlds, List<SystemChoice>
                     SystemChoice.placement(systems, worlds), Settings.IN_FILES);
             if (ApplicationSettings.ALL.stream().map(Setting::name).anyMatch(file.properties()::containsKey)) {
                 throw new BadChoice(PROPERTY, word, "this file describes an application, which -Dfaults would ignore."
-                        + " Use 'longhaul run " + word + "'.");
+                        + " Use 'longhaul run " + ConfigurationFile.word(word) + "'.");
             }
             Differences.report(values, word, file);
             return modeled(word, new ScheduleChoice.Given(file.schedule()));

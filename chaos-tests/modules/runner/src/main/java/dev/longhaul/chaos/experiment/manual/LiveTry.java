@@ -1,6 +1,7 @@
 package dev.longhaul.chaos.experiment.manual;
 
 import dev.longhaul.chaos.cluster.ClusterFailure;
+import dev.longhaul.chaos.system.ConfigurationFile;
 import dev.longhaul.chaos.system.RequestSession;
 import dev.longhaul.results.record.Masking;
 import dev.longhaul.text.UserPaths;
@@ -63,13 +64,14 @@ public final class LiveTry {
             wrong = Optional.of(String.valueOf(invalid.getMessage()));
         }
         lines.add(wrong.map(why -> "FAILED: " + why).orElse("The requests work. To check the whole setup and the"
-                + " restarts on a new cluster, run: longhaul systems --try --fresh " + system));
+                + " restarts on a new cluster, run: longhaul systems --try --fresh " + ConfigurationFile.word(system)));
         return Reply.of(wrong.isEmpty() ? Reply.DONE : Reply.UNSUCCESSFUL, Masking.apply(String.join("\n    ", lines)));
     }
 
     /** Why the cluster is not usable, and what to do. Fails if there is no file to correct. */
     Optional<String> problem() {
         return session.failure().map(why -> why + "\nEdit the file, and try it in another terminal: longhaul systems"
-                + " --try " + file.map(any -> system).orElseThrow(() -> new ClusterFailure(why)));
+                + " --try "
+                + file.map(any -> ConfigurationFile.word(system)).orElseThrow(() -> new ClusterFailure(why)));
     }
 }

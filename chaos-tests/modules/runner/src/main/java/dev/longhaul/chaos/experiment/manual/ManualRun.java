@@ -12,6 +12,7 @@ import dev.longhaul.chaos.random.Streams;
 import dev.longhaul.chaos.scenario.RunConfig;
 import dev.longhaul.chaos.scenario.SystemChoice;
 import dev.longhaul.chaos.system.ClientProgram;
+import dev.longhaul.chaos.system.ConfigurationFile;
 import dev.longhaul.chaos.system.DescribedSystem;
 import dev.longhaul.chaos.system.SystemDescriptor;
 import dev.longhaul.regions.World;
@@ -143,11 +144,12 @@ public final class ManualRun {
     private String examples(Cluster cluster, RegionAccess access, ClientPod pod) {
         String option = name.map(given -> " --name " + given).orElse("");
         String fault = "  longhaul fault" + option;
-        String region = world.nodes().get(world.nodes().size() - 1);
+        String region = ConfigurationFile.word(world.nodes().get(world.nodes().size() - 1));
         Set<String> secrets = RegionAccess.variables(cluster.secrets()).keySet();
         return String.join("\n", "In another terminal:", fault + " kill " + nodes.name(server(cluster)),
                 fault + " partition " + region, fault + " slow " + region + " delay=200ms for=30s", fault + " list",
-                fault + " heal", "  longhaul exec" + option + " " + world.clients().get(0) + " -- sh", "",
+                fault + " heal",
+                "  longhaul exec" + option + " " + ConfigurationFile.word(world.clients().get(0)) + " -- sh", "",
                 "'longhaul exec' uses the image " + access.defaultImage() + ", unless you pass --image.",
                 "If that image has no shell, pass --image " + pod.image() + ".")
                 + (secrets.isEmpty() ? "" : "\nYour command gets these variables: " + String.join(", ", secrets));
