@@ -86,8 +86,6 @@ final class VirtualCluster implements Cluster {
     private Optional<VirtualProject> project = Optional.empty();
     private boolean harmed = true;
 
-    
-
     VirtualCluster(VirtualCase spec, RunSink sink, Consumer<String> truth) {
         this.spec = spec;
         this.sink = sink;
@@ -272,8 +270,9 @@ final class VirtualCluster implements Cluster {
     }
 
     private LoadSite site() {
-        
-        return new LoadSite(id(), spec.clients(), this::now, () -> trial, () -> view.leader(), sink::accept, spec.stay(), true,
+
+        return new LoadSite(id(), spec.clients(), this::now, () -> trial, () -> view.leader(), sink::accept,
+                spec.stay(), true,
                 store.has(Program.Feature.LOCAL_READS), view.isLeaderless(), sink::accept);
     }
 
@@ -308,7 +307,6 @@ final class VirtualCluster implements Cluster {
         return new VirtualTransport(this, store, spec.plant(), client);
     }
 
-    
     @Override
     public Backend backend() {
         return VirtualCase.backend();

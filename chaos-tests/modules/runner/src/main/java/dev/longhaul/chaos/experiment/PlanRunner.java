@@ -34,7 +34,6 @@ final class PlanRunner {
     private final long deadline;
     private final long begun = System.nanoTime();
     private volatile Pass pass;
-    
 
     /** The plan that is running: the whole plan, or a batch that {@link UntilConfident} has added. */
     private record Pass(Plan plan, long duration, long work, long workBefore) {}

@@ -66,7 +66,7 @@ public final class HealWatch {
             return nanos;
         }).shownDefault("30s").help("How long the probes [watch](../explanation/probes.md#when-probes-run) after the "
                 + "rejoin, in the first trial of each fault. By default, a fault that causes no failover gets 10 s."
- + " Built-in Raft nodes and simulations are watched only if "
+                + " Built-in Raft nodes and simulations are watched only if "
                 + "you set it.");
     }
 
