@@ -66,7 +66,7 @@ class OutputsAgreeTest {
     @ParameterizedTest
     @CsvSource({"timeouts, 30 00 22 30 30 20 30", "products, 30 00 22 30 30 20 20",
             "lost-writes, 11 11 11 11 11 11 11", "leaderless, 30 00 22 22 30 22 20",
-            "compose, 32 22 22 22 32 22 22", "scenario, 30 00 22 22 22 22 22",
+            "compose, 33 33 33 33 33 33 33", "scenario, 30 00 22 22 22 22 22",
             "existing-cluster, 30 00 22 30 30 20 22", "data-size, 30 00 22 30 30 22 22"})
     void storedRuns(String name, String exitCodes) throws IOException {
         assertThat(exitCodes(RunReader.read(STORED.resolve(name)))).isEqualTo(exitCodes);
@@ -77,7 +77,7 @@ class OutputsAgreeTest {
     void aClusterThatCannotKeepItsLeader() throws IOException {
         Finished run = simulate(new ByteArrayOutputStream(), "regions", "us-eu-ap", "timeouts", "50-100", "suites",
                 "ElectionFrequency");
-        assertThat(exitCodes(run.analysis().run())).isEqualTo("22 22 22 22 22 30 22");
+        assertThat(exitCodes(run.analysis().run())).isEqualTo("33 33 33 33 33 33 33");
     }
 
     @Test
@@ -164,7 +164,8 @@ class OutputsAgreeTest {
         boolean missed = outcomes.contains("missed");
         boolean open = outcomes.contains("undecided") || outcomes.contains("not measured");
         String junit = Files.readString(folder.resolve("junit.xml")).toLowerCase(Locale.ROOT);
-        assertThat(exit).as(console).isEqualTo(junit.contains("safety violation") ? 1 : missed ? 3 : open ? 2 : 0);
+        boolean fails = missed || junit.contains("verdict: fail");
+        assertThat(exit).as(console).isEqualTo(junit.contains("safety violation") ? 1 : fails ? 3 : open ? 2 : 0);
         assertThat(junit.contains("<failure")).as(junit).isEqualTo(exit == 1 || exit == 3);
         if (exit == 0 || exit == 2) {
             assertThat(junit.contains("<error")).as(junit).isEqualTo(exit == 2);
