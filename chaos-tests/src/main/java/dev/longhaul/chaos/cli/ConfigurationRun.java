@@ -77,7 +77,7 @@ final class ConfigurationRun {
         }
         Map<String, Long> kept = tuning.switches().containsAll(chosen.keySet())
                 ? Terms.parse(file.timeouts().terms())
-                : file.reading().switches();
+                : file.reading().others().switches();
         kept.keySet().removeAll(chosen.keySet());
         return kept.isEmpty() || chosen.containsKey("") ? word : Terms.text(kept) + "+" + word;
     }

@@ -134,7 +134,7 @@ public final class ConfigurationFile {
     /** The timeouts that the product has with this file, unless it refuses the file. */
     public Timeouts timeouts() {
         Map<String, Long> values = new LinkedHashMap<>(tuning.effective(reading.values()));
-        values.putAll(reading.switches());
+        values.putAll(reading.others().switches());
         return tuning.timeouts(values, List.of());
     }
 

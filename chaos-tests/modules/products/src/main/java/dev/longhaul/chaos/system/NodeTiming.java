@@ -139,7 +139,7 @@ public record NodeTiming(Tuning tuning, Timeouts shipped, Map<String, Long> valu
             Map<String, Long> actual = new LinkedHashMap<>(own.tuning.effective(reading.values()));
             Map<String, Long> named = Terms.parse(chosen.terms());
             named.keySet().stream().filter(own.tuning.switches()::contains)
-                    .forEach(name -> actual.put(name, reading.switches().getOrDefault(name, 0L)));
+                    .forEach(name -> actual.put(name, reading.others().switches().getOrDefault(name, 0L)));
             Timeouts result = own.tuning.timeouts(actual, named.keySet());
             if (named.isEmpty() ? result.min() == chosen.min() : result.equals(chosen)) {
                 return;

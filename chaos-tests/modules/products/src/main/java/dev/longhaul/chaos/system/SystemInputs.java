@@ -21,6 +21,7 @@ public final class SystemInputs {
     /** These keys only label a system, or lead to something that has its own digest or record. */
     private static final Set<String> NEUTRAL = Set.of("name", "title", "licence", "category", "tried", "compose",
             "directory", "variables", "profiles", "topology");
+    private static final String PROCESSES = "processes";
     private static final Set<String> RELEASE_FILES = Set.of("chart", "values", "manifests");
 
     private SystemInputs() {
@@ -74,7 +75,7 @@ public final class SystemInputs {
 
     /** The key {@code quorum} only places processes, and a run records their places. */
     private static Yaml withoutQuorum(String key, Yaml value) {
-        if (!key.equals("processes") || !(value instanceof Yaml.Mapping processes)) {
+        if (!key.equals(PROCESSES) || !(value instanceof Yaml.Mapping processes)) {
             return value;
         }
         Map<String, Yaml> kinds = new LinkedHashMap<>(processes.fields());

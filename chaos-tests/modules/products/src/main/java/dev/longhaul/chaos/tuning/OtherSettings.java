@@ -66,6 +66,17 @@ public final class OtherSettings {
                 .map(Dialect.Selector::system);
     }
 
+    /** The switches that the sources turn on, each with the value 1. */
+    public Map<String, Long> switches() {
+        Map<String, Long> on = new LinkedHashMap<>();
+        for (String name : tuning.switches()) {
+            entries.stream().filter(entry -> entry.name().equals(name) && tuning.syntax.blocks().contains(entry.block())
+                    || tuning.syntax.flags() && entry.key().equals("--" + name)).reduce((first, later) -> later)
+                    .filter(entry -> entry.value().matches("(?i)true|on|yes|1")).ifPresent(entry -> on.put(name, 1L));
+        }
+        return on;
+    }
+
     /** How many hosts of that product the sources list. Empty if they list none, or use a variable. */
     public Optional<Integer> lockMembers() {
         List<String> hosts = entries.stream().filter(entry -> dialect.lockMembers().matcher(entry.key()).matches())

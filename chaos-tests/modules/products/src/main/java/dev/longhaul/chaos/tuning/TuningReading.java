@@ -287,17 +287,6 @@ public final class TuningReading {
                 .filter(name -> isUnknown(name) && !given.containsKey(name)).collect(Collectors.toSet()));
     }
 
-    /** The switches that the sources turn on, each with the value 1. */
-    public Map<String, Long> switches() {
-        Map<String, Long> on = new LinkedHashMap<>();
-        for (String name : tuning.switches()) {
-            entries.stream().filter(entry -> entry.name().equals(name) && syntax.blocks().contains(entry.block())
-                    || syntax.flags() && entry.key().equals("--" + name)).reduce((first, later) -> later)
-                    .filter(entry -> entry.value().matches("(?i)true|on|yes|1")).ifPresent(entry -> on.put(name, 1L));
-        }
-        return on;
-    }
-
     private Map<String, Long> withDefaults() {
         boolean onlyFile = contents.hasFile && texts(Effect.UNKNOWN).isEmpty();
         Map<String, Long> values = new LinkedHashMap<>();
