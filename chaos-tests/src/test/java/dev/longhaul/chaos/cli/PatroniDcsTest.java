@@ -82,7 +82,8 @@ class PatroniDcsTest {
 
     @Test
     void aSiteWithoutClientsIsPreferredToAnOffice() throws IOException {
-        String sites = "nodes: [a, b]\nclients: [office]\nroundTrips: {a: {b: 1, c: 1, office: 9}, b: {c: 1, office: 9}}";
+        String sites = "nodes: [a, b]\nclients: [office]\n"
+                + "roundTrips: {a: {b: 1, c: 1, office: 9}, b: {c: 1, office: 9}}";
 
         assertThat(etcdSites(run(THREE_HOSTS, Map.of("regions", topology(sites))))).containsExactly("a", "b", "c");
     }

@@ -32,8 +32,8 @@ public final class EarlierText {
             Map.entry("        . /prefer.sh\n", ""),
             Map.entry("    quorum: yes\n", ""),
             Map.entry(
-                    "          # Non-default: otherwise only two idle connections are kept, and each new one costs about"
-                            + " five RTTs.\n          max_idle_connections = \"64\"\n",
+                    "          # Non-default: otherwise only two idle connections are kept, and each new one "
+                            + "costs about five RTTs.\n          max_idle_connections = \"64\"\n",
                     ""),
             Map.entry("    # A clean stop would hand leadership to another old node.\n", ""),
             Map.entry("touch /tmp/held; kill -9 $(cat /tmp/server); ", ""),

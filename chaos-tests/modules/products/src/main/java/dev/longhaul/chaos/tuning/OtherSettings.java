@@ -1,8 +1,10 @@
 package dev.longhaul.chaos.tuning;
 
 import dev.longhaul.chaos.tuning.Dialect.Compared;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Optional;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;

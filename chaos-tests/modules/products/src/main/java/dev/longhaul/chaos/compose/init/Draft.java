@@ -197,11 +197,10 @@ public final class Draft {
             plan.add("Warning: no service has a replica, so there is no failover to measure.");
         }
         if (layout.sets().size() > 1) {
-            RequestPath.unreplicated(layout, inference.product())
-                    .forEach(one -> plan.add("Warning: requests pass through "
-                            + one
-                            + ", which has no replica. If they need it, the verdict will be Fail. Add replicas in a second"
-                            + " Compose file."));
+            for (Evidence one : RequestPath.unreplicated(layout, inference.product())) {
+                plan.add("Warning: requests pass through " + one + ", which has no replica. If they need it, the"
+                        + " verdict will be Fail. Add replicas in a second Compose file.");
+            }
         }
         return plan;
     }
