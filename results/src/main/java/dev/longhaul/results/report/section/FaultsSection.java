@@ -30,7 +30,7 @@ record FaultsSection(Configurations run) {
         for (CellResult result : run.facts().analysis.cells()) {
             Targets project = result.targets();
             List<Prose> recoveries = recoveries(result);
-            CoverageText.of(run.facts(), result).ifPresent(section::text);
+            CoverageText.of(run.facts(), result).filter(any -> project.covered().binding()).ifPresent(section::text);
             if (!project.covered().roleFaults().isEmpty()) {
                 section.table("Role faults of " + run.name(result.cell()), table(project.byRole()));
             }

@@ -3,6 +3,7 @@ package dev.longhaul.results.report.section;
 import dev.longhaul.results.measure.CellResult;
 import dev.longhaul.results.record.Cell;
 import dev.longhaul.results.report.application.ApplicationSection;
+import dev.longhaul.results.report.page.CoverageText;
 import dev.longhaul.results.report.page.Document;
 import dev.longhaul.results.report.page.Facts;
 import dev.longhaul.results.report.page.LayoutCards;
@@ -63,6 +64,8 @@ public final class ReportSections {
         shown.forEach(cell -> cards.add(cell, facts.comparesTimeouts() ? cell.world() : facts.name(cell), false));
         section.cards(cards).statements(Map.of("Not tested",
                 Prose.of(Untested.of(facts, shown.stream().map(facts.evaluation()::assessment).toList()))));
+        facts.featured().stream().filter(result -> !result.targets().covered().binding())
+                .forEach(result -> CoverageText.of(facts, result).ifPresent(section::text));
     }
 
     /** Adds Safety and Method for the failed test of a user's service, which has no leaders, timeouts or trials. */

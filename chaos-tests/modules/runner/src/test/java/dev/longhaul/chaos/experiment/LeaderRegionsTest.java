@@ -6,8 +6,15 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.longhaul.chaos.cluster.Altered;
 import dev.longhaul.chaos.cluster.Cluster;
+import dev.longhaul.chaos.fault.Effect;
+import dev.longhaul.chaos.fault.Fault;
+import dev.longhaul.chaos.fault.Target;
+import dev.longhaul.chaos.scenario.Plan.CellPlan;
+import dev.longhaul.results.record.Cell;
+import dev.longhaul.results.record.FaultRecord;
 import dev.longhaul.results.record.Run;
 import dev.longhaul.results.record.RunHeader.LeftOut;
+import dev.longhaul.results.record.Timeouts;
 import dev.longhaul.results.record.TrialKind;
 import dev.longhaul.results.record.TrialRecord;
 import java.nio.file.Path;
@@ -83,6 +90,47 @@ class LeaderRegionsTest {
         assertThat(run.trials().size() + skipped.stream().mapToInt(LeftOut::trials).sum()).isEqualTo(12);
         assertThat(run.trials()).filteredOn(trial -> trial.leader() != 2).hasSize(8);
         assertThat(run.faults()).as("moves are part of no trial").hasSameSizeAs(run.trials());
+    }
+
+    private static ScheduledRun product(String suites, Altered faults) {
+        Timeouts timeouts = new Timeouts(800_000_000, 1_200_000_000, 400_000_000);
+        return new ScheduledRun(Map.of("cluster", "containers", "systems", "etcd", "regions", "us-eu-ap", "suites",
+                suites, "client.rate", "2", "probe.rate", "2", "watch", "0s")).asDecision(true).withoutImages()
+                .saturatedBy(2, 0).withFaults(faults)
+                .withCells(cell -> new CellPlan(new Cell(cell.cell().world(), "etcd", timeouts, "all"), cell.system(),
+                        cell.trials(), cell.rounds(), true, cell.workload(), cell.never(), cell.settings()));
+    }
+
+    @Test
+    void aProductPlacesItsLeaderBeforeItsLatencyTrialsPauseTheOthers() throws Exception {
+        Run run = product("WriteLatency", neverTo(2)).run(runs);
+
+        assertThat(run.trials()).extracting(TrialRecord::leader).containsExactlyInAnyOrder(0, 1, 2);
+        assertThat(run.faults()).as("no move within a trial").isEmpty();
+    }
+
+    @Test
+    void aProductsRegionThatCannotLeadStillGetsItsFaults() throws Exception {
+        Run run = product("TimeToLeader", new Altered() {
+            @Override
+            public boolean handOver(Cluster cluster, int node) {
+                return node != 2 && cluster.handOver(node);
+            }
+
+            @Override
+            public Effect apply(Cluster cluster, Fault fault) {
+                // No partition can move the leader either.
+                if (!(fault.target() instanceof Target.Node) || !(fault instanceof Fault.CutOff)) {
+                    return cluster.apply(fault);
+                }
+                return Effect.none(fault, List.of(), cluster.now(), "refused");
+            }
+        }).run(runs);
+
+        assertThat(run.header().cells().get(0).leftOut()).extracting(LeftOut::why)
+                .contains("no node in ap-northeast-1 could be made leader");
+        assertThat(run.faults()).filteredOn(fault -> fault.target().equals("region ap-northeast-1"))
+                .extracting(FaultRecord::kind).containsExactlyInAnyOrder("cut_off", "region_loss");
     }
 
     /** With these timeouts, Ireland and Tokyo are too far apart to keep a leader without Virginia. */

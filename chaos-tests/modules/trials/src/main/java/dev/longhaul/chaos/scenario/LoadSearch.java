@@ -81,7 +81,7 @@ public final class LoadSearch {
         return voters.stream().filter(node -> world.nodes().get(node).equals(world.nodes().get(worst))).toList();
     }
 
-    /** Tries the default load. Only if that fails does it work upward from a low level. */
+    /** Tries the default load. Only if that fails does it work upward from the lowest level. */
     public SustainedLoad run(Cell cell) {
         long begun = cluster.now();
         new TrialSteps(cluster, trials, begun).warm();
@@ -111,10 +111,9 @@ public final class LoadSearch {
         return new Workload(rate, writes ? 1 : 0, 0, keys, 0, trials.workload().opTimeout(), prefix);
     }
 
-    /** The lowest level takes over a minute to test, and is also the choice if the next one fails. */
     private LoadLevel ascend(List<LoadLevel> levels) {
         LoadLevel passed = levels.get(0);
-        for (LoadLevel level : levels.subList(levels.size() > 2 ? 1 : 0, levels.size())) {
+        for (LoadLevel level : levels) {
             long window = (long) (MIN_REQUESTS_PER_REGION * Trials.SECOND / (HEADROOM * level.requestRate()));
             if (!sustains(level, Math.max(MIN_WINDOW, window))) {
                 break;
