@@ -8,7 +8,6 @@ import dev.longhaul.results.record.RunHeader;
 import dev.longhaul.results.record.RunHeader.WorldRecord;
 import dev.longhaul.results.record.ServiceInstance;
 import dev.longhaul.results.record.SystemRecord;
-import dev.longhaul.results.record.SystemTrait;
 import dev.longhaul.results.record.TrialKind;
 import java.util.ArrayList;
 import java.util.List;
@@ -59,11 +58,12 @@ public record Coverage(FaultStandard standard, boolean binding, List<Hit> hits, 
         private final List<Hit> hits = new ArrayList<>();
         private final List<TargetTrial> roleFaults = new ArrayList<>();
 
-        Builder(RunHeader run, WorldRecord world, Cell cell) {
+        /** @param project whether it is a Compose project or a chart, to which the rule has always applied */
+        Builder(RunHeader run, WorldRecord world, Cell cell, boolean project) {
             List<ServiceInstance> instances = ServiceInstance.of(run, world, cell);
             List<RoleRecord> roles = run.system(cell).map(SystemRecord::roles).orElse(List.of());
 
-            binding = !roles.isEmpty() || run.has(cell, SystemTrait.SERVICE_FAULTS);
+            binding = !roles.isEmpty() || project;
             standard = FaultStandard.of(instances, world.clients(),
                     roles.isEmpty() ? RoleRecord.byKind(instances, !run.leaderless(cell)) : roles, world.nonVoters(),
                     world.witnesses());

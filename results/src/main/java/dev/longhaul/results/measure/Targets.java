@@ -227,7 +227,7 @@ public record Targets(List<Target> targets, List<String> clients, List<TargetTri
             inTurn = run.leaderless(cell);
             coverage = cell.yardstick() || cell.timersOnly()
                     ? Optional.empty()
-                    : Optional.of(new Coverage.Builder(run, world, cell));
+                    : Optional.of(new Coverage.Builder(run, world, cell, !required.isEmpty()));
         }
 
         /** @param violations includes stale local reads */

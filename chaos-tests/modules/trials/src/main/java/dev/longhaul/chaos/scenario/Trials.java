@@ -354,6 +354,12 @@ public record Trials(Timeouts timeouts, World world, Clients clients, Workload w
         return new FaultPlan(this).targets(kind).size();
     }
 
+    /** @deprecated use {@link FaultPlan#ordinalOfLeader} */
+    @Deprecated
+    public int indexOf(TrialKind kind, int node) {
+        return new FaultPlan(this).ordinalOfLeader(kind, node);
+    }
+
     /** Compares identities, because a product can have the same traits as the built-in node. */
     boolean isBuiltIn() {
         return traits == Traits.OWN || traits == Traits.OWN_BY_LAST_CONTACT;
