@@ -1,5 +1,6 @@
 package dev.longhaul.chaos.cli;
 
+import dev.longhaul.chaos.experiment.BuildId;
 import dev.longhaul.chaos.experiment.ExitCode;
 import dev.longhaul.chaos.experiment.StopSignal;
 import dev.longhaul.text.BadFile;
@@ -19,7 +20,7 @@ import picocli.CommandLine.HelpCommand;
 import picocli.CommandLine.TypeConversionException;
 
 /** The {@code longhaul} command. Exit codes: {@link dev.longhaul.chaos.experiment.ExitCode}; 2 also for bad usage. */
-@Command(name = "longhaul", mixinStandardHelpOptions = true, version = "longhaul 0.1.0", description = {
+@Command(name = "longhaul", mixinStandardHelpOptions = true,  description = {
         "Longhaul is a chaos and latency testbed for multi-region clusters."}, footer = {
                 "  longhaul run --cluster simulated --regions us-eu-ap    Take a first look, without Docker",
                 "  longhaul run --systems etcd --faults kill,partition    Test etcd in containers",
@@ -82,9 +83,11 @@ public final class Main {
         line.registerConverter(Duration.class, text -> read(Durations::limit, text));
         line.setParameterExceptionHandler(new BadUsage());
         HelpText.install(line);
+        String version = "longhaul 0.1.0 (build " + BuildId.current() + ")";
+        line.getCommandSpec().version(version);
         for (CommandLine command : line.getSubcommands().isEmpty() ? List.of(line) : line.getSubcommands().values()) {
             HelpText.install(command);
-            command.getCommandSpec().preprocessor(new Flags());
+            command.getCommandSpec().version(version).preprocessor(new Flags());
         }
         line.setExecutionExceptionHandler((failure, command, parsed) -> {
             command.getErr().println("longhaul: " + ErrorLine.of(failure));

@@ -1,5 +1,6 @@
 package dev.longhaul.chaos.cli;
 
+import dev.longhaul.chaos.experiment.Machine;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.longhaul.chaos.experiment.ExitCode;
@@ -71,5 +72,12 @@ class HelpTextTest {
         for (ExitCode exit : ExitCode.values()) {
             assertThat(page).contains("\n| " + exit.code() + " |");
         }
+    }
+
+    @Test
+    void everyCommandPrintsTheVersionAndTheBuild() {
+        String version = "longhaul 0.1.0 (build " + Machine.versions().get("build") + ")";
+        assertThat(main.getCommandSpec().version()).containsExactly(version);
+        assertThat(commands()).allMatch(command -> List.of(command.getCommandSpec().version()).contains(version));
     }
 }

@@ -94,7 +94,7 @@ final class CellMeasures {
     }
 
     void accept(TwinRecord simulated) {
-        twin = Optional.of(simulated);
+        twin = Optional.of(twin.orElse(simulated).orLater(simulated));
     }
 
     /** What is needed of a trial in the end: many trials of a cell are measured one by one. */

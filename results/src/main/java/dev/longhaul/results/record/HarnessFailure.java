@@ -8,7 +8,7 @@ import java.util.Optional;
  *
  * @param where the configuration, or the topology if no configuration is known
  * @param cause what failed, on one line
- * @param retried whether the configuration went on with a new cluster; if not, the failure fails the run
+ * @param retried whether a new cluster or a run with {@code -Dadd} followed; if not, the failure fails the run
  */
 public record HarnessFailure(String where, String cause, boolean retried) {
     /** What {@link RunHeader.LeftOut#why()} begins with for the trials that a failure prevented. */

@@ -333,11 +333,12 @@ public record RunHeader(int format, String id, String startedAt, String command,
                     packets, series, rates);
         }
 
-        /** Returns this topology with the whole exposure of another. */
+        /** Returns this topology with another exposure and count of elections. */
         @API(status = API.Status.INTERNAL)
-        public WorldRecord exposedAs(WorldRecord other) {
+        public WorldRecord exposedTo(List<ExposureRecord.Series> series, List<ExposureRecord.FailureRate> rates,
+                List<ExposureRecord.Observed> counts) {
             return new WorldRecord(name, title, nodes, clients, links, clientLinks, sources, nonVoters, witnesses,
-                    packets, other.disturbances, other.failures, other.observed);
+                    packets, series, rates, counts);
         }
 
         /** Whether a node counts toward a quorum. */

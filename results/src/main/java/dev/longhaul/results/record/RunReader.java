@@ -165,16 +165,16 @@ public final class RunReader {
         return lines(directory, Lines.EVENTS, RunEvent.class);
     }
 
-    /** A directory without the file has no twins; one line a cell. */
+    /** A directory without the file has no twins. A combined run has those of each of its runs. */
     private static List<TwinRecord> twins(FileEnds ends) throws IOException {
         Path file = ends.directory().resolve(Lines.TWINS.file);
         List<TwinRecord> twins = ends.readNewer(Lines.TWINS, TwinRecord.class);
-        Set<Cell> cells = new HashSet<>();
+        Set<List<Object>> seen = new HashSet<>();
         for (int i = 0; i < twins.size(); i++) {
-            if (!cells.add(twins.get(i).cell())) {
+            if (!seen.add(List.of(twins.get(i).cell(), twins.get(i).cluster()))) {
                 throw new RunFormatException(file + ":" + (i + 1) + ": duplicate simulation of "
                         + twins.get(i).cell().label()
-                        + ". Each configuration has at most one. See docs/reference/output-files.md for the format.");
+                        + ". Remove the repeated line. See docs/reference/output-files.md for the format.");
             }
         }
         return twins;

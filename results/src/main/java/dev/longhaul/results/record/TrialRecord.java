@@ -86,6 +86,11 @@ public record TrialRecord(long t, String cluster, String trial, Cell cell, Strin
                 leader, before, after, traffic, recovery, transfer, type);
     }
 
+    TrialRecord withReason(String why) {
+        return new TrialRecord(t, cluster, trial, cell, backend, kind, suites, seed, cap, phases, outcome, valid, why,
+                leader, before, after, traffic, recovery, transfer, cause);
+    }
+
     /** Returns this trial as one of another configuration. */
     public TrialRecord withCell(Cell other) {
         return new TrialRecord(t, cluster, trial, other, backend, kind, suites, seed, cap, phases, outcome, valid,

@@ -4,6 +4,7 @@ import java.util.EnumSet;
 import java.util.List;
 import java.util.Objects;
 import java.util.Set;
+import org.apiguardian.api.API;
 
 /**
  * The simulated twin of a cell: the code of its nodes, run in virtual time over the links of its world, after the real trials. Times in ns.
@@ -126,5 +127,11 @@ public record TwinRecord(long t, String cluster, String trial, Cell cell, long s
     public TwinRecord withCell(Cell other) {
         return new TwinRecord(t, cluster, trial, other, seed, syncs, losses, lostRegions, quiet, elections, campaigns,
                 spurious, failedRounds, leaderless, open, episodes, violations, events, wall);
+    }
+
+    /** Of two simulations of a configuration, returns the one to report: the later, unless it has fewer faults. */
+    @API(status = API.Status.INTERNAL)
+    public TwinRecord orLater(TwinRecord later) {
+        return later.losses.size() >= losses.size() ? later : this;
     }
 }

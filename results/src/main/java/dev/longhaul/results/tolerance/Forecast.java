@@ -177,6 +177,12 @@ public final class Forecast {
                 .filter(clause -> !clause.isEmpty()).toList();
     }
 
+    /** Returns whether a search saw the leader, but did not record who won its elections. */
+    public boolean lacksRecordedWinners() {
+        return tolerances.stream().filter(Cost::lacksWinners).flatMap(one -> one.injections().stream())
+                .anyMatch(one -> !one.inferred());
+    }
+
     /** Returns whether the true figures may be any higher. Such a forecast confirms nothing and ranks nothing. */
     public boolean isLowerBound() {
         return !blindSpots().isEmpty();

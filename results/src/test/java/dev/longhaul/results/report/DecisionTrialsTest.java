@@ -69,7 +69,7 @@ class DecisionTrialsTest {
     void anUnmeasuredProductIsExplainedOnlyByTrialsThatWerePlanned() {
         Drill drill = new Drill().leaderless().planned(TrialKind.KILL, 3).leftOut(TrialKind.QUIET, "no leader");
         assertEquals("? Not enough data No node kill was measured.", cell(drill, "Verdict"));
-        assertHas(firstScreen(page(drill.leftOut(TrialKind.KILL, "the disk was full").run())), "the disk was full");
+        assertHas(firstScreen(page(drill.leftOut(TrialKind.KILL, "no time left").run())), "no time left");
         assertHas(DecisionPageTest.text(drill), "-Dadd=");
     }
 

@@ -5,15 +5,21 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.longhaul.results.chart.Numbers;
 import dev.longhaul.results.evaluation.Criterion;
 import dev.longhaul.results.evaluation.CriterionResult.Outcome;
 import dev.longhaul.results.evaluation.RunEvaluation;
+import dev.longhaul.results.figure.FigureSet;
+import dev.longhaul.results.figure.Figures;
 import dev.longhaul.results.measure.Analysis;
+import dev.longhaul.results.measure.summary.Estimate;
 import dev.longhaul.results.record.Measurement.Injection;
 import dev.longhaul.results.record.Run;
 import dev.longhaul.results.record.RunReader;
 import dev.longhaul.results.report.Report;
 import dev.longhaul.results.report.page.Facts;
+import dev.longhaul.results.report.page.FigureText;
+import dev.longhaul.results.report.page.VerdictWords;
 import dev.longhaul.results.report.tolerance.ToleranceText;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -113,5 +119,30 @@ class StoredForecastTest {
 
         assertThat(Files.readString(folder.resolve("pictures/election-frequency.svg")))
                 .containsPattern("d=.M([0-9.]+) ([0-9.]+)L(?!\\1 )[0-9.]+ \\2M");
+    }
+
+    @Test
+    void onlyTheLowerConfidenceLimitIsPrintedAsAMinimum() throws IOException {
+        Facts facts = new Facts(Analysis.of(stored(topology -> {
+            topology.get("disturbances").forEach(series -> ((ObjectNode) series).put("measured", true));
+            observe(topology, 600, 1500, "");
+        })));
+        FigureSet shortest = facts.evaluation().assessments().get(0).figures();
+        Estimate elections = shortest.get(Figures.EXPECTED_ELECTIONS).derived();
+        assertThat(elections.low()).isLessThan(0.9 * elections.value());
+        assertThat(FigureText.terminal(Figures.EXPECTED_ELECTIONS, shortest))
+                .startsWith(">" + FigureText.expected(elections.low()) + " (lower bound)");
+        assertThat(FigureText.value(Figures.EXPECTED_DOWNTIME, shortest.get(Figures.EXPECTED_DOWNTIME)))
+                .isEqualTo("over " + Numbers.duration(shortest.get(Figures.EXPECTED_DOWNTIME).derived().low()));
+        assertThat(String.join(" ", new ToleranceText(facts).summary()))
+                .contains("was measured by an older release. Repeat its ElectionFrequency suite.");
+    }
+
+    @Test
+    void aCountOfLongerTimeoutsGivesItsLowerConfidenceLimit() throws IOException {
+        Run run = stored(topology -> observe(topology.without("disturbances"), 900, 1500, ""));
+        // The count is 10 a day, with a CI from 9.36.
+        assertThat(VerdictWords.finding(new RunEvaluation(Analysis.of(run)).assessments().get(0).evaluation()
+                .result(Criterion.SPURIOUS_ELECTIONS).orElseThrow().finding().orElseThrow())).contains("over 9.36");
     }
 }

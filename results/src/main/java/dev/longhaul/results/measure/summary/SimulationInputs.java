@@ -18,7 +18,8 @@ import org.apiguardian.api.API;
 public record SimulationInputs(Map<String, Long> measuredRtts, Sample diskSyncs) {
     /** Returns the inputs of a configuration that was simulated. */
     public static SimulationInputs of(Run run, Cell cell) {
-        TwinRecord simulation = run.twins().stream().filter(one -> one.cell().equals(cell)).findFirst().orElseThrow();
+        TwinRecord simulation = run.twins().stream().filter(one -> one.cell().equals(cell)).reduce(TwinRecord::orLater)
+                .orElseThrow();
         Map<String, Long> rtts = new TreeMap<>();
         run.links().stream()
                 .filter(link -> link.cluster().equals(simulation.cluster())

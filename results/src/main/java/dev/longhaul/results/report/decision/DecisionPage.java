@@ -64,7 +64,7 @@ public final class DecisionPage {
     }
 
     public static Document of(Facts facts, List<Documented> documented, RecordPage testRecord) {
-        Document page = new DecisionPage(facts, documented).document();
+        Document page = new DecisionPage(facts.shared(), documented).document();
         testRecord.write(page.section(RecordPage.ID, "Test record").note(Prose.of("To print the record alone, open ")
                 .link(Report.RECORD, Report.RECORD).text(". The ").link("full report", Report.PAGE)
                 .text(" has every confidence interval and the source of every RTT.")));

@@ -47,8 +47,8 @@ public final class RecordPage {
     private final FindingList findings;
     private final Map<Cell, RegionAway> away;
 
-    public RecordPage(Facts facts, RecordInputs inputs) {
-        this.facts = facts;
+    public RecordPage(Facts whole, RecordInputs inputs) {
+        facts = whole.shared();
         this.inputs = inputs;
         subjects = Subject.of(facts);
         findings = FindingList.of(facts, inputs.baseline());

@@ -2,6 +2,7 @@ package dev.longhaul.results.report.decision;
 
 import dev.longhaul.results.chart.Numbers;
 import dev.longhaul.results.measure.summary.SiteRtts;
+import dev.longhaul.results.record.Builds;
 import dev.longhaul.results.record.LinkKind;
 import dev.longhaul.results.record.Origin;
 import dev.longhaul.results.record.RunHeader;
@@ -54,7 +55,7 @@ record RecordScope(Facts facts, RecordInputs inputs) {
                 .distinct().collect(Collectors.joining("; "))));
         rows.put("Trials", Numbers.count(facts.analysis.trials().size())
                 + (invalid == 0 ? "" : ", of which " + invalid + " invalid"));
-        rows.put("Longhaul version", run.versions().getOrDefault("longhaul", NOT_RECORDED));
+        rows.put("Longhaul version", Builds.version(run));
         if (run.origins().isEmpty()) {
             Map<String, String> hosts = RunNotes.hosts(run);
             rows.put("Test host", hosts.isEmpty() ? RunNotes.host(run.machine(), run.backendFacts()) : "");

@@ -56,7 +56,7 @@ final class DataChecks {
                                 "acknowledged writes were")
                                 + (corrupted ? " lost or corrupted" : unreadable ? " lost or left unreadable" : " lost")
                                 + where(lossy, lost)
-                                + damage.map(one -> " " + Words.sentence(one.detail()) + ".").orElse("")
+                                + damage.map(one -> " " + Words.sentence(detail(one)) + ".").orElse("")
                                 + (subject.assessment().evaluation().result(Criterion.RPO).filter(CriterionResult::met)
                                         .isPresent()
                                                 ? " The loss is within the RPO."
@@ -79,6 +79,17 @@ final class DataChecks {
                                         + "new one serves, and read through the quorum."
                                 : "Fix the lost writes first, because a read that misses a lost write also fails "
                                         + "these checks. Fence the old leader before a new one serves."));
+    }
+
+    /** A violation's own detail quotes what the product returned. */
+    private static String detail(Violation damage) {
+        String key = "key " + damage.evidence().get(0).key();
+        return switch (damage.kind()) {
+            case CORRUPTED_VALUE -> "reads of " + key + " kept returning another value; see probes.ndjson";
+            case UNREADABLE_VALUE -> key + " was acknowledged, but its reads kept failing while newer keys were"
+                    + " readable";
+            default -> "the delete of " + key + " was acknowledged, but later reads found the key again";
+        };
     }
 
     private static String lossRemedy(boolean corrupted, boolean unreadable) {

@@ -12,4 +12,13 @@ import org.apiguardian.api.API;
  */
 @API(status = API.Status.INTERNAL)
 public record Finding(String id, String product, String title, String evidence, String remedy, String conditions,
-        int trials, long limit) {}
+        int trials, long limit) {
+    /** The baselines of earlier releases end the evidence of these checks with a product's text. */
+    Finding withoutQuote() {
+        return id.matches(".*/(unexpected-exit|verdict|no-recovery-.*|lost-writes-.*)")
+                ? new Finding(id, product, title,
+                        evidence.replaceFirst("(?s)(\\. Last error:|\\. Key \\S+ was written |: ).*", "."), remedy,
+                        conditions, trials, limit)
+                : this;
+    }
+}

@@ -65,7 +65,7 @@ public record FindingList(List<Entry> entries) {
 
         public static Baseline of(Facts facts) {
             return new Baseline(facts.header().id(), facts.header().startedAt(),
-                    FindingList.of(facts, Optional.empty()).entries.stream().map(Entry::finding).toList());
+                    FindingList.of(facts.shared(), Optional.empty()).entries.stream().map(Entry::finding).toList());
         }
 
         /** Returns whether this run started before another. Swapped runs would show new findings as fixed. */
@@ -93,7 +93,8 @@ public record FindingList(List<Entry> entries) {
                     .computeIfAbsent(subject.id(check), id -> new ArrayList<>()).add(new Checked(subject, check))));
         }
         Map<String, Finding> earlier = new LinkedHashMap<>();
-        baseline.ifPresent(before -> before.findings.forEach(finding -> earlier.put(finding.id(), finding)));
+        baseline.ifPresent(
+                before -> before.findings.forEach(finding -> earlier.put(finding.id(), finding.withoutQuote())));
         List<Entry> entries = new ArrayList<>();
         checks.forEach((id, same) -> finding(id, same).ifPresent(finding -> entries.add(new Entry(finding,
                 baseline.isEmpty() ? Status.OPEN : earlier.remove(id) == null ? Status.NEW : Status.UNCHANGED, ""))));

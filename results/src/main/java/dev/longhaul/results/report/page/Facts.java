@@ -15,7 +15,9 @@ import dev.longhaul.results.measure.summary.ScenarioFigures;
 import dev.longhaul.results.record.BackendDescription;
 import dev.longhaul.results.record.Cell;
 import dev.longhaul.results.record.EarlierVariant;
+import dev.longhaul.results.record.Run;
 import dev.longhaul.results.record.RunHeader;
+import dev.longhaul.results.record.SharedRun;
 import dev.longhaul.results.record.SystemTrait;
 import dev.longhaul.results.record.TrialKind;
 import java.util.ArrayList;
@@ -39,6 +41,7 @@ public final class Facts {
     private RunEvaluation evaluation;
 
     private Set<Cell> ownState;
+    private Facts shared;
 
     public Facts(Analysis analysis) {
         this.analysis = analysis;
@@ -59,6 +62,16 @@ public final class Facts {
         settings = chosen.stream().sorted(Comparator.comparing((Setting s) -> systems.indexOf(s.system()))
                 .thenComparingLong(s -> s.timeouts().min()).thenComparingLong(s -> s.timeouts().max())
                 .thenComparingLong(s -> s.timeouts().heartbeat())).toList();
+    }
+
+    /** Returns the same facts without any text that a product wrote. */
+    public Facts shared() {
+        if (shared == null) {
+            Run run = SharedRun.of(analysis.run());
+            shared = run.equals(analysis.run()) ? this : new Facts(Analysis.of(run, analysis.safety()));
+            shared.shared = shared;
+        }
+        return shared;
     }
 
     public RunHeader header() {

@@ -25,6 +25,7 @@ public final class FigureText {
     /** Replaces a median that would pool failovers that end with failovers that never do. */
     public static final String WRITES_STOP = "writes stop";
     private static final double SMALLEST_EXPECTED = 0.01;
+    private static final String UNDECIDED = "undecided";
 
     private FigureText() {
     }
@@ -55,7 +56,10 @@ public final class FigureText {
             return threshold(estimate, Numbers::duration);
         }
         if (figure.statistic() == Figure.Statistic.EXPECTED_COUNT) {
-            return (estimate.beyond() ? "over " : "") + expected(estimate.value());
+            return estimate.beyond() ? minimum(estimate.low(), FigureText::expected) : expected(estimate.value());
+        }
+        if (figure.statistic() == Figure.Statistic.EXPECTED_TIME && estimate.beyond()) {
+            return minimum(estimate.low(), Numbers::duration);
         }
         return switch (figure.unit()) {
             case NANOSECONDS -> figure.statistic() == Figure.Statistic.MAXIMUM && estimate.value() == 0
@@ -86,6 +90,14 @@ public final class FigureText {
         return low.equals(high) ? low : low.replaceFirst("^([\\d.,]+)" + Pattern.quote(unit) + "$", "$1") + "–" + high;
     }
 
+    /**
+     * Returns "over 1.2" for a rate without an upper limit. Its best estimate may be too high, so only its lower
+     * confidence limit is a minimum.
+     */
+    public static String minimum(double low, DoubleFunction<String> format) {
+        return low < SMALLEST_EXPECTED ? UNDECIDED : "over " + format.apply(low);
+    }
+
     /** Returns a predicted count. */
     public static String expected(double count) {
         return count > 0 && count < SMALLEST_EXPECTED ? "under " + SMALLEST_EXPECTED : Numbers.significant(count);
@@ -95,7 +107,7 @@ public final class FigureText {
     public static String basis(Figure figure, FigureValue value) {
         return switch (figure.statistic()) {
             case EXPECTED_COUNT, EXPECTED_TIME -> value.derived().beyond()
-                    ? "lower bound"
+                    ? value.derived().low() < SMALLEST_EXPECTED ? "no upper bound" : "lower bound"
                     : "range " + range(value.derived(),
                             figure.unit() == Figure.Unit.NANOSECONDS ? Numbers::duration : FigureText::expected);
             case MEDIAN, RATE, THRESHOLD -> "n = " + Numbers.count(value.total());

@@ -37,7 +37,7 @@ public final class HarnessNotes {
 
     private static String sentence(HarnessFailure failure) {
         return (failure.retried()
-                ? "Longhaul retried " + failure.where() + " on a new cluster after this harness failure: "
+                ? "Longhaul continued after this harness failure in " + failure.where() + ": "
                 : "Longhaul abandoned " + failure.where() + " after this harness failure: ") + failure.cause();
     }
 }

@@ -2,6 +2,7 @@ package dev.longhaul.results.report.page;
 
 import dev.longhaul.results.chart.Numbers;
 import dev.longhaul.results.evaluation.Assessment;
+import dev.longhaul.results.record.Builds;
 import dev.longhaul.results.record.Cell;
 import dev.longhaul.results.record.EngineFacts;
 import dev.longhaul.results.record.LinkKind;
@@ -20,6 +21,7 @@ import java.util.Optional;
 import java.util.OptionalDouble;
 import java.util.function.Function;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.apiguardian.api.API;
 
 /** Says which run measured each system of a comparison, and where the runs were unlike. */
@@ -33,8 +35,14 @@ public final class OriginNotes {
     private OriginNotes() {
     }
 
-    /** Returns what may explain a difference between systems, other than the systems themselves. */
+    /** Returns what may explain a difference between systems or trials, other than the systems themselves. */
     public static Optional<String> warning(RunHeader run) {
+        Optional<String> builds = Optional.of("The trials come from different builds of Longhaul (" + Builds.text(run)
+                + "), which may measure differently.").filter(any -> Builds.of(run).size() > 1);
+        return Stream.of(unlikeRuns(run), builds).flatMap(Optional::stream).reduce((one, next) -> one + " " + next);
+    }
+
+    private static Optional<String> unlikeRuns(RunHeader run) {
         List<Cell> cells = run.cells().stream().map(PlannedCell::cell).filter(cell -> !run.origins().isEmpty()
                 && cell.earlierSettings().isEmpty() && !run.onAnotherNetwork(cell)).toList();
         Map<String, Function<Cell, Object>> aspects = new LinkedHashMap<>();
@@ -94,7 +102,7 @@ public final class OriginNotes {
                     .filter(one -> !cells.stream().allMatch(other -> settings(run, other).contains(one))).toList();
             grid.row(List.of(Value.of(facts.name(cell)),
                     Value.of(each(own, RunHeader::id)).note(each(own, RunNotes::date))
-                            .note(each(own, one -> "Longhaul " + one.versions().getOrDefault("longhaul", ""))),
+                            .note(each(own, one -> "Longhaul " + Builds.version(one))),
                     Value.of(each(own, one -> Words.sentence(one.backendDescription().label())
                             + LinkKind.of(one).map(links -> " with " + links.label()).orElse("")))
                             .note(each(own, one -> RunNotes.host(one.machine(), one.backendFacts())

@@ -89,7 +89,9 @@ public final class RunNotes {
         LinkNotes.warning(facts.header()).ifPresent(note -> top.warning(Prose.of(note)));
         addEarlierSettings(top, facts.header());
         OriginNotes.warning(facts.header())
-                .ifPresent(note -> top.warning(Prose.of(note + " ").figure("See the runs.", OriginNotes.ID)));
+                .ifPresent(note -> top.warning(facts.header().origins().isEmpty()
+                        ? Prose.of(note)
+                        : Prose.of(note + " ").figure("See the runs.", OriginNotes.ID)));
         addInputWarnings(top, facts);
         SystemNotes.of(facts, RunEvent.Note.Kind.WARNING).forEach(note -> top.warning(Prose.of(note)));
         HarnessNotes.details(facts.header()).forEach(note -> top.warning(Prose.of(note)));

@@ -83,7 +83,7 @@ public final class VerdictWords {
         if (Double.isNaN(finding.value())) {
             return metric(finding.metric()) + ": not measured" + details(finding.about());
         }
-        String value = (finding.beyond() ? "over " : "") + value(finding.metric(), finding.value());
+        String value = value(finding);
         String source = finding.simulated() ? Verdict.Finding.SIMULATED : "";
         String subject = subject(finding);
         long hits = Math.round(finding.value() * finding.n());
@@ -104,6 +104,13 @@ public final class VerdictWords {
             default -> metric(finding.metric()) + ": " + value
                     + details(subject, interval(finding), "n = " + Numbers.count(finding.n()), source);
         };
+    }
+
+    private static String value(Verdict.Finding finding) {
+        if (finding.beyond() && finding.metric() == Verdict.Metric.SPURIOUS_PER_DAY) {
+            return FigureText.minimum(finding.interval().low(), rate -> value(finding.metric(), rate));
+        }
+        return (finding.beyond() ? "over " : "") + value(finding.metric(), finding.value());
     }
 
     /** Returns what a finding is about, such as a region, without the mark of the simulation. */
@@ -152,8 +159,7 @@ public final class VerdictWords {
                             : "too few failure trials";
             case MISSES_OBJECTIVE -> (finding.metric() == Verdict.Metric.WRITE_FACTOR
                     ? "write latency over its minimum"
-                    : metric(finding.metric())) + ": " + (finding.beyond() ? "over " : "")
-                    + value(finding.metric(), finding.value()) + " (limit "
+                    : metric(finding.metric())) + ": " + value(finding) + " (limit "
                     + value(finding.metric(), finding.limit()).replace(" per day", "") + ")";
             default -> failure(facts, result, finding);
         };

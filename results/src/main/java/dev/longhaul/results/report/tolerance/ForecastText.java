@@ -3,8 +3,10 @@ package dev.longhaul.results.report.tolerance;
 import dev.longhaul.results.chart.Numbers;
 import dev.longhaul.results.evaluation.Assessment;
 import dev.longhaul.results.measure.Interval;
+import dev.longhaul.results.record.Builds;
 import dev.longhaul.results.record.ExposureRecord.Observed;
 import dev.longhaul.results.record.TrialKind;
+import dev.longhaul.results.report.page.ChoiceNames;
 import dev.longhaul.results.report.page.Facts;
 import dev.longhaul.results.report.page.FigureText;
 import dev.longhaul.results.report.page.Words;
@@ -13,6 +15,7 @@ import dev.longhaul.results.tolerance.ObservedRate;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.stream.Collectors;
@@ -31,16 +34,31 @@ record ForecastText(Facts facts, Function<Assessment, String> name) {
                 .collect(Collectors.groupingBy(one -> forecast(one).blindSpots(), LinkedHashMap::new,
                         Collectors.mapping(name, Collectors.toList())))
                 .entrySet().stream()
-                .map(same -> "The forecast" + (same.getValue().size() == all.size()
-                        ? ""
-                        : " for " + Words.list(same.getValue().stream().distinct().toList()))
-                        + " is only a lower bound, because " + Words.list(same.getKey()) + ".");
+                .map(same -> "The forecast" + forRows(same.getValue(), all) + " is only a lower bound, because "
+                        + Words.list(same.getKey()) + ".");
         Stream<String> remedies = all.stream().map(ForecastText::forecast).filter(Forecast::isLowerBound)
                 .map(one -> one.blindSpots().size() > one.missingTolerances().size()
                         ? "Measure your sites with 'longhaul record', which sees disturbances from about 0.1 s."
                         : "Repeat the ElectionFrequency suite on real nodes to measure the rest.");
-        return Stream.of(bounds, remedies, all.stream().map(ForecastText::forecast).flatMap(ForecastText::omissions))
-                .flatMap(Function.identity()).distinct();
+        return Stream.of(bounds, remedies, all.stream().map(ForecastText::forecast).flatMap(ForecastText::omissions),
+                overestimates(all)).flatMap(Function.identity()).distinct();
+    }
+
+    private static String forRows(List<String> names, List<Assessment> all) {
+        return names.size() == all.size() ? "" : " for " + Words.list(names.stream().distinct().toList());
+    }
+
+    private Stream<String> overestimates(List<Assessment> all) {
+        List<Assessment> high = all.stream().filter(one -> forecast(one).elections(Forecast.YEAR).value() > 0).toList();
+        Map<String, List<String>> rows = new LinkedHashMap<>();
+        high.forEach(one -> forecast(one).overestimates()
+                .forEach(why -> rows.computeIfAbsent(why, any -> new ArrayList<>()).add(name.apply(one))));
+        Stream<String> remedies = high.stream().filter(one -> forecast(one).lacksRecordedWinners()
+                && Builds.of(facts.header().of(one.cell())).contains(Builds.EARLIER))
+                .map(one -> new ChoiceNames(facts.header()).system(one.cell())
+                        + " was measured by an older release. Repeat its ElectionFrequency suite.");
+        return Stream.concat(rows.entrySet().stream().map(same -> "The listed disturbances may cause fewer elections"
+                + forRows(same.getValue(), all) + ", because " + same.getKey() + "."), remedies);
     }
 
     private static Forecast forecast(Assessment one) {
@@ -57,10 +75,7 @@ record ForecastText(Facts facts, Function<Assessment, String> name) {
         if (!forecast.hasFailureRates()) {
             texts.add("The topology has no 'failures' key, so the forecast does not decide the recommendation.");
         }
-        if (forecast.elections(Forecast.YEAR).value() > 0) {
-            forecast.overestimates().forEach(why -> texts.add("The listed disturbances may cause fewer elections,"
-                    + " because " + why + "."));
-        }
+
         return texts.stream();
     }
 

@@ -3,6 +3,7 @@ package dev.longhaul.chaos.compose;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import com.fasterxml.jackson.databind.node.TextNode;
 import dev.longhaul.chaos.engine.EngineException;
 import dev.longhaul.chaos.engine.HostCommand;
 import java.nio.file.Path;
@@ -13,7 +14,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.apiguardian.api.API;
 
 /** A user's Compose project, after Compose has merged its files and resolved variables, paths and {@code env_file}. */
@@ -22,6 +25,7 @@ public final class ComposeProject {
     /** Limits the containers of a project, including replicas. */
     public static final int MAX_SERVICES = 50;
     private static final ObjectMapper JSON = new ObjectMapper();
+    private static final Pattern DOT_ENV_NAME = Pattern.compile("(?m)^[ \\t]*(?:export\\s+)?([\\w.-]+)\\s*[=:]");
 
     private final Source source;
     private final JsonNode model;
@@ -75,6 +79,7 @@ public final class ComposeProject {
             secrets.addWithParts(value);
         });
         variables.forEach(secrets::addVariable);
+        collectDotEnv(variables);
         secrets.search(model);
         secrets.addUnlabeled(model.path("services"));
         model.path("configs").findValues("file").stream().filter(JsonNode::isTextual)
@@ -160,6 +165,21 @@ public final class ComposeProject {
             });
         }
         values.keySet().removeAll(ambiguous);
+    }
+
+    /**
+     * A value of {@code .env} counts like one of an {@code env_file} where it reaches a service. Those that only
+     * choose an image or a published port must stay readable. Compose has resolved the quotes and references.
+     */
+    private void collectDotEnv(Map<String, String> variables) {
+        List<String> used = new ArrayList<>();
+        Stream.of("environment", "args", "command", "entrypoint", "test", "content")
+                .flatMap(key -> model.findValues(key).stream())
+                .forEach(part -> (part.isContainerNode() ? part : List.of(part))
+                        .forEach(value -> used.add(ComposeService.text(value))));
+        DOT_ENV_NAME.matcher(Secrets.read(TextNode.valueOf(source.directory().resolve(".env").toString()))).results()
+                .map(name -> variables.getOrDefault(name.group(1), ""))
+                .filter(value -> used.stream().anyMatch(text -> text.contains(value))).forEach(secrets::add);
     }
 
     /** For a generated project: sets what requests can use, and hides further secrets. */

@@ -3,6 +3,7 @@ package dev.longhaul.chaos.compose;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.longhaul.chaos.engine.NetworkPlan;
 import java.io.IOException;
@@ -191,5 +192,18 @@ class ComposeProjectTest {
         assertThat(project.services()).map(one -> ComposeStack.imageOf(project, one)).doesNotHaveDuplicates();
         assertThat(ComposeStack.buildOnly(project.services().get(0)))
                 .isEqualTo(Projects.tree("{build: {}, platform: linux/386}"));
+    }
+
+    @Test
+    void theValuesOfDotEnvAreSecretsWhereTheyReachAService() throws IOException {
+        Files.writeString(folder.resolve(".env"), "SHARE=5be1c07d94\nexport WORD='open sesame'\nTAG=bookworm\n");
+        JsonNode model = Projects.tree("""
+                services:
+                  app: {image: "debian:bookworm", environment: {A: x-5be1c07d94, B: shell}, command: [open sesame]}
+                """);
+        assertThat(new ComposeProject(new ComposeProject.Source(List.of(folder.resolve("compose.yaml")), Map.of(),
+                List.of()), model, model,
+                Map.of("SHARE", "5be1c07d94", "WORD", "open sesame", "TAG", "bookworm", "OTHER", "shell")).secrets())
+                .containsExactlyInAnyOrder("5be1c07d94", "open sesame");
     }
 }

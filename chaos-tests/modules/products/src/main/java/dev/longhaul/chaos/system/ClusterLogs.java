@@ -84,7 +84,7 @@ final class ClusterLogs {
     }
 
     private LogExcerpt excerpt(int process) {
-        return new LogExcerpt(log(process).sinceLastStart(), names.redaction()::apply);
+        return new LogExcerpt(log(process).sinceLastStart(), names.redaction()::quote);
     }
 
     private String file(int process) {

@@ -192,4 +192,11 @@ class ClusterLogsTest {
         await().until(() -> Files.readString(file).contains("early (secret)"));
         assertEquals(2, kept().size());
     }
+
+    @Test
+    void aQuotedLineHidesLongRandomStrings() {
+        print("error: cannot use encrypt = \"pX4+k9Lw2uTzQe7vYb1nRc8HsJ3mDf6AgO0iWq5EyUo=\" in /var/lib/store/data");
+        assertEquals("    error: cannot use encrypt = \"(secret)\" in /var/lib/store/data",
+                cluster.explain(0).orElseThrow().lines().toList().get(2));
+    }
 }

@@ -1,6 +1,7 @@
 package dev.longhaul.chaos.experiment;
 
 import dev.longhaul.chaos.scenario.TrialSettings;
+import dev.longhaul.results.record.Builds;
 import dev.longhaul.results.record.Origin;
 import dev.longhaul.results.record.RunHeader;
 import dev.longhaul.results.record.RunHeader.LeftOut;
@@ -8,8 +9,8 @@ import dev.longhaul.results.record.RunHeader.PlannedCell;
 import dev.longhaul.results.record.RunHeader.WorldRecord;
 import dev.longhaul.results.record.SystemRecord;
 import dev.longhaul.results.record.TrialKind;
+import java.util.ArrayList;
 import java.util.EnumMap;
-import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -27,15 +28,27 @@ record CombinedRuns(List<RunHeader> runs) {
                 .reduce((earlier, later) -> later).orElse(runs.get(runs.size() - 1));
     }
 
-    /** The exposure shapes no trial, so the latest one applies to all systems of a topology. */
     List<WorldRecord> worlds() {
         Map<String, WorldRecord> first = new LinkedHashMap<>();
-        Map<String, WorldRecord> latest = new HashMap<>();
-        runs.stream().flatMap(run -> run.worlds().stream()).forEach(world -> {
-            first.putIfAbsent(world.name(), world);
-            latest.put(world.topology(), world);
-        });
-        return first.values().stream().map(world -> world.exposedAs(latest.get(world.topology()))).toList();
+        runs.stream().flatMap(run -> run.worlds().stream()).forEach(world -> first.putIfAbsent(world.name(), world));
+        return first.values().stream().map(new CombinedExposure(runs)::applyTo).toList();
+    }
+
+    Map<String, String> versions() {
+        Map<String, String> versions = distinct(RunHeader::versions);
+        versions.computeIfPresent(Builds.KEY, (key, recorded) -> runs.stream().flatMap(run -> Builds.of(run).stream())
+                .distinct().collect(Collectors.joining("; ")));
+        return versions;
+    }
+
+    /** Returns warnings about the differences that the combined header cannot show. */
+    List<String> notes() {
+        List<String> notes = new ArrayList<>(new CombinedExposure(runs).notes());
+        if (runs.stream().flatMap(run -> TopologyMatch.of(runs.get(0), run)).anyMatch(TopologyMatch::differsInSpikes)) {
+            notes.add("the runs of older releases had longer and larger latency spikes. To keep their election rates"
+                    + " apart, do not combine them with newer runs.");
+        }
+        return notes;
     }
 
     /** Lists all values of each fact in which the runs differ. */

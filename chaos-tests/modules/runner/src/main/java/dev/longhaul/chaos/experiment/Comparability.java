@@ -44,6 +44,11 @@ final class Comparability {
                 + "' and '" + one.getValue().apply(second) + "')");
     }
 
+    static Optional<String> objectivesDifference(RunHeader first, RunHeader second) {
+        return Optional.of("the set of objectives ('" + objectiveFlags(first) + "' and '" + objectiveFlags(second)
+                + "')").filter(any -> !objectives(first).equals(objectives(second)));
+    }
+
     /** A default objective equals the same one when it is given. */
     private static List<Object> objectives(RunHeader run) {
         Map<String, Long> others = new TreeMap<>(run.objectives());

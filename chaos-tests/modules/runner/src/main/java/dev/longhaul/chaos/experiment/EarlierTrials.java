@@ -1,14 +1,17 @@
 package dev.longhaul.chaos.experiment;
 
-import dev.longhaul.chaos.scenario.LoadLevel;
-import dev.longhaul.results.record.Measurement.SustainedLoad;
 import dev.longhaul.chaos.scenario.BadChoice;
+import dev.longhaul.chaos.scenario.LoadLevel;
+import dev.longhaul.chaos.scenario.RunConfig;
 import dev.longhaul.chaos.scenario.TrialSettings;
 import dev.longhaul.results.record.Access;
 import dev.longhaul.results.record.Cell;
 import dev.longhaul.results.record.EarlierVariant;
+import dev.longhaul.results.record.FailedTest;
 import dev.longhaul.results.record.FaultRecord;
+import dev.longhaul.results.record.HarnessFailure;
 import dev.longhaul.results.record.ManualStep;
+import dev.longhaul.results.record.Measurement.SustainedLoad;
 import dev.longhaul.results.record.Operation;
 import dev.longhaul.results.record.Origin;
 import dev.longhaul.results.record.Routing;
@@ -20,9 +23,9 @@ import dev.longhaul.results.record.RunLine;
 import dev.longhaul.results.record.RunLines;
 import dev.longhaul.results.record.RunReader;
 import dev.longhaul.results.record.RunWriter;
+import dev.longhaul.results.record.Shard;
 import dev.longhaul.results.record.SystemRecord;
 import dev.longhaul.results.record.TrialRecord;
-import dev.longhaul.results.record.TwinRecord;
 import dev.longhaul.results.report.page.OriginNotes;
 import dev.longhaul.results.report.page.UnfinishedRun;
 import java.io.IOException;
@@ -34,7 +37,6 @@ import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Predicate;
 import java.util.function.ToLongFunction;
@@ -51,13 +53,15 @@ import java.util.stream.Stream;
  * @param end ns on the earlier run's clock
  * @param clusters how many names of clusters are taken
  * @param trials how many names of trials are taken
+ * @param twins how many names of simulations are taken
+ * @param remarks what the reader passed over
  */
-record EarlierTrials(Path directory, RunHeader header, long end, int clusters, int trials, List<TwinRecord> twins,
-        List<SustainedLoad> loads) {
+record EarlierTrials(Path directory, RunHeader header, long end, int clusters, int trials, int twins,
+        List<SustainedLoad> loads, List<String> remarks) {
     /** The property that names the directory. */
     static final String PROPERTY = "add";
     private static final String ROUTING = "routing=";
-    private static final Pattern NUMBERED = Pattern.compile("[ct](\\d{1,9})");
+    private static final Pattern NUMBERED = Pattern.compile("(?:c|t|twin)(\\d{1,9})");
     private static final List<String> BESIDE = List.of("schedules", "logs", "clients", "documented.json");
 
     /** @throws BadChoice if there is no run that can be read */
@@ -72,9 +76,12 @@ record EarlierTrials(Path directory, RunHeader header, long end, int clusters, i
     static EarlierTrials of(Run run) {
         return new EarlierTrials(run.directory(), run.header(),
                 Math.max(run.header().wall(), most(run, EarlierTrials::end)) + 1,
-                (int) most(run, line -> number(line.cluster())), (int) most(run, line -> number(line.trial())),
-                run.twins(), run.measurements().stream().filter(SustainedLoad.class::isInstance)
-                        .map(SustainedLoad.class::cast).toList());
+                (int) most(run, line -> line.cluster().startsWith("c") ? number(line.cluster()) : 0),
+                (int) most(run, line -> number(line.trial())),
+                (int) run.twins().stream().mapToLong(twin -> number(twin.cluster())).max().orElse(0),
+                run.measurements().stream().filter(SustainedLoad.class::isInstance)
+                        .map(SustainedLoad.class::cast).toList(),
+                run.remarks());
     }
 
     /** Gives a configuration the load that its earlier trials had, if the later ones will be pooled with them. */
@@ -131,17 +138,9 @@ record EarlierTrials(Path directory, RunHeader header, long end, int clusters, i
      *
      * @param moved gives each configuration its new name
      * @param prefix for the names of clusters and trials
-     * @param keepsTwin is asked once for each simulated configuration
      */
-    void copyTo(RunWriter writer, UnaryOperator<Cell> moved, String prefix, Predicate<Cell> keepsTwin)
-            throws IOException {
-        Set<String> dropped = twins.stream().filter(twin -> !keepsTwin.test(twin.cell())).map(TwinRecord::cluster)
-                .collect(Collectors.toSet());
-        RunLines.forEach(directory, header, line -> {
-            if (!dropped.contains(line.cluster())) {
-                writer.accept(RunLines.renamed(line, prefix, moved));
-            }
-        });
+    void copyTo(RunWriter writer, UnaryOperator<Cell> moved, String prefix) throws IOException {
+        RunLines.forEach(directory, header, line -> writer.accept(RunLines.renamed(line, prefix, moved)));
         for (String name : BESIDE) {
             copy(directory.resolve(name), writer.directory().resolve(name), name.equals("schedules") ? "" : prefix);
         }
@@ -176,15 +175,30 @@ record EarlierTrials(Path directory, RunHeader header, long end, int clusters, i
         Map<String, String> machine = new TreeMap<>(later.machine());
         machine.computeIfAbsent(RunHeader.BUSY_AT_START, header.machine()::get);
         List<EarlierRun> runs = new ArrayList<>(header.earlierRuns());
-        runs.add(new EarlierRun(header.id(), header.startedAt(), header.command(), header.seed()));
+        runs.add(new EarlierRun(header.id(), header.startedAt(), header.command(), header.seed(), "", "",
+                header.machine().equals(later.machine()) ? Map.of() : header.machine()));
         double inside = later.wall() == 0
                 ? 0
                 : (header.insideTrials() * header.wall() + later.insideTrials() * (later.wall() - end)) / later.wall();
         return new RunHeader(later.format(), later.id(), later.startedAt(), later.command(), later.seed(),
-                main.backend(), main.backendReason(), main.backendFacts(), both.worlds(), systems, cells,
-                later.objectives(), machine, origins.isEmpty() ? later.versions() : both.distinct(RunHeader::versions),
-                later.status(), later.exitCode(), later.wall(), inside, runs, later.harnessFailures(),
+                main.backend(), main.backendReason(),
+                origins.isEmpty() ? both.distinct(RunHeader::backendFacts) : main.backendFacts(), both.worlds(),
+                systems, cells,
+                later.objectives(), machine, both.versions(),
+                later.status(), later.exitCode(), later.wall(), inside, runs, failures(later),
                 main.backendDescription(), later.settings(), RunInputs.of(both.runs()), origins);
+    }
+
+    /** An earlier failure does not fail the later run, but it still explains an unfinished trial. */
+    private List<HarnessFailure> failures(RunHeader later) {
+        UnaryOperator<Cell> moved = renaming(later);
+        Map<String, String> labels = header.cells().stream().map(PlannedCell::cell).collect(
+                Collectors.toMap(header::label,
+                        cell -> header.label(cell).replace(cell.label(), moved.apply(cell).label()),
+                        (first, same) -> first));
+        return Stream.concat(header.harnessFailures().stream()
+                .map(one -> new HarnessFailure(labels.getOrDefault(one.where(), one.where()), one.cause(), true))
+                .distinct(), later.harnessFailures().stream()).toList();
     }
 
     /** Returns whether the later run continues a run that measured this system. */
@@ -220,20 +234,43 @@ record EarlierTrials(Path directory, RunHeader header, long end, int clusters, i
         return cell -> variants.containsKey(cell.system()) ? cell.withSystem(variants.get(cell.system()).name()) : cell;
     }
 
-    /** Says which settings of the earlier trials are assumed, and which differ from those of the later run. */
-    List<String> warnings(RunHeader later) {
-        List<String> warnings = new ArrayList<>();
-        UnfinishedRun.status(header).ifPresent(any -> warnings
-                .add("Warning: run " + header.id() + " did not finish. Only its finished trials count."));
+    /** Returns warnings about this run that no run with its trials would otherwise show. */
+    List<String> notes() throws IOException {
+        List<String> notes = new ArrayList<>();
+        String run = "run " + header.id();
+        UnfinishedRun.status(header).ifPresent(any -> notes.add(run + " did not finish (" + header.status() + ")."));
+        if (!remarks.isEmpty()) {
+            notes.add(run + " has files with an incomplete last line, which is left out.");
+        }
+        FailedTest.read(directory).ifPresent(failed -> notes.add(run + " belongs to the failed test " + failed.test()
+                + ". Only its own report shows that failure."));
+        return notes;
+    }
+
+    /** Returns the warnings that a run with {@code -Dadd} stores for its pages. */
+    List<String> notes(RunHeader later, RunConfig config) throws IOException {
+        List<String> notes = new ArrayList<>(notes());
+        String run = "run " + header.id();
+        notes.addAll(new CombinedRuns(List.of(header, later)).notes());
+        RunInputs.doubt(List.of(header, later)).ifPresent(notes::add);
+        Shard.of(header).ifPresent(shard -> notes.add(run + " is only shard " + shard + " of its plan."));
+        Comparability.objectivesDifference(header, later).ifPresent(what -> notes.add(run + " and run " + later.id()
+                + " differ in " + what + ". The later objectives apply to all trials."));
         if (header.settings().isEmpty()) {
             TrialSettings assumed = TrialSettings.of(header);
-            warnings.add("Warning: run " + header.id() + " recorded no settings. From its command line and the defaults"
+            notes.add(run + " recorded no settings. From its command line and the defaults"
                     + " of older releases, Longhaul assumes " + flags(assumed, assumed, assumed.names()) + ".");
         }
-        if (TopologyMatch.of(header, later).anyMatch(TopologyMatch::differsInSpikes)) {
-            warnings.add("Warning: run " + header.id() + " had longer and larger latency spikes than this run. To keep"
-                    + " their election rates apart, remove -Dadd.");
+        List<String> dropped = new Attachments(List.of(this)).droppedBy(config);
+        if (!dropped.isEmpty()) {
+            notes.add("run " + later.id() + " lacks these inputs of " + run + ": " + String.join(", ", dropped) + ".");
         }
+        return notes;
+    }
+
+    /** Returns the warnings that pages derive from the combined header, such as those about differing settings. */
+    List<String> warnings(RunHeader later) {
+        List<String> warnings = new ArrayList<>();
         TrialSettings now = TrialSettings.of(later);
         for (SystemRecord system : variants(later).values()) {
             TrialSettings before = new TrialSettings(system.trialSettings());

@@ -22,7 +22,6 @@ import dev.longhaul.regions.World;
 import dev.longhaul.results.check.CheckResult;
 import dev.longhaul.results.check.Safety;
 import dev.longhaul.results.measure.Analysis;
-import dev.longhaul.results.record.Origin;
 import dev.longhaul.results.record.RunDirectories;
 import dev.longhaul.results.record.RunEvent;
 import dev.longhaul.results.record.RunReader;
@@ -187,9 +186,7 @@ public final class Experiment {
                 Closeable lines = writer::end;
                 try (lines) {
                     if (earlier.isPresent()) {
-                        earlier.get().copyTo(writer, earlier.get().renaming(header.own()), "",
-                                cell -> config.get(Settings.TWIN) == 0 || fellBack(backend)
-                                        || Origin.measuring(header.own(), List.of(cell.system())).isEmpty());
+                        earlier.get().copyTo(writer, earlier.get().renaming(header.own()), "");
                     }
                     failed = trials(backend, host, workers, systems, writer, header,
                             earlier, stop);
@@ -324,7 +321,12 @@ public final class Experiment {
         ObjectiveText.warnings(header.own(), unpolled).stream().map(TerminalText::paragraph)
                 .forEach(console::block);
         config.systems().forEach(system -> system.warnings().forEach(config::warn));
-        earlier.flatMap(before -> RunInputs.doubt(List.of(before.header(), header.own()))).ifPresent(config::warn);
+        if (earlier.isPresent()) {
+            for (String note : earlier.get().notes(header.own(), config)) {
+                console.block(TerminalText.paragraph("Warning: " + note));
+                writer.accept(RunEvent.Note.input(note));
+            }
+        }
         config.warnings().stream().limit(Warnings.MAX).map(RunEvent.Note::input).forEach(writer::accept);
         earlier.ifPresent(before -> runner.backlogs().forEach(backlog -> before.keepLoad(backlog, header.own())));
         int named = earlier.map(EarlierTrials::trials).orElse(0);
@@ -360,7 +362,7 @@ public final class Experiment {
         stop.header(header.running());
         if (!Thread.currentThread().isInterrupted() && config.get(Settings.TWIN) > 0 && !fellBack(backend)) {
             new Twins(plan, config.seed(), config.get(Settings.TWIN), config.tuning().timer(), writer,
-                    console).run(backend.now());
+                    console).run(backend.now(), earlier.map(EarlierTrials::twins).orElse(0));
         }
         return failed;
     }

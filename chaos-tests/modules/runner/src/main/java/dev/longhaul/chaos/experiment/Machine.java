@@ -1,6 +1,7 @@
 package dev.longhaul.chaos.experiment;
 
 import dev.longhaul.chaos.engine.Host;
+import dev.longhaul.results.record.Builds;
 import java.lang.management.ManagementFactory;
 import java.net.InetAddress;
 import java.net.UnknownHostException;
@@ -43,6 +44,7 @@ public final class Machine {
     public static Map<String, String> versions() {
         Map<String, String> versions = new TreeMap<>();
         versions.put("longhaul", version());
+        versions.put(Builds.KEY, BuildId.current());
         versions.put("java", System.getProperty("java.version"));
         return versions;
     }

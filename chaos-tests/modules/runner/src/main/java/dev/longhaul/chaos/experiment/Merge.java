@@ -2,11 +2,9 @@ package dev.longhaul.chaos.experiment;
 
 import dev.longhaul.chaos.scenario.TrialSettings;
 import dev.longhaul.results.check.CheckResult;
-import dev.longhaul.results.evaluation.Criterion;
 import dev.longhaul.results.evaluation.CriterionResult;
 import dev.longhaul.results.evaluation.RunEvaluation;
 import dev.longhaul.results.measure.Analysis;
-import dev.longhaul.results.record.Cell;
 import dev.longhaul.results.record.EngineFacts;
 import dev.longhaul.results.record.FileFailure;
 import dev.longhaul.results.record.MergedParts;
@@ -19,7 +17,6 @@ import dev.longhaul.results.record.RunWriter;
 import dev.longhaul.results.record.Shard;
 import dev.longhaul.results.report.Report;
 import dev.longhaul.results.report.finding.FindingList.Baseline;
-import dev.longhaul.results.report.finding.RecordInputs;
 import dev.longhaul.results.report.page.OriginNotes;
 import dev.longhaul.results.report.page.TerminalText;
 import java.io.IOException;
@@ -27,14 +24,13 @@ import java.io.PrintStream;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 import org.apiguardian.api.API;
@@ -48,6 +44,7 @@ public final class Merge {
     private final List<EarlierTrials> parts = new ArrayList<>();
     private final List<String> warnings = new ArrayList<>();
     private final PrintStream out;
+    private final Attachments attachments;
 
     /** @throws RunFormatException if a directory is damaged, or does not match the others */
     public Merge(List<Path> directories, PrintStream out) throws IOException {
@@ -69,16 +66,30 @@ public final class Merge {
         for (List<EarlierTrials> same : attempts.values()) {
             EarlierTrials kept = same.remove(same.size() == 1 ? 0 : attemptToKeep(same));
             parts.add(kept);
-            same.forEach(other -> out.println("Skipped " + other.directory() + ": it repeats the trials of "
-                    + kept.directory() + "."));
-            if (!kept.header().status().equals(COMPLETE)) {
-                out.println("Warning: " + kept.directory() + " did not finish (" + kept.header().status() + ").");
+            for (EarlierTrials other : same) {
+                out.println("Skipped " + other.directory() + ": it repeats the trials of " + kept.directory() + ".");
+                if (!other.header().equals(kept.header())) {
+                    note("run " + other.header().id() + " is left out, because it repeats the trials of run "
+                            + kept.header().id() + ".");
+                }
             }
+            kept.notes().forEach(this::warn);
         }
-        RunInputs.doubt(headers().toList()).ifPresent(text -> {
-            out.println(TerminalText.paragraph("Warning: " + text));
-            note(text);
+        RunInputs.doubt(headers().toList()).ifPresent(this::warn);
+        combined().notes().forEach(this::warn);
+        combined().versions().forEach((key, ids) -> {
+            if (key.startsWith(RunHeader.IMAGE_PREFIX) && ids.contains("; ")) {
+                warn("the hosts have different builds of the " + key + ". The record lists their IDs.");
+            }
         });
+        attachments = new Attachments(parts.stream().sorted(Comparator.comparing(part -> part.header().startedAt()))
+                .toList());
+        attachments.notes().forEach(this::warn);
+    }
+
+    private void warn(String text) {
+        out.println(TerminalText.paragraph("Warning: " + text));
+        note(text);
     }
 
     /** Adds a warning about an input that the parts have not seen. */
@@ -86,21 +97,21 @@ public final class Merge {
         warnings.add(warning);
     }
 
-    /** Repeating a shard must not hide a safety violation or a missed RTO, even of an attempt that was killed. */
+    /** Repeating a shard must not hide a safety violation or a failure, even of an attempt that was killed. */
     private static int attemptToKeep(List<EarlierTrials> attempts) throws IOException {
-        int missed = -1;
-        for (int i = 0; i < attempts.size(); i++) {
-            Analysis attempt = Analysis.of(RunReader.read(attempts.get(i).directory()));
-            if (attempt.safety().answer() == CheckResult.Answer.ILLEGAL) {
-                return i;
-            }
-            if (missed < 0 && new RunEvaluation(attempt).assessments().stream()
-                    .flatMap(one -> one.evaluation().result(Criterion.RTO).stream())
-                    .anyMatch(CriterionResult::missed)) {
-                missed = i;
-            }
+        List<Integer> severities = new ArrayList<>();
+        for (EarlierTrials attempt : attempts) {
+            severities.add(severity(Analysis.of(RunReader.read(attempt.directory()))));
         }
-        return Math.max(0, missed);
+        return severities.indexOf(Collections.max(severities));
+    }
+
+    private static int severity(Analysis attempt) {
+        if (attempt.safety().answer() == CheckResult.Answer.ILLEGAL) {
+            return 2;
+        }
+        return new RunEvaluation(attempt).assessments().stream().anyMatch(one -> one.status().rejects()
+                || one.evaluation().objectives().stream().anyMatch(CriterionResult::missed)) ? 1 : 0;
     }
 
     /**
@@ -112,15 +123,9 @@ public final class Merge {
         RunHeader running = header(directory, "running", -1);
         out.println("Merging " + TrialWords.count(parts.size(), "run") + " from "
                 + TrialWords.count(MergedParts.byHost(running).size(), "host") + ".");
-        running.versions().forEach((key, ids) -> {
-            if (key.startsWith(RunHeader.IMAGE_PREFIX) && ids.contains("; ")) {
-                out.println("Warning: the hosts have different builds of the " + key + ". The record lists their IDs.");
-            }
-        });
+
         OriginNotes.warning(running).ifPresent(text -> out.println(TerminalText.paragraph("Warning: " + text)));
-        if (headers().flatMap(run -> TopologyMatch.of(running, run)).anyMatch(TopologyMatch::differsInSpikes)) {
-            out.println("Warning: the runs of older releases had longer and larger latency spikes.");
-        }
+
         Analysis ended;
         try (RunWriter writer = RunWriter.hidden(directory, running)) {
             ended = StopSignal.undoing(() -> discard(writer), () -> write(writer, directory, baseline));
@@ -136,12 +141,12 @@ public final class Merge {
     /** The directory gets its name last, so that a failed merge leaves nothing and can be repeated. */
     private Analysis write(RunWriter writer, Path directory, Optional<Baseline> baseline) throws IOException {
         warnings.stream().map(RunEvent.Note::input).forEach(writer::accept);
-        Set<Cell> simulated = new HashSet<>();
+
         for (int i = 0; i < parts.size(); i++) {
-            parts.get(i).copyTo(writer, cell -> cell, writer.plan().earlierRuns().get(i).prefix(), simulated::add);
+            parts.get(i).copyTo(writer, cell -> cell, writer.plan().earlierRuns().get(i).prefix());
         }
         writer.end();
-        keepRecordInputs(writer.directory(), baseline);
+        attachments.writeTo(writer.directory(), baseline);
         boolean failed = headers().anyMatch(run -> run.status().equals(FAILED));
         boolean complete = headers().allMatch(run -> run.status().equals(COMPLETE));
         String status = failed ? FAILED : complete ? COMPLETE : "interrupted";
@@ -172,17 +177,12 @@ public final class Merge {
         }
     }
 
-    private void keepRecordInputs(Path directory, Optional<Baseline> baseline) throws IOException {
-        RecordInputs latest = RecordInputs.NONE;
-        for (EarlierTrials part : parts) {
-            RecordInputs own = RecordInputs.read(part.directory());
-            latest = own.endedAt().compareTo(latest.endedAt()) >= 0 ? own : latest;
-        }
-        latest.with(Optional.empty(), baseline).write(directory);
+    private CombinedRuns combined() {
+        return new CombinedRuns(headers().sorted(Comparator.comparing(RunHeader::startedAt)).toList());
     }
 
     private RunHeader header(Path directory, String status, int exitCode) {
-        CombinedRuns all = new CombinedRuns(headers().sorted(Comparator.comparing(RunHeader::startedAt)).toList());
+        CombinedRuns all = combined();
         RunHeader pooled = headers().filter(run -> run.backend().equals(all.main().backend())).findFirst()
                 .orElseThrow();
         Map<String, String> settings = all.distinct(RunHeader::settings);
@@ -198,7 +198,7 @@ public final class Merge {
                 all.distinct(RunHeader::backendFacts), all.worlds(),
                 CombinedRuns.systems(all.runs().stream().flatMap(CombinedRuns::withSettings)),
                 CombinedRuns.cells(all.runs().stream().flatMap(run -> run.cells().stream())),
-                pooled.objectives(), machine, all.distinct(RunHeader::versions), status, exitCode, wall,
+                pooled.objectives(), machine, all.versions(), status, exitCode, wall,
                 headers().mapToDouble(run -> run.insideTrials() * run.wall()).sum() / Math.max(1, wall), partRecords(),
                 headers().flatMap(run -> run.harnessFailures().stream()).toList(), pooled.backendDescription(),
                 settings, RunInputs.of(all.runs()), origins());

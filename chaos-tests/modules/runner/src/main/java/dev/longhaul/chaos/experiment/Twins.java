@@ -68,9 +68,11 @@ final class Twins {
      * Over links and on disks as they were measured in the run; where it was simulated, too, as asked.
      *
      * @param now when they begin, ns since the run's origin
+     * @param taken how many names of simulations are taken
      * @throws IOException if the run's trials cannot be read back
      */
-    void run(long now) throws IOException {
+    void run(long now, int taken) throws IOException {
+        written = taken;
         Map<String, Measured> places = MeasuredPlaces.of(plan.worlds().stream().map(WorldPlan::world).toList(),
                 RunReader.trials(writer.directory()), RunReader.events(writer.directory()));
         long begun = System.nanoTime();

@@ -24,8 +24,8 @@ class EarlierLoadTest {
         List<Backlog> backlogs = List.copyOf(new PlanRunner(plan, false, phase -> 1, () -> 0, 0).backlogs());
         try (Backend backend = Backend.open("simulated", ImageNames.DEFAULTS)) {
             RunHeader header = new Header(config, plan, backend, List.of(), "run", Instant.EPOCH).running();
-            EarlierTrials earlier = new EarlierTrials(Path.of("earlier"), header, 0, 0, 0, List.of(),
-                    List.of(new SustainedLoad(0, "c2", "", backlogs.get(1).plan().cell(), "", 1, 0.2, List.of())));
+            EarlierTrials earlier = new EarlierTrials(Path.of("earlier"), header, 0, 0, 0, 0,
+                    List.of(new SustainedLoad(0, "c2", "", backlogs.get(1).plan().cell(), "", 1, 0.2, List.of())), List.of());
             backlogs.forEach(backlog -> earlier.keepLoad(backlog, header));
         }
 

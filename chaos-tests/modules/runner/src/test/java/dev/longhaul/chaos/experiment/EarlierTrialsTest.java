@@ -270,7 +270,7 @@ class EarlierTrialsTest {
     @Test
     void spellingsAndHarmlessSettingsSeparateNothing() throws IOException {
         assertEquals(Map.of("longhaul", 5), pools(run("add", first.toString(), "client.rate", "20.0", "client.timeout",
-                "2000ms", "trials", "3", "objective.rto", "5s")));
+                "2000ms", "trials", "3")));
         assertThat(printed()).doesNotContain("Warning");
     }
 

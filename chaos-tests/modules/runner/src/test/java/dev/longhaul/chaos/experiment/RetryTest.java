@@ -37,7 +37,8 @@ class RetryTest {
                 .containsExactly(new HarnessFailure(WHERE, PlantedFailures.CAUSE, true));
         List<String> report = Files.readAllLines(run.directory().resolve("report.md"));
         assertThat(report.get(0)).doesNotContain("harness");
-        assertThat(report).anyMatch(line -> line.startsWith("> Longhaul retried " + WHERE + " on a new cluster"));
+        assertThat(report)
+                .anyMatch(line -> line.startsWith("> Longhaul continued after this harness failure in " + WHERE));
     }
 
     @Test

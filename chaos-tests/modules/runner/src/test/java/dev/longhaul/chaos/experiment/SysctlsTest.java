@@ -109,7 +109,7 @@ class SysctlsTest {
         assertThat(SameKind.difference(first, header("systems", "etcd", "sysctls", "tcp_retries2=5"))).isEmpty();
         RunHeader further = header("systems", "etcd", "sysctls", "tcp_retries2=6");
         assertThat(SameKind.difference(first, further)).isEmpty();
-        assertThat(cells(new EarlierTrials(folder, first, 0, 0, 0, List.of(), List.of()).with(further)))
+        assertThat(cells(new EarlierTrials(folder, first, 0, 0, 0, 0, List.of(), List.of()).with(further)))
                 .extracting(Cell::system).containsExactly("etcd", "etcd+tcp_retries2=5", "etcd+tcp_retries2=6");
 
         RunHeader plain = header("options", file("mine", "system: etcd"), "seed", "2");
@@ -123,8 +123,8 @@ class SysctlsTest {
         RunHeader later = header("systems", "etcd");
         RunHeader first = withKernel(later, Map.of("version", "5.15", "tcp_retries2", "15"));
 
-        RunHeader both = new EarlierTrials(folder, first, 0, 0, 0, List.of(), List.of()).with(later);
-        RunHeader three = new EarlierTrials(folder, both, 0, 0, 0, List.of(), List.of()).with(later);
+        RunHeader both = new EarlierTrials(folder, first, 0, 0, 0, 0, List.of(), List.of()).with(later);
+        RunHeader three = new EarlierTrials(folder, both, 0, 0, 0, 0, List.of(), List.of()).with(later);
 
         assertThat(three.systems().get(0).kernel()).isEqualTo(Map.of("version", "5.15, 6.1", "tcp_retries2", "15"));
     }

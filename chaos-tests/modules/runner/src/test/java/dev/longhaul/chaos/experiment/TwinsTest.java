@@ -66,7 +66,7 @@ class TwinsTest {
             writer.accept(new TrialRecord(1, "c1", "t1", real, "processes", TrialKind.QUIET, List.of(), 1, 0,
                     new Phases(1, 2, 3, 4, 5, 6, 7), Outcome.OK, true, "", -1,
                     List.of(new PairProbe(0, 1, MILLI, 3 * MILLI, true)), List.of(), List.of()));
-            new Twins(plan, 1, 1_000_000_000L, ElectionTimer.RESET, writer, new Console(System.out)).run(8);
+            new Twins(plan, 1, 1_000_000_000L, ElectionTimer.RESET, writer, new Console(System.out)).run(8, 0);
         }
         Run run = RunReader.read(directory);
         assertEquals(List.of("twin1", "twin2"), run.twins().stream().map(TwinRecord::cluster).toList());
@@ -84,7 +84,7 @@ class TwinsTest {
         try (Backend backend = Backend.open("simulated", ImageNames.DEFAULTS);
                 RunWriter writer = new RunWriter(directory,
                         new Header(config, plan, backend, List.of(), "run", Instant.EPOCH).running())) {
-            new Twins(plan, 1, 0, ElectionTimer.RESET, writer, new Console(System.out)).run(8);
+            new Twins(plan, 1, 0, ElectionTimer.RESET, writer, new Console(System.out)).run(8, 0);
         }
 
         var regions = RunReader.read(directory).twins().get(0).lostRegions();

@@ -65,7 +65,7 @@ record ObservedElections(Observed count, CurrentSettings settings) {
         return order == 0
                 ? Figure.of(Kind.ELECTIONS_PER_MONTH, monthly())
                 : Figure.of(Kind.ELECTIONS_PER_MONTH, order < 0 ? Bound.AT_LEAST : Bound.AT_MOST,
-                        order < 0 ? monthly().value() : monthly().high());
+                        order < 0 ? monthly().low() : monthly().high());
     }
 
     String text(String setting) {

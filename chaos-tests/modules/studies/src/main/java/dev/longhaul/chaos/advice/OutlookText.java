@@ -66,7 +66,7 @@ record OutlookText(FamilyAdvice advice) {
     private static String text(Estimate estimate, DoubleFunction<String> format) {
         String value = format.apply(estimate.value());
         if (estimate.beyond()) {
-            return "at least " + value;
+            return FigureText.minimum(estimate.low(), format).replace("over ", "at least ");
         }
         String range = FigureText.range(estimate, format);
         return range.equals(value) ? value : value + " (" + range + ")";

@@ -56,7 +56,7 @@ record SettingFigures(String label, Map<String, Long> values, long timeout, List
 
         static Figure of(Kind kind, Estimate estimate) {
             return estimate.beyond()
-                    ? of(kind, Bound.AT_LEAST, estimate.value())
+                    ? of(kind, Bound.AT_LEAST, estimate.low())
                     : new Figure(kind, Bound.ESTIMATE, estimate.value(), estimate.low(), estimate.high());
         }
 
