@@ -20,7 +20,7 @@ import picocli.CommandLine.HelpCommand;
 import picocli.CommandLine.TypeConversionException;
 
 /** The {@code longhaul} command. Exit codes: {@link dev.longhaul.chaos.experiment.ExitCode}; 2 also for bad usage. */
-@Command(name = "longhaul", mixinStandardHelpOptions = true,  description = {
+@Command(name = "longhaul", mixinStandardHelpOptions = true, description = {
         "Longhaul is a chaos and latency testbed for multi-region clusters."}, footer = {
                 "  longhaul run --cluster simulated --regions us-eu-ap    Take a first look, without Docker",
                 "  longhaul run --systems etcd --faults kill,partition    Test etcd in containers",

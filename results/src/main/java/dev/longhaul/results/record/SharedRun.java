@@ -63,7 +63,7 @@ public final class SharedRun {
                 .map(left -> left.trials() > 0 && !planned.trials().containsKey(left.kind())
                         ? left
                         : new LeftOut(left.kind(), left.trials(), text(left.why(), HEADER), left.cause()))
-                .toList());
+                .toList(), text(planned.givenUp(), HEADER), planned.current());
     }
 
     private TrialRecord trial(TrialRecord trial) {

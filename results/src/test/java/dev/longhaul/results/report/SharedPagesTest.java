@@ -95,7 +95,7 @@ class SharedPagesTest {
     }
 
     private static void giveUp(ObjectNode header, String why) {
-        header.get("cells").forEach(cell -> ((ObjectNode) cell).withArray("left_out").addObject()
+        header.get("cells").forEach(cell -> ((ObjectNode) cell).put("given_up", why).withArray("left_out").addObject()
                 .put("kind", cell.get("trials").fieldNames().next()).put("trials", 1).put("why", why));
     }
 

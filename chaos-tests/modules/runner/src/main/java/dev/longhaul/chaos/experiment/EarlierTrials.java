@@ -166,7 +166,7 @@ record EarlierTrials(Path directory, RunHeader header, long end, int clusters, i
         RunHeader main = both.main();
         UnaryOperator<Cell> moved = renaming(later);
         List<PlannedCell> cells = CombinedRuns.cells(Stream.concat(header.cells().stream()
-                .map(before -> new PlannedCell(moved.apply(before.cell()), before.trials(), before.leftOut())),
+                .map(before -> continued(before, moved.apply(before.cell()), later)),
                 later.cells().stream()));
         List<SystemRecord> systems = CombinedRuns
                 .systems(Stream.concat(variants(later).values().stream(), CombinedRuns.withSettings(later)));
@@ -199,6 +199,16 @@ record EarlierTrials(Path directory, RunHeader header, long end, int clusters, i
         return Stream.concat(header.harnessFailures().stream()
                 .map(one -> new HarnessFailure(labels.getOrDefault(one.where(), one.where()), one.cause(), true))
                 .distinct(), later.harnessFailures().stream()).toList();
+    }
+
+    /** A product that ran no trial at all, as for want of an image, is judged by the later attempt alone. */
+    private static PlannedCell continued(PlannedCell before, Cell cell, RunHeader later) {
+        boolean retried = later.cells().stream().anyMatch(now -> now.cell().equals(cell))
+                && before.trials().entrySet().stream().allMatch(planned -> planned.getValue() <= before.leftOut()
+                        .stream().filter(left -> left.kind() == planned.getKey()).mapToInt(RunHeader.LeftOut::trials)
+                        .sum());
+        return new PlannedCell(cell, before.trials(), before.leftOut(), retried ? "" : before.givenUp(),
+                before.current());
     }
 
     /** Returns whether the later run continues a run that measured this system. */

@@ -25,7 +25,8 @@ class EarlierLoadTest {
         try (Backend backend = Backend.open("simulated", ImageNames.DEFAULTS)) {
             RunHeader header = new Header(config, plan, backend, List.of(), "run", Instant.EPOCH).running();
             EarlierTrials earlier = new EarlierTrials(Path.of("earlier"), header, 0, 0, 0, 0,
-                    List.of(new SustainedLoad(0, "c2", "", backlogs.get(1).plan().cell(), "", 1, 0.2, List.of())), List.of());
+                    List.of(new SustainedLoad(0, "c2", "", backlogs.get(1).plan().cell(), "", 1, 0.2, List.of())),
+                    List.of());
             backlogs.forEach(backlog -> earlier.keepLoad(backlog, header));
         }
 
