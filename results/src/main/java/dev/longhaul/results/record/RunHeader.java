@@ -142,6 +142,12 @@ public record RunHeader(int format, String id, String startedAt, String command,
                 harnessFailures, backendDescription, settings, inputs, origins);
     }
 
+    RunHeader withHarnessFailures(List<HarnessFailure> others) {
+        return new RunHeader(format, id, startedAt, command, seed, backend, backendReason, backendFacts, worlds,
+                systems, cells, objectives, machine, versions, status, exitCode, wall, insideTrials, earlierRuns,
+                others, backendDescription, settings, inputs, origins);
+    }
+
     /** What stood in the place of a cell's nodes, where the run says more of it than the name. */
     public Optional<SystemRecord> system(Cell cell) {
         return systems.stream().filter(one -> one.name().equals(cell.system())).findFirst();
@@ -351,6 +357,12 @@ public record RunHeader(int format, String id, String startedAt, String command,
         public WorldRecord exposedTo(List<ExposureRecord.Series> series, List<ExposureRecord.FailureRate> rates) {
             return new WorldRecord(name, title, nodes, clients, links, clientLinks, sources, nonVoters, witnesses,
                     packets, series, rates);
+        }
+
+        /** Returns this topology with the whole exposure of another. */
+        @API(status = API.Status.INTERNAL)
+        public WorldRecord exposedAs(WorldRecord other) {
+            return exposedTo(other.disturbances, other.failures, other.observed);
         }
 
         /** Returns this topology with another exposure and count of elections. */

@@ -48,13 +48,10 @@ public final class SharedRun {
     }
 
     private RunHeader header(RunHeader run) {
-        return new RunHeader(run.format(), run.id(), run.startedAt(), run.command(), run.seed(), run.backend(),
-                run.backendReason(), run.backendFacts(), run.worlds(), run.systems(),
-                run.cells().stream().map(this::cell).toList(), run.objectives(), run.machine(), run.versions(),
-                run.status(), run.exitCode(), run.wall(), run.insideTrials(), run.earlierRuns(),
-                run.harnessFailures().stream()
-                        .map(one -> new HarnessFailure(one.where(), text(one.cause(), HEADER), one.retried())).toList(),
-                run.backendDescription(), run.settings(), run.inputs(), run.origins());
+        return run.withCells(run.cells().stream().map(this::cell).toList())
+                .withHarnessFailures(run.harnessFailures().stream()
+                        .map(one -> new HarnessFailure(one.where(), text(one.cause(), HEADER), one.retried()))
+                        .toList());
     }
 
     /** A kind of trial that was never planned was ruled out before any product ran. */

@@ -26,8 +26,7 @@ final class CombinedExposure {
     }
 
     WorldRecord applyTo(WorldRecord world) {
-        WorldRecord used = topologies.get(world.topology());
-        return world.exposedTo(used.disturbances(), used.failures(), used.observed());
+        return world.exposedAs(topologies.get(world.topology()));
     }
 
     /** Says which value was used wherever the runs differ. */
