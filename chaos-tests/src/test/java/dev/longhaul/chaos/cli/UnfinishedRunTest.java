@@ -105,13 +105,14 @@ class UnfinishedRunTest {
         }
         Path header = directory.resolve("run.json");
         ObjectNode fields = (ObjectNode) new ObjectMapper().readTree(header.toFile());
-        ((ObjectNode) fields.at("/cells/0")).putArray("left_out").addObject().put("kind", "kill").put("trials", 1)
+        // As in an older release, only the skipped trial shows that Longhaul gave up.
+        ((ObjectNode) fields.at("/cells/0")).<ObjectNode>without("given_up").putArray("left_out").addObject().put("kind", "kill").put("trials", 1)
                 .put("why", "it did not start").put("cause", "other");
         Files.writeString(header, fields.put("exit_code", 2).toString());
 
         for (String command : List.of("recheck", "report")) {
             assertThat(run(2, command, directory.toString())).containsPattern(
-                    "Exit code 2: trials of .* were skipped \\(it did not start\\), so the run is inconclusive");
+                    "Exit code 2: in .*, Longhaul stopped testing: it did not start");
         }
     }
 

@@ -1,6 +1,5 @@
 package dev.longhaul.results.chart;
 
-import dev.longhaul.results.measure.Interval;
 import java.math.BigDecimal;
 import java.math.MathContext;
 import java.math.RoundingMode;
@@ -40,14 +39,13 @@ public final class Numbers {
                 : duration(nanos);
     }
 
-    /** Returns a duration in ns with no more digits than its interval supports: at most two, and one without it. */
+    /** Returns a duration with no more digits than its margin of error supports, and at most two. Both are in ns. */
     @API(status = API.Status.INTERNAL)
-    public static String within(double nanos, Interval interval) {
+    public static String within(double nanos, double margin) {
         String[] text = duration(nanos).split(" ");
         double shown = Double.parseDouble(text[0].replace(",", ""));
-        double margin = (interval.high() - interval.low()) / 2 * shown / nanos;
         // A second digit means something only if the margin is less than one unit of the first.
-        int digits = margin < Math.pow(10, Math.floor(Math.log10(shown))) ? 2 : 1;
+        int digits = margin * shown / nanos < Math.pow(10, Math.floor(Math.log10(shown))) ? 2 : 1;
         return significant(BigDecimal.valueOf(shown).round(new MathContext(digits, RoundingMode.HALF_UP)).doubleValue())
                 + " " + text[1];
     }

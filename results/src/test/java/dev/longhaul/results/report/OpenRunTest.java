@@ -71,7 +71,7 @@ class OpenRunTest {
 
         assertEquals(2, givenUp.exitCode());
         assertEquals(Status.UNKNOWN, new RunEvaluation(givenUp).assessments().get(0).status());
-        assertTrue(junit(givenUp).contains("<error message=\"Longhaul stopped testing because db did not restart."));
+        assertTrue(junit(givenUp).contains("<error message=\"Longhaul stopped testing: db did not restart."));
         assertTrue(Report.headline(givenUp).contains("db did not restart"), Report.headline(givenUp));
     }
 

@@ -211,7 +211,7 @@ public final class VerdictWords {
             case SINGLE_POINTS -> ServiceText.singlePoints(result.targets());
             case SCHEDULES -> deciding.missed() ? "no recovery after a schedule" : "a schedule did not run as planned";
             case RECOVERS -> "the cluster did not recover: " + deciding.obstacle();
-            case TESTED -> "Longhaul stopped testing because " + deciding.obstacle().split(" \\| ")[0]
+            case TESTED -> "Longhaul stopped testing: " + deciding.obstacle().split(" \\| ")[0]
                     .replaceFirst("\\.$", "");
             case SERVES -> Numbers.percent(deciding.value()) + " of requests failed while no fault was active";
             case DOWNTIME_OBSERVED -> "too little downtime data to judge the RTO";

@@ -173,8 +173,12 @@ public final class ToleranceText {
 
     private static String saving(Contest contest, Assessment rival) {
         return "about " + (contest.hasForecasts(rival)
-                ? Numbers.within(contest.saving(rival), Interval.UNKNOWN) + " a year"
-                : Numbers.within(contest.saving(rival), interval(contest, rival)) + " in each failover");
+                ? rounded(contest.saving(rival), Interval.UNKNOWN) + " a year"
+                : rounded(contest.saving(rival), interval(contest, rival)) + " in each failover");
+    }
+
+    private static String rounded(double nanos, Interval interval) {
+        return Numbers.within(nanos, (interval.high() - interval.low()) / 2);
     }
 
     private static Interval interval(Contest contest, Assessment rival) {
@@ -189,7 +193,7 @@ public final class ToleranceText {
             }
             Interval range = interval(contest, one);
             return "Saves " + saving(contest, one) + (range.low() > 0 && range.bounded() && !contest.hasForecasts(one)
-                    ? " (95% CI " + Numbers.within(range.low(), range) + " to " + Numbers.within(range.high(), range)
+                    ? " (95% CI " + rounded(range.low(), range) + " to " + rounded(range.high(), range)
                             + ")"
                     : "") + ", but its";
         }).map(start -> start + " short timeouts are unproven at your sites.");
