@@ -11,9 +11,10 @@ public enum Status {
             + "that every objective was met."),
     FRAGILE("△", "Fragile", "The setting passes, but a leader pause shorter than 200 ms can trigger an election."),
     MISSES_OBJECTIVE("!", "Misses an objective", "The cluster works, but a measured figure exceeds its objective."),
-    FAIL("✕", "Fail", "The cluster cannot keep or elect a leader, or writes do not resume after a failure."),
+    FAIL("✕", "Fail", "The cluster cannot keep or elect a leader, writes do not resume after a failure, or a node does"
+ + " not rejoin."),
     UNSAFE("‼", "Unsafe", "A safety check failed: for example, a write was lost or a term had two leaders."),
-    UNKNOWN("?", "Not enough data", "The run collected so little data that chance or delays on the host machine "
+    UNKNOWN("?", "Not enough data", "The run has too little evidence for a verdict, or Longhaul's own setup or load "
             + "could explain the result."),
     CONTROL("◇", "Control", "The nodes ran without PreVote, CheckQuorum and leader stickiness, to show what "
             + "difference these protections make. Do not use this setting.");

@@ -1,6 +1,6 @@
 /**
- * Every number of a run: the definitions of elections, time-to-leader, dual leaders, availability and latency, and the statistics round
- * them. Nothing here draws or writes files, and nothing outside computes a figure.
+ * Computes elections, time to leader, split-brain, availability and latency, with their statistics. Downtime comes from
+ * {@code results.timeline}, and tolerances from {@code results.tolerance}. Nothing here draws or writes files.
  *
  * <p>Start reading at {@link dev.longhaul.results.measure.Analysis}; the fold over the events is
  * {@link dev.longhaul.results.measure.ElectionObserver}.
