@@ -137,8 +137,7 @@ public final class Settings {
             .refusedIn(Mode.SIMULATED, "the simulation holds no real data. Use -Dcluster=containers.")
             .help("How much [data to load](../guides/data-size.md) before the trials, such as `100MB`, or `10000x1KB` "
                     + "for 10,000 keys of 1 KB. To compare sizes, list several: `100MB,1GB`. If you set this "
-                    + "property, the run by default also measures catch-up, node replacement and restore, and has no "
-                    + "time limit."));
+                    + "property, the run by default also measures catch-up, node replacement and restore."));
 
     public static final Setting<Long> BANDWIDTH = add(SEPARATE, Setting
             .of(SUBJECT, "bandwidth", "RATE", FillChoices::bandwidth)
