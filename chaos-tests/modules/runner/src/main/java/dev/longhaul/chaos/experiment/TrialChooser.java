@@ -5,9 +5,11 @@ import dev.longhaul.chaos.cluster.ClusterView;
 import dev.longhaul.chaos.cluster.Service;
 import dev.longhaul.chaos.scenario.Block;
 import dev.longhaul.chaos.scenario.Block.Step;
+import dev.longhaul.chaos.scenario.FaultPlan;
 import dev.longhaul.chaos.scenario.LeaderPlacement;
 import dev.longhaul.chaos.scenario.TrialType;
 import dev.longhaul.chaos.scenario.TrialType.Stage;
+import dev.longhaul.chaos.scenario.TrialTypes;
 import dev.longhaul.chaos.scenario.Trials;
 import dev.longhaul.regions.NodeRole;
 import dev.longhaul.results.record.TrialKind;
@@ -28,6 +30,7 @@ final class TrialChooser {
     private static final int MAX_BUILT_IN_MOVES = 6;
 
     private final Cluster cluster;
+    private final Slot slot;
     private final Block block;
     private final Backlog backlog;
     private final TrialLog log;
@@ -37,6 +40,7 @@ final class TrialChooser {
 
     TrialChooser(Cluster cluster, Slot slot, TrialLog log) {
         this.cluster = cluster;
+        this.slot = slot;
         this.block = slot.block;
         this.backlog = slot.backlog;
         this.log = log;
@@ -55,8 +59,10 @@ final class TrialChooser {
         if (!region(first).isEmpty()) {
             next = inRegion(first, ready, trials);
         } else if (first.is(Stage.FAILOVER) && trials.traits().faultsServices()
-                && (aimed.add(first.type().kind()) || block.hitsOnlyLeaders())) {
+                && seeksLeader(first, trials)) {
             next = onLeader(first, trials);
+        } else if (first.is(Stage.WRITE_LATENCY) && first.index() != TrialType.ON_LEADER && restsDuringMoves()) {
+            next = withLeaderInPlace(first, trials);
         } else {
             next = earlyLatency(first).or(() -> backlog.take(block, first::equals));
         }
@@ -96,16 +102,64 @@ final class TrialChooser {
                         && (step.index() == leader.getAsInt() || step.index() == TrialType.ON_LEADER));
     }
 
-    /** A short run of a Compose project would otherwise fail only its first services, which may never lead. */
+    /** Whether a Compose project's next trial of this kind must be one that hits the leader. */
+    private boolean seeksLeader(Step first, Trials trials) {
+        TrialKind kind = first.type().kind();
+        return block.plan().hitsOnlyLeaders(block.topology())
+                || (isPartial(kind, trials) || !new FaultPlan(trials).hasLeaderTrial(kind)) && aimed.add(kind);
+    }
+
+    private boolean isPartial(TrialKind kind, Trials trials) {
+        return block.plan().share().whole().get(kind) < trials.targets(kind)
+                || block.plan().hitsOnlyLeaders(block.topology());
+    }
+
+    /** Takes the trial whose target leads. A short run may have none, and then changes the target of another. */
     private Optional<Step> onLeader(Step first, Trials trials) {
         TrialKind kind = first.type().kind();
         int targets = trials.targets(kind);
-        Optional<Integer> index = cluster.view().leaders().stream().findFirst().map(node -> trials.indexOf(kind, node));
-        boolean partial = block.plan().share().whole().get(kind) < targets || block.hitsOnlyLeaders();
+        Optional<Integer> index = cluster.view().leaders().stream().findFirst()
+                .map(node -> new FaultPlan(trials).ordinalOfLeader(kind, node));
         return index.flatMap(leader -> backlog.take(block,
-                step -> step.type().kind() == kind && step.index() % targets == leader))
+                step -> step.type().kind() == kind && step.index() % targets == leader
+                        && step.runsAlone() == first.runsAlone()))
                 .or(() -> backlog.take(block, first::equals)
-                        .map(step -> index.filter(any -> partial).map(step::withIndex).orElse(step)));
+                        .map(step -> index.filter(any -> isPartial(kind, trials)).map(step::withIndex).orElse(step)));
+    }
+
+    /** The moves of a built-in node are brief, and its next election may follow at once. */
+    private boolean restsDuringMoves() {
+        return slot.hasNeighbors() && !block.plan().cell().yardstick();
+    }
+
+    /** A write latency trial would move the leader itself, but all other clusters would have to wait for that. */
+    private Optional<Step> withLeaderInPlace(Step first, Trials trials) {
+        return backlog.take(block, step -> step.is(Stage.WRITE_LATENCY) && step.index() == cluster.view().leader())
+                .or(() -> backlog.take(block, first::equals).filter(step -> {
+                    boolean firstAttempt = backlog.moved("node " + step.index(), false) == 1;
+                    if (firstAttempt && place(step, trials, List.of(step.index())) == LeaderPlacement.Result.DAMAGED) {
+                        backlog.addFirst(block, step);
+                    }
+                    return !damaged;
+                }));
+    }
+
+    /** Moves the leader for a trial that has been taken, so that no other cluster makes the same move. */
+    private LeaderPlacement.Result place(Step step, Trials trials, List<Integer> wanted) {
+        if (restsDuringMoves()) {
+            slot.rest();
+        }
+        backlog.started(step);
+        try {
+            LeaderPlacement.Result result = LeaderPlacement.betweenTrials(cluster, trials, wanted, Long.MAX_VALUE);
+            damaged = result == LeaderPlacement.Result.DAMAGED;
+            return result;
+        } catch (RuntimeException | Error failure) {
+            backlog.addFirst(block, step);
+            throw failure;
+        } finally {
+            backlog.stopped(step);
+        }
     }
 
     /** Prefers a failover in the leader's current region, which saves a move. */
@@ -116,26 +170,36 @@ final class TrialChooser {
         }
         String current = cluster.world().nodes().get(leader.getAsInt());
         return backlog.take(block, step -> step.region().equals(current) && ready.test(step))
-                .or(() -> move(first, trials) ? backlog.take(block, first::equals) : Optional.empty());
+                .or(() -> backlog.take(block, first::equals).filter(step -> move(step, trials)));
     }
 
     /** Returns whether the trial can start. If the cluster keeps no leader at all, the trial records that. */
     private boolean move(Step step, Trials trials) {
         List<Integer> voters = cluster.world().nodesWith(NodeRole.VOTER).stream()
                 .filter(node -> cluster.world().nodes().get(node).equals(step.region())).toList();
-        LeaderPlacement.Result result = LeaderPlacement.betweenTrials(cluster, trials, voters, Long.MAX_VALUE);
-        damaged = result == LeaderPlacement.Result.DAMAGED;
+        LeaderPlacement.Result result = place(step, trials, voters);
         if (result == LeaderPlacement.Result.NOT_MOVED && awaitLeader(trials).isEmpty()) {
             return true;
         }
         int failures = backlog.moved(step.region(), result == LeaderPlacement.Result.MOVED);
+        if (failures > 0) {
+            backlog.addAfter(block, Step::isFault, step);
+        }
         if (failures >= (block.plan().cell().yardstick() ? MAX_BUILT_IN_MOVES : MAX_PRODUCT_MOVES)) {
             log.skip(backlog, other -> other.region().equals(step.region()),
                     Skip.because("no node in " + step.region() + " could be made leader"));
-        } else if (failures > 0) {
-            backlog.take(block, step::equals).ifPresent(later -> backlog.addAfter(block, Step::isFault, later));
+            coverWithoutLeader(step.region(), trials);
         }
         return failures == 0;
+    }
+
+    /** A provisional pass needs the faults of each region, even if no failover can take place there. */
+    private void coverWithoutLeader(String region, Trials trials) {
+        int planned = block.plan().share().whole().getOrDefault(TrialKind.ROLE_FAULT, 0);
+        TrialType type = TrialTypes.of(TrialKind.ROLE_FAULT);
+        new FaultPlan(trials).roleFaultsOf(region).stream().filter(ordinal -> planned > 0 && ordinal >= planned)
+                .forEach(ordinal -> backlog.addAfter(block, Step::isFault,
+                        new Step(type, ordinal, "", type.estimate(trials))));
     }
 
     private OptionalInt awaitLeader(Trials trials) {
