@@ -51,4 +51,12 @@ class NumbersTest {
         assertEquals("3.4", Numbers.significant(3.4));
         assertEquals("1.5", Svg.number(1.46));
     }
+
+    @Test
+    void aDurationHasNoMoreDigitsThanItsMarginSupports() {
+        assertEquals("9.5 s", Numbers.within(9.46e9, 0.4e9));
+        assertEquals("9 s", Numbers.within(9.46e9, 3e9));
+        assertEquals("13 s", Numbers.within(13.3e9, 3e9));
+        assertEquals("10 s", Numbers.within(13.3e9, Double.POSITIVE_INFINITY));
+    }
 }
