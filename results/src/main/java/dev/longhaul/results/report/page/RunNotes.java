@@ -82,7 +82,9 @@ public final class RunNotes {
     /** Adds a banner if the systems come from runs that differ. */
     public static void addOrigins(Section top, Facts facts) {
         OriginNotes.warning(facts.header())
-                .ifPresent(note -> top.warning(Prose.of(note + " ").figure("See the runs.", OriginNotes.ID)));
+                .ifPresent(note -> top.warning(facts.header().origins().isEmpty()
+                        ? Prose.of(note)
+                        : Prose.of(note + " ").figure("See the runs.", OriginNotes.ID)));
     }
 
     /** Adds the other banners, with only the given warnings about single configurations. */
