@@ -28,7 +28,8 @@ final class FaultWords {
             return fault.nature() == FaultNature.CUT_OFF && fault.target().startsWith(CLIENT)
                     ? "Clients in " + Names.place(fault.target().substring(CLIENT.length()))
                             + " are partitioned from all nodes."
-                    : "A fault begins: " + kind(fault) + ".";
+                    : "A fault begins: " + kind(fault)
+                            + (fault.services().isEmpty() ? "" : " of " + Names.list(fault.services())) + ".";
         }
         List<Integer> led = new ArrayList<>(scene.leaders(fault.t() - 1));
         led.retainAll(hit);

@@ -102,6 +102,6 @@ public final class FaultText {
         if (topology.clients().contains(site)) {
             parts.add("clients");
         }
-        return site + " (" + String.join("; ", parts) + ")";
+        return parts.isEmpty() ? site : site + " (" + String.join("; ", parts) + ")";
     }
 }
