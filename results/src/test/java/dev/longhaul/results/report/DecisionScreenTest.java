@@ -125,7 +125,7 @@ class DecisionScreenTest {
 
         assertHas(page, "<h1>Run OpenBao on Raft in three regions, with default timeouts.",
                 "on &lt;PostgreSQL&gt;", "<desc id=\"layout-1-d\">us: 1 node; eu: 1 node, postgres; ap: 1 node",
-                "<pre>longhaul decision -Doptions=all -Dadd=");
+                "<pre>longhaul decision -Ddeployments=all -Dadd=");
         assertHas(firstScreen(page), "Only stretched provisionally met the tested objectives without relying on short",
                 "Cost A leader kill stops writes for about", "Alternative tuned would save about 4 s in each failover,"
                         + " but its short timeouts risk more spurious elections.",
