@@ -211,7 +211,9 @@ public final class ProcedurePlayer {
             timers.sleep(origin + due.at() - cluster.now());
             long start = cluster.now();
             Effect effect = faults.inject().apply(due.fault());
-            String text = action.describe(members.names(effect.nodes()));
+            String text = action.describe(due.fault().target() instanceof Target.Service service
+                    ? service.name()
+                    : members.names(effect.nodes()));
             log.add(start, Purpose.FAULT, text, effect.tookEffect(), "");
             require(Optional.of("the fault '" + text + "' did not take effect: " + effect.proof())
                     .filter(any -> !effect.tookEffect()));
