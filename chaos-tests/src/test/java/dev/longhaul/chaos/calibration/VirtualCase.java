@@ -16,12 +16,14 @@ import dev.longhaul.chaos.scenario.TrialResult;
 import dev.longhaul.chaos.scenario.Trials;
 import dev.longhaul.chaos.scenario.WorldRecords;
 import dev.longhaul.chaos.schedule.Schedule;
+import dev.longhaul.chaos.workload.LoadSite;
 import dev.longhaul.chaos.workload.Workload;
 import dev.longhaul.regions.World;
 import dev.longhaul.results.decision.Goals;
 import dev.longhaul.results.measure.Analysis;
 import dev.longhaul.results.record.Cell;
 import dev.longhaul.results.record.FollowerTimer;
+import dev.longhaul.results.record.RoleRecord;
 import dev.longhaul.results.record.RunHeader;
 import dev.longhaul.results.record.RunReader;
 import dev.longhaul.results.record.RunWriter;
@@ -29,12 +31,15 @@ import dev.longhaul.results.record.SystemRecord;
 import dev.longhaul.results.record.Timeouts;
 import dev.longhaul.results.record.TrialKind;
 import java.io.IOException;
+import java.lang.reflect.InvocationHandler;
+import java.lang.reflect.Proxy;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.random.RandomGenerator;
 import java.util.stream.IntStream;
@@ -47,6 +52,9 @@ import java.util.stream.Stream;
  */
 record VirtualCase(long seed, Plant plant, Style style, String topology, TrialKind fault, boolean scheduled,
         Workload.Kind workload, double rate) {
+    /** A topology with two nodes in each of three regions: nodes 0 to 2, and nodes 3 to 5. */
+    static final String TWO_TIERS = "two-tiers";
+
     private static final long SECOND = Plant.SECOND;
     private static final Timeouts TIMEOUTS = new Timeouts(SECOND, 2 * SECOND, SECOND / 10);
     /** A Compose project's shortest fault. With this and the timeouts, the time limit of a fault is about 20 s. */
@@ -103,7 +111,29 @@ record VirtualCase(long seed, Plant plant, Style style, String topology, TrialKi
     }
 
     World world() {
-        return WORLDS.computeIfAbsent(topology, World::load);
+        return WORLDS.computeIfAbsent(topology, name -> name.equals(TWO_TIERS)
+                ? World.load("us-eu-ap").placed("shop", List.of("1", "2", "3", "1", "2", "3"))
+                : World.load(name));
+    }
+
+    /** Trials take shortcuts on the simulated backend, so this one poses as real processes. */
+    static Backend backend() {
+        InvocationHandler handler = (proxy, method, arguments) -> switch (method.getName()) {
+            case "name" -> Backend.PROCESSES;
+            case "facts" -> Map.of();
+            default -> InvocationHandler.invokeDefault(proxy, method, arguments);
+        };
+        return (Backend) Proxy.newProxyInstance(Backend.class.getClassLoader(), new Class<?>[]{Backend.class}, handler);
+    }
+
+    List<LoadSite.ClientSite> clients() {
+        return IntStream.range(0, world().clients().size()).mapToObj(client -> LoadSite.ClientSite.of(world(), client))
+                .map(site -> style == Style.ENDPOINTS ? site.through(site.nearest()) : site).toList();
+    }
+
+    /** How long a client stays with the node that it has chosen; empty if it follows the leader. */
+    OptionalLong stay() {
+        return style == Style.LEADER ? OptionalLong.empty() : OptionalLong.of(5 * SECOND);
     }
 
     Cell cell(String system) {
@@ -167,8 +197,12 @@ record VirtualCase(long seed, Plant plant, Style style, String topology, TrialKi
     }
 
     RunHeader header(Cell cell, Map<TrialKind, Integer> planned, Map<String, Long> objectives) {
+        return header(cell, planned, objectives, List.of());
+    }
+
+    RunHeader header(Cell cell, Map<TrialKind, Integer> planned, Map<String, Long> objectives, List<RoleRecord> roles) {
         SystemRecord system = new SystemRecord(cell.system(), "Calibration store", "1", "", "", "", TIMEOUTS, false,
-                FollowerTimer.RESET, Map.of(), style.leaderless());
+                FollowerTimer.RESET, Map.of(), style.leaderless()).withRoles(roles);
         if (style == Style.ENDPOINTS) {
             system = system.withServices(IntStream.range(0, world().nodes().size()).mapToObj(id -> "s" + id).toList());
         }

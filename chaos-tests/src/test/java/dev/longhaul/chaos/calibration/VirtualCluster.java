@@ -31,14 +31,10 @@ import dev.longhaul.results.record.Measurement;
 import dev.longhaul.results.record.Role;
 import dev.longhaul.results.record.RunEvent;
 import dev.longhaul.results.record.TrialRecord;
-import java.lang.reflect.InvocationHandler;
-import java.lang.reflect.Proxy;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
-import java.util.OptionalLong;
 import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.IntConsumer;
@@ -86,6 +82,11 @@ final class VirtualCluster implements Cluster {
     Set<Integer> removed = Set.of();
     /** How the system's own check fails after a heal. */
     Optional<String> unrestored = Optional.empty();
+    /** Set if the nodes are the services of a project, whose leader only a fault on the leader replaces. */
+    private Optional<VirtualProject> project = Optional.empty();
+    private boolean harmed = true;
+
+    
 
     VirtualCluster(VirtualCase spec, RunSink sink, Consumer<String> truth) {
         this.spec = spec;
@@ -109,7 +110,11 @@ final class VirtualCluster implements Cluster {
         if (threshold.isPresent()) {
             return disturb(fault, hit, threshold.get());
         }
-        store.fault();
+        boolean failover = project.isEmpty() || hit.contains(leader);
+        harmed = project.filter(one -> one.stops(store, hit)).isPresent() || failover;
+        if (failover) {
+            store.fault();
+        }
         if (!(fault instanceof Fault.Kill)) {
             isolated = hit.stream().map(world.nodes()::get).collect(Collectors.toCollection(HashSet::new));
             except(hit).forEach(node -> isolated.remove(world.nodes().get(node)));
@@ -117,10 +122,15 @@ final class VirtualCluster implements Cluster {
         if (!(fault instanceof Fault.CutOff)) {
             hit.forEach(node -> publish(new RunEvent.Down(now(), id(), trial, node)));
         }
-        if (!except(hit).isEmpty()) {
+        if (failover && !except(hit).isEmpty()) {
             clock.schedule(ELECTION, () -> replaceLeader(except(hit)));
         }
         return new Effect(fault, hit, now(), now(), now(), 0, 0, "planted");
+    }
+
+    void runAs(VirtualProject services) {
+        project = Optional.of(services);
+        elect(services.databases());
     }
 
     /** From now on, a fault stops the store only if it hits the leader, and elects only beyond a threshold. */
@@ -168,7 +178,7 @@ final class VirtualCluster implements Cluster {
     }
 
     private void elect(List<Integer> voters) {
-        leader = voters.get(0);
+        leader = project.map(one -> one.successor(voters)).orElse(voters.get(0));
         term++;
         voters.forEach(this::follow);
     }
@@ -187,6 +197,9 @@ final class VirtualCluster implements Cluster {
     }
 
     private void follow(int node) {
+        if (project.isPresent() && node == leader) {
+            publish(new RunEvent.RoleChanged(now(), id(), trial, node, Role.Leader, term));
+        }
         if (!view.isLeaderless()) {
             Role role = node == leader
                     ? Role.Leader
@@ -208,7 +221,9 @@ final class VirtualCluster implements Cluster {
 
     void restart(List<Integer> nodes) {
         heals++;
-        store.heal();
+        if (harmed) {
+            store.heal();
+        }
         isolated = Set.of();
         advanceTo(now() + RESTART);
         for (int node : nodes) {
@@ -260,14 +275,8 @@ final class VirtualCluster implements Cluster {
     }
 
     private LoadSite site() {
-        List<LoadSite.ClientSite> clients = IntStream.range(0, world.clients().size())
-                .mapToObj(client -> LoadSite.ClientSite.of(world, client))
-                .map(site -> spec.style() == VirtualCase.Style.ENDPOINTS ? site.through(site.nearest()) : site)
-                .toList();
-        OptionalLong stay = spec.style() == VirtualCase.Style.LEADER
-                ? OptionalLong.empty()
-                : OptionalLong.of(5 * Plant.SECOND);
-        return new LoadSite(id(), clients, this::now, () -> trial, () -> view.leader(), sink::accept, stay, true,
+        
+        return new LoadSite(id(), spec.clients(), this::now, () -> trial, () -> view.leader(), sink::accept, spec.stay(), true,
                 store.has(Program.Feature.LOCAL_READS), view.isLeaderless(), sink::accept);
     }
 
@@ -302,15 +311,10 @@ final class VirtualCluster implements Cluster {
         return new VirtualTransport(this, store, spec.plant(), client);
     }
 
-    /** Trials take shortcuts on the simulated backend, so this one poses as real processes. */
+    
     @Override
     public Backend backend() {
-        InvocationHandler handler = (proxy, method, arguments) -> switch (method.getName()) {
-            case "name" -> Backend.PROCESSES;
-            case "facts" -> Map.of();
-            default -> InvocationHandler.invokeDefault(proxy, method, arguments);
-        };
-        return (Backend) Proxy.newProxyInstance(getClass().getClassLoader(), new Class<?>[]{Backend.class}, handler);
+        return VirtualCase.backend();
     }
 
     private List<Integer> except(List<Integer> nodes) {
