@@ -23,7 +23,7 @@ jobs:
         # Not run here:
         #   need root on Debian: user, workflow, mongodb, spark, vm, podman
         #   need dedicated cores: processes, router, routing, macos
-        #   measurements: decision, headline, lease, recording, tolerance, advice, sysctls, latency, application, remedies, client
+        #   measurements: decision, headline, lease, recording, tolerance, advice, logs, sysctls, latency, application, remedies, client
         #   covered by verify.yml: jdk
         part:
           - long

@@ -6,6 +6,7 @@ import dev.longhaul.chaos.advice.CurrentSettings;
 import dev.longhaul.chaos.cluster.Backend;
 import dev.longhaul.chaos.compose.ComposeProject;
 import dev.longhaul.chaos.compose.init.ProjectSettings;
+import dev.longhaul.chaos.diagnosis.ProductLogs;
 import dev.longhaul.chaos.engine.EngineException;
 import dev.longhaul.chaos.experiment.OutputDirectory;
 import dev.longhaul.chaos.experiment.TopologyText;
@@ -39,11 +40,13 @@ import picocli.CommandLine.Parameters;
 /** {@code longhaul advise}: which failures a topology survives, what to change, and which timeouts to set. */
 @Command(name = "advise", mixinStandardHelpOptions = true, description = {
         "Shows which site and link losses a topology survives, and recommends a layout and timeouts.",
+        "With the logs of etcd, OpenBao, Vault, Consul or Patroni, it shows why the cluster held elections.",
         "The command starts no container, and takes some seconds for each topology.",
         "It prints one screen, and writes the details to advice.html and advice.json."}, footer = {
                 "  longhaul advise --regions us-eu-ap",
                 "  longhaul advise --regions my-topology.yaml",
                 "  longhaul advise vault.hcl --regions us-eu-ap",
+                "  longhaul advise etcd-0.log etcd-1.log etcd-2.log.gz",
                 "  longhaul advise --timeouts election-timeout=2500 --regions us-eu-ap",
                 "  longhaul advise --sites aws:eu-central-1,gcp:europe-west4,azure:northeurope"})
 final class AdviseCommand implements Callable<Integer>, Flags.TakesProperties {
@@ -60,9 +63,10 @@ final class AdviseCommand implements Callable<Integer>, Flags.TakesProperties {
     private static final DateTimeFormatter NAME = DateTimeFormatter.ofPattern("uuuuMMdd-HHmmss")
             .withZone(ZoneOffset.UTC);
 
-    @Parameters(paramLabel = "FILE", arity = "0..1", description = "A product's configuration file, such as vault.hcl,"
-            + " etcd.conf.yml or patroni.yml, or a Compose file. Its timing settings are checked.")
-    private Optional<Path> file = Optional.empty();
+    @Parameters(paramLabel = "FILE", arity = "0..*", description = "A product's configuration file, such as vault.hcl,"
+            + " etcd.conf.yml or patroni.yml, or a Compose file. Its timing settings are checked. Or the logs of all"
+            + " nodes, with at most one such file.")
+    private List<Path> files = List.of();
 
     @Mixin
     private PropertyOptions properties;
@@ -89,12 +93,24 @@ final class AdviseCommand implements Callable<Integer>, Flags.TakesProperties {
         properties.given.remove(TIMEOUTS.name());
         RunConfig config = properties.run(Map.of(), Map.of("cluster", Backend.SIMULATED), SEED.read(properties.given));
         runs.ifPresent(directory -> Writable.directory("--runs", directory));
-        Optional<CurrentSettings> settings = CurrentSettings.of(file.map(AdviseCommand::read), timeouts);
-        AdviceReport report = AdviceReport.of(new AdviceRequest(settings, config.worlds(), topologyOptions(),
-                config.seed(), aggressive, Warnings.all(), TopologyText::lines));
+        Map<Boolean, List<Path>> logs = files.stream().collect(Collectors.partitioningBy(ProductLogs::isLog));
+        AdviceRequest request = new AdviceRequest(CurrentSettings.of(configuration(logs.get(false)), timeouts),
+                config.worlds(), topologyOptions(), config.seed(), aggressive, Warnings.all(), TopologyText::lines);
+        AdviceReport report = logs.get(true).isEmpty()
+                ? AdviceReport.of(request)
+                : AdviceReport.of(request, ProductLogs.read(logs.get(true)));
         report.console().forEach(System.out::println);
-        System.out.println(write(report.page(), report.json(), runs.orElse(Path.of(RUNS))));
+        System.out.println(write(report.page(), report.files(), runs.orElse(Path.of(RUNS))));
         return 0;
+    }
+
+    private static Optional<ConfigurationFile> configuration(List<Path> files) {
+        List<ConfigurationFile> read = files.stream().map(AdviseCommand::read).toList();
+        if (read.size() > 1) {
+            throw new BadFile(files.get(0) + " and " + files.get(1) + " are both configuration files. Pass one, or"
+                    + " concatenate them.");
+        }
+        return read.stream().findFirst();
     }
 
     private static ConfigurationFile read(Path file) {
@@ -117,10 +133,10 @@ final class AdviseCommand implements Callable<Integer>, Flags.TakesProperties {
     }
 
     /**
-     * Writes the page and advice.json into a new directory, and returns a line that says where. The console has the
+     * Writes the page and the other files into a new directory, and returns a line that says where. The console has the
      * answer without them, so a read-only working directory is no error.
      */
-    static String write(Document page, String json, Path parent) throws IOException {
+    static String write(Document page, Map<String, String> files, Path parent) throws IOException {
         Optional<String> problem = OutputDirectory.problem(parent);
         if (problem.isPresent()) {
             return "No page was written: " + problem.get() + ". Choose another directory with --runs DIR.";
@@ -133,7 +149,9 @@ final class AdviseCommand implements Callable<Integer>, Flags.TakesProperties {
         for (Picture picture : page.pictures()) {
             AtomicFile.write(directory.resolve(Document.file(picture)), picture.file());
         }
-        AtomicFile.write(directory.resolve("advice.json"), json);
+        for (Map.Entry<String, String> other : files.entrySet()) {
+            AtomicFile.write(directory.resolve(other.getKey()), other.getValue());
+        }
         Path file = directory.resolve("advice.html");
         AtomicFile.write(file, page.html());
         return "page: " + file.toAbsolutePath().normalize();

@@ -12,6 +12,7 @@ import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Map;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -26,8 +27,8 @@ class AdviseCommandTest {
 
     @Test
     void eachPageGetsANewDirectory() throws IOException {
-        String first = AdviseCommand.write(new Document("", "First"), "{}", directory);
-        String second = AdviseCommand.write(new Document("", "Second"), "{}", directory);
+        String first = AdviseCommand.write(new Document("", "First"), Map.of(), directory);
+        String second = AdviseCommand.write(new Document("", "Second"), Map.of(), directory);
 
         assertThat(Path.of(first.substring("page: ".length()))).hasFileName("advice.html").content().contains("First");
         assertThat(Path.of(second.substring("page: ".length()))).content().contains("Second");
@@ -37,7 +38,7 @@ class AdviseCommandTest {
     void aDirectoryThatCannotBeWrittenIsAnErrorOnlyIfTheUserChoseIt() throws IOException {
         Path file = Files.createFile(directory.resolve("file"));
 
-        assertThat(AdviseCommand.write(new Document("", "Any"), "{}", file)).startsWith("No page was written")
+        assertThat(AdviseCommand.write(new Document("", "Any"), Map.of(), file)).startsWith("No page was written")
                 .endsWith("--runs DIR.");
         assertThat(BadUsageTest.errors("advise", "--regions", "three-az", "--runs", file.toString())).singleElement()
                 .asString().contains("is not a directory");

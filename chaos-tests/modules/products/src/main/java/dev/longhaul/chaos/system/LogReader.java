@@ -1,6 +1,5 @@
 package dev.longhaul.chaos.system;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import dev.longhaul.chaos.system.LogDiary.Finding;
 import dev.longhaul.results.record.Role;
 import java.util.ArrayList;
@@ -52,12 +51,9 @@ public final class LogReader {
         return diary;
     }
 
-    /** A line's parts. */
-    private record Line(String stamp, String message, JsonNode json) {}
-
     /** What the line shows; more than one sign where more than one rule is true of it. */
     public List<Sign> read(String text) {
-        Optional<Line> line = line(text.length() > MOST_LINE ? text.substring(0, MOST_LINE) : text, text);
+        Optional<LogLine> line = line(text.length() > MOST_LINE ? text.substring(0, MOST_LINE) : text, text);
         diary.line();
         line.ifPresent(parts -> diary.parted(() -> parts.json().isObject() ? Shape.of(parts.json()) : "words",
                 parts.message()));
@@ -78,29 +74,20 @@ public final class LogReader {
         return rule.after().isEmpty() || prepared.remove(rule);
     }
 
-    private Optional<Line> line(String beginning, String whole) {
+    private Optional<LogLine> line(String beginning, String whole) {
         if (form.line().isPresent()) {
             Matcher parts = form.line().get().matcher(beginning);
             return parts.find()
-                    ? Optional.of(new Line(parts.group("time"), parts.group("message"), HttpAnswer.of(0, "").json()))
+                    ? Optional.of(new LogLine(parts.group("time"), parts.group("message"), HttpAnswer.of(0, "").json()))
                     : Optional.empty();
         }
         if (!whole.stripLeading().startsWith("{") || whole.length() > MOST_LINE) {
             return Optional.empty();
         }
-        JsonNode json = HttpAnswer.of(0, whole).json();
-        return json.isObject()
-                ? Optional.of(new Line(stamp(json.at(form.time().orElseThrow())),
-                        json.at(form.message().orElseThrow()).asText(), json))
-                : Optional.empty();
+        return LogLine.ofJson(List.of(form), whole);
     }
 
-    /** A number as it was written: as a text it would have an exponent. */
-    private static String stamp(JsonNode time) {
-        return time.isNumber() ? time.decimalValue().toPlainString() : time.asText();
-    }
-
-    private Optional<Sign> sign(LogRule rule, Line line, Matcher found) {
+    private Optional<Sign> sign(LogRule rule, LogLine line, Matcher found) {
         group(found, "self").ifPresent(id -> ids.put(id, node));
         Optional<LogStamp> stamp = LogStamp.of(line.stamp());
         OptionalLong term = term(rule, line, found);
@@ -136,7 +123,7 @@ public final class LogReader {
         return ids.getOrDefault(leader, named.applyAsInt(leader));
     }
 
-    private static OptionalLong term(LogRule rule, Line line, Matcher found) {
+    private static OptionalLong term(LogRule rule, LogLine line, Matcher found) {
         if (rule.begins()) {
             return OptionalLong.of(Sign.NEXT);
         }

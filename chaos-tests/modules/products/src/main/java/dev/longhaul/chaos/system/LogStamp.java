@@ -6,6 +6,7 @@ import java.time.OffsetDateTime;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import org.apiguardian.api.API;
 
 /**
  * A moment as a log has it: a date as in RFC 3339, or a number since 1970 whose digits tell its unit.
@@ -13,7 +14,8 @@ import java.util.regex.Pattern;
  * @param nanos since 1970
  * @param error one unit of the last digit that is written
  */
-record LogStamp(long nanos, long error) {
+@API(status = API.Status.INTERNAL)
+public record LogStamp(long nanos, long error) {
     private static final long SECOND = 1_000_000_000L;
     /** Farther from the present no clock of this machine is: the stamp is of another time zone, or no stamp. */
     private static final long PRESENT = 600 * SECOND;
@@ -30,7 +32,7 @@ record LogStamp(long nanos, long error) {
     }
 
     /** Empty if it is none. One without a zone is taken for UTC: where it is not, it is not of about now. */
-    static Optional<LogStamp> of(String text) {
+    public static Optional<LogStamp> of(String text) {
         Matcher since = SINCE_1970.matcher(text.strip());
         if (since.matches()) {
             String digits = Optional.ofNullable(since.group(2)).orElse("")
@@ -38,7 +40,8 @@ record LogStamp(long nanos, long error) {
             return Optional.of(at(Long.parseLong(since.group(1)), digits));
         }
         try {
-            String iso = text.strip().replace(" UTC", "Z").replace('/', '-').replace(' ', 'T').replace(',', '.');
+            String iso = text.strip().replace(" UTC", "Z").replace('/', '-').replace(' ', 'T').replace(',', '.')
+                    .replaceFirst("([+-]\\d\\d)(\\d\\d)$", "$1:$2");
             Instant instant = OffsetDateTime.parse(ZONED.matcher(iso).find() ? iso : iso + "Z").toInstant();
             Matcher fraction = FRACTION.matcher(iso);
             return Optional.of(at(instant.getEpochSecond(), fraction.find() ? fraction.group(1) : ""));

@@ -25,6 +25,7 @@ class LogStampTest {
             "2026-12-22 08:46:29.216 UTC | 1797929189216000000 | 1000000",
             "2026/12/22 08:46:29.216934 | 1797929189216934000 | 1000",
             "2026-12-22T09:46:29+01:00 | 1797929189000000000 | 1000000000",
+            "2026-12-22T16:46:29.216+0800 | 1797929189216000000 | 1000000",
             "2026-12-22 08:46:29,216 | 1797929189216000000 | 1000000"})
     void aStampIsAsExactAsItsLastDigit(String text, long nanos, long error) {
         assertEquals(Optional.of(new LogStamp(nanos, error)), LogStamp.of(text));

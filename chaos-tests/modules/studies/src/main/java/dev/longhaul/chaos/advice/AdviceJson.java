@@ -32,6 +32,7 @@ final class AdviceJson {
         report.statements.forEach(statement -> add(statements, statement));
         ArrayNode topologies = root.putArray("topologies");
         report.topologies.forEach(topology -> add(topologies, topology));
+        report.diagnosis.ifPresent(diagnosis -> root.set("logs", DiagnosisFiles.json(diagnosis)));
         return root.toPrettyString() + "\n";
     }
 

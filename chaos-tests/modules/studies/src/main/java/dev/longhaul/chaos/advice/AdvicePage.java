@@ -78,7 +78,7 @@ final class AdvicePage {
         return text.isEmpty() ? new Prose() : Prose.of(text);
     }
 
-    private static void addLines(Section section, Statement statement) {
+    static void addLines(Section section, Statement statement) {
         if (!statement.lines().isEmpty()) {
             section.code(String.join("\n", statement.lines()));
         }

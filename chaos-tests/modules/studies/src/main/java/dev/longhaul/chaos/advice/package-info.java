@@ -4,6 +4,7 @@
  *
  * <p>Start reading at {@link dev.longhaul.chaos.advice.AdviceReport}, from which the console, the page and advice.json
  * are written. {@code Survival} holds the effect of each lost site and link, {@code Proposal} finds the change that a
- * layout needs, and {@code TimeoutSearch} or {@code Arithmetic} chooses the timeouts.
+ * layout needs, and {@code TimeoutSearch} or {@code Arithmetic} chooses the timeouts. With logs,
+ * {@code Diagnosis} takes their place.
  */
 package dev.longhaul.chaos.advice;
