@@ -30,11 +30,11 @@ import org.junit.jupiter.params.provider.CsvSource;
 /**
  * Judges {@code advise} on the logs of real seeded schedules, and prints the results: {@code .ci/full logs}.
  *
- * <p>The rules were written on seed 1. {@code -Dlogs.seed} selects another than 2. {@code -Dlogs.runs=DIR} keeps the
+ * <p>The rules were written on seeds 1 and 2. {@code -Dlogs.seed} selects another than 3. {@code -Dlogs.runs=DIR} keeps the
  * runs, and judges those that the directory already has without repeating them.
  */
 class LogDiagnosisAcceptance {
-    private static final long SEED = Long.getLong("logs.seed", 2);
+    private static final long SEED = Long.getLong("logs.seed", 3);
     private static final long GIGABYTE = 1_000_000_000;
     private static final Pattern TERM = Pattern.compile("(?<=term:? )\\d+");
 
@@ -125,7 +125,8 @@ class LogDiagnosisAcceptance {
         Path parent = runs.resolve(name + "-" + SEED);
         if (!Files.exists(parent)) {
             Path scenario = Files.writeString(directory.resolve(name + ".yaml"), SeededSchedule.scenario(system, SEED));
-            longhaul("-Xmx1g", Stream.concat(Stream.of("run", scenario, "--runs", parent, "-Dclient.rate=2",
+            // More requests would make etcd log more than a run keeps.
+            longhaul("-Xmx1g", Stream.concat(Stream.of("run", scenario, "--runs", parent, "-Dclient.rate=2", "-Dprobe.rate=0.5",
                     "-Dsimulation=off"), Stream.of(options)));
         }
         return newest(parent);

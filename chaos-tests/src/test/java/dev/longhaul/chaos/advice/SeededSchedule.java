@@ -22,7 +22,7 @@ final class SeededSchedule {
             // Longhaul cannot ask Consul to transfer leadership.
             default -> schedule.hashicorp("consul".equals(system) ? 0 : 3);
         };
-        return "title: Elections with known causes\nsystem: %s\ntopology: three-az\ntimeouts: %s\nseed: %d\nschedule:\n%s"
+        return "title: Known causes\nsystem: %s\ntopology: three-az\ntimeouts: %s\nseed: %d\nschedule:\n%s"
                 .formatted(system, timeouts, seed, String.join("", schedule.steps));
     }
 

@@ -6,6 +6,7 @@ import dev.longhaul.chaos.diagnosis.Election.Finding;
 import dev.longhaul.chaos.diagnosis.ProductLogs;
 import dev.longhaul.chaos.tuning.Terms;
 import dev.longhaul.chaos.tuning.Tuning;
+import dev.longhaul.results.chart.Numbers;
 import dev.longhaul.text.BadFile;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
@@ -19,7 +20,7 @@ import java.util.stream.Stream;
 final class Diagnosis {
     static final long MILLI = 1_000_000;
     static final long SECOND = 1000 * MILLI;
-    private static final int FEWEST_SETTINGS = 3;
+    private static final int MOST_ELECTIONS = 50_000;
 
     /**
      * A longer setting.
@@ -55,8 +56,11 @@ final class Diagnosis {
         values.putAll(logged);
         current = values;
         elections = logs.elections(timers());
-        List<Longer> all = steps().filter(step -> step > current.get(setting())).mapToObj(this::longer).toList();
-        longer = useful(all);
+        if (elections.size() > MOST_ELECTIONS) {
+            throw new BadFile("the logs have over " + Numbers.count(MOST_ELECTIONS) + " elections. Pass those of a"
+                    + " shorter period.");
+        }
+        longer = steps().filter(step -> step > current.get(setting())).mapToObj(this::longer).toList();
     }
 
     private boolean isEtcd() {
@@ -123,13 +127,6 @@ final class Diagnosis {
         return new Longer(values, Terms.text(changed), prevented,
                 disturbances().filter(one -> one.shortest() < fatal(values, one.cause())).count(),
                 (tuning.failoverSeconds(values) - tuning.failoverSeconds(current)) * SECOND);
-    }
-
-    /** Drops the longest settings if they prevent no more than a shorter one. */
-    private static List<Longer> useful(List<Longer> all) {
-        long most = all.stream().mapToLong(Longer::prevented).max().orElse(0);
-        long enough = all.stream().takeWhile(one -> one.prevented < most).count() + 1;
-        return all.stream().limit(Math.max(FEWEST_SETTINGS, enough)).toList();
     }
 
     Stream<Finding> disturbances() {

@@ -72,7 +72,7 @@ final class DiagnosisPage {
         String title = count > MOST_SHOWN
                 ? "The last " + Numbers.count(MOST_SHOWN) + " elections"
                 : "Elections over time";
-        String alternative = "Each election at its time, with its cause and the time for which the leader was out of reach.";
+        String alternative = "The time and cause of each election, and how long the leader was out of reach.";
         return new Picture("elections", title, alternative, CauseChart.draw("elections", title, alternative,
                 count > MOST_SHOWN ? shown.get(0).time() : diagnosis.first(), diagnosis.last(),
                 causes.stream().map(Cause::key).toList(),

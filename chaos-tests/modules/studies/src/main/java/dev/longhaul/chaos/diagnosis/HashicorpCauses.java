@@ -21,7 +21,8 @@ final class HashicorpCauses {
     static final long LEASE_STEP = 500 * MILLI;
     /** A leader checks its lease at most this late, unless its host is overloaded. */
     static final long ON_TIME = 25 * MILLI;
-    private static final long LATE = 150 * MILLI;
+    /** An overloaded host can delay the check for almost this long, also during a partition. */
+    private static final long LATE = SECOND;
     private static final long CAMPAIGN = 120 * SECOND;
     private static final long LONGEST = 3600 * SECOND;
 

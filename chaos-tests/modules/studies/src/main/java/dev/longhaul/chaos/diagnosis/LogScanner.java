@@ -23,7 +23,7 @@ import java.util.regex.Pattern;
 /** Reads log files into pieces. A piece has the events of one process, in the order of time. */
 final class LogScanner {
     /** These limits keep the events within a heap of 256 MB. */
-    private static final int MOST_EVENTS = 2_000_000;
+    private static final int MOST_EVENTS = 1_000_000;
     private static final int MOST_NAMES = 50_000;
     private static final int MOST_NAME = 128;
     /** A stamp may lack its fraction, and threads do not log in the order of their stamps. */

@@ -74,7 +74,9 @@ public final class ProductLogs {
                 .filter(line -> LogPatterns.SHIPPED.productOf(line.toLowerCase(Locale.ROOT)).isPresent()
                         && (Message.STAMP.matcher(line).find() || line.contains("\"ts\":")))
                 .count();
-        return known >= ENOUGH_LINES || known > 0 && 2 * known >= head.size()
+        // These names get the errors for logs, whatever the content.
+        return Files.isRegularFile(file) && file.toString().matches("(?s).*\\.(log|gz|xz|zst|bz2|zip|journal)")
+ || known >= ENOUGH_LINES || known > 0 && 2 * known >= head.size()
                 || stamped >= ENOUGH_LINES && 2 * stamped >= head.size();
     }
 

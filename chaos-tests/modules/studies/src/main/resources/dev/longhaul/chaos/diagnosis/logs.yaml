@@ -18,8 +18,8 @@ json:
 products:
   - system: patroni
     title: Patroni
-    marks: ['lock owner: ', 'no action. ', 'promoted self to', 'demoting self', 'failed to update leader lock',
-      'postgresql is not running', 'demoting myself', 'error communicating with dcs']
+    marks: ['lock owner: ', 'no action. i am', 'no action.  i am', 'promoted self to', 'demoting self',
+      'failed to update leader lock', 'postgresql is not running', 'demoting myself', 'error communicating with dcs']
     rules: patroni
   - system: consul
     title: Consul

@@ -101,6 +101,15 @@ class ProductLogsTest {
                 .hasMessageNotContaining("secret");
     }
 
+    @ParameterizedTest
+    @ValueSource(strings = {"empty.log", "etcd.zst"})
+    void anUnreadableLogIsNotTakenForAConfiguration(String name) throws IOException {
+        Path file = file(name);
+
+        assertThat(ProductLogs.isLog(file)).isTrue();
+        assertRefused("Decompress any format other than gzip", file);
+    }
+
     @Test
     void theSizeLimitAppliesAfterDecompression() throws IOException {
         Path file = ETCD.files().get(0);
@@ -161,6 +170,16 @@ class ProductLogsTest {
 
         lines[1] = "";
         assertThat(causes("vault", file("a", lines))).endsWith(Cause.NETWORK);
+    }
+
+    /** From a partition on a saturated host. */
+    @Test
+    void aSlightlyLateLeaseCheckIsNoPause() throws IOException {
+        assertThat(causes("vault", file("a", Stream.of("00.000Z [INFO]  storage.raft: election won: term=5 tally=2",
+                "20.900Z [WARN]  storage.raft: failed to contact: server-id=b time=1.19s",
+                "20.900Z [WARN]  storage.raft: failed to contact quorum of nodes, stepping down",
+                "40.000Z [INFO]  storage.raft: election won: term=6 tally=2").map(line -> "2026-05-01T10:00:" + line)
+                .toArray(String[]::new)))).endsWith(Cause.UNKNOWN);
     }
 
     @Test
