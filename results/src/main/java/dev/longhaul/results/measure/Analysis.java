@@ -134,7 +134,10 @@ public record Analysis(Run run, List<Objective> objectives, List<CellResult> cel
         return clients.stream().filter(c -> c.cell().equals(cell)).findFirst();
     }
 
-    /** Of the cells of one system in a world the one to take; empty if none can be recommended. */
+    /**
+     * Returns the best timeouts of one system by the tuning criteria alone, as {@link #recommendations()} does. Do not
+     * use either for products: {@code metrics.json} has the recommendation that the pages give.
+     */
     public Optional<Cell> best(String world, String system) {
         return Recommendations.best(world,
                 cells.stream().filter(result -> result.cell().system().equals(system)).toList());
@@ -164,7 +167,7 @@ public record Analysis(Run run, List<Objective> objectives, List<CellResult> cel
 
     /** What the data come to as the command line's exit code: 0 as wanted, 1 unsafe, 2 unknown, 3 objective missed. */
     public int exitCode() {
-        return new RunEvaluation(this).exitCode();
+        return new RunEvaluation(this).ending(false).code();
     }
 
     private static CellMeasures cells(Map<Cell, CellMeasures> cells, RunHeader header, Cell cell) {
