@@ -156,8 +156,8 @@ final class DiagnosisText {
                 Math.max(MOST_ROWS, diagnosis.advised().map(one -> longer.indexOf(one) + 2).orElse(longer.size())));
         add(Part.ANSWER, Weight.ESSENTIAL, diagnosis.advised()
                 .map(one -> one.label() + " would have prevented at least " + one.prevented() + " of them.")
-                .orElse("No longer timeout would certainly have prevented most of them. " + last.label()
-                        + " outlasts only " + Numbers.duration(diagnosis.harmless(last.values(), Cause.NETWORK)) + "."),
+                .orElse("No setting would certainly have prevented most of them. " + last.label()
+                        + " outlasts gaps of up to " + Numbers.duration(diagnosis.harmless(last.values(), Cause.NETWORK)) + "."),
                 table(longer.subList(Math.max(0, end - MOST_ROWS), end).stream().map(one -> List.of(one.label(),
                         "prevents " + prevented(one), "adds up to " + Numbers.duration(one.price())
                                 + " to a real failover"))));
