@@ -155,9 +155,11 @@ final class DiagnosisText {
         int end = Math.min(longer.size(),
                 Math.max(MOST_ROWS, diagnosis.advised().map(one -> longer.indexOf(one) + 2).orElse(longer.size())));
         add(Part.ANSWER, Weight.ESSENTIAL, diagnosis.advised()
-                .map(one -> one.label() + " would have prevented at least " + Numbers.count(one.prevented()) + " of them.")
+                .map(one -> one.label() + " would have prevented at least " + Numbers.count(one.prevented())
+                        + " of them.")
                 .orElse("No setting would certainly have prevented most of them. " + last.label()
-                        + " outlasts gaps of up to " + Numbers.duration(diagnosis.harmless(last.values(), Cause.NETWORK)) + "."),
+                        + " outlasts gaps of up to "
+                        + Numbers.duration(diagnosis.harmless(last.values(), Cause.NETWORK)) + "."),
                 table(longer.subList(Math.max(0, end - MOST_ROWS), end).stream().map(one -> List.of(one.label(),
                         "prevents " + prevented(one), "adds up to " + Numbers.duration(one.price())
                                 + " to a real failover"))));
@@ -167,7 +169,7 @@ final class DiagnosisText {
 
     static String prevented(Longer setting) {
         return Numbers.count(setting.prevented())
- + (setting.perhaps() > setting.prevented() ? " to " + Numbers.count(setting.perhaps()) : "");
+                + (setting.perhaps() > setting.prevented() ? " to " + Numbers.count(setting.perhaps()) : "");
     }
 
     private void addRemedy() {

@@ -76,7 +76,7 @@ public final class ProductLogs {
                 .count();
         // These names get the errors for logs, whatever the content.
         return Files.isRegularFile(file) && file.toString().matches("(?s).*\\.(log|gz|xz|zst|bz2|zip|journal)")
- || known >= ENOUGH_LINES || known > 0 && 2 * known >= head.size()
+                || known >= ENOUGH_LINES || known > 0 && 2 * known >= head.size()
                 || stamped >= ENOUGH_LINES && 2 * stamped >= head.size();
     }
 

@@ -14,6 +14,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
@@ -86,6 +87,7 @@ class SeededLogsTest {
                 .isEqualTo(explained);
     }
 
+    @Tag("long")
     @ParameterizedTest
     @MethodSource("formats")
     void neitherFormatsNorPrefixesNorClocksChangeACause(String system, LogFormat format) throws IOException {
@@ -108,6 +110,7 @@ class SeededLogsTest {
         }
     }
 
+    @Tag("long")
     @ParameterizedTest
     @MethodSource("formats")
     void aMissingLogMakesNoCauseWrong(String system, LogFormat format) throws IOException {
@@ -144,6 +147,7 @@ class SeededLogsTest {
                 .orElseThrow());
     }
 
+    @Tag("long")
     @ParameterizedTest
     @MethodSource("formats")
     void overlappingAndRotatedFilesCountEachElectionOnce(String system, LogFormat format) throws IOException {
@@ -164,6 +168,7 @@ class SeededLogsTest {
     }
 
     /** Most users' logs begin in the middle of a tenure, and each node's at another time. */
+    @Tag("long")
     @ParameterizedTest
     @ValueSource(strings = {"etcd", "openbao", "vault", "consul", "patroni"})
     void logsThatBeginLaterMakeNoCauseWrong(String system) throws IOException {
