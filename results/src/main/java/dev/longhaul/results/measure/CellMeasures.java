@@ -47,7 +47,7 @@ final class CellMeasures {
         this.expectations = expectations;
         leaderless = header.leaderless(cell);
         // Bulk simulations keep only totals.
-        targets = leaderless && expectations ? Optional.of(new Targets.Builder(header, world, cell)) : Optional.empty();
+        targets = expectations ? Optional.of(new Targets.Builder(header, world, cell)) : Optional.empty();
     }
 
     /** @param violations includes stale local reads */
@@ -94,7 +94,7 @@ final class CellMeasures {
     }
 
     void accept(TwinRecord simulated) {
-        twin = Optional.of(simulated);
+        twin = Optional.of(twin.orElse(simulated).orLater(simulated));
     }
 
     /** What is needed of a trial in the end: many trials of a cell are measured one by one. */

@@ -58,6 +58,7 @@ final class OlderLines {
                 older.putIfAbsent("transfer", older.nullNode());
             } else if (type == FaultRecord.class) {
                 older.putIfAbsent("between", older.arrayNode());
+                older.putIfAbsent("services", older.arrayNode());
                 older.putIfAbsent("one_way", older.booleanNode(false));
                 older.putIfAbsent("provisional", older.booleanNode(false));
                 noLoss(older, "loss");
@@ -207,6 +208,7 @@ final class OlderLines {
             older.putIfAbsent("kernel", older.objectNode());
             older.putIfAbsent("services", older.arrayNode());
             older.putIfAbsent("companions", older.arrayNode());
+            older.putIfAbsent("roles", older.arrayNode());
             older.putIfAbsent("fill", older.nullNode());
             older.putIfAbsent("routing", older.nullNode());
             older.putIfAbsent("category", older.textNode(OlderCategories.of(older.path("name").asText())));

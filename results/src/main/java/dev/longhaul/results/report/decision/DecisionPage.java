@@ -9,6 +9,7 @@ import dev.longhaul.results.record.SystemRecord;
 import dev.longhaul.results.report.Report;
 import dev.longhaul.results.report.application.ApplicationSection;
 import dev.longhaul.results.report.finding.RecordInputs;
+import dev.longhaul.results.report.page.CoverageText;
 import dev.longhaul.results.report.page.Document;
 import dev.longhaul.results.report.page.Facts;
 import dev.longhaul.results.report.page.Grid;
@@ -63,7 +64,7 @@ public final class DecisionPage {
     }
 
     public static Document of(Facts facts, List<Documented> documented, RecordPage testRecord) {
-        Document page = new DecisionPage(facts, documented).document();
+        Document page = new DecisionPage(facts.shared(), documented).document();
         testRecord.write(page.section(RecordPage.ID, "Test record").note(Prose.of("To print the record alone, open ")
                 .link(Report.RECORD, Report.RECORD).text(". The ").link("full report", Report.PAGE)
                 .text(" has every confidence interval and the source of every RTT.")));
@@ -138,6 +139,7 @@ public final class DecisionPage {
         references.forEach(reference -> grid.row(verdict(reference)));
         section.grid(grid).list(
                 facts.worlds().stream().flatMap(world -> ProductSettings.of(facts, world).stream()).toList());
+        products.forEach(product -> CoverageText.of(facts, product.choice().cell()).ifPresent(section::note));
         SystemNotes.of(facts, RunEvent.Note.Kind.FACT).forEach(section::note);
     }
 

@@ -3,6 +3,7 @@ package dev.longhaul.chaos.compose;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import com.fasterxml.jackson.databind.node.TextNode;
 import dev.longhaul.chaos.engine.EngineException;
 import dev.longhaul.chaos.engine.HostCommand;
 import java.nio.file.Path;
@@ -13,7 +14,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.apiguardian.api.API;
 
 /** A user's Compose project, after Compose has merged its files and resolved variables, paths and {@code env_file}. */
@@ -22,13 +25,14 @@ public final class ComposeProject {
     /** Limits the containers of a project, including replicas. */
     public static final int MAX_SERVICES = 50;
     private static final ObjectMapper JSON = new ObjectMapper();
+    private static final Pattern DOT_ENV_NAME = Pattern.compile("(?m)^[ \\t]*(?:export\\s+)?([\\w.-]+)\\s*[=:]");
 
     private final Source source;
     private final JsonNode model;
     private final String defaultPlatform;
     private final List<ComposeService> services = new ArrayList<>();
     private final Map<String, String> values = new TreeMap<>();
-    private final Secrets secrets = new Secrets();
+    private final Secrets secrets;
 
     /**
      * What Compose reads.
@@ -64,6 +68,7 @@ public final class ComposeProject {
     public ComposeProject(Source source, JsonNode model, JsonNode withoutEnvFiles, Map<String, String> variables) {
         this.source = source;
         this.model = model;
+        secrets = new Secrets();
         defaultPlatform = variables.getOrDefault("DOCKER_DEFAULT_PLATFORM", "");
         ComposeService.fields(model.path("services")).forEach(this::addReplicas);
         collectEnvironments(withoutEnvFiles);
@@ -75,6 +80,7 @@ public final class ComposeProject {
             secrets.addWithParts(value);
         });
         variables.forEach(secrets::addVariable);
+        collectDotEnv(variables);
         secrets.search(model);
         secrets.addUnlabeled(model.path("services"));
         model.path("configs").findValues("file").stream().filter(JsonNode::isTextual)
@@ -145,6 +151,30 @@ public final class ComposeProject {
         }
     }
 
+    private ComposeProject(ComposeProject original, List<ComposeService> containers) {
+        source = original.source;
+        model = original.model;
+        defaultPlatform = original.defaultPlatform;
+        secrets = original.secrets;
+        services.addAll(containers);
+        values.putAll(original.values);
+    }
+
+    /**
+     * Returns this project with copies of a global service, which are named like replicas.
+     *
+     * @throws EngineException if that makes too many containers
+     */
+    public ComposeProject withCopies(ComposeService global, int count) {
+        if (count - 1 > MAX_SERVICES - services.size()) {
+            throw new EngineException(count + " copies of " + global.service() + " make more than " + MAX_SERVICES
+                    + " containers. Use fewer regions, or disable services with profiles");
+        }
+        return new ComposeProject(this, services.stream().flatMap(one -> one.equals(global)
+                ? GlobalServices.copies(this, one, count).stream()
+                : Stream.of(one)).toList());
+    }
+
     private void collectEnvironments(JsonNode withoutEnvFiles) {
         Set<String> ambiguous = new HashSet<>();
         for (ComposeService service : services) {
@@ -160,6 +190,21 @@ public final class ComposeProject {
             });
         }
         values.keySet().removeAll(ambiguous);
+    }
+
+    /**
+     * A value of {@code .env} counts like one of an {@code env_file} where it reaches a service. Those that only
+     * choose an image or a published port must stay readable. Compose has resolved the quotes and references.
+     */
+    private void collectDotEnv(Map<String, String> variables) {
+        List<String> used = new ArrayList<>();
+        Stream.of("environment", "args", "command", "entrypoint", "test", "content")
+                .flatMap(key -> model.findValues(key).stream())
+                .forEach(part -> (part.isContainerNode() ? part : List.of(part))
+                        .forEach(value -> used.add(ComposeService.text(value))));
+        DOT_ENV_NAME.matcher(Secrets.read(TextNode.valueOf(source.directory().resolve(".env").toString()))).results()
+                .map(name -> variables.getOrDefault(name.group(1), ""))
+                .filter(value -> used.stream().anyMatch(text -> text.contains(value))).forEach(secrets::add);
     }
 
     /** For a generated project: sets what requests can use, and hides further secrets. */

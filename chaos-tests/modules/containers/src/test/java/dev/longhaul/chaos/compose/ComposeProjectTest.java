@@ -3,6 +3,7 @@ package dev.longhaul.chaos.compose;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.longhaul.chaos.engine.NetworkPlan;
 import java.io.IOException;
@@ -22,6 +23,28 @@ import org.junit.jupiter.params.provider.ValueSource;
 class ComposeProjectTest {
     @TempDir
     private Path folder;
+
+    @Test
+    void theCopiesOfAGlobalServiceHaveOwnVolumesAndServeTheirRegionFirst() {
+        ComposeProject single = Projects.of("""
+                name: shop
+                services:
+                  app: {volumes: [{type: volume, source: certs, target: /certs}]}
+                  lb:
+                    deploy: {mode: global}
+                    volumes: [{type: volume, source: state, target: /s}, {type: volume, source: certs, target: /c}]
+                """);
+        ComposeProject project = single.withCopies(single.named("lb").get(0), 2);
+        ComposeStack stack = Projects.stack(project, List.of(), 1, 0, 1);
+
+        assertThat(stack.names()).containsExactly("app", "lb-1", "lb-2");
+        assertThat(new IsolatedModel(stack, new Mounts(stack)).pod(0, Map.of()).neighbors().hosts())
+                .containsEntry("lb", List.of(2, 1)).doesNotContainKey("lb-1");
+        assertThat(new Mounts(stack).shared().get(1)).containsExactly("/c");
+        assertThat(stack.warnings()).isEmpty();
+        assertThat(Projects.stack(single, List.of(), 0, 1).warnings()).singleElement().asString()
+                .contains("lb runs on every machine", "lb-1");
+    }
 
     @Test
     void replicasBecomeServicesThatKeepTheirCommonName() {
@@ -191,5 +214,18 @@ class ComposeProjectTest {
         assertThat(project.services()).map(one -> ComposeStack.imageOf(project, one)).doesNotHaveDuplicates();
         assertThat(ComposeStack.buildOnly(project.services().get(0)))
                 .isEqualTo(Projects.tree("{build: {}, platform: linux/386}"));
+    }
+
+    @Test
+    void theValuesOfDotEnvAreSecretsWhereTheyReachAService() throws IOException {
+        Files.writeString(folder.resolve(".env"), "SHARE=5be1c07d94\nexport WORD='open sesame'\nTAG=bookworm\n");
+        JsonNode model = Projects.tree("""
+                services:
+                  app: {image: "debian:bookworm", environment: {A: x-5be1c07d94, B: shell}, command: [open sesame]}
+                """);
+        assertThat(new ComposeProject(new ComposeProject.Source(List.of(folder.resolve("compose.yaml")), Map.of(),
+                List.of()), model, model,
+                Map.of("SHARE", "5be1c07d94", "WORD", "open sesame", "TAG", "bookworm", "OTHER", "shell")).secrets())
+                .containsExactlyInAnyOrder("5be1c07d94", "open sesame");
     }
 }

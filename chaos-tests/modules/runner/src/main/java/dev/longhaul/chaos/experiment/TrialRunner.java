@@ -7,6 +7,7 @@ import dev.longhaul.chaos.cluster.Service;
 import dev.longhaul.chaos.experiment.CpuStarvation.Totals;
 import dev.longhaul.chaos.random.Streams;
 import dev.longhaul.chaos.scenario.Block.Step;
+import dev.longhaul.chaos.scenario.FaultPlan;
 import dev.longhaul.chaos.scenario.HealWatch;
 import dev.longhaul.chaos.scenario.LoadLevel;
 import dev.longhaul.chaos.scenario.LoadSearch;
@@ -128,7 +129,7 @@ final class TrialRunner {
                 return;
             }
             Optional<Step> next = chooser.next(first.get(), trials);
-            if (chooser.damagedCluster() || next.isPresent() && !run(next.get())) {
+            if (chooser.damagedCluster() || next.isPresent() && !run(awaitTurn(next.get()))) {
                 // The remaining trials get a new cluster. An existing cluster has no substitute.
                 if (!cluster.faultsAreCheap()) {
                     log.skip(backlog, Skip.because("the cluster did not recover from the previous fault"));
@@ -144,33 +145,51 @@ final class TrialRunner {
                 || PlacementWait.await(cluster, trials, started == 0);
     }
 
-    /** Waits for the cluster's turn, and returns whether it is still usable. A cold start is already under way. */
+    /** Settles the load, and returns whether it is still usable. A cold start is already under way. */
     private boolean prepare(Step step) {
         if (step.is(Stage.START)) {
             return true;
         }
-        if (LoadLevel.choices(trials).size() > 1 && backlog.load().isEmpty()) {
-            slot.await(true, () -> HealWatch.pause(cluster));
-            // Another cluster of the configuration may have searched in the meantime.
-            if (backlog.load().isEmpty() && !searchLoad()) {
-                return false;
-            }
+        if (LoadLevel.choices(trials).size() > 1 && backlog.load().isEmpty() && !searchLoad()) {
+            return false;
         }
         trials = backlog.load().orElse(trials);
-        slot.await(step.runsAlone(), () -> HealWatch.pause(cluster));
+        if (cell.yardstick()) {
+            slot.await(step.runsAlone(), () -> HealWatch.pause(cluster));
+        }
         return true;
+    }
+
+    /** A product waits after its leader has been placed, which can take a minute and disturbs no other cluster. */
+    private Step awaitTurn(Step step) {
+        if (!cell.yardstick() && !step.is(Stage.START)) {
+            slot.await(step.runsAlone(), () -> HealWatch.pause(cluster));
+        }
+        return step;
     }
 
     /** Finds the load of all the configuration's trials, and returns whether this cluster is still fit for them. */
     private boolean searchLoad() {
         LoadSearch search = new LoadSearch(cluster, trials, CpuTicks::read);
+        slot.rest();
         // A product that a move has damaged once is checked wherever its leader is.
-        if (backlog.isFirstSearch() && !search.placeLeader()) {
+        if (!backlog.wasDamagedBySearch() && !search.placeLeader(() -> backlog.load().isPresent())) {
+            backlog.damagedBySearch();
             return false;
+        }
+        if (backlog.load().isEmpty()) {
+            slot.await(true, () -> HealWatch.pause(cluster));
+        }
+        // Another cluster of the configuration may have searched in the meantime.
+        if (backlog.load().isPresent()) {
+            return placeCompanions();
         }
         SustainedLoad found = search.run(cell);
         recorder.accept(found);
         backlog.settleLoad(Optional.of(found));
+        if (!LoadLevel.of(trials).equals(new LoadLevel(found.probeRate(), found.clientRate()))) {
+            log.loweredLoad(found);
+        }
         return found.limit().isEmpty() && placeCompanions();
     }
 
@@ -183,7 +202,7 @@ final class TrialRunner {
                 .map(any -> plan.rounds().schedule(step.index()));
         boolean shared = slot.sharesHost();
         TrialResult result;
-        backlog.running(1);
+        backlog.started(step);
         try {
             // Operator steps are not saved, because their requests and configuration may hold secrets.
             schedule.filter(one -> one.procedure().isEmpty()).ifPresent(log::playing);
@@ -202,7 +221,7 @@ final class TrialRunner {
             backlog.addFirst(slot.block, step);
             throw failure;
         } finally {
-            backlog.running(-1);
+            backlog.stopped(step);
             cluster.trial("");
         }
         // Each step of a throughput trial records the load of the host itself.
@@ -275,6 +294,7 @@ final class TrialRunner {
             backlog.addFirst(slot.block, step.withIndex(step.index() + 1));
         }
         log.print(slot.block, line, repeats);
+        log.print(cell, recorder.takeFindings());
         giveUpIfFutile(step, result);
     }
 
@@ -286,9 +306,10 @@ final class TrialRunner {
                     || result.cause().starved() && !step.is(Stage.START) || result.cause() == TrialCause.NODE_DOWN;
         }
         // An existing cluster gets no fault just for precision, and a small sample needs only one precise trial.
-        return step.isFault() && !result.effects().isEmpty() && cluster.faultsAreCheap() && (missedRegion(step, result)
-                || !precise && (isLargeSample(step) || !backlog.hasTimedFault(kind::equals)
-                        && backlog.pending().stream().noneMatch(other -> other.type().kind() == kind)));
+        return step.isFault() && !step.is(Stage.ROLE_FAULT) && !result.effects().isEmpty() && cluster.faultsAreCheap()
+                && (missedRegion(step, result)
+                        || !precise && (isLargeSample(step) || !backlog.hasTimedFault(kind::equals)
+                                && backlog.pending().stream().noneMatch(other -> other.type().kind() == kind)));
     }
 
     /** Whether an election has moved the leader to another region just before the fault. */
@@ -301,15 +322,16 @@ final class TrialRunner {
     private void repeat(Step step, TrialResult result) {
         backlog.addAfter(slot.block, other -> step.isFault() && other.isFault(), step.repeated(!result.valid()));
         // The service that led has lost that role, so its repeat would not fail a leader.
-        if (!result.valid() && trials.traits().faultsServices() && step.is(Stage.FAILOVER) && result.effects().stream()
-                .anyMatch(effect -> !Collections.disjoint(effect.nodes(), cluster.aimedAt().leaders()))) {
+        if (!result.valid() && trials.traits().faultsServices() && step.is(Stage.FAILOVER)
+                && !new FaultPlan(trials).followsLeader(step.type().kind(), step.index()) && result.effects().stream()
+                        .anyMatch(effect -> !Collections.disjoint(effect.nodes(), cluster.aimedAt().leaders()))) {
             backlog.addFirst(slot.block, step.withIndex(TrialType.ON_LEADER).repeated(true));
         }
     }
 
     private void giveUpIfFutile(Step step, TrialResult result) {
-        // Each trial of a Compose project has another target, so one outage says nothing about the next.
-        boolean telling = !result.cause().starved() && !trials.traits().faultsServices();
+        // Role faults and the trials of a Compose project differ in their targets, so one says nothing about the next.
+        boolean telling = !result.cause().starved() && !trials.traits().faultsServices() && !step.is(Stage.ROLE_FAULT);
         String region = chooser.region(step);
         LeaderlessStreaks.Streak streak = backlog.streaks.add(step.type().kind(), region,
                 telling ? result.outcome() : Outcome.OK);

@@ -7,7 +7,10 @@ import dev.longhaul.results.record.FaultNature;
 import java.util.List;
 import org.apiguardian.api.API;
 
-/** A list of trials for one new cluster. Blocks are compared by identity. */
+/**
+ * A list of trials for one new cluster. The blocks of a configuration that run at the same time share their trials.
+ * Blocks are compared by identity.
+ */
 @API(status = API.Status.INTERNAL)
 public final class Block {
     /**
@@ -31,7 +34,7 @@ public final class Block {
         }
 
         public boolean isFault() {
-            return is(Stage.FAILOVER) || is(Stage.ASYMMETRIC);
+            return is(Stage.FAILOVER) || is(Stage.ROLE_FAULT) || is(Stage.ASYMMETRIC);
         }
 
         public boolean restartsNode() {
@@ -68,7 +71,7 @@ public final class Block {
         return topology;
     }
 
-    /** Returns the round, from 0. The rounds up to any number are a balanced plan. */
+    /** Returns the position among its configuration's blocks, from 0. */
     int round() {
         return round;
     }
@@ -76,14 +79,6 @@ public final class Block {
     /** Returns the trials. A chaos run adds its schedules as it goes. */
     public List<Step> steps() {
         return steps;
-    }
-
-    /** A decision run with too few trials for every Compose service fails the leader, as with other products. */
-    public boolean hitsOnlyLeaders() {
-        Trials trials = plan.in(topology);
-        return trials.isDecision() && !plan.settings().find(Settings.UNTIL_CONFIDENT).orElse(false)
-                && plan.settings().find(Settings.TRIALS).filter(given -> plan.types(Stage.FAILOVER).stream()
-                        .anyMatch(type -> given < trials.targets(type.kind()))).isPresent();
     }
 
     /** Returns the expected nanoseconds of the trials that run alone, or of the others. */
