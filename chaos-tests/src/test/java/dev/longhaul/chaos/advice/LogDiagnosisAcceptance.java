@@ -30,8 +30,8 @@ import org.junit.jupiter.params.provider.CsvSource;
 /**
  * Judges {@code advise} on the logs of real seeded schedules, and prints the results: {@code .ci/full logs}.
  *
- * <p>The rules were written on seeds 1 and 2. {@code -Dlogs.seed} selects another than 3. {@code -Dlogs.runs=DIR} keeps the
- * runs, and judges those that the directory already has without repeating them.
+ * <p>The rules were written on seeds 1 and 2. {@code -Dlogs.seed} selects another than 3.
+ * {@code -Dlogs.runs=DIR} keeps the runs, and judges those that the directory already has without repeating them.
  */
 class LogDiagnosisAcceptance {
     private static final long SEED = Long.getLong("logs.seed", 3);

@@ -99,6 +99,11 @@ class AdviseLogsTest {
     }
 
     @Test
+    void aMissingLeaderOfSkippedTermsIsNamedByItsAddress() throws IOException {
+        assertThat(advise(new Fixture("consul").files().subList(0, 2))).contains("Add the log of 198.19.206.37:7002 ");
+    }
+
+    @Test
     void aConfigurationFileSuppliesTheSettings() throws IOException {
         Path file = Files.writeString(directory.resolve("patroni.yml"), "ttl: 20\nloop_wait: 2\nretry_timeout: 5\n");
 

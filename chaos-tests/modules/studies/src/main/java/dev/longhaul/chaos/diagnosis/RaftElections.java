@@ -146,7 +146,9 @@ final class RaftElections {
         Set<String> named = previous != null && previous.event().is(Kind.LEADER)
                 ? Set.of(previous.event().peer())
                 : lostLeaders(oldTerm, win);
-        String name = named.size() == 1 ? named.iterator().next() : "";
+        String name = named.size() == 1
+                ? named.iterator().next()
+                : win.before(CAMPAIGN).filter(RaftElections::namesLeader).map(Event::peer).findFirst().orElse("");
         boolean known = previous != null && previous.event().is(Kind.WON);
         // hashicorp/raft's followers do not log a new term, so a node without a log may have led in a skipped one.
         boolean certain = term == oldTerm + 1 || places(term, term, Kind.LEADER).findAny().isPresent()
