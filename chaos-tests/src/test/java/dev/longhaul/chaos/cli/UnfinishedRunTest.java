@@ -106,7 +106,8 @@ class UnfinishedRunTest {
         Path header = directory.resolve("run.json");
         ObjectNode fields = (ObjectNode) new ObjectMapper().readTree(header.toFile());
         // As in an older release, only the skipped trial shows that Longhaul gave up.
-        ((ObjectNode) fields.at("/cells/0")).<ObjectNode>without("given_up").putArray("left_out").addObject().put("kind", "kill").put("trials", 1)
+        ((ObjectNode) fields.at("/cells/0")).<ObjectNode>without("given_up").putArray("left_out").addObject()
+                .put("kind", "kill").put("trials", 1)
                 .put("why", "it did not start").put("cause", "other");
         Files.writeString(header, fields.put("exit_code", 2).toString());
 

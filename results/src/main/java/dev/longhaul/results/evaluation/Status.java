@@ -12,7 +12,7 @@ public enum Status {
     FRAGILE("△", "Fragile", "The setting passes, but a leader pause shorter than 200 ms can trigger an election."),
     MISSES_OBJECTIVE("!", "Misses an objective", "The cluster works, but a measured figure exceeds its objective."),
     FAIL("✕", "Fail", "The cluster cannot keep or elect a leader, writes do not resume after a failure, or a node does"
- + " not rejoin."),
+            + " not rejoin."),
     UNSAFE("‼", "Unsafe", "A safety check failed: for example, a write was lost or a term had two leaders."),
     UNKNOWN("?", "Not enough data", "The run has too little evidence for a verdict, or Longhaul's own setup or load "
             + "could explain the result."),
