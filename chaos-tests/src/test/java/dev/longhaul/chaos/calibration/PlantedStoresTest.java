@@ -148,10 +148,12 @@ class PlantedStoresTest {
         assertThat(found.figures().lostWrites().lost()).isEqualTo(run.truth().lostWrites()).isPositive();
         assertThat(read.key()).startsWith(read.value()).isNotEqualTo(read.value());
         assertThat(console).contains("Unsafe", "acknowledged values corrupted");
-        for (String file : List.of("report.html", "findings.json", "junit.xml")) {
+        for (String file : List.of("report.html", "junit.xml")) {
             assertThat(folder.resolve(file)).content()
                     .containsPattern("ey (\\S+) was written with the value “\\1”, but reads kept returning “\\S+”");
         }
+        // The decision page shows the findings, so they quote no value that the product returned.
+        assertThat(folder.resolve("findings.json")).content().contains("kept returning another value");
     }
 
     @Test

@@ -205,7 +205,10 @@ class WholeRecordTest {
         assertThat(analysis.exitCode()).isEqualTo(exitCode);
         assertThat(folder.resolve("junit.xml")).content()
                 .contains("<" + tag + " message=\"The cluster did not recover");
-        assertEveryOutputSays("only 2 voters");
+        assertEveryOutputSays("did not recover|had not recovered");
+        assertThat(console).contains("only 2 voters");
+        assertThat(folder.resolve("report.html")).content().contains("only 2 voters");
+        assertThat(folder.resolve("decision.html")).content().doesNotContain("only 2 voters");
     }
 
     @Test

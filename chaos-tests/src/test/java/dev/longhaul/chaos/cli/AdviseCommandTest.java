@@ -6,6 +6,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.longhaul.chaos.Schemas;
 import dev.longhaul.results.report.page.Document;
+import dev.longhaul.text.Warnings;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.PrintStream;
@@ -49,6 +50,7 @@ class AdviseCommandTest {
         Path runs = directory.resolve("runs");
         String[] arguments = Stream.concat(Stream.of(Files.writeString(directory.resolve(name), text).toString(),
                 "--runs", runs.toString()), Stream.of(options)).toArray(String[]::new);
+        Warnings.clear();
         PrintStream console = System.out;
         ByteArrayOutputStream printed = new ByteArrayOutputStream();
         System.setOut(new PrintStream(printed, true, StandardCharsets.UTF_8));

@@ -8,6 +8,7 @@ import dev.longhaul.chaos.Schemas;
 import dev.longhaul.chaos.diagnosis.Fixture;
 import dev.longhaul.regions.Exposure;
 import dev.longhaul.regions.World;
+import dev.longhaul.text.Warnings;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.PrintStream;
@@ -30,6 +31,7 @@ class AdviseLogsTest {
 
     /** Runs the command, checks the size of its screen and the schema of its JSON, and returns the screen. */
     private String advise(List<Path> logs, Object... more) throws IOException {
+        Warnings.clear();
         Path runs = directory.resolve("runs");
         PrintStream console = System.out;
         ByteArrayOutputStream printed = new ByteArrayOutputStream();

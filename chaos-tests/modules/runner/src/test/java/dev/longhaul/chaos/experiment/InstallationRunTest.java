@@ -285,7 +285,7 @@ class InstallationRunTest {
     @CsvSource({"patroni, database", "postgres-standby, password", "./of-the-page.yaml, password"})
     void databasesAreAskedInSqlWithThePasswordOfTheEnvironment(String like, String secret) throws IOException {
         Files.writeString(folder.resolve("of-the-page.yaml"),
-                Files.readString(Path.of("../docs/reference/descriptor.md")).split("```yaml\n")[2].split("```")[0]);
+                Files.readString(Path.of("../docs/reference/descriptor.md")).split("```yaml\n")[3].split("```")[0]);
         try (StandingDatabases databases = new StandingDatabases(folder)) {
             Path file = Files.writeString(folder.resolve("trial.yaml"), """
                     like: %s

@@ -57,7 +57,7 @@ class DifferencesTest {
             system: vault, protection: none | faults=FILE regions=three-az | -Dprotection, -Dsystems
             | systems=longhaul,etcd node.reads=index | 'node.reads' has no effect on etcd
             | systems=longhaul,etcd sysctls=tcp_retries2=5 | no effect on longhaul
-            | options=all timeouts=1000-2000 | -Dtimeouts has no effect
+            | options=all regions=us-eu-ap timeouts=1000-2000 | -Dtimeouts has no effect
             | cluster=simulated budget=1m | 'budget' has no effect
             | cluster=processes image.node=a:1 | 'image.node' has no effect
             | twin=month node.reads=index | -Dsimulation has no effect
