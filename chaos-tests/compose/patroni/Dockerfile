@@ -4,8 +4,9 @@ FROM ${POSTGRES_IMAGE}
 RUN apt-get update -qq \
     && DEBIAN_FRONTEND=noninteractive apt-get install -y -qq --no-install-recommends python3-pip python3-click python3-dateutil \
       python3-dnspython python3-etcd python3-prettytable python3-psutil python3-psycopg2 python3-urllib3 python3-yaml \
-    && rm -rf /var/lib/apt/lists/* \
-    && pip install --quiet --no-cache-dir --no-deps --break-system-packages patroni==4.1.5
+    && rm -rf /var/lib/apt/lists/*
+ARG PATRONI_VERSION
+RUN pip install --quiet --no-cache-dir --no-deps --break-system-packages "patroni==${PATRONI_VERSION}"
 COPY patroni.yml /etc/patroni.yml
 USER postgres
 # Each member advertises the address of its container.

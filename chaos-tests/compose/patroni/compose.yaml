@@ -10,7 +10,12 @@ x-etcd-settings: &etcd-settings
   ETCD_LISTEN_PEER_URLS: http://0.0.0.0:2380
   ETCD_LISTEN_CLIENT_URLS: http://0.0.0.0:2379
 x-postgres: &postgres
-  build: {context: ., args: {POSTGRES_IMAGE: "${POSTGRES_IMAGE:-postgres:15-bookworm}"}}
+  build:
+    context: .
+    args:
+      POSTGRES_IMAGE: ${POSTGRES_IMAGE:-postgres:15-bookworm}
+      # Up to 3.0.2, Patroni can lose acknowledged writes: see docs/guides/incidents.md.
+      PATRONI_VERSION: ${PATRONI_VERSION:-4.1.5}
   env_file: passwords.env
   restart: always
   networks: [backend]
