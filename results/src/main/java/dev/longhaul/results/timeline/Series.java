@@ -212,12 +212,14 @@ final class Series {
      *
      * @param margin the latency that a move of the leader can add
      * @param outages their probes are not slow, but down
+     * @param firstFault normal latency is measured before it, because a failover can bring the leader closer
      */
-    List<SlowPeriod> slowPeriods(long margin, Periods outages, Function<Span, Cause> causes) {
+    List<SlowPeriod> slowPeriods(long margin, Periods outages, long firstFault, Function<Span, Cause> causes) {
         List<Operation> served = probes.stream().filter(one -> !one.failed() && outages.at(one.t()).isEmpty()).toList();
         long[] latencies = latencies(served);
-        // The system may be slow for most of the record, but hardly for its first probes too.
-        long limit = margin + 2 * Math.min(normal(LongStream.of(latencies)),
+        int steady = Math.max(NEIGHBORS, InOrder.before(served, Operation::t, firstFault));
+        // The system may be slow for most of that time, but hardly for its first probes too.
+        long limit = margin + 2 * Math.min(normal(LongStream.of(latencies).limit(steady)),
                 normal(LongStream.of(latencies).limit(NEIGHBORS)));
         List<SlowPeriod> found = new ArrayList<>();
         for (Span part : running.spans().toList()) {

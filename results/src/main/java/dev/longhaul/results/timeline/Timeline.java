@@ -110,7 +110,9 @@ public final class Timeline {
         List<Operation> rest = all.stream().flatMap(series -> outside(series).stream()).toList();
         background = Proportion.of(rest.stream().filter(Operation::failed).count(), rest.size());
         long margin = Math.max(MIN_SLOWDOWN, SLOWDOWN_ROUND_TRIPS * longestRtt);
-        periodic.forEach(series -> slow.addAll(series.slowPeriods(margin, down(series), span -> cause(series, span))));
+        long firstFault = causes.changes.spans().mapToLong(Span::from).min().orElse(Long.MAX_VALUE);
+        periodic.forEach(series -> slow
+                .addAll(series.slowPeriods(margin, down(series), firstFault, span -> cause(series, span))));
     }
 
     /** Returns the timeline of a running cluster, from the probes that have ended and the faults of its trial. */

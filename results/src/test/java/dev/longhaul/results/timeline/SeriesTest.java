@@ -68,13 +68,18 @@ class SeriesTest {
 
     /** Returns the number of slow periods if latencies rise from 10 ms, in a topology with an RTT of 200 ms. */
     private static int slowPeriods(long keptMillis, long newMillis) {
+        return slowPeriods(10, keptMillis, newMillis);
+    }
+
+    private static int slowPeriods(long firstMillis, long keptMillis, long newMillis) {
         List<Probe> probes = IntStream.range(0, 60)
                 .mapToObj(at -> new Probe(at * SECOND, "c1", "t1", "ap", Probe.Kind.READ, "key", at % 2 == 0,
                         Probe.Result.OK,
-                        at * SECOND + (at < 20 ? 10 : at % 2 == 0 ? newMillis : keptMillis) * 1_000_000, 0))
+                        at * SECOND + (at < 20 ? firstMillis : at % 2 == 0 ? newMillis : keptMillis) * 1_000_000, 0))
                 .toList();
         return new Series(probes, SECOND)
-                .slowPeriods(SECOND, Periods.NONE, span -> new Cause(Cause.Type.UNKNOWN, "t1", span.from())).size();
+                .slowPeriods(SECOND, Periods.NONE, 20 * SECOND, span -> new Cause(Cause.Type.UNKNOWN, "t1", span.from()))
+                .size();
     }
 
     @Test
@@ -82,5 +87,10 @@ class SeriesTest {
         assertEquals(0, slowPeriods(200, 1450));
         assertEquals(1, slowPeriods(200, 3000));
         assertEquals(1, slowPeriods(1450, 1450));
+    }
+
+    @Test
+    void aFailoverToANearerLeaderDoesNotMakeTheEarlierLatencyDegraded() {
+        assertEquals(0, slowPeriods(1450, 30, 30));
     }
 }

@@ -80,7 +80,8 @@ record Product(Facts facts, Assessment assessment, String name) {
     String rankedFaults() {
         List<TrialKind> faults = assessment.rankedFaults();
         if (faults.size() == Assessment.FAULTS.size()) {
-            return facts.header().leaderless(cell()) ? "failure" : "leader failure";
+            boolean hasLeader = !facts.header().leaderless(cell()) || !assessment.figures().timeToLeader().isEmpty();
+            return hasLeader ? "leader failure" : "failure";
         }
         return faults.stream().map(fault -> Words.kind(fault, facts.header(), cell()))
                 .collect(Collectors.joining(" or ")).replace(" or leader ", " or ");

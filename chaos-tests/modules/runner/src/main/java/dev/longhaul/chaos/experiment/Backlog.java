@@ -36,7 +36,7 @@ final class Backlog {
     private final Map<Block, LinkedList<Step>> pending = new LinkedHashMap<>();
     /** The blocks that have a worker. They share their trials, so that they end at the same time. */
     private final Set<Block> open = new HashSet<>();
-    private final List<Step> running = new ArrayList<>();
+    private final List<Running> running = new ArrayList<>();
     private final Set<TrialKind> timed = EnumSet.noneOf(TrialKind.class);
     /** Matches the trials that have been given up, also in blocks that are added later. */
     private Predicate<Step> skipped = step -> false;
@@ -154,7 +154,7 @@ final class Backlog {
     }
 
     synchronized void started(Step step) {
-        running.add(step);
+        running.add(new Running(step, System.nanoTime()));
         workingSince = OptionalLong.of(workingSince.orElseGet(System::nanoTime));
     }
 
@@ -164,22 +164,36 @@ final class Backlog {
     }
 
     synchronized void stopped(Step step) {
-        running.remove(step);
+        running.stream().filter(one -> one.step().equals(step)).findFirst().ifPresent(running::remove);
     }
 
-    /** Returns the expected nanoseconds of the unfinished trials. A running one counts as half done. */
+    /** Returns the expected nanoseconds of the unfinished trials, less what the running ones have done. */
     synchronized long work() {
-        return pending().stream().mapToLong(this::work).sum() + running.stream().mapToLong(this::work).sum() / 2;
+        return pending().stream().mapToLong(this::work).sum()
+                + running.stream().mapToLong(one -> work(one.step()) - progress(one)).sum();
     }
 
-    /** Returns the nanoseconds that were expected of the finished trials, and of the other half. */
+    /** Returns the nanoseconds that were expected of the finished trials, and what the running ones have done. */
     synchronized long workDone() {
-        return done + running.stream().mapToLong(this::work).sum() / 2;
+        return done + running.stream().mapToLong(this::progress).sum();
     }
 
-    /** A lower load prolongs a trial. One that runs alone delays about two other clusters. */
+    /** A trial that outlasts its estimate keeps a tenth of its work until it ends. */
+    private long progress(Running trial) {
+        double share = (double) (System.nanoTime() - trial.since()) / Math.max(1, duration(trial.step()));
+        return (long) (work(trial.step()) * Math.min(0.9, share));
+    }
+
+    private record Running(Step step, long since) {}
+
+    /** A lower load prolongs a trial. */
+    private long duration(Step step) {
+        return step.estimate() + slowdown.getOrDefault(step.type().kind(), 0L);
+    }
+
+    /** A trial that runs alone delays about two other clusters. */
     private long work(Step step) {
-        return (step.estimate() + slowdown.getOrDefault(step.type().kind(), 0L)) * (step.runsAlone() ? 3 : 1);
+        return duration(step) * (step.runsAlone() ? 3 : 1);
     }
 
     /** @param precise whether the trial is valid, and its measurement error is small enough to use its timing */

@@ -237,7 +237,7 @@ final class TrialLog {
 
     /** Keeps only the first of the quoted log lines, which are indented by four spaces under a title. */
     static String oneLine(String why) {
-        return why.strip().replaceFirst("(?s)\n  [^\n]*:\n    ([^\n]*).*?(\n  Full log|$)", ": $1$2")
+        return why.strip().replaceFirst("(?s)\\.?\n  [^\n]*:\n    ([^\n]*).*?(\n  Full log|$)", ": $1$2")
                 .replaceAll("\\s*\\R\\s*", " | ");
     }
 
