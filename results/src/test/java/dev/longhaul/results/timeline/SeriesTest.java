@@ -78,7 +78,8 @@ class SeriesTest {
                         at * SECOND + (at < 20 ? firstMillis : at % 2 == 0 ? newMillis : keptMillis) * 1_000_000, 0))
                 .toList();
         return new Series(probes, SECOND)
-                .slowPeriods(SECOND, Periods.NONE, 20 * SECOND, span -> new Cause(Cause.Type.UNKNOWN, "t1", span.from()))
+                .slowPeriods(SECOND, Periods.NONE, 20 * SECOND,
+                        span -> new Cause(Cause.Type.UNKNOWN, "t1", span.from()))
                 .size();
     }
 
