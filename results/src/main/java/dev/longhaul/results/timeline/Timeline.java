@@ -109,6 +109,10 @@ public final class Timeline {
         longest = outages.stream().mapToLong(outage -> outage.span().length()).max().orElse(0);
         List<Operation> rest = all.stream().flatMap(series -> outside(series).stream()).toList();
         background = Proportion.of(rest.stream().filter(Operation::failed).count(), rest.size());
+        findSlowPeriods(periodic, longestRtt);
+    }
+
+    private void findSlowPeriods(List<Series> periodic, long longestRtt) {
         long margin = Math.max(MIN_SLOWDOWN, SLOWDOWN_ROUND_TRIPS * longestRtt);
         long firstFault = causes.changes.spans().mapToLong(Span::from).min().orElse(Long.MAX_VALUE);
         periodic.forEach(series -> slow
