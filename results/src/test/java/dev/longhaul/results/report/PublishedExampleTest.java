@@ -16,41 +16,44 @@ import java.util.stream.Collectors;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** The README's table follows from the example's decision page, and that page from the stored run. */
 class PublishedExampleTest {
     private static final Path EXAMPLE = Path.of("example/openbao");
     private static final Pattern CLAIM = Pattern.compile("<title>Longhaul[^<]*|data-figure=\"[^<]*");
-    private static final List<String> COLUMNS = List.of("write-downtime-kill", "write-downtime-cut_off",
-            "write-downtime-region_loss", "tolerance", "write-latency", "lost-writes");
+    private static final List<String> COLUMNS = List.of("Write downtime", "Tolerance", "Write latency", "Lost writes",
+            "Verdict");
 
     @Test
     void theReadmeHasTheFiguresOfTheDecisionPage() throws IOException {
         String page = Files.readString(EXAMPLE.resolve(Report.DECISION));
-        String table = "| Deployment | Write downtime: leader kill | Partition | Region loss | Tolerance "
-                + "| Write latency, worst route | Lost writes |\n" + "| --- ".repeat(COLUMNS.size() + 1) + "|\n"
-                + row(page, "stretched", "`stretched`: Raft, default timeouts")
-                + row(page, "stretched-tuned", "`stretched-tuned`: Raft, short timeouts")
-                + row(page, "strict-database", "`strict-database`: PostgreSQL, synchronous standby")
-                + row(page, "barbican", "OpenStack Barbican: PostgreSQL, synchronous standby")
-                + row(page, "far-copy", "`far-replica`: Raft in one region, manual failover");
+        String table = "| Deployment | " + String.join(" | ", COLUMNS) + " |\n"
+                + "| --- ".repeat(COLUMNS.size() + 1) + "|\n"
+                + row(page, "stretched", "OpenBao on Raft (`stretched`)")
+                + row(page, "stretched-tuned", "OpenBao on Raft, short timeouts (`stretched-tuned`)")
+                + row(page, "Barbican", "OpenStack Barbican on PostgreSQL")
+                + row(page, "strict-database", "OpenBao on PostgreSQL (`strict-database`)")
+                + row(page, "far-replica", "OpenBao in one region, manual failover (`far-replica`)");
 
         assertTrue(Files.readString(Path.of("../README.md")).contains(table + "\n"),
                 "README.md should have this table:\n" + table);
     }
 
-    @Test
+    @ParameterizedTest
+    @ValueSource(strings = {"example/openbao", "example/barbican"})
     @Tag("extended")
-    void theDecisionPageHasTheRecommendationAndFiguresOfTheStoredRun(@TempDir Path run)
+    void theDecisionPageHasTheRecommendationAndFiguresOfTheStoredRun(Path example, @TempDir Path run)
             throws IOException, InterruptedException {
-        Process tar = new ProcessBuilder("tar", "-xf", EXAMPLE.resolve("run.tar.xz").toString(),
+        Process tar = new ProcessBuilder("tar", "-xf", example.resolve("run.tar.xz").toString(),
                 "--strip-components=1", "-C", run.toString()).redirectErrorStream(true).start();
         String output = tar.inputReader().lines().collect(Collectors.joining("\n"));
         assertEquals(0, tar.waitFor(), output);
 
         String current = Report.files(Analysis.of(RunReader.read(run))).get(Report.DECISION);
 
-        assertEquals(claims(current), claims(Files.readString(EXAMPLE.resolve(Report.DECISION))),
+        assertEquals(claims(current), claims(Files.readString(example.resolve(Report.DECISION))),
                 "Regenerate the pages as described in results/example/README.md.");
     }
 
@@ -64,8 +67,9 @@ class PublishedExampleTest {
     }
 
     private static String figure(String page, String system, String key) {
-        Matcher figure = Pattern.compile("data-figure=\"" + key + " \\S+ " + system + " [^\"]+\">(?:! )?([^<]+)<")
-                .matcher(page);
+        // A symbol may precede a figure or a verdict.
+        Matcher figure = Pattern.compile("<th scope=\"row\"><b>" + system + "</b>.*?data-column=\"" + key
+                + ".*?<b[^>]*>(?:[^\\w<] )?([^<]+)<").matcher(page);
         assertTrue(figure.find(), key + " of " + system);
         return figure.group(1).replace('\u00a0', ' ');
     }
