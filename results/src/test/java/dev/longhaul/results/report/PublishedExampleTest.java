@@ -68,7 +68,7 @@ class PublishedExampleTest {
 
     private static String figure(String page, String system, String key) {
         // A symbol may precede a figure or a verdict.
-        Matcher figure = Pattern.compile("<th scope=\"row\"><b>" + system + "</b>.*?data-column=\"" + key
+        Matcher figure = Pattern.compile("<th scope=\"row\"[^>]*><b>" + system + "</b>.*?data-column=\"" + key
                 + ".*?<b[^>]*>(?:[^\\w<] )?([^<]+)<").matcher(page);
         assertTrue(figure.find(), key + " of " + system);
         return figure.group(1).replace('\u00a0', ' ');
