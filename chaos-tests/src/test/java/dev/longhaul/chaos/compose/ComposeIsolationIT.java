@@ -77,16 +77,24 @@ class ComposeIsolationIT {
                 () -> cluster.runtime().exec(node, List.of("bash", "-c", script), WAIT));
     }
 
+    /** A service without a health check counts as started before it listens. */
+    private static void awaitOutput(RealCluster cluster, String script, String expected) {
+        Awaitility.await().atMost(WAIT)
+                .untilAsserted(() -> assertThat(shell(cluster, 1, script).printed()).isEqualTo(expected));
+    }
+
     private static void assertPartitionBlocks(RealCluster cluster, String host) {
         String ping = "timeout 2 valkey-cli -h " + host + " ping";
+        awaitOutput(cluster, ping, "PONG\n");
         Effect partition = cluster.apply(new Fault.CutOff(Target.node(1)));
         assertThat(shell(cluster, 1, ping).printed()).isEmpty();
         cluster.heal(partition);
-        Awaitility.await().atMost(WAIT).until(() -> shell(cluster, 1, ping).printed().equals("PONG\n"));
+        awaitOutput(cluster, ping, "PONG\n");
     }
 
     @Test
     void theUsersDataStaysUntouchedSecretsStayHiddenAndPartitionsHold() throws IOException {
+        Containers.setup();
         DockerClient engine = DockerClientFactory.lazyClient();
         Files.writeString(Files.createDirectory(folder.resolve("data")).resolve("note"), "original");
         Files.writeString(folder.resolve("single"), "original");
@@ -106,9 +114,8 @@ class ComposeIsolationIT {
                 volumes: {outside: {external: true, name: MINE}}
                 networks: {default: {external: true, name: MINE}}
                 """.replace("MINE", mine), FILE, cluster -> {
-            assertThat(shell(cluster, 0, "cat /d/note /single").printed()).isEqualTo("original prepared\nchanged\n");
-            assertThat(shell(cluster, 1, "valkey-cli -h " + mine + " ping").printed()).contains("PONG");
             assertPartitionBlocks(cluster, mine);
+            assertThat(shell(cluster, 0, "cat /d/note /single").printed()).isEqualTo("original prepared\nchanged\n");
             assertThat(engine.listVolumesCmd().exec().getVolumes()).noneMatch(one -> one.getName().equals(mine));
             assertThat(engine.listContainersCmd().withNameFilter(List.of(mine)).exec()).isEmpty();
             assertThat(engine.listContainersCmd().withLabelFilter(Map.of(Engine.LABEL, cluster.backend().label()))
@@ -138,7 +145,7 @@ class ComposeIsolationIT {
                 networks: {a: {}, b: {}}
                 """, FILE, cluster -> {
             String ping = "timeout 2 valkey-cli -h in-a ping; timeout 2 valkey-cli -h in-b ping";
-            assertThat(shell(cluster, 1, ping).printed()).isEqualTo("PONG\nPONG\n");
+            awaitOutput(cluster, ping, "PONG\nPONG\n");
             Effect partition = cluster.apply(new Fault.CutOff(Target.node(1)));
             assertThat(shell(cluster, 1, ping).printed()).isEmpty();
             cluster.heal(partition);
