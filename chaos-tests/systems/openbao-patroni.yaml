@@ -182,6 +182,8 @@ setup:
     body: '{"data":{"v":"${node}"}}'
 
 roles:
+  # A lock decides who leads, so one of two nodes can fail over.
+  majority: no
   log:
     time: /@timestamp
     message: /@message

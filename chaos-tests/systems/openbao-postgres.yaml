@@ -86,6 +86,8 @@ setup:
     body: '{"data":{"v":"${node}"}}'
 
 roles:
+  # A lock decides who leads, so one of two nodes can fail over.
+  majority: no
   log:
     time: /@timestamp
     message: /@message

@@ -95,6 +95,8 @@ setup:
     within: 2 min
 
 roles:
+  # A lock decides who leads, so one of two nodes can fail over.
+  majority: no
   log:
     line: '^(?<time>\S+ \S+ UTC) \[\d+\] (?<message>(LOG|INFO): .*)$'
     lines:
