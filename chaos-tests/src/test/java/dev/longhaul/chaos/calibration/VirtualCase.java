@@ -54,6 +54,8 @@ record VirtualCase(long seed, Plant plant, Style style, String topology, TrialKi
         Workload.Kind workload, double rate) {
     /** A topology with two nodes in each of three regions: nodes 0 to 2, and nodes 3 to 5. */
     static final String TWO_TIERS = "two-tiers";
+    /** A topology with one node in each of two regions. */
+    static final String PAIR = "pair";
 
     private static final long SECOND = Plant.SECOND;
     private static final Timeouts TIMEOUTS = new Timeouts(SECOND, 2 * SECOND, SECOND / 10);
@@ -111,9 +113,11 @@ record VirtualCase(long seed, Plant plant, Style style, String topology, TrialKi
     }
 
     World world() {
-        return WORLDS.computeIfAbsent(topology, name -> name.equals(TWO_TIERS)
-                ? World.load("us-eu-ap").placed("shop", List.of("1", "2", "3", "1", "2", "3"))
-                : World.load(name));
+        return WORLDS.computeIfAbsent(topology, name -> switch (name) {
+            case TWO_TIERS -> World.load("us-eu-ap").placed("shop", List.of("1", "2", "3", "1", "2", "3"));
+            case PAIR -> World.load("us-eu-ap").placed("pair", List.of("1", "2"));
+            default -> World.load(name);
+        });
     }
 
     /** Trials take shortcuts on the simulated backend, so this one poses as real processes. */

@@ -424,8 +424,19 @@ final class TrialSteps implements SchedulePlayer.Hands {
         boolean there = cluster.await(deadline, view -> service.isBack(view, before, clients, injected));
         if (!there) {
             censored();
+            servingSuccessor(before).ifPresent(node -> outcome.invalid(TrialCause.OTHER, "n" + node.id()
+                    + " took over and served clients without a majority of the nodes. If a lock decides who leads,"
+                    + " set 'majority: no' under 'roles' in the descriptor"));
         }
         return there;
+    }
+
+    /** If the clients are served by a leader that no quorum recognizes, the descriptor is wrong and not the product. */
+    private Optional<ClusterView.NodeView> servingSuccessor(ClusterView before) {
+        ClusterView view = cluster.view();
+        return view.leaders().stream().map(view::node).filter(node -> node.term() > before.recognisedTerm()).findFirst()
+                .filter(any -> !view.isLeaderless() && clients.isPresent()
+                        && Service.ofClients(cluster).isBack(view, before, clients, injected));
     }
 
     /** After {@link #servesAgain}: for a while until the furthest region is served, too, or its wait would have no end on record. */
