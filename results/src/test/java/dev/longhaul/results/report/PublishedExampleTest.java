@@ -33,8 +33,8 @@ class PublishedExampleTest {
                 + "| --- ".repeat(COLUMNS.size() + 1) + "|\n"
                 + row(page, "stretched", "OpenBao on Raft (`stretched`)")
                 + row(page, "stretched-tuned", "OpenBao on Raft, short timeouts (`stretched-tuned`)")
-                + row(page, "Barbican", "OpenStack Barbican on PostgreSQL")
-                + row(page, "strict-database", "OpenBao on PostgreSQL (`strict-database`)")
+                + row(page, "two-region-database", "OpenBao on PostgreSQL (`two-region-database`)")
+                + row(page, "barbican", "OpenStack Barbican on PostgreSQL")
                 + row(page, "far-replica", "OpenBao in one region, manual failover (`far-replica`)");
 
         assertTrue(Files.readString(Path.of("../README.md")).contains(table + "\n"),
