@@ -166,7 +166,8 @@ class OneDecisionTest {
         assertThat(advice.find()).isEqualTo(winners > 0);
         if (winners > 0) {
             assertThat(report).contains(advice.group(1));
-            assertThat(page).doesNotContain("Undecided");
+            // Below the first screen, a single objective may still be undecided.
+            assertThat(page.substring(0, page.indexOf("<section"))).contains("<h1").doesNotContain("Undecided");
         }
         for (JsonNode cell : cells) {
             String label = Status.valueOf(cell.get("status").asText().toUpperCase(Locale.ROOT)).label();

@@ -130,15 +130,17 @@ class DigestKeyTest {
             JsonNode released = new ObjectMapper().readTree(line.split(" ")[1]);
             Map<String, Map<String, Digest>> inputs = SystemInputs.digests(system);
 
-            boolean gainedPool = system.name().matches("openbao-(patroni.*|postgres|replica)");
+            // These changes shape trials: the connection pool, and a leader that needs no majority.
+            Map<String, String> changed = Map.of("processes", "openbao-(patroni.*|postgres|replica)", "roles",
+                    "openbao-(patroni.*|postgres)|patroni.*");
 
             assertThat(SystemInputs.isShipped(system, inputs)).isTrue();
             assertThat(inputs.get("the descriptor of " + system.name())).hasSize(released.size())
-                    .allSatisfy(
-                            (part, now) -> assertThat(OURS.compare(released.path(part).asText(), DigestKey.plain(now)))
-                                    .as(system.name() + " " + part).isEqualTo(gainedPool && part.equals("processes")
-                                            ? Match.DIFFERENT
-                                            : Match.SAME));
+                    .allSatisfy((part, now) -> {
+                        boolean differs = system.name().matches(changed.getOrDefault(part, ""));
+                        assertThat(OURS.compare(released.path(part).asText(), DigestKey.plain(now)))
+                                .as(system.name() + " " + part).isEqualTo(differs ? Match.DIFFERENT : Match.SAME);
+                    });
         }
     }
 
