@@ -434,9 +434,12 @@ final class TrialSteps implements SchedulePlayer.Hands {
     /** If the clients are served by a leader that no quorum recognizes, the descriptor is wrong and not the product. */
     private Optional<ClusterView.NodeView> servingSuccessor(ClusterView before) {
         ClusterView view = cluster.view();
-        return view.leaders().stream().map(view::node).filter(node -> node.term() > before.recognisedTerm()).findFirst()
-                .filter(any -> !view.isLeaderless() && clients.isPresent()
-                        && Service.ofClients(cluster).isBack(view, before, clients, injected));
+        if (view.isLeaderless() || clients.isEmpty()
+                || !Service.ofClients(cluster).isBack(view, before, clients, injected)) {
+            return Optional.empty();
+        }
+        return view.leaders().stream().map(view::node).filter(node -> node.term() > before.recognisedTerm())
+                .findFirst();
     }
 
     /** After {@link #servesAgain}: for a while until the furthest region is served, too, or its wait would have no end on record. */
