@@ -230,14 +230,17 @@ final class Criteria {
                         answer == CheckResult.Answer.ILLEGAL ? Outcome.MISSED : Outcome.UNDECIDED);
     }
 
-    /** An open-ended run may have invalid schedules, because a random one can ask for an impossible fault. */
+    /**
+     * A discarded schedule needs a valid repeat. An open-ended run plans no number of schedules, and needs only one,
+     * because a random schedule can ask for an impossible fault.
+     */
     private Optional<CriterionResult> schedules(Cell cell) {
-        boolean openEnded = run.cells().stream().anyMatch(
-                planned -> planned.cell().equals(cell) && planned.trials().getOrDefault(TrialKind.SCHEDULE, 1) == 0);
         List<TrialRecord> all = analysis.trials().stream().map(TrialResult::trial)
                 .filter(trial -> trial.kind() == TrialKind.SCHEDULE && trial.cell().equals(cell)).toList();
         List<TrialRecord.Outcome> valid = all.stream().filter(TrialRecord::valid).map(TrialRecord::outcome).toList();
-        boolean asPlanned = (openEnded ? !valid.isEmpty() : valid.size() == all.size())
+        int planned = run.cells().stream().filter(one -> one.cell().equals(cell)).findFirst()
+                .map(one -> one.trials().get(TrialKind.SCHEDULE)).orElse(all.size());
+        boolean asPlanned = !valid.isEmpty() && valid.size() >= Math.min(planned, all.size())
                 && valid.stream().allMatch(TrialRecord.Outcome.OK::equals);
         Outcome otherwise = valid.contains(TrialRecord.Outcome.NOT_RECOVERED) ? Outcome.MISSED : Outcome.UNDECIDED;
         // Exit code 2 means a mistaken operator step, so a failure after correct ones needs another.

@@ -9,12 +9,15 @@ import dev.longhaul.results.record.Access;
 import dev.longhaul.results.record.Operation.Outcome;
 import dev.longhaul.results.record.Probe;
 import dev.longhaul.results.record.Run;
+import dev.longhaul.results.record.TrialCause;
 import dev.longhaul.results.record.TrialKind;
 import dev.longhaul.results.record.TrialRecord;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.LongPredicate;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** Runs whose true answer is planted. Each trial is observed from 1 s to 10 s. */
 class RunEvaluationTest {
@@ -50,6 +53,17 @@ class RunEvaluationTest {
         assertJudged(client(schedule(4020, "kill"), "us", fourSeconds), Status.PROVISIONAL, 0);
         assertJudged(client(schedule(4019, "kill"), "us", fourSeconds).objective(Goals.ENFORCE, 0),
                 Status.MISSES_OBJECTIVE, 0);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"1, 0", "2, 2"})
+    void aDiscardedScheduleNeedsAValidRepeat(int planned, int exitCode) {
+        Drill first = client(schedule(60_000, "kill").planned(TrialKind.SCHEDULE, planned), "us", t -> false);
+        Run run = client(first.trial(TrialKind.SCHEDULE).fault("kill", 0, 2000, 6000), "us", t -> false).run();
+        Run repeated = run.withTrials(
+                List.of(run.trials().get(0).discarded(TrialCause.HOST_BUSY, "busy"), run.trials().get(1)));
+
+        assertEquals(exitCode, new RunEvaluation(Analysis.of(repeated)).ending(false).code());
     }
 
     @Test
