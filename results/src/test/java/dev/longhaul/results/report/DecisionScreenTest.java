@@ -136,6 +136,25 @@ class DecisionScreenTest {
     }
 
     @Test
+    void aSharedDiagramNamesTheProductOnlyIfItsCandidatesHaveItInCommon() {
+        Drill drill = new Drill();
+        for (String name : List.of("a", "b", "c", "d", "e")) {
+            tested(drill.system(name, "One OpenBao cluster across all regions, with default timeouts"), 1000);
+        }
+
+        assertHas(page(drill.run()), "<b>a, b, c, d, e</b> <small>OpenBao on Raft in three regions</small>");
+        assertFalse(page(tested(drill.system("f", "etcd"), 1000).run()).contains("e, f</b> <small>OpenBao"));
+    }
+
+    @Test
+    void settingsStandApartFromAListOfFeatures() {
+        Drill drill = new Drill().system("db", "Store in two regions, with a standby and a witness")
+                .sysctls(Map.of("tcp_retries2", "5"));
+
+        assertHas(page(tested(drill, 1000).run()), "with a standby and a witness (tcp_retries2=5)");
+    }
+
+    @Test
     void eachRejectedCandidateHasItsFigureItsReasonAndAQuestion() {
         String page = page(deployments().run());
 

@@ -369,7 +369,7 @@ record Product(Facts facts, Assessment assessment, String name) {
             return Answer.missing("As configured in the cluster");
         }
         Timeouts used = cell().timeouts();
-        Answer answer = Answer.of(used.text());
+        Answer answer = Answer.names(used.text());
         facts.header().system(cell()).filter(any -> !cell().yardstick()).ifPresent(system -> {
             boolean isDefault = system.shipped().equals(used);
             answer.brief(isDefault ? "vendor default" : "not the default")

@@ -22,7 +22,13 @@ public final class LayoutCards {
     /** With more configurations, those with the same layout share a diagram. */
     private static final int PER_ROW = 4;
 
-    private record Card(String name, String note, boolean recommended, LayoutSketch sketch) {}
+    /** @param layout the note without the settings, which configurations of one product have in common */
+    private record Card(String name, String note, String layout, boolean recommended, LayoutSketch sketch) {
+        Card join(Card other) {
+            String common = layout.equals(other.layout) ? layout : "";
+            return new Card(name + ", " + other.name, common, common, false, sketch);
+        }
+    }
 
     private final Facts facts;
     private final List<Card> cards = new ArrayList<>();
@@ -32,9 +38,11 @@ public final class LayoutCards {
     }
 
     public void add(Cell cell, String name, boolean recommended) {
-        String note = facts.products() ? new ProductTerms(facts, cell).deployment() : "";
+        ProductTerms terms = new ProductTerms(facts, cell);
+        String note = facts.products() ? terms.deployment() : "";
+        String layout = facts.products() ? terms.layout() : "";
         facts.world(cell.world()).ifPresent(topology -> cards
-                .add(new Card(name, note.equals(name) ? "" : note, recommended, sketch(cell, topology))));
+                .add(new Card(name, note.equals(name) ? "" : note, layout, recommended, sketch(cell, topology))));
     }
 
     private LayoutSketch sketch(Cell cell, RunHeader.WorldRecord topology) {
@@ -76,9 +84,8 @@ public final class LayoutCards {
     void html(Html html) {
         Collection<Card> shown = cards.size() <= PER_ROW
                 ? cards
-                : cards.stream().collect(Collectors.toMap(Card::sketch, card -> card,
-                        (one, other) -> new Card(one.name + ", " + other.name, "", false, one.sketch),
-                        LinkedHashMap::new)).values();
+                : cards.stream().collect(Collectors.toMap(Card::sketch, card -> card, Card::join, LinkedHashMap::new))
+                        .values();
         html.open("div", "class", "cards");
         int number = 0;
         for (Card card : shown) {

@@ -32,15 +32,15 @@ public record ProductTerms(Facts facts, Cell cell) {
 
     /** Returns "OpenBao on Raft in three regions, with performance_multiplier = 1". */
     public String deployment() {
+        return place().isEmpty() ? product() : withSettings(layout());
+    }
+
+    /** Returns the same without the settings. */
+    String layout() {
         String product = product();
-        Optional<RunHeader.WorldRecord> topology = facts.world(cell.world());
-        if (topology.isEmpty() || facts.header().existingCluster(cell)) {
-            return product;
-        }
-        String place = place(topology.get());
-        return withSettings(product.matches(".*\\b(region|site|zone)s?\\b.*")
+        return place().map(place -> product.matches(".*\\b(region|site|zone)s?\\b.*")
                 ? product.replace(" in all regions", place)
-                : product.replaceFirst("(?=, )|$", place));
+                : product.replaceFirst("(?=, )|$", place)).orElse(product);
     }
 
     /** Returns the same without a place, for advice that holds in several topologies. */
@@ -57,6 +57,10 @@ public record ProductTerms(Facts facts, Cell cell) {
                 .orElseGet(() -> new ChoiceNames(facts.header()).system(cell));
     }
 
+    private Optional<String> place() {
+        return facts.world(cell.world()).filter(any -> !facts.header().existingCluster(cell)).map(ProductTerms::place);
+    }
+
     private static String place(RunHeader.WorldRecord topology) {
         int sites = Set.copyOf(topology.nodes()).size();
         Sample rtts = RoundTrips.betweenNodes(topology);
@@ -71,8 +75,13 @@ public record ProductTerms(Facts facts, Cell cell) {
         facts.header().system(cell).ifPresent(
                 system -> system.sysctls().forEach((name, value) -> settings.add(name + "=" + value)));
         settings.removeIf(product::contains);
-        return product + (settings.isEmpty() ? "" : product.contains(", with ") ? " and " : ", with ")
-                + Words.list(settings);
+        if (settings.isEmpty()) {
+            return product;
+        }
+        // After a list of features, the settings would read as part of its last item.
+        return product.matches(".*, with .* and .*")
+                ? product + " (" + Words.list(settings) + ")"
+                : product + (product.contains(", with ") ? " and " : ", with ") + Words.list(settings);
     }
 
     /** Default timeouts are worth a mention only beside the same product with others. */
