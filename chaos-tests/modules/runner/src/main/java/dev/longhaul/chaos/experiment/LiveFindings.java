@@ -16,6 +16,8 @@ import java.util.Set;
 final class LiveFindings {
     /** The keys whose latest read-back showed damage, and that have not been reported. */
     private final Set<String> damaged = new HashSet<>();
+    /** A cluster's last read-back finds these keys again, which says nothing about its latest trial. */
+    private final Set<String> reported = new HashSet<>();
     private final List<Finding> pending = new ArrayList<>();
     private String latestFault = "";
     private TrialKind latestKind = TrialKind.QUIET;
@@ -54,6 +56,8 @@ final class LiveFindings {
 
     /** Returns the findings since the last call. */
     synchronized List<Finding> take() {
+        damaged.removeAll(reported);
+        reported.addAll(damaged);
         if (!damaged.isEmpty()) {
             pending.add(new Finding("loss " + latestKind,
                     TrialWords.count(damaged.size(), "acknowledged write") + " lost or damaged" + latestFault));

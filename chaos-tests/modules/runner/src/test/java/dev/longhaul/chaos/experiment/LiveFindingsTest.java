@@ -58,4 +58,15 @@ class LiveFindingsTest {
         assertThat(findings.take()).map(LiveFindings.Finding::text)
                 .containsExactly("2 acknowledged writes lost or damaged after the kill of db1 (trial s1)");
     }
+
+    @Test
+    void aLostWriteIsNotBlamedOnALaterTrial() {
+        kill("db1", List.of());
+        readBack("a", Probe.Result.MISSING);
+        assertThat(findings.take()).hasSize(1);
+
+        kill("db2", List.of());
+        readBack("a", Probe.Result.MISSING);
+        assertThat(findings.take()).isEmpty();
+    }
 }
