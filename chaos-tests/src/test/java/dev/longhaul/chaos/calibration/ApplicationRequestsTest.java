@@ -209,6 +209,14 @@ class ApplicationRequestsTest {
     }
 
     @Test
+    void failuresAfterAnOverloadOfTheHostAreNotBlamedOnTheFile() {
+        ProgramRun run = ProgramRun.of(SPEC, Program.of().with(Feature.COSTLY_KEYS), List.of(TrialKind.KILL), 60,
+                cluster -> cluster.probes().orElseThrow().yielding(() -> cluster.now() < 30 * SECOND));
+
+        assertThat(run.analysis().trials()).hasSize(1);
+    }
+
+    @Test
     void declaredKeysCostTheClientsNothing() {
         Program program = Program.of(FAILOVER).with(Feature.COSTLY_KEYS, Feature.DECLARED_KEYS, Feature.DELETES);
         ProgramRun run = ProgramRun.of(SPEC, program, 2, 10);

@@ -30,11 +30,15 @@ public final class FirstProbes {
     private static final int SAMPLE = 20;
     /** The standard deviations by which the failures must exceed the highest background rate. */
     private static final double MARGIN = 1.5;
+    /** A backlog outlasts the overload that caused it, so the host may be idle again while requests still time out. */
+    private static final double MAX_BUSY_SHARE = 0.1;
 
     private final Cluster cluster;
     private final Probes probes;
     final long begun;
     private final ClusterView atStart;
+    private int polls;
+    private int busyPolls;
 
     /** Call this when the probes have just started. */
     FirstProbes(Cluster cluster, Probes probes) {
@@ -102,19 +106,22 @@ public final class FirstProbes {
                 && (atStart.recognisedLeader().isEmpty() || atStart.recognisedTerm() == view.recognisedTerm());
         Optional<List<Probe>> worst = series().filter(FirstProbes::keepsFailing)
                 .max(Comparator.comparingDouble(FirstProbes::share));
-        if (!works() && worst.isPresent() && stable && !probes.isHostBusy()) {
+        boolean busy = busyPolls > MAX_BUSY_SHARE * polls || probes.isHostBusy();
+        if (!works() && worst.isPresent() && stable && !busy) {
             Probe first = worst.get().get(0);
             throw new DescriptorFailure("requests fail without a fault, so Longhaul injected none. Of "
                     + worst.get().size() + " probe " + ProbeText.requests(first.kind().series()) + " from "
                     + first.client() + ", " + failures(worst.get()) + " failed, mostly with '"
                     + FailureReasons.commonest(worst.get().stream()) + "'. Check the file's requests and token, or"
-                    + " lower -Dprobe.rate and -Dclient.rate. If a new key is costly, add 'declare'");
+                    + " lower -Dprobe.rate, -Dclient.rate or -Dconcurrency. If a new key is costly, add 'declare'");
         }
     }
 
     private void poll(BooleanSupplier goal) {
         while (cluster.now() < begun + LIMIT && !goal.getAsBoolean()) {
             cluster.advanceTo(cluster.now() + probes.plan().interval() / 2);
+            polls++;
+            busyPolls += probes.isHostBusy() ? 1 : 0;
         }
     }
 
