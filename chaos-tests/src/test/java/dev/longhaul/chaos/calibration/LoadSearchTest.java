@@ -43,6 +43,7 @@ class LoadSearchTest {
     private Path folder;
     private final Map<String, String> given = new HashMap<>(Map.of("systems", "etcd", "watch", "1s"));
     private double hostLoad = 0.1;
+    private int clusters = 1;
     private double errorShare;
     private long maxBacklog = 2 * PlantedLimits.DEADLINE;
     private OptionalInt limitedClient = OptionalInt.empty();
@@ -72,7 +73,8 @@ class LoadSearchTest {
             cluster.store().limits.plantBacklog(maxBacklog);
             limitedClient.ifPresent(cluster.store().limits::limitOnly);
             found = new LoadSearch(cluster, planned,
-                    () -> new CpuTicks(cluster.now(), (long) (cluster.now() * (1 - hostLoad)), 0, 0)).run(plan.cell());
+                    () -> new CpuTicks(cluster.now(), (long) (cluster.now() * (1 - hostLoad)), 0, 0))
+                    .run(plan.cell(), clusters);
             writer.accept(found);
             cluster.store().limits.plantErrors(0);
             cluster.plant(capacityInTrial, 3600, hostLoad);
@@ -103,6 +105,15 @@ class LoadSearchTest {
         assertThat(facts.figures(found.cell()).disruptions().interval()).isEqualTo(Math.round(SECOND / probes));
         assertThat(facts.figures(found.cell()).writeDowntime(TrialKind.KILL).longest())
                 .isBetween(OUTAGE - Math.round(SECOND / probes), OUTAGE + SECOND + Math.round(SECOND / probes));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"0.1, 2, 2", "0.95, 1, 2", "0.95, 2, 1", "0.95, 4, 0.5", "0.95, 16, 0.25"})
+    void clustersShareALoadThatTheHostHasLimited(double busy, int atOnce, double probes) throws IOException {
+        hostLoad = busy;
+        clusters = atOnce;
+
+        assertThat(search(50).probeRate()).isEqualTo(probes);
     }
 
     /** A failover can move the database away from the leader, which lowers the capacity by a third. */

@@ -63,6 +63,11 @@ final class Slot implements AutoCloseable {
         held = Math.min(held, 1);
     }
 
+    /** Returns how many clusters may work at once. */
+    int workers() {
+        return workers;
+    }
+
     boolean hasNeighbors() {
         return workers > 1;
     }

@@ -184,7 +184,7 @@ final class TrialRunner {
         if (backlog.load().isPresent()) {
             return placeCompanions();
         }
-        SustainedLoad found = search.run(cell);
+        SustainedLoad found = search.run(cell, slot.workers());
         recorder.accept(found);
         backlog.settleLoad(Optional.of(found));
         if (!LoadLevel.of(trials).equals(new LoadLevel(found.probeRate(), found.clientRate()))) {

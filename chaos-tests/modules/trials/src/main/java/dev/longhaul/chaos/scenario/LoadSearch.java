@@ -81,8 +81,12 @@ public final class LoadSearch {
         return voters.stream().filter(node -> world.nodes().get(node).equals(world.nodes().get(worst))).toList();
     }
 
-    /** Tries the default load. Only if that fails does it work upward from the lowest level. */
-    public SustainedLoad run(Cell cell) {
+    /**
+     * Tries the default load. Only if that fails does it work upward from the lowest level.
+     *
+     * @param clusters how many clusters will share the host during the trials
+     */
+    public SustainedLoad run(Cell cell, int clusters) {
         long begun = cluster.now();
         new TrialSteps(cluster, trials, begun).warm();
         // The probes read keys that exist, which can cost far more than reading an absent one.
@@ -93,11 +97,18 @@ public final class LoadSearch {
         if (!sustains(chosen, FIRST_WINDOW)) {
             // A load near the capacity would never clear the backlog, and would fail because of it.
             LoadLevel lower = writeKeyToRead(DRAIN_RATE, MAX_DRAIN) ? ascend(levels) : levels.get(0);
-            chosen = SustainedLoad.limit(attempts).isPresent() ? lower : chosen;
+            chosen = SustainedLoad.limit(attempts)
+                    .map(limit -> limit.hostBusy() ? share(lower, clusters, levels) : lower).orElse(chosen);
         }
         return new SustainedLoad(begun, cluster.id(), "", cell,
                 leader.isPresent() ? cluster.world().nodes().get(leader.getAsInt()) : "", chosen.probeRate(),
                 chosen.clientRate(), List.copyOf(attempts));
+    }
+
+    /** The search runs alone. If the host's CPUs were its limit, all clusters together can have only that load. */
+    private static LoadLevel share(LoadLevel whole, int clusters, List<LoadLevel> levels) {
+        return levels.stream().filter(level -> level.requestRate() * clusters <= whole.requestRate())
+                .max(Comparator.comparingDouble(LoadLevel::requestRate)).orElse(levels.get(0));
     }
 
     /** Returns whether a write was acknowledged within {@code limit} nanoseconds. */
