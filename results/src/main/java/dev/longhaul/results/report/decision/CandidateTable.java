@@ -91,7 +91,8 @@ record CandidateTable(Facts facts, List<Product> products) {
         FigureValue yearly = product.figures().get(Figures.EXPECTED_DOWNTIME);
         return (assessment.needsOperator() ? Answer.names(FigureText.OPERATOR + median) : Answer.of(median))
                 .figure(valid && faults.size() == 1 ? Figures.writeDowntime(faults.get(0)).key() : "")
-                .brief(product.rankedFaults() + ", n = " + times.n() + (valid ? "" : " with discarded trials")
+                .brief(product.rankedFaults() + ", n = " + times.n()
+                        + (valid ? "" : ", including " + (times.n() - kept) + " discarded")
                         + (Assessment.bimodal(times) ? "; range " + Answer.typical(times) : "")
                         + fewerFaults(product) + (yearly.measured() && yearly.note().isEmpty()
                                 ? "; expected " + FigureText.value(Figures.EXPECTED_DOWNTIME, yearly) + " a year"
