@@ -58,7 +58,10 @@ public record ProductTerms(Facts facts, Cell cell) {
     }
 
     private Optional<String> place() {
-        return facts.world(cell.world()).filter(any -> !facts.header().existingCluster(cell)).map(ProductTerms::place);
+        if (facts.header().existingCluster(cell)) {
+            return Optional.empty();
+        }
+        return facts.world(cell.world()).map(ProductTerms::place);
     }
 
     private static String place(RunHeader.WorldRecord topology) {
