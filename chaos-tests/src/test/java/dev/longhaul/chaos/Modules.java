@@ -12,16 +12,11 @@ final class Modules {
     private Modules() {
     }
 
-    /** Returns their folders in a checkout, which may be that of a release with fewer modules. */
+    /** Returns their folders in a checkout. */
     static List<Path> in(Path root) {
         return Stream.concat(Stream.of("node", "regions", "results", "chaos-tests").map(root::resolve),
                 list(root.resolve("chaos-tests/modules"), "[a-z]+"))
                 .filter(module -> Files.isDirectory(module.resolve("src/main/java"))).toList();
-    }
-
-    /** Returns the main jar of a packaged module. */
-    static Path jar(Path module) {
-        return list(module.resolve("target"), "(?!original-|longhaul-).*-SNAPSHOT\\.jar").findFirst().orElseThrow();
     }
 
     private static Stream<Path> list(Path folder, String names) {
