@@ -260,19 +260,7 @@ public final class Downtime {
         if (!after.isEmpty() && isolates(first.client())) {
             apart = apart.or(() -> Optional.of(Wait.ZERO));
         } else if (sawFault(after)) {
-            // The failure of a leader interrupts the service, even if it is too brief for a probe to fail.
-            boolean certain = hasLeader && trial.kind().takesTheLeader() && failover().isPresent()
-                    && !after.get(0).failed();
-            Wait least = certain
-                    ? Wait.longest(after.subList(0, 1), window.from(), Long.MAX_VALUE, ours(first))
-                    : Wait.ZERO;
-            Wait seen = downtime.orElse(Wait.ZERO);
-            // The built-in node cannot serve without its leader, so its outage certainly begins with the fault.
-            long proven = hasLeader && failover().isPresent() && trial.cell().own()
-                    ? Math.max(seen.lower(), provenSinceFault(after))
-                    : seen.lower();
-            downtime = Optional.of((seen.most() > least.most() ? seen : least).censoredIf(!seen.over())
-                    .within(proven, Math.max(seen.upper(), interval())));
+            downtime = Optional.of(sinceFault(downtime.orElse(Wait.ZERO), after));
         }
         // A fault that Longhaul ended because writes had resumed cannot show that they did not.
         boolean held = failover().isEmpty() || !resumed();
@@ -281,6 +269,39 @@ public final class Downtime {
                 connected.stream()
                         .filter(outage -> held && outlastsWindow(outage, after) && !wait.apply(outage).untold())
                         .mapToLong(outage -> window.to() - outage.span().from()).max().orElse(0));
+    }
+
+    /**
+     * Returns the downtime of a region whose probes saw the fault.
+     *
+     * @param outage its longest outage
+     * @param after its probes from the fault on
+     */
+    private Wait sinceFault(Wait outage, List<Operation> after) {
+        boolean failover = hasLeader && failover().isPresent();
+        Wait longest = outage;
+        // The failure of a leader interrupts the service, even if it is too brief for a probe to fail.
+        if (failover && trial.kind().takesTheLeader() && !after.get(0).failed()) {
+            Wait untilServed = untilFirstSuccess(after);
+            if (untilServed.most() >= outage.most()) {
+                longest = untilServed.censoredIf(!outage.over());
+            }
+        }
+        long lower = outage.lower();
+        // The built-in node cannot serve without its leader, so its outage certainly begins with the fault.
+        if (failover && trial.cell().own()) {
+            lower = Math.max(lower, provenSinceFault(after));
+        }
+        long upper = Math.max(outage.upper(), interval());
+        return longest.within(lower, upper);
+    }
+
+    /** A later probe can succeed while the first one still waits, and that ends the outage. */
+    private Wait untilFirstSuccess(List<Operation> after) {
+        long served = after.stream().filter(probe -> !probe.failed()).mapToLong(Operation::end).min().orElseThrow();
+        long waited = served - window.from();
+        long late = ours(after.get(0)).applyAsLong(window.from(), served);
+        return new Wait(waited - late, waited, true);
     }
 
     /** A probe that fails proves an outage until it was due, and one that waits until shortly before its answer. */

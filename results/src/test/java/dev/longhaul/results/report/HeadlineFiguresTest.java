@@ -6,6 +6,9 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import dev.longhaul.reference.Configuration;
+import dev.longhaul.reference.RawRun;
+import dev.longhaul.reference.Values;
 import dev.longhaul.results.measure.Analysis;
 import dev.longhaul.results.record.Cell;
 import dev.longhaul.results.record.RunReader;
@@ -28,7 +31,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** Compares the headline figures of every page and file with those that {@link RawFigures} takes from the raw files. */
+/** Compares the headline figures of every page and file with those that the reference takes from the raw files. */
 @Tag("long")
 class HeadlineFiguresTest {
     private static final double MILLISECOND = 1e6;
@@ -44,17 +47,15 @@ class HeadlineFiguresTest {
         Path run = Path.of("src/test/resources/stored-runs", name);
         Map<String, String> files = Report.files(Analysis.of(RunReader.read(run)));
         JsonNode metrics = new ObjectMapper().readTree(files.get("metrics.json")).get("cells");
-        List<JsonNode> cells = RawFigures.lines(run, "trials.ndjson").stream().map(trial -> trial.get("cell"))
-                .distinct().toList();
-        Map<String, RawFigures> byLabel = new HashMap<>();
+        List<Configuration> configurations = RawRun.read(run);
+        Map<String, Configuration> byLabel = new HashMap<>();
         for (int row = 0; row < metrics.size(); row++) {
             JsonNode measured = metrics.get(row);
             Cell cell = new Cell(measured.get("world").asText(), measured.get("system").asText(),
                     new Timeouts(measured.get("timeoutMin").asLong(), measured.get("timeoutMax").asLong(),
                             measured.get("heartbeat").asLong()),
                     measured.get("protection").asText());
-            RawFigures raw = new RawFigures(run, cells.stream().filter(one -> Stream.of("world", "system", "protection")
-                    .allMatch(field -> one.get(field).equals(measured.get(field)))).findFirst().orElseThrow());
+            Configuration raw = configurations.get(row);
             byLabel.put(cell.label(), raw);
             checkMetrics(raw, measured);
             checkCsv(raw, csvRow(files.get("summary.csv"), row));
@@ -69,15 +70,14 @@ class HeadlineFiguresTest {
         assertEquals(name.equals("lost-writes"), byLabel.values().stream().anyMatch(raw -> raw.lostWrites() > 0));
     }
 
-    private static void checkPage(RawFigures raw, String figure, String text, String where) {
+    private static void checkPage(Configuration raw, String figure, String text, String where) {
         double expected = switch (figure) {
-            case "time-to-leader" -> RawFigures.median(raw.timeToLeader("kill", "cut_off"));
-            case "write-latency" -> RawFigures.median(raw.writeLatency());
+            case "time-to-leader" -> median(raw.timeToLeader("kill", "cut_off"));
+            case "write-latency" -> worstMedian(raw.writeLatencies());
             case "split-brain" -> raw.splitBrain();
-            case "spurious-elections" -> raw.steadyStateElections();
+            case "spurious-elections" -> raw.elections(true).exact();
             case "lost-writes" -> raw.lostWrites();
-            default ->
-                RawFigures.median(raw.downtime(figure.replaceFirst("\\w+-downtime-", ""), figure.startsWith("write")));
+            default -> worstMedian(raw.downtimes(figure.replaceFirst("\\w+-downtime-", ""), figure.startsWith("write")));
         };
         Matcher number = Pattern.compile("(?:\\S )?(?:None|([\\d,.]+)(?:\u00a0(ms|s))?)").matcher(text);
         assertTrue(number.matches(), where);
@@ -94,34 +94,46 @@ class HeadlineFiguresTest {
         assertTrue(Pattern.compile(String.join(".*?", figures), Pattern.DOTALL).matcher(markdown).find(), markdown);
     }
 
-    private static void checkMetrics(RawFigures raw, JsonNode cell) {
+    private static void checkMetrics(Configuration raw, JsonNode cell) {
         for (JsonNode recovery : cell.get("recoveries")) {
             String kind = recovery.get("kind").asText().toLowerCase(Locale.ROOT);
             if (!kind.equals("cold_start")) {
-                assertEquals(raw.timeToLeader(kind).size(), recovery.at("/timeToLeader/n").asInt(), kind);
-                assertEquals(RawFigures.median(raw.timeToLeader(kind)),
+                assertEquals(raw.timeToLeader(kind).all().size(), recovery.at("/timeToLeader/n").asInt(), kind);
+                assertEquals(median(raw.timeToLeader(kind)),
                         recovery.at("/timeToLeader/median/value").asLong(), 1, kind);
             }
         }
-        assertEquals(raw.writeLatency().isEmpty() ? 0 : RawFigures.median(raw.writeLatency()),
+        assertEquals(worstMedian(raw.writeLatencies()),
                 largest(cell.get("writes"), any -> true, "/latency/median/value"), 1);
         assertEquals(raw.splitBrain(), largest(cell.get("splitBrain"), any -> true, "/windows/max"));
         assertEquals(raw.lostWrites(),
                 largest(cell.get("checks"), check -> check.get("check").asText().contains("lost"), "/violations"));
-        assertEquals(raw.writeDowntime("kill").stream().max(Long::compare).orElse(0L),
+        assertEquals(longestAfterKill(raw),
                 largest(cell.get("unserved"), gap -> gap.get("kind").asText().equals("KILL"), "/writes/max"));
+    }
+
+    private static long median(Values values) {
+        return values.all().isEmpty() ? 0 : values.median().exact();
+    }
+
+    private static long worstMedian(List<Values> groups) {
+        return groups.stream().mapToLong(HeadlineFiguresTest::median).max().orElse(0);
+    }
+
+    private static long longestAfterKill(Configuration raw) {
+        return raw.downtimes("kill", true).stream().mapToLong(values -> values.max().exact()).max().orElse(0);
     }
 
     private static long largest(JsonNode array, Predicate<JsonNode> which, String path) {
         return array.valueStream().filter(which).mapToLong(element -> element.at(path).asLong()).max().orElse(0);
     }
 
-    private static void checkCsv(RawFigures raw, Map<String, String> row) {
-        Map<String, List<Long>> medians = Map.of("kill_median_ms", raw.timeToLeader("kill"), "cut_median_ms",
-                raw.timeToLeader("cut_off"), "write_worst_median_ms", raw.writeLatency());
-        medians.forEach((column, values) -> checkColumn(values.isEmpty() ? 0 : RawFigures.median(values), row, column));
+    private static void checkCsv(Configuration raw, Map<String, String> row) {
+        checkColumn(median(raw.timeToLeader("kill")), row, "kill_median_ms");
+        checkColumn(median(raw.timeToLeader("cut_off")), row, "cut_median_ms");
+        checkColumn(worstMedian(raw.writeLatencies()), row, "write_worst_median_ms");
         checkColumn(raw.splitBrain(), row, "stale_leader_longest_ms");
-        checkColumn(raw.writeDowntime("kill").stream().max(Long::compare).orElse(0L), row,
+        checkColumn(longestAfterKill(raw), row,
                 "kill_no_writes_others_longest_ms", "kill_no_writes_region_hit_longest_ms");
     }
 

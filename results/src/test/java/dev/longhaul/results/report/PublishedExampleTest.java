@@ -3,12 +3,14 @@ package dev.longhaul.results.report;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.longhaul.reference.SummaryCheck;
 import dev.longhaul.results.measure.Analysis;
 import dev.longhaul.results.record.RunReader;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
 import java.util.regex.MatchResult;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -51,8 +53,10 @@ class PublishedExampleTest {
         String output = tar.inputReader().lines().collect(Collectors.joining("\n"));
         assertEquals(0, tar.waitFor(), output);
 
-        String current = Report.files(Analysis.of(RunReader.read(run))).get(Report.DECISION);
+        Map<String, String> files = Report.files(Analysis.of(RunReader.read(run)));
+        String current = files.get(Report.DECISION);
 
+        assertEquals(List.of(), new SummaryCheck(run, files.get("summary.csv")).differences());
         assertEquals(claims(current), claims(Files.readString(example.resolve(Report.DECISION))),
                 "Regenerate the pages as described in results/example/README.md.");
     }
