@@ -62,7 +62,7 @@ final class TestSession implements AutoCloseable {
     /**
      * Opens all and waits for a first leader.
      *
-     * @param directory of the run; an earlier run in it is removed
+     * @param directory of the run; an earlier run in it is moved aside
      * @param command the line that repeats the test
      */
     static TestSession open(ClusterChoice choice, Path directory, String command) throws IOException {

@@ -3,62 +3,39 @@ package dev.longhaul.results.record;
 import java.io.IOException;
 import java.nio.file.FileAlreadyExistsException;
 import java.nio.file.Files;
+import java.nio.file.LinkOption;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.time.ZoneOffset;
 import java.time.format.DateTimeFormatter;
-import java.util.Collection;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
-import java.util.function.Consumer;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
-import org.apiguardian.api.API;
 
 /**
  * The run directories under a base, named after the second (UTC) in which they began: {@code 20260115-142530}, with {@code -2}, {@code -3}
- * behind it if that one exists. Only directories with such a name are ever looked at or removed, and none of a run that is under way.
+ * behind it if that one exists. Longhaul never deletes a run.
  *
  * @param base usually {@code results/runs}; made when the first run begins
  */
 public record RunDirectories(Path base) {
-    /** How many runs are kept. */
-    public static final int KEPT = 20;
     private static final DateTimeFormatter NAME = DateTimeFormatter.ofPattern("uuuuMMdd-HHmmss")
             .withZone(ZoneOffset.UTC);
     private static final Pattern OURS = Pattern.compile("\\d{8}-\\d{6}(-\\d{1,3})?");
     private static final int MOST_A_SECOND = 999;
 
     /**
-     * Reserves the directory of a run that begins at {@code now}, and removes the oldest so that {@link #KEPT} remain with it.
+     * Reserves the directory of a run that begins at {@code now}.
      *
      * @return the directory; {@link RunWriter} makes it
      */
     public Path reserve(Instant now) throws IOException {
-        return reserve(now, Optional.empty());
+        return reserveNamed(now, "");
     }
 
-    /** The same, which leaves one directory alone however old it is. */
-    public Path reserve(Instant now, Optional<Path> kept) throws IOException {
-        return reserve(now, kept, told -> {});
-    }
-
-    /** The same, which says in a line what it removed. */
-    public Path reserve(Instant now, Optional<Path> kept, Consumer<String> out) throws IOException {
-        return reserveKeeping(now, kept.stream().toList(), out);
-    }
-
-    /** Reserves a directory and removes old runs, except those that are or contain one of the given paths. */
-    @API(status = API.Status.INTERNAL)
-    public Path reserveKeeping(Instant now, Collection<Path> kept, Consumer<String> out) throws IOException {
-        Path directory = reserveNamed(now, "");
-        new OldRuns(this, kept).remove(directory, out);
-        return directory;
-    }
-
-    /** Reserves a directory without removing any. If its name has a suffix, later runs never remove it either. */
-    @API(status = API.Status.INTERNAL)
+    /** Reserves a directory whose name has a suffix. {@link #all} does not list it. */
     public Path reserveNamed(Instant now, String suffix) throws IOException {
         Files.createDirectories(base);
         String name = NAME.format(now) + suffix;
@@ -100,7 +77,7 @@ public record RunDirectories(Path base) {
     }
 
     /**
-     * Makes a directory of any name for a run, in place of the run that it holds, if it holds one.
+     * Makes a directory of any name for a run. A run that it holds moves to {@code NAME-earlier-N}.
      *
      * @return the directory
      * @throws RunFormatException if there is anything but a run in it, or one that is under way
@@ -112,16 +89,30 @@ public record RunDirectories(Path base) {
                         + " is in use by a run in progress. Wait for that run to finish, or choose another"
                         + " output directory.");
             }
-            try (Stream<Path> entries = Files.list(directory)) {
-                if (!Files.isRegularFile(directory.resolve(RunFormat.HEADER)) && entries.findAny().isPresent()) {
-                    throw new RunFormatException(
-                            directory.toAbsolutePath() + " is not empty and is not a run directory (" + RunFormat.HEADER
-                                    + " is missing). Remove it, or choose another output directory.");
-                }
+            if (Files.isRegularFile(directory.resolve(RunFormat.HEADER))) {
+                setAside(directory);
+            } else if (!isEmpty(directory)) {
+                throw new RunFormatException(
+                        directory.toAbsolutePath() + " is not empty and is not a run directory (" + RunFormat.HEADER
+                                + " is missing). Remove it, or choose another output directory.");
             }
-            remove(directory);
         }
         return Files.createDirectories(directory);
+    }
+
+    private static void setAside(Path run) throws IOException {
+        String prefix = run.getFileName() + "-earlier-";
+        int number = 1;
+        while (Files.exists(run.resolveSibling(prefix + number), LinkOption.NOFOLLOW_LINKS)) {
+            number++;
+        }
+        Files.move(run, run.resolveSibling(prefix + number));
+    }
+
+    private static boolean isEmpty(Path directory) throws IOException {
+        try (Stream<Path> entries = Files.list(directory)) {
+            return entries.findAny().isEmpty();
+        }
     }
 
     /** The newest directory that has a {@code run.json}. */
@@ -137,13 +128,13 @@ public record RunDirectories(Path base) {
         }
         try (Stream<Path> entries = Files.list(base)) {
             return entries.filter(d -> OURS.matcher(d.getFileName().toString()).matches())
-                    .filter(d -> Files.isDirectory(d, java.nio.file.LinkOption.NOFOLLOW_LINKS))
+                    .filter(d -> Files.isDirectory(d, LinkOption.NOFOLLOW_LINKS))
                     .sorted(Comparator.comparing(RunDirectories::second).thenComparingInt(RunDirectories::turn))
                     .toList();
         }
     }
 
-    /** A directory and all in it. */
+    /** Removes a draft, with all in it. */
     static void remove(Path directory) throws IOException {
         try (Stream<Path> inside = Files.walk(directory)) {
             for (Path path : inside.sorted(Comparator.reverseOrder()).toList()) {

@@ -104,12 +104,6 @@ public final class RunReader {
         return head(directory).header();
     }
 
-    /** Whether the run goes on or was killed; versions that wrote no {@code lines} took no {@link RunLock} either. */
-    static boolean isLeftRunningByOlderVersion(Path directory) throws IOException {
-        Head head = head(directory);
-        return !head.counts().known() && "running".equals(head.header().status());
-    }
-
     private static Head head(Path directory) throws IOException {
         if (!Files.isDirectory(directory)) {
             throw new RunFormatException(

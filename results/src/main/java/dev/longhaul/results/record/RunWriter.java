@@ -257,7 +257,7 @@ public final class RunWriter implements AutoCloseable {
         }
     }
 
-    /** {@link #end()}, and nobody writes to the directory any more: it may be removed to make room for others. */
+    /** {@link #end()}, and nobody writes to the directory any more. */
     @Override
     public void close() throws IOException {
         try {

@@ -3,17 +3,16 @@ package dev.longhaul.results.record;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.longhaul.results.testdata.SyntheticRun;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
+import java.util.List;
 import java.util.Optional;
-
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-
-import dev.longhaul.results.testdata.SyntheticRun;
 
 class RunDirectoriesTest {
     private static final Instant NOON = Instant.parse("2026-01-15T12:00:00Z");
@@ -41,16 +40,26 @@ class RunDirectoriesTest {
     }
 
     @Test
-    void keepsTheNewestTwentyAndNothingElseIsTouched() throws IOException {
-        Files.createDirectories(directories.base().resolve("notes"));
-        Files.writeString(Files.createDirectories(directories.base().resolve("2026")).resolve("a"), "kept");
+    void aNewRunDeletesNeitherEarlierRunsNorFoldersThatLookLikeRuns() throws IOException {
+        Path backup = Files.createDirectories(directories.base().resolve("20251201-020000")).resolve("raft.snap");
+        Files.writeString(backup, "data");
         for (int i = 0; i < 25; i++) {
             written(directories.reserve(NOON.plusSeconds(i)));
         }
-        assertEquals(RunDirectories.KEPT, directories.all().size());
-        assertEquals("20260115-120005", directories.all().get(0).getFileName().toString());
-        assertTrue(Files.exists(directories.base().resolve("notes")));
-        assertTrue(Files.exists(directories.base().resolve("2026/a")));
+        assertTrue(Files.exists(backup));
+        assertEquals(26, directories.all().size());
+    }
+
+    @Test
+    void aRunInPlaceMovesEarlierOnesAsideWithTheFilesSavedThere() throws IOException {
+        Path place = temporary.resolve("test");
+        for (String note : List.of("first", "second")) {
+            new RunWriter(RunDirectories.inPlace(place), SyntheticRun.of(3).header()).close();
+            Files.writeString(place.resolve("notes.txt"), note);
+        }
+        RunDirectories.inPlace(place);
+        assertEquals("first", Files.readString(temporary.resolve("test-earlier-1/notes.txt")));
+        assertEquals("second", Files.readString(temporary.resolve("test-earlier-2/notes.txt")));
     }
 
     @Test

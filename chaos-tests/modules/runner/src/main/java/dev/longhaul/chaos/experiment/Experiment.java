@@ -27,6 +27,7 @@ import dev.longhaul.results.record.RunDirectories;
 import dev.longhaul.results.record.RunEvent;
 import dev.longhaul.results.record.RunReader;
 import dev.longhaul.results.record.RunWriter;
+import dev.longhaul.results.record.StoredSize;
 import dev.longhaul.results.record.SystemTrait;
 import dev.longhaul.results.report.page.ObjectiveText;
 import dev.longhaul.results.report.page.TerminalText;
@@ -216,11 +217,11 @@ public final class Experiment {
         }
     }
 
-    /** Shards must not be removed as old runs before they are merged. */
     private Path reserve(RunDirectories runs, Instant started) throws IOException {
+        StoredSize.notice(runs.base()).ifPresent(console::block);
         return config.find(Settings.SHARD).isPresent()
                 ? runs.reserveNamed(started, "-" + config.get(Settings.SHARD).fileName())
-                : runs.reserveKeeping(started, config.namedPaths(), console::block);
+                : runs.reserve(started);
     }
 
     /** A host that is busy at the start lowers the number of workers, once. */

@@ -106,7 +106,7 @@ class MergeTest {
         assertThat(Files.readString(merged.directory().resolve("record.html"))).contains("Ada")
                 .containsPattern("alpha,[^<]*shard.1/2").containsPattern("beta,[^<]*96.cores[^<]*shard.2/2");
         assertThat(listing(first)).isEqualTo(before);
-        assertThat(new RunDirectories(folder).all()).as("runs that a later one may remove").isEmpty();
+        assertThat(new RunDirectories(folder).all()).as("runs without a suffix").isEmpty();
         assertThatThrownBy(() -> merge(merged.directory(), first)).hasMessageContaining("already combines");
     }
 

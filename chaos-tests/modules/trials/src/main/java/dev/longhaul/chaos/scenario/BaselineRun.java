@@ -3,7 +3,7 @@ package dev.longhaul.chaos.scenario;
 import dev.longhaul.results.report.finding.FindingList.Baseline;
 import java.io.IOException;
 
-/** Reads the run that {@code -Dbaseline} names before any trial starts, and before old runs are removed. */
+/** Reads the run that {@code -Dbaseline} names before any trial starts. */
 final class BaselineRun {
     private BaselineRun() {
     }

@@ -12,18 +12,13 @@ import dev.longhaul.regions.World;
 import dev.longhaul.results.record.Cell;
 import dev.longhaul.results.record.Timeouts;
 import dev.longhaul.results.record.TrialKind;
-import dev.longhaul.text.BadFile;
-import dev.longhaul.text.UserPaths;
 import dev.longhaul.text.Warnings;
-import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.Set;
 import java.util.function.Function;
-import java.util.stream.Stream;
 import org.apiguardian.api.API;
 
 /**
@@ -128,22 +123,6 @@ public record RunConfig(SettingValues values, List<World> worlds, List<SystemCho
 
     public Optional<InstalledSystem> installation() {
         return find(Settings.INSTALLATION);
-    }
-
-    /** Returns every word of a property that could be a path, and the working directory. */
-    public List<Path> namedPaths() {
-        List<Path> paths = new ArrayList<>(List.of(Path.of("")));
-        for (String value : settings.values()) {
-            Stream.of(Stream.of(value), Stream.of(value.split("[,=]")), Stream.of(value.split("[,=\\s]")))
-                    .flatMap(words -> words).distinct().forEach(word -> {
-                        try {
-                            paths.add(UserPaths.find(word.strip()));
-                        } catch (BadFile | IllegalArgumentException noPath) {
-                            return;
-                        }
-                    });
-        }
-        return paths;
     }
 
     /** The timeouts of the first system. */
