@@ -12,6 +12,7 @@ import dev.longhaul.chaos.published.Theory;
 import dev.longhaul.chaos.published.Theory.Check;
 import dev.longhaul.chaos.random.Streams;
 import dev.longhaul.chaos.system.ConfigurationFile;
+import dev.longhaul.results.record.GeneratedFile;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -72,6 +73,7 @@ final class PublishedCommand implements Callable<Integer> {
             one.rows().forEach(row -> Source.of(row, known));
         }
         Writable.directory("--out", out);
+        GeneratedFile.requireReplaceable(out.resolve(PublishedPage.NAME));
         if (Files.exists(out.resolve(PublishedPage.NAME))) {
             System.out.println("Overwriting " + out.resolve(PublishedPage.NAME)
                     + " and its charts. Use --out DIR to write elsewhere.");

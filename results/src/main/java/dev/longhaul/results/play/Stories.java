@@ -1,6 +1,6 @@
 package dev.longhaul.results.play;
 
-import dev.longhaul.results.record.FileFailure;
+import dev.longhaul.results.record.GeneratedFile;
 import dev.longhaul.results.record.Run;
 import dev.longhaul.results.record.TrialKind;
 import dev.longhaul.results.record.TrialRecord;
@@ -67,12 +67,8 @@ public enum Stories {
     }
 
     private static Path write(Path file, String text) throws IOException {
-        try {
-            Files.createDirectories(file.toAbsolutePath().getParent());
-            return Files.writeString(file, text);
-        } catch (IOException full) {
-            throw FileFailure.at(file, full);
-        }
+        Files.createDirectories(file.toAbsolutePath().getParent());
+        return GeneratedFile.write(file, text);
     }
 
     /** The name of its page and of its picture, without what files end in. */

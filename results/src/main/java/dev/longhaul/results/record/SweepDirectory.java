@@ -58,6 +58,8 @@ public final class SweepDirectory implements AutoCloseable {
                                 : "the sweep file or one of its topologies has changed")
                         + ". Choose another directory, or remove this one.");
             }
+        } else {
+            refuseOthersFiles(directory);
         }
         Path cells = directory.resolve(CELLS);
         FileChannel file = FileChannel.open(cells, StandardOpenOption.CREATE, StandardOpenOption.READ,
@@ -71,6 +73,21 @@ public final class SweepDirectory implements AutoCloseable {
         } catch (IOException | RuntimeException failed) {
             file.close();
             throw failed;
+        }
+    }
+
+    /** Without a header, a file that has the name of an output is the user's. */
+    private static void refuseOthersFiles(Path directory) throws IOException {
+        // The pages of a sweep that was set aside stay behind.
+        if (isOne(directory.resolve("earlier-1"))) {
+            return;
+        }
+        for (String name : List.of(CELLS, "sweep.html", "sweep.md", "sweep.csv")) {
+            Path file = directory.resolve(name);
+            if (Files.exists(file) && Files.size(file) > 0) {
+                throw new RunFormatException(file + " already exists, and the sweep would overwrite it. Move it, or"
+                        + " choose another directory.");
+            }
         }
     }
 

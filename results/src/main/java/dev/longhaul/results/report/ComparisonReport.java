@@ -1,6 +1,7 @@
 package dev.longhaul.results.report;
 
 import dev.longhaul.results.measure.Comparison;
+import dev.longhaul.results.record.GeneratedFile;
 import dev.longhaul.results.report.compare.ComparisonPage;
 import dev.longhaul.results.report.page.AtomicFile;
 import java.io.IOException;
@@ -21,6 +22,8 @@ public final class ComparisonReport {
      */
     public static Path write(Comparison comparison, Path out) throws IOException {
         Path page = Files.isDirectory(out) ? out.resolve("comparison.html") : out;
+        GeneratedFile.requireReplaceable(page);
+        GeneratedFile.requireReplaceable(json(page));
         ComparisonPage figures = new ComparisonPage(comparison);
         AtomicFile.write(page, figures.document().html());
         AtomicFile.write(json(page), figures.json());

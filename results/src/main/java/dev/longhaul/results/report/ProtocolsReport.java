@@ -2,6 +2,7 @@ package dev.longhaul.results.report;
 
 import dev.longhaul.results.chart.Picture;
 import dev.longhaul.results.measure.Analysis;
+import dev.longhaul.results.record.GeneratedFile;
 import dev.longhaul.results.report.compare.ProtocolsPage;
 import dev.longhaul.results.report.page.AtomicFile;
 import dev.longhaul.results.report.page.Document;
@@ -27,10 +28,12 @@ public final class ProtocolsReport {
     public static Path write(Analysis shared, Analysis own, Path out) throws IOException {
         Path page = Files.isDirectory(out) ? out.resolve("protocols.html") : out;
         Document document = new ProtocolsPage(shared, own).document();
+        GeneratedFile.requireReplaceable(page);
         AtomicFile.write(page, document.html());
         for (Picture picture : document.pictures()) {
-            AtomicFile.write(page.resolveSibling("pictures").resolve("protocols-" + picture.id() + ".svg"),
-                    picture.file());
+            Path file = page.resolveSibling("pictures").resolve("protocols-" + picture.id() + ".svg");
+            GeneratedFile.requireReplaceable(file);
+            AtomicFile.write(file, picture.file());
         }
         return page;
     }

@@ -1,5 +1,6 @@
 package dev.longhaul.results.report;
 
+import dev.longhaul.results.record.GeneratedFile;
 import dev.longhaul.results.record.SweepRecord;
 import dev.longhaul.results.report.page.AtomicFile;
 import dev.longhaul.results.report.sweep.SweepPage;
@@ -23,7 +24,12 @@ public final class SweepReport {
      */
     public static Path write(SweepRecord sweep) throws IOException {
         for (Map.Entry<String, String> file : SweepPage.files(sweep, PAGE).entrySet()) {
-            AtomicFile.write(sweep.directory().resolve(file.getKey()), file.getValue());
+            Path path = sweep.directory().resolve(file.getKey());
+            // The directory may have had a folder of pictures before the sweep began.
+            if (file.getKey().endsWith(".svg")) {
+                GeneratedFile.requireReplaceable(path);
+            }
+            AtomicFile.write(path, file.getValue());
         }
         return sweep.directory().resolve(PAGE);
     }

@@ -2,7 +2,7 @@ package dev.longhaul.chaos.published;
 
 import dev.longhaul.chaos.published.Theory.Check;
 import dev.longhaul.results.chart.Numbers;
-import dev.longhaul.results.record.FileFailure;
+import dev.longhaul.results.record.GeneratedFile;
 import dev.longhaul.results.report.Markdown;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -98,7 +98,7 @@ public record PublishedPage(List<PublishedPart> parts, List<Check> splitVotes, L
             comments.forEach(line -> out.append(Markdown.escape(line)).append('\n'));
         }
         out.append("\nTo regenerate this page:\n\n    ").append(command).append('\n');
-        return FileFailure.write(directory.resolve(NAME), out.toString());
+        return GeneratedFile.write(directory.resolve(NAME), out.toString());
     }
 
     /** Sentences: how many judged figures are within their bounds, which are not, and what was not judged and why. */

@@ -3,7 +3,7 @@ package dev.longhaul.chaos.published;
 import dev.longhaul.results.chart.Numbers;
 import dev.longhaul.results.chart.Picture;
 import dev.longhaul.results.chart.Table;
-import dev.longhaul.results.record.FileFailure;
+import dev.longhaul.results.record.GeneratedFile;
 import dev.longhaul.results.report.Markdown;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -84,7 +84,7 @@ public record PublishedPart(String title, boolean main, List<String> comments, L
         if (PublishedPicture.drawable(rows)) {
             Picture picture = PublishedPicture.of(rows, numbers);
             String file = name.replaceAll("[^A-Za-z0-9.-]+", "-") + suffix + ".svg";
-            FileFailure.write(directory.resolve(file), picture.file());
+            GeneratedFile.write(directory.resolve(file), picture.file());
             out.append("![").append(picture.alternative()).append("](").append(file).append(")\n\n");
         }
         out.append("Lines show the simulation, and points show the published values. ");
