@@ -11,6 +11,7 @@ import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -51,6 +52,8 @@ class ShardTaskTest {
         assertThat(RunReader.read(folder).trials()).extracting(trial -> trial.cell().world())
                 .containsExactly("own", "own");
         assertThat(Files.readString(folder.resolve(ShardTask.LOG))).contains("Shard: 2/2");
+        assertThat(Files.getPosixFilePermissions(folder.resolve(ShardTask.LOG)))
+                .isEqualTo(PosixFilePermissions.fromString("rw-------"));
     }
 
     @Test

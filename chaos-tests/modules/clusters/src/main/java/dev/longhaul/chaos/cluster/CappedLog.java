@@ -1,5 +1,6 @@
 package dev.longhaul.chaos.cluster;
 
+import dev.longhaul.results.record.PrivateFile;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -43,7 +44,7 @@ public final class CappedLog {
             boolean full = length + bytes.length > MOST_BYTES;
             try {
                 Files.createDirectories(path.getParent());
-                Files.write(path, bytes, StandardOpenOption.CREATE,
+                Files.write(PrivateFile.ensure(path), bytes, StandardOpenOption.CREATE,
                         full ? StandardOpenOption.TRUNCATE_EXISTING : StandardOpenOption.APPEND,
                         StandardOpenOption.WRITE);
                 length = full ? bytes.length : length + bytes.length;

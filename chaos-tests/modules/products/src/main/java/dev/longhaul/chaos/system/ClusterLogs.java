@@ -1,5 +1,6 @@
 package dev.longhaul.chaos.system;
 
+import dev.longhaul.results.record.PrivateFile;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -119,7 +120,7 @@ final class ClusterLogs {
                         && (Files.size(file) > 2L * (NodeLog.HEAD + NodeLog.TAIL) || contains(file, learned))) {
                     replace(file, log.getValue());
                 } else if (!lines.get().isEmpty()) {
-                    Files.write(file, bytes(lines.get()), StandardOpenOption.CREATE, StandardOpenOption.APPEND);
+                    Files.write(PrivateFile.ensure(file), bytes(lines.get()), StandardOpenOption.APPEND);
                 }
             }
         } catch (IOException noRoom) {
@@ -163,7 +164,8 @@ final class ClusterLogs {
     private void replace(Path file, NodeLog log) throws IOException {
         Path next = file.resolveSibling(file.getFileName() + ".next");
         try {
-            Files.move(Files.write(next, bytes(log.takeAll())), file, StandardCopyOption.ATOMIC_MOVE);
+            Files.write(PrivateFile.ensure(next), bytes(log.takeAll()));
+            Files.move(next, file, StandardCopyOption.ATOMIC_MOVE);
         } finally {
             Files.deleteIfExists(next);
         }

@@ -11,6 +11,7 @@ import dev.longhaul.regions.Yaml;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
@@ -198,5 +199,18 @@ class ClusterLogsTest {
         print("error: cannot use encrypt = \"pX4+k9Lw2uTzQe7vYb1nRc8HsJ3mDf6AgO0iWq5EyUo=\" in /var/lib/store/data");
         assertEquals("    error: cannot use encrypt = \"(secret)\" in /var/lib/store/data",
                 cluster.explain(0).orElseThrow().lines().toList().get(2));
+    }
+
+    @Test
+    void onlyTheOwnerCanReadTheLogsOfNodesAndClients() throws IOException {
+        RunNotes notes = new RunNotes();
+        notes.keepIn(run);
+        notes.printed("store").add("started");
+        print("started");
+        kept();
+
+        for (Path log : List.of(file, run.resolve("clients/store.log"))) {
+            assertEquals("rw-------", PosixFilePermissions.toString(Files.getPosixFilePermissions(log)), log::toString);
+        }
     }
 }

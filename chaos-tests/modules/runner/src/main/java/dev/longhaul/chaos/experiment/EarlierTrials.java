@@ -14,6 +14,7 @@ import dev.longhaul.results.record.ManualStep;
 import dev.longhaul.results.record.Measurement.SustainedLoad;
 import dev.longhaul.results.record.Operation;
 import dev.longhaul.results.record.Origin;
+import dev.longhaul.results.record.PrivateFile;
 import dev.longhaul.results.record.Routing;
 import dev.longhaul.results.record.Run;
 import dev.longhaul.results.record.RunHeader;
@@ -29,6 +30,7 @@ import dev.longhaul.results.record.TrialRecord;
 import dev.longhaul.results.report.page.OriginNotes;
 import dev.longhaul.results.report.page.UnfinishedRun;
 import java.io.IOException;
+import java.io.OutputStream;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
 import java.nio.file.Path;
@@ -156,7 +158,20 @@ record EarlierTrials(Path directory, RunHeader header, long end, int clusters, i
                 }
             }
         } else if (Files.isRegularFile(from, LinkOption.NOFOLLOW_LINKS) && Files.notExists(to)) {
-            Files.copy(from, to);
+            if (from.toString().endsWith(".log")) {
+                copyLog(from, to);
+            } else {
+                Files.copy(from, to);
+            }
+        }
+    }
+
+    /** The copy is private even if the original is not. Another user's private log stays behind. */
+    private static void copyLog(Path from, Path to) throws IOException {
+        if (Files.isReadable(from)) {
+            try (OutputStream copy = Files.newOutputStream(PrivateFile.ensure(to))) {
+                Files.copy(from, copy);
+            }
         }
     }
 

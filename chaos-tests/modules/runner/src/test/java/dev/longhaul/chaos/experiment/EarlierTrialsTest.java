@@ -24,6 +24,7 @@ import java.io.PrintStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
+import java.nio.file.attribute.PosixFilePermissions;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -335,5 +336,14 @@ class EarlierTrialsTest {
 
     private static List<String> systems(Path directory) throws IOException {
         return RunReader.trials(directory).stream().map(trial -> trial.cell().system()).toList();
+    }
+
+    @Test
+    void onlyTheOwnerCanReadTheCopyOfALog() throws IOException {
+        Path log = Files.createDirectories(first.resolve("logs/c1-etcd")).resolve("n0-etcd.log");
+        Files.setPosixFilePermissions(Files.writeString(log, "started"), PosixFilePermissions.fromString("rw-r--r--"));
+        Path copy = run("add", first.toString()).resolve(first.relativize(log));
+        assertEquals("started", Files.readString(copy));
+        assertEquals("rw-------", PosixFilePermissions.toString(Files.getPosixFilePermissions(copy)));
     }
 }

@@ -1,5 +1,6 @@
 package dev.longhaul.chaos.spark;
 
+import dev.longhaul.results.record.PrivateFile;
 import dev.longhaul.results.record.Shard;
 import java.io.IOException;
 import java.io.Serializable;
@@ -90,7 +91,7 @@ public final class ShardTask implements Serializable {
         line.addAll(List.of(command));
         line.addAll(List.of("-D" + Shard.SETTING + "=" + shard, "--runs=" + root.resolve("out")));
         ProcessBuilder builder = new ProcessBuilder(line).redirectErrorStream(true)
-                .redirectOutput(root.resolve(LOG).toFile())
+                .redirectOutput(PrivateFile.ensure(root.resolve(LOG)).toFile())
                 .directory(
                         Files.createDirectories(root.resolve(ShardProcess.INPUTS).resolve(workingDirectory)).toFile());
         builder.environment().putIfAbsent("TESTCONTAINERS_RYUK_DISABLED", "true");
