@@ -82,6 +82,9 @@ public final class Engine {
         try {
             return EngineCalls.submit(() -> connect(connection.call())).get(seconds, TimeUnit.SECONDS);
         } catch (ExecutionException silent) {
+            if (silent.getCause() instanceof EngineException refused) {
+                throw refused;
+            }
             throw new EngineException(
                     unreachable(System.getenv().getOrDefault("DOCKER_HOST", SOCKET), silent.getCause()),
                     silent.getCause());
@@ -197,7 +200,7 @@ public final class Engine {
         return ports.host();
     }
 
-    /** The address that ports are published on: loopback, unless the engine is elsewhere and loopback would be out of reach. */
+    /** The address that ports are published on: loopback, the local bridge, or one that the user named. */
     String publishedOn() {
         return ports.binding();
     }

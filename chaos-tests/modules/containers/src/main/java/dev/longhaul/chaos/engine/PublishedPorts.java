@@ -4,12 +4,15 @@ import com.github.dockerjava.api.DockerClient;
 import com.github.dockerjava.api.model.Info;
 import java.io.IOException;
 import java.lang.reflect.Field;
+import java.net.Inet6Address;
 import java.net.InetAddress;
 import java.net.NetworkInterface;
+import java.net.UnknownHostException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
+import java.util.regex.Pattern;
 import org.testcontainers.DockerClientFactory;
 import org.testcontainers.dockerclient.DockerClientProviderStrategy;
 
@@ -22,10 +25,39 @@ import org.testcontainers.dockerclient.DockerClientProviderStrategy;
 record PublishedPorts(String host, String binding) {
     private static final String LOOPBACK = "127.0.0.1";
     private static final PublishedPorts LOCAL = new PublishedPorts("localhost", LOOPBACK);
+    private static final String OVERRIDE = "TESTCONTAINERS_HOST_OVERRIDE";
+    private static final Pattern IP_ADDRESS = Pattern.compile("\\d{1,3}(\\.\\d{1,3}){3}|.*:.*");
+    /** The names by which a container reaches the machine that it runs on. */
+    private static final Pattern OWN_HOST = Pattern.compile("host\\.\\w+\\.internal|gateway\\.docker\\.internal");
 
-    /** Ports on a given host. Loopback is out of reach on another machine, so they are published on all addresses. */
-    static PublishedPorts on(String host) {
-        return new PublishedPorts(host, host.equals("localhost") || host.startsWith("127.") ? LOOPBACK : "0.0.0.0");
+    /**
+     * Decides for ports that the harness dials on a given host. The binding is never the wildcard address.
+     *
+     * @param chosen whether the user gave this host for the ports, and not just for the engine's API
+     * @param address what the host resolves to
+     * @param bridge the engine's own address in its default network
+     * @throws EngineException if the ports would have to open beyond this machine, on an address that nobody named
+     */
+    static PublishedPorts on(String host, boolean chosen, Optional<InetAddress> address,
+            Optional<InetAddress> bridge) {
+        if (address.isPresent()) {
+            InetAddress ip = address.get();
+            // IPv4 loopback reaches the same machine, and not every engine can publish on ::1.
+            if (ip.isAnyLocalAddress() || ip.isLoopbackAddress() && ip instanceof Inet6Address) {
+                return LOCAL;
+            }
+            boolean local = ip.isLoopbackAddress() || address.equals(bridge);
+            boolean named = chosen && IP_ADDRESS.matcher(host).matches();
+            if (local || named) {
+                return new PublishedPorts(host, ip.getHostAddress());
+            }
+        }
+        if (OWN_HOST.matcher(host).matches()) {
+            return new PublishedPorts(host, LOOPBACK);
+        }
+        throw new EngineException("the container engine would have to open ports on " + host + ", beyond this machine."
+                + " They have no authentication. To allow that, set " + OVERRIDE + " to the IP address that the engine"
+                + " should bind, on a private network");
     }
 
     /**
@@ -35,20 +67,29 @@ record PublishedPorts(String host, String binding) {
     static PublishedPorts find() {
         DockerClientFactory factory = DockerClientFactory.instance();
         boolean inContainer = Files.exists(Path.of("/.dockerenv")) || Files.exists(Path.of("/run/.containerenv"));
-        String override = System.getenv().getOrDefault("TESTCONTAINERS_HOST_OVERRIDE", "");
-        if (!inContainer || !override.isBlank()
-                || !factory.getTransportConfig().getDockerHost().getScheme().equals("unix")) {
-            return on(factory.dockerHostIpAddress());
-        }
+        boolean chosen = !System.getenv().getOrDefault(OVERRIDE, "").isBlank();
+        boolean throughSocket = factory.getTransportConfig().getDockerHost().getScheme().equals("unix");
         return EngineException.translating("finding the address of published ports", () -> {
-            // Testcontainers takes this address from the environment only, which a running JVM cannot change.
             var strategy = (DockerClientProviderStrategy) field(DockerClientFactory.class, "strategy").get(factory);
             DockerClient client = strategy.getDockerClient();
+            if (!inContainer || chosen || !throughSocket) {
+                String host = factory.dockerHostIpAddress();
+                return host.equals(LOCAL.host()) ? LOCAL : on(host, chosen, resolve(host), bridgeAddress(client));
+            }
             PublishedPorts found = probe(client.infoCmd().exec(), Host.readProc("sys/kernel/hostname").orElse(""),
                     bridgeAddress(client));
+            // Testcontainers takes this address from the environment only, which a running JVM cannot change.
             field(DockerClientProviderStrategy.class, "dockerHostIpAddress").set(strategy, found.host());
             return found;
         });
+    }
+
+    private static Optional<InetAddress> resolve(String host) {
+        try {
+            return Optional.of(InetAddress.getByName(host));
+        } catch (UnknownHostException unknown) {
+            return Optional.empty();
+        }
     }
 
     /**
