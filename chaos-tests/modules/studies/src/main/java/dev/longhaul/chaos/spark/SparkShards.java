@@ -41,6 +41,7 @@ public final class SparkShards {
 
     /** @throws IllegalStateException if Spark has given up */
     public void run(ShardTask task) throws IOException, InterruptedException {
+        new SparkNetwork(SparkTasks.site()).requireEncryption();
         int count = shards.get(0).count();
         stored = count - shards.size();
         try (SparkTasks spark = SparkTasks.open(DEFAULTS)) {

@@ -44,10 +44,17 @@ public final class SparkTasks implements AutoCloseable {
     /** @param defaults Spark settings that apply unless the user gave others */
     static SparkTasks open(Map<String, String> defaults) {
         SparkConf conf = new SparkConf();
-        Map<String, String> site = new HashMap<>();
-        Stream.of(conf.getAll()).forEach(setting -> site.put(setting._1(), setting._2()));
+        Map<String, String> site = site();
         settings(site, defaults).forEach(conf::set);
+        new SparkNetwork(site).driverAddress(System.getenv()).forEach(conf::set);
         return new SparkTasks(new JavaSparkContext(conf));
+    }
+
+    /** The settings that the user gave to {@code spark-submit}. */
+    static Map<String, String> site() {
+        Map<String, String> site = new HashMap<>();
+        Stream.of(new SparkConf().getAll()).forEach(setting -> site.put(setting._1(), setting._2()));
+        return site;
     }
 
     static Map<String, String> settings(Map<String, String> site, Map<String, String> defaults) {
