@@ -5,6 +5,7 @@ import dev.longhaul.chaos.engine.HostCommand;
 import dev.longhaul.chaos.engine.HostCommand.Result;
 import java.io.IOException;
 import java.time.Duration;
+import java.util.Collection;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
@@ -65,7 +66,7 @@ public final class ComposeCli {
 
     /** Runs a command that ends soon. */
     Result run(List<String> arguments, Map<String, String> environment, String input) {
-        return await(start(arguments, environment, input), QUICK);
+        return await(start(arguments, environment, input, List.of()), QUICK);
     }
 
     /** Waits for a command of {@link #start}, and ends it if the time runs out. */
@@ -80,12 +81,13 @@ public final class ComposeCli {
         }
     }
 
-    /** Starts a command with this standard input. Cancelling the result kills the command. */
-    CompletableFuture<Result> start(List<String> arguments, Map<String, String> environment, String input) {
+    /** Starts a command with this standard input, and masks the secrets in its errors. Cancelling kills it. */
+    CompletableFuture<Result> start(List<String> arguments, Map<String, String> environment, String input,
+            Collection<String> secrets) {
         ProcessBuilder builder = new ProcessBuilder(Stream.concat(program.stream(), arguments.stream()).toList());
         builder.environment().putAll(environment);
         try {
-            return HostCommand.start(input, List.of(), builder);
+            return HostCommand.start(input, secrets, builder);
         } catch (IOException absent) {
             throw new EngineException("cannot start Docker Compose: " + absent.getMessage());
         }

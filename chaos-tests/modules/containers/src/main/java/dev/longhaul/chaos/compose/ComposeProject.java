@@ -131,11 +131,9 @@ public final class ComposeProject {
         arguments.addAll(List.of(options));
         HostCommand.Result result = ComposeCli.find().run(arguments, source.variables(), override);
         if (result.status() != 0) {
-            // Compose quotes the text that it cannot parse, which in an env_file is a secret.
-            String reason = ComposeCli.reason(result);
-            throw new EngineException("Docker Compose rejected "
-                    + source.files().stream().findFirst().orElse(source.directory()) + ": "
-                    + (reason.contains("failed to read") ? reason.replaceAll("(line \\d+): .*", "$1") : reason));
+            String files = source.files().stream().map(Path::toString).collect(Collectors.joining(", "));
+            throw new EngineException("Docker Compose rejected " + (files.isEmpty() ? source.directory() : files) + ": "
+                    + ConfigError.explain(result.errors()));
         }
         return result.output();
     }

@@ -226,6 +226,6 @@ public record ComposeStack(ComposeProject project, List<Node> nodes, List<Compos
         List<String> arguments = new ArrayList<>(List.of("--ansi=never", "--project-name=" + name,
                 "--project-directory=" + project.source().directory(), "--file=-"));
         arguments.addAll(List.of(command));
-        return ComposeCli.find().start(arguments, environment, model.toString());
+        return ComposeCli.find().start(arguments, environment, model.toString(), project.secrets());
     }
 }

@@ -82,7 +82,7 @@ record Helm(Release release) {
                 throw rejected;
             }
             throw new EngineException("Helm did not " + verb + " " + release.chart().orElseThrow() + ": "
-                    + rejected.getMessage().replaceAll("\\s*(Use --debug.*|\\n)\\s*", " ").strip());
+                    + HelmError.explain(rejected.getMessage(), release.valueDocuments()));
         }
     }
 

@@ -68,10 +68,15 @@ public record Release(String name, String namespace, Optional<String> chart, Opt
                 namespace);
     }
 
+    /** The content of the values files. */
+    List<JsonNode> valueDocuments() {
+        return values.stream().flatMap(file -> read(file).stream()).toList();
+    }
+
     /** The passwords in the values files. */
     Set<String> secrets() {
         Secrets secrets = new Secrets();
-        values.forEach(file -> read(file).forEach(document -> collect("", document, secrets)));
+        valueDocuments().forEach(document -> collect("", document, secrets));
         return secrets.values();
     }
 
