@@ -5,7 +5,6 @@ import dev.longhaul.chaos.system.ComposeFile.Endpoint;
 import dev.longhaul.chaos.workload.Answer;
 import dev.longhaul.chaos.workload.Belief;
 import dev.longhaul.chaos.workload.Transport.Call;
-import dev.longhaul.text.Warnings;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
@@ -51,8 +50,7 @@ final class ComposeProof {
         project.bypass(Duration.ofNanos(System.nanoTime() - begun)).ifPresent(way -> {
             throw wrong(ComposeFile.KEY, way);
         });
-        // Earlier releases measured such a file.
-        failedOverwrite().ifPresent(why -> Warnings.add(place("write") + why));
+        requireOverwrite();
         requireChanges();
     }
 
@@ -62,9 +60,7 @@ final class ComposeProof {
         requireWrites();
         require(cluster.system, "read");
         requireReads();
-        failedOverwrite().ifPresent(why -> {
-            throw wrong("write", why);
-        });
+        requireOverwrite();
         requireChanges();
     }
 
@@ -89,12 +85,12 @@ final class ComposeProof {
         }
     }
 
-    private Optional<String> failedOverwrite() throws InterruptedException {
+    private void requireOverwrite() throws InterruptedException {
         Call put = new Call.Put(key + "-" + (writes - 1), value(writes), REQUEST_TIMEOUT.toNanos());
-        return eventually(CONVERGENCE, () -> write(put))
-                ? Optional.empty()
-                : Optional.of("a second write of the same key failed, so clients' writes will fail too. " + last
-                        + ". Use a request that both creates and overwrites a key, or a list of requests.");
+        if (!eventually(CONVERGENCE, () -> write(put))) {
+            throw wrong("write", "a second write of the same key failed, so clients' writes will fail too. " + last
+                    + ". Use a request that both creates and overwrites a key, or a list of requests.");
+        }
     }
 
     private void requireWrites() throws InterruptedException {

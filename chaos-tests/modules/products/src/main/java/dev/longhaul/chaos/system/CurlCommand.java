@@ -5,7 +5,6 @@ import dev.longhaul.regions.Fields;
 import dev.longhaul.regions.ProfileException;
 import dev.longhaul.regions.Yaml;
 import dev.longhaul.text.Nearest;
-import dev.longhaul.text.Warnings;
 import java.net.URL;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
@@ -127,8 +126,8 @@ final class CurlCommand {
         CurlOption option = CurlOption.named(name);
         given.add(option);
         if (option == CurlOption.LOCATION) {
-            Warnings.add(error(word.line(), "Longhaul follows no redirects, so " + name + " has no effect. Remove it."
-                    + " If the product redirects, connect to a service that forwards requests.").getMessage());
+            throw new IllegalArgumentException("Longhaul follows no redirects, so a redirect would count as a failure."
+                    + " Remove " + name + ". If the product redirects, connect to a service that forwards requests.");
         }
         if (option.takesValue && attached.isEmpty() && rest.isEmpty()) {
             throw new IllegalArgumentException(name + " needs a value. Add one.");

@@ -98,9 +98,6 @@ class DescribedOperator implements OperatorRequests {
             throw step.error(ASK, system.name() + " has no other " + protocol.name()
                     + " request, so Longhaul cannot send one. Use 'run'.");
         }
-        RequestForms.invalidPath(step).ifPresent(wrong -> {
-            throw wrong;
-        });
         return new SetUpStep(SetUpStep.At.FIRST, false, false, RequestForms.step(step, values.keySet()),
                 RequestForms.condition(step, SystemReader.GOOD, values.keySet()), 0, Capture.all(step), 0);
     }

@@ -4,7 +4,6 @@ import dev.longhaul.regions.Fields;
 import dev.longhaul.regions.ProfileException;
 import dev.longhaul.regions.Yaml;
 import dev.longhaul.text.Aliases;
-import dev.longhaul.text.Warnings;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -67,31 +66,26 @@ final class LikeDescriptor {
         throw errors.get(Indent.WHERE_INVALID.ordinal());
     }
 
-    /** Releases replaced a shipped application with the file's own, so one that works only alone still does that. */
+    /** The file's application is merged with a shipped one, like any other key. */
     private SystemDescriptor read(String name, Yaml inherited) {
         String key = ApplicationForms.KEY;
         Yaml alone = merged("", inherited, document);
-        if (!(document.fields().get(key) instanceof Yaml.Mapping application && inherited instanceof Yaml.Mapping below
+        if (!(document.fields().get(key) instanceof Yaml.Mapping && inherited instanceof Yaml.Mapping below
                 && below.fields().get(key) instanceof Yaml.Scalar shipped
                 && ApplicationForms.SHIPPED.packed().contains(shipped.text()))) {
             return SystemReader.read(file, name, alone);
         }
         Yaml expanded = new Yaml.Mapping(Map.of(key, shipped(ApplicationForms.SHIPPED, shipped.text(), "").parse()),
                 Map.of(), below.place());
-        String cure = " To replace it, add {from: '" + key + ": " + shipped.text() + "', to: ''} under 'change'.";
         try {
-            SystemDescriptor system = SystemReader.read(file, name,
-                    merged("", merged("", inherited, expanded), document));
-            if (application.fields().containsKey("operations") && valid(name, alone).isPresent()) {
-                Warnings.add(own.error(key, "this application is merged with the operations, mix and client policy of "
-                        + other + "'s. Earlier releases dropped those." + cure).getMessage());
-            }
-            return system;
+            return SystemReader.read(file, name, merged("", merged("", inherited, expanded), document));
         } catch (ProfileException conflict) {
-            SystemDescriptor system = valid(name, alone).orElseThrow(() -> conflict);
-            Warnings.add(own.error(key, "this application replaces " + other + "'s, because the two cannot be merged ("
-                    + conflict.getMessage() + ")." + cure).getMessage());
-            return system;
+            if (valid(name, alone).isEmpty()) {
+                throw conflict;
+            }
+            throw own.error(key, "this application can extend or replace " + other + "'s, but the two cannot be merged"
+                    + " (" + conflict.getMessage() + "). To replace it, add {from: '" + key + ": " + shipped.text()
+                    + "', to: ''} under 'change'.");
         }
     }
 

@@ -4,9 +4,7 @@ import com.fasterxml.jackson.core.JsonPointer;
 import dev.longhaul.chaos.system.Condition.Statuses;
 import dev.longhaul.chaos.workload.Answer;
 import dev.longhaul.regions.Fields;
-import dev.longhaul.regions.ProfileException;
 import dev.longhaul.regions.Yaml;
-import dev.longhaul.text.Warnings;
 import java.net.URI;
 import java.net.URISyntaxException;
 import java.util.ArrayList;
@@ -46,17 +44,15 @@ final class RequestForms {
                     Forms.optional(fields, "body", key -> Forms.template(fields, key, known))).read(always);
         }
         Ask ask = request(fields, always, known);
-        invalidPath(fields).ifPresent(wrong -> Warnings.add(wrong.getMessage()));
+        requireValidPath(fields);
         return ask;
     }
 
-    /** A descriptor only gets a warning, because a run may not need the request. */
-    static Optional<ProfileException> invalidPath(Fields fields) {
-        if (isCurl(fields) || !protocol(fields).overTls() || isPath(fields.text("ask").split(" ", 2)[1].strip())) {
-            return Optional.empty();
+    private static void requireValidPath(Fields fields) {
+        if (protocol(fields).overTls() && !isPath(fields.text("ask").split(" ", 2)[1].strip())) {
+            throw fields.error("ask", "this path cannot be sent. Percent-encode spaces, quotes and braces,"
+                    + " as in %20, and put a request's body under 'body'.");
         }
-        return Optional.of(fields.error("ask", "this path cannot be sent. Percent-encode spaces, quotes and braces,"
-                + " as in %20, and put a request's body under 'body'."));
     }
 
     static boolean isPath(String template) {

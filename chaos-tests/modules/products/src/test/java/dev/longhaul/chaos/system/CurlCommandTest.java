@@ -8,7 +8,6 @@ import com.sun.net.httpserver.HttpServer;
 import dev.longhaul.regions.Fields;
 import dev.longhaul.regions.ProfileException;
 import dev.longhaul.regions.Yaml;
-import dev.longhaul.text.Warnings;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.net.URI;
@@ -17,7 +16,6 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -26,7 +24,6 @@ import java.util.SplittableRandom;
 import java.util.TreeMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -49,11 +46,6 @@ class CurlCommandTest {
     /** Commands in the styles of Conjur, Akeyless, Infisical, 1Password Connect, Vault, Consul and etcd. */
     static Stream<String> commands() throws IOException {
         return Stream.of(Files.readString(Path.of("src/test/resources/curl-commands.txt")).split("\n\n"));
-    }
-
-    @AfterEach
-    void forgetWarnings() {
-        Warnings.clear();
     }
 
     @ParameterizedTest
@@ -138,9 +130,8 @@ class CurlCommandTest {
     void nothingIsDroppedSilently() {
         assertThatThrownBy(() -> read("{ask: curl localhost/a, body: b}")).hasMessageContaining("--data-binary @-");
         assertThatThrownBy(() -> read("ask: T=$(curl localhost/a)")).hasMessageContaining("keep: {NAME: body}");
-        List<String> warnings = new ArrayList<>();
-        Warnings.collecting(warnings::add, () -> read("ask: curl -sL localhost/a"));
-        assertThat(warnings).singleElement().asString().contains("follows no redirects");
+        assertThatThrownBy(() -> read("ask: curl -sL localhost/a")).hasMessageContaining("Remove -L");
+        assertThatThrownBy(() -> read("ask: GET /a b")).hasMessageContaining("this path cannot be sent");
     }
 
     @Test

@@ -61,22 +61,21 @@ class LikeDescriptorTest {
     }
 
     @Test
-    void aCompleteApplicationIsMergedWithAWarningUnlessItDropsTheShippedOne() throws IOException {
+    void aCompleteApplicationIsMergedUnlessItDropsTheShippedOne() throws IOException {
         String own = "application: {operations: {health: {ask: GET /v1/sys/health}}}\n";
         assertTrue(application(load("openbao", own)).names().containsAll(List.of("login", "health")));
-        assertTrue(Warnings.all().get(0).contains("mine.yaml:3:1: application: this application is merged"));
-        Warnings.clear();
         assertFalse(application(load("openbao", own + "change: [{from: 'application: openbao', to: ''}]")).names()
                 .contains("login"));
         assertEquals(List.of(), Warnings.all());
     }
 
     @Test
-    void anApplicationThatWorksOnlyAloneStillReplacesTheShippedOne() throws IOException {
-        Application mine = application(
-                load("openbao", "application: {operations: {signin: {ask: POST /in, keep: {token: /id}}}}"));
-        assertEquals(List.of("read", "write", "signin"), mine.names());
-        assertTrue(Warnings.all().get(0).contains("this application replaces openbao's"));
+    void anApplicationThatWorksOnlyAloneHasToDropTheShippedOne() throws IOException {
+        String own = "application: {operations: {signin: {ask: POST /in, keep: {token: /id}}}}\n";
+        String drop = "{from: 'application: openbao', to: ''}";
+        assertTrue(assertThrows(ProfileException.class, () -> load("openbao", own)).getMessage().contains(drop));
+        assertEquals(List.of("read", "write", "signin"),
+                application(load("openbao", own + "change: [" + drop + "]")).names());
     }
 
     @Test
