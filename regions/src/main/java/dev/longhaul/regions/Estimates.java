@@ -182,11 +182,6 @@ final class Estimates {
         return loss;
     }
 
-    /** Whether {@link #loss} wrote this source. */
-    static boolean isMeasuredLoss(String source) {
-        return source.matches("measured: [^;]*%" + LOST + ".*");
-    }
-
     /** For example "a.txt, b.txt (n = 3,600 per pair, over 1 h, starting 2026-03-02)". */
     private String basis(Collection<RegionPair> pairs) {
         List<Samples> all = pairs.stream().map(used::get).toList();

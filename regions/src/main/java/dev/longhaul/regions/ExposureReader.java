@@ -5,8 +5,8 @@ import dev.longhaul.regions.Exposure.Failure;
 import dev.longhaul.regions.Exposure.FailureRate;
 import dev.longhaul.regions.Exposure.Kind;
 import dev.longhaul.regions.Exposure.Series;
+import dev.longhaul.text.Doubts;
 import dev.longhaul.text.Nearest;
-import dev.longhaul.text.Warnings;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -192,10 +192,9 @@ final class ExposureReader {
     }
 
     private static long period(Fields entry, String key) {
-        // Releases read this as minutes, so it cannot be refused.
         if (entry.text(key).matches("[\\d.]+\\s*[mM]")) {
-            Warnings.add(entry.error(key, entry.text(key) + " is read as minutes. Write 'min' or 'months' as the unit.")
-                    .getMessage());
+            Doubts.raise(entry.error(key, "'" + entry.text(key) + "' is ambiguous: it can mean minutes or months."
+                    + " Write 'min' or 'months' as the unit."));
         }
         return entry.duration(key, 1000 * MILLI, 100 * YEAR);
     }

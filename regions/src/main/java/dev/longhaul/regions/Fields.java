@@ -1,10 +1,10 @@
 package dev.longhaul.regions;
 
 import dev.longhaul.text.Aliases;
+import dev.longhaul.text.Doubts;
 import dev.longhaul.text.Durations;
 import dev.longhaul.text.Nearest;
 import dev.longhaul.text.NumberText;
-import dev.longhaul.text.Warnings;
 import java.math.BigDecimal;
 import java.util.ArrayList;
 import java.util.List;
@@ -172,7 +172,7 @@ public final class Fields {
         if (whole.isPresent() && whole.getAsLong() >= least && whole.getAsLong() <= most) {
             return whole.getAsLong();
         }
-        tellThousands(key, value(key).place(), text(key));
+        doubtThousands(key, value(key).place(), text(key));
         double number = number(key, least, most);
         if (number != Math.rint(number)) {
             throw error(key, value(key).place(), text(key) + " is not an integer");
@@ -219,14 +219,14 @@ public final class Fields {
 
     /** The same of an entry of the key's list. */
     public long duration(String key, Yaml value, long least, long most) {
-        tellThousands(key, value.place(), text(key, value));
+        doubtThousands(key, value.place(), text(key, value));
         return duration(key, value.place(), text(key, value), least, most);
     }
 
     /** The same, where a number alone has the usual unit. */
     public long duration(String key, Yaml value, String usual, long least, long most) {
         String text = text(key, value);
-        tellThousands(key, value.place(), text);
+        doubtThousands(key, value.place(), text);
         return inRange(key, value.place(), text, told(key, value.place(), () -> Durations.nanos(text, usual)), least,
                 most);
     }
@@ -235,7 +235,7 @@ public final class Fields {
     public List<Long> span(String key, long least, long most) {
         Yaml.Place place = value(key).place();
         String text = text(key);
-        tellThousands(key, place, text);
+        doubtThousands(key, place, text);
         List<Long> ends = told(key, place, () -> Durations.span(text, ""));
         ends.forEach(end -> inRange(key, place, text, end, least, most));
         if (ends.get(0) > ends.get(1)) {
@@ -266,9 +266,8 @@ public final class Fields {
         return duration(key, value(key).place(), text, 0, Math.round(most * 1e6)) / 1e6;
     }
 
-    /** Files have always been read so, and go on working; whoever meant a thousand has to hear of it. */
-    private void tellThousands(String key, Yaml.Place place, String text) {
-        NumberText.thousands(text).ifPresent(remark -> Warnings.add(error(key, place, remark).getMessage()));
+    private void doubtThousands(String key, Yaml.Place place, String text) {
+        NumberText.thousands(text).ifPresent(remark -> Doubts.raise(error(key, place, remark)));
     }
 
     private <T> T told(String key, Yaml.Place place, Supplier<T> read) {

@@ -71,13 +71,13 @@ final class LossColumns {
      * @param millis NaN if the row has no RTT
      * @param single whether the RTT column has single pings, as far as its name says
      */
-    Sample sample(TableRow row, double seconds, double millis, boolean single) {
+    Sample sample(RegionPair pair, TableRow row, double seconds, double millis, boolean single) {
         if (matrix.version() == ReaderVersion.RTTS_ONLY) {
             return Sample.value(millis);
         }
-        double counted = sent.map(name -> number(row, name, MOST_PACKETS)).orElse(Double.NaN);
+        double counted = sent.map(name -> number(pair, row, name, MOST_PACKETS)).orElse(Double.NaN);
         double pings = counted > 0 ? counted : 1;
-        double share = Double.isNaN(millis) ? 1 : isPresent() ? share(row, counted) : 0;
+        double share = Double.isNaN(millis) ? 1 : isPresent() ? share(pair, row, counted) : 0;
         if (Double.isNaN(share) || !isPresent() && !single) {
             return new Sample(seconds, millis, 0, 0, single && pings == 1, Double.NaN);
         }
@@ -86,9 +86,9 @@ final class LossColumns {
     }
 
     /** The share of the row's pings that were lost; NaN if the row does not say. */
-    private double share(TableRow row, double counted) {
+    private double share(RegionPair pair, TableRow row, double counted) {
         if (byCounts) {
-            double share = 1 - number(row, received.get(), counted >= 0 ? counted : MOST_PACKETS) / counted;
+            double share = 1 - number(pair, row, received.get(), counted >= 0 ? counted : MOST_PACKETS) / counted;
             if (!Double.isNaN(share) || loss.isEmpty()) {
                 return share;
             }
@@ -96,15 +96,15 @@ final class LossColumns {
         ColumnName name = loss.orElseThrow();
         String field = row.at(name.column());
         if (field.endsWith("%") || unit.equals(Optional.of("percent"))) {
-            return number(row, name, 100) / 100;
+            return number(pair, row, name, 100) / 100;
         }
         if (unit.equals(Optional.of("fraction"))) {
-            return number(row, name, 1);
+            return number(pair, row, name, 1);
         }
-        double value = number(row, name, counted >= 0 && unit.isPresent() ? counted : MOST_PACKETS);
+        double value = number(pair, row, name, counted >= 0 && unit.isPresent() ? counted : MOST_PACKETS);
         if (unit.isEmpty() && value > 0) {
             matrix.ignoreLoss(table.file().label());
-            return ignore(row, name, "the column '" + name.text() + "' is ignored, because '" + field + "' can be a"
+            return doubt(row, name, "the column '" + name.text() + "' is ambiguous: '" + field + "' can be a"
                     + " percentage, a fraction or a number of packets. Rename the column to loss_pct or"
                     + " loss_fraction. Or, with percent, fraction or packets as the UNIT, "
                     + table.file().fix("lossUnit: UNIT"));
@@ -114,15 +114,15 @@ final class LossColumns {
         }
         if (Double.isNaN(counted)) {
             matrix.ignoreLoss(table.file().label());
-            return ignore(row, name, "the column '" + name.text() + "' is ignored, because a number of lost packets"
-                    + " needs the number of packets sent. To name that column, "
+            return doubt(row, name, "the column '" + name.text() + "' counts lost packets, so the loss is unknown"
+                    + " without the number of packets sent. To name that column, "
                     + table.file().fix("columns: {sent: NAME}"));
         }
         return value / counted;
     }
 
     /** NaN for an empty field. */
-    private double number(TableRow row, ColumnName name, double most) {
+    private double number(RegionPair pair, TableRow row, ColumnName name, double most) {
         String field = row.at(name.column());
         if (TableRow.isNothing(field)) {
             return Double.NaN;
@@ -133,13 +133,18 @@ final class LossColumns {
                         .filter(found -> found.fits(TableNumber.Mark.POINT))
                         .map(found -> found.value(TableNumber.Mark.POINT))
                 : table.number(field).map(found -> found.value(table.mark()));
-        return value.filter(found -> found >= 0 && found <= most).orElseGet(() -> ignore(row, name,
-                "the invalid value '" + field + "' in the column '" + name.text() + "' is ignored, as are others like"
-                        + " it. Use a number from 0 to " + (long) most + "."));
+        if (value.filter(found -> found >= 0 && found <= most).isPresent()) {
+            return value.get();
+        }
+        if (!table.file().isSite(pair.from()) || !table.file().isSite(pair.to())) {
+            return Double.NaN; // no result depends on this row
+        }
+        return doubt(row, name, "the value '" + field + "' in the column '" + name.text() + "' does not say whether"
+                + " packets were lost. Use a number from 0 to " + (long) most + ", or leave the field empty.");
     }
 
-    private double ignore(TableRow row, ColumnName name, String warning) {
-        matrix.warn(table.file().label(), row.line(), name.text(), warning);
+    private double doubt(TableRow row, ColumnName name, String message) {
+        matrix.doubt(table.file().label(), row.line(), name.text(), message);
         return Double.NaN;
     }
 }

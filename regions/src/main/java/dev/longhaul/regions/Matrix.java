@@ -25,10 +25,12 @@ final class Matrix {
     private final Set<String> regions = new LinkedHashSet<>();
     private final Map<RegionPair, Samples> pairs = new LinkedHashMap<>();
     private final Map<RegionPair, Double> doubtful = new HashMap<>();
-    private final Map<String, String> warnings = new LinkedHashMap<>();
+    private final Map<Topic, ProfileException> doubts = new LinkedHashMap<>();
     private final Set<String> withoutLoss = new HashSet<>();
     private final ReaderVersion version;
     private long size;
+
+    private record Topic(String file, String name) {}
 
     Matrix(ReaderVersion version) {
         this.version = version;
@@ -38,13 +40,13 @@ final class Matrix {
         return version;
     }
 
-    /** Records a doubtful value. Only the first warning on a topic is kept, because a log may repeat it in each row. */
-    void warn(String file, int line, String topic, String message) {
-        warnings.putIfAbsent(file + ":" + topic, file + ":" + line + ": " + message);
+    /** Records an ambiguous value. Only the first on a topic is kept, because a log may repeat it in each row. */
+    void doubt(String file, int line, String topic, String message) {
+        doubts.computeIfAbsent(new Topic(file, topic), first -> new ProfileException(file, line, message));
     }
 
-    Collection<String> warnings() {
-        return warnings.values();
+    Collection<ProfileException> doubts() {
+        return doubts.values();
     }
 
     /** Ignores all loss in a file whose loss column is unclear. Otherwise only that column's zeros would count. */
@@ -64,9 +66,10 @@ final class Matrix {
     private void useDoubtful(String from, String to) {
         Double millis = doubtful.get(pair(from, to));
         samples(from, to).filter(failed -> millis != null && millis <= MOST_MILLIS).ifPresent(failed -> {
-            warn(failed.file(), failed.line(), from + " " + to, "the RTT of " + millis + " ms from " + from + " to "
-                    + to + " is used, but " + (millis == 0 ? "0" : "100% loss") + " usually marks a failed ping."
-                    + " Measure the pair again, or add it under 'roundTrips' in the topology file.");
+            doubt(failed.file(), failed.line(), from + " " + to, "the RTT of " + millis + " ms from " + from + " to "
+                    + to + " is ambiguous: it can be a measurement, but " + (millis == 0 ? "0" : "100% loss")
+                    + " usually marks a failed ping. Measure the pair again, or give its RTT under 'roundTrips' in"
+                    + " the topology file.");
             pairs.put(pair(from, to), new Samples(failed.file(), failed.line(), false).add(Sample.value(millis)));
         });
     }

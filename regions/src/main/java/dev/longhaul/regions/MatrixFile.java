@@ -11,7 +11,7 @@ import java.util.Optional;
  * A file under the topology's {@code matrix} key, with what the topology says about how to read it.
  *
  * @param name the file's name as the topology gives it
- * @param options the values of {@code from}, {@code to}, {@code unit} and {@code lossUnit}, where given
+ * @param options the values of {@code from}, {@code to}, {@code unit}, {@code lossUnit} and {@code dateOrder}
  * @param hosts the site of each host name or address
  * @param columns the header of each column that the user named, by role
  * @param interval seconds between two pings; NaN if not given
@@ -20,7 +20,7 @@ import java.util.Optional;
 record MatrixFile(ProfileFiles.Found found, String name, Map<String, String> options, Map<String, String> hosts,
         Map<String, String> columns, double interval, List<String> sites) {
     private static final List<String> KEYS = List.of("file", "from", "to", "hosts", "columns", "unit", "lossUnit",
-            "interval");
+            "interval", Timestamps.ORDER);
     private static final int MOST_FILES = 1000;
 
     static MatrixFile plain(ProfileFiles.Found found, String name, List<String> sites) {
@@ -56,6 +56,9 @@ record MatrixFile(ProfileFiles.Found found, String name, Map<String, String> opt
         }
         if (entry.has("lossUnit")) {
             options.put("lossUnit", entry.word("lossUnit", LossColumns.UNITS));
+        }
+        if (entry.has(Timestamps.ORDER)) {
+            options.put(Timestamps.ORDER, entry.word(Timestamps.ORDER, Timestamps.ORDERS));
         }
         double interval = entry.has("interval")
                 ? entry.duration("interval", TimeUnits.nanos("ms").longValue(), TimeUnits.nanos("h").longValue()) / 1e9

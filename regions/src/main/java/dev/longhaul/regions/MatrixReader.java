@@ -8,6 +8,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
@@ -18,6 +19,9 @@ import java.util.stream.Stream;
 final class MatrixReader {
     private static final int MOST_LINES = 1_000_000;
     private static final int HEADER_LINES = 20;
+    /** Common names of numbers that are neither an RTT nor loss. */
+    private static final Pattern NOT_LOSS = Pattern.compile("(.* )?(id|index|n|no|nr|number|row|hop|port|samples?|count"
+            + "|pings|probes|size|distance|miles|bandwidth|[kmg]bps|[kmg]bit|mtu|year|month|week|day|hour)( .*)?");
 
     private final Table table;
     private final Matrix matrix;
@@ -242,19 +246,33 @@ final class MatrixReader {
         if (!loss.isPresent() && table.named("rtt").isEmpty()) {
             table.names(this::isFree).stream()
                     .filter(name -> name.column() != rtt.column() && !ends.contains(name) && !name.speaksOfTime())
-                    .forEach(name -> warnIfLoss(name, file.fix("columns: {loss: \"" + name.text() + "\"}")));
+                    .forEach(name -> doubtIfLoss(name, "If it does, "
+                            + file.fix("columns: {loss: \"" + name.text() + "\"}")
+                            + ". If not, write columns: {rtt: \"" + table.header().at(rtt.column()) + "\"} there."));
         }
     }
 
     /** A loss column in another language looks like any other column of numbers, so the user has to decide. */
-    private void warnIfLoss(ColumnName name, String fix) {
-        boolean numbers = !table.isText(name.column()) && (!name.isOther() || name.text().contains("%")) && table.data()
-                .stream().anyMatch(row -> row.at(name.column()).chars().anyMatch(c -> c >= '1' && c <= '9'));
-        if (numbers || LossColumns.isLoss(name)) {
+    private void doubtIfLoss(ColumnName name, String fix) {
+        if (mayBeLoss(name)) {
             String header = table.header().at(name.column());
-            matrix.warn(file.label(), table.header().line(), header, "the column '" + header + "' is not used. If it"
-                    + " gives packet loss, the results do not hold for these links until you " + fix);
+            matrix.doubt(file.label(), table.header().line(), header, "the column '" + header + "' is ambiguous: it"
+                    + " can give packet loss, or something else. " + fix);
         }
+    }
+
+    private boolean mayBeLoss(ColumnName name) {
+        List<String> fields = table.data().stream().map(row -> row.at(name.column())).toList();
+        if (LossColumns.isLoss(name)) {
+            return !fields.stream().allMatch(TableRow::isNothing);
+        }
+        if (table.isText(name.column()) || NOT_LOSS.matcher(name.phrase()).matches()) {
+            return false;
+        }
+        if (name.isOther() && !name.text().contains("%")) {
+            return false;
+        }
+        return fields.stream().anyMatch(field -> field.chars().anyMatch(c -> c >= '1' && c <= '9'));
     }
 
     /** Returns false if no column names a pair. */
@@ -269,7 +287,7 @@ final class MatrixReader {
             ColumnName rtt = PairColumns.value(columns, this::hasUnit);
             new PairList(table, matrix, values, time, lossOfPair, rtt).read(pair);
             columns.stream().filter(name -> !lossOfPair.isPresent() && !name.equals(rtt) && !name.isKnown())
-                    .forEach(name -> warnIfLoss(name, "name it like 'a -> b loss %'."));
+                    .forEach(name -> doubtIfLoss(name, "If it does, name it like 'a -> b loss %'. If not, remove it."));
         });
         return !pairs.isEmpty();
     }

@@ -131,7 +131,7 @@ final class PairList {
             values.addFailed(row.line(), pair, row.at(rtt.column()));
         } else {
             values.add(pair, new Samples(table.file().label(), row.line(), false)
-                    .add(loss.sample(row, Double.NaN, millis, false)));
+                    .add(loss.sample(pair, row, Double.NaN, millis, false)));
         }
     }
 
@@ -145,9 +145,8 @@ final class PairList {
                 reader -> rows.stream().mapToDouble(row -> reader.find(row.line(), timeOf(row))).toArray());
         for (TableRow row : rows) {
             double seconds = times[samples.all().size()];
-            samples.add(
-                    loss.sample(row, Double.isNaN(seconds) ? samples.all().size() * table.file().interval() : seconds,
-                            millis(pair, row, true), single));
+            double at = Double.isNaN(seconds) ? samples.all().size() * table.file().interval() : seconds;
+            samples.add(loss.sample(pair, row, at, millis(pair, row, true), single));
         }
         samples.sortByTime();
         values.add(pair, samples);

@@ -11,7 +11,7 @@ final class ProfileReader {
     private static final List<String> KEYS = List.of("title", "nodes", NodeRoles.NON_VOTERS, NodeRoles.WITNESSES,
             "clients", "matrix", "roundTrips", "oneWay",
             "local", "jitter", "drift", "episodes", LossReader.KEY, PacketsReader.KEY, ExposureReader.DISTURBANCES,
-            ExposureReader.FAILURES, ExposureReader.OBSERVED, Recordings.KEY, "source");
+            ExposureReader.FAILURES, ExposureReader.OBSERVED, Recordings.KEY, Recordings.UNRECORDED, "source");
     private static final long SECOND = 1_000_000_000L;
     private static final long HOUR = 3600 * SECOND;
     private static final String OFF = "off: not in the profile";
@@ -47,7 +47,7 @@ final class ProfileReader {
         Episodes episodes = measured.hasLogs() && !fields.has("episodes") ? measured.episodes() : episodes();
         Map<RegionPair, Double> loss = measured.loss();
         Exposure exposure = recordings.exposure(measured.exposure());
-        roundTrips.reportWarnings();
+        roundTrips.report();
         return new World(profile.name(), title, nodes, clients, oneWay, jitter, drift, episodes, sources, roles, loss,
                 Map.of(), exposure, roundTrips.spare());
     }

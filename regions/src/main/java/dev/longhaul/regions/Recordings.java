@@ -25,6 +25,8 @@ import java.util.stream.Stream;
 /** Reads a topology's {@code recordings} key: the RTTs and the exposure that {@code longhaul record} has measured. */
 final class Recordings {
     static final String KEY = "recordings";
+    /** The key for the sites that have no recording on purpose. */
+    static final String UNRECORDED = "unrecorded";
 
     private static final long MILLI = 1_000_000;
     private static final long LONGEST_SPAN = Duration.ofDays(36_500).toMillis();
@@ -45,6 +47,8 @@ final class Recordings {
     private final List<Series> series = new ArrayList<>();
     private final List<Found> found = new ArrayList<>();
     private final List<String> warnings = new ArrayList<>();
+    private final List<ProfileException> doubts = new ArrayList<>();
+    private final List<String> unrecorded;
     private boolean hasSilences;
 
     private record Found(Place place, Gap gap) {}
@@ -53,6 +57,7 @@ final class Recordings {
     Recordings(ProfileFiles.Found profile, Fields fields, List<String> nodes, List<String> clients) {
         this.fields = fields;
         nodeSites = nodes.stream().distinct().toList();
+        unrecorded = fields.has(UNRECORDED) ? unrecorded() : List.of();
         if (!fields.has(KEY)) {
             return;
         }
@@ -66,6 +71,19 @@ final class Recordings {
                 .mapToDouble(SiteRecording.Link::medianRtt).average().ifPresent(rtt -> roundTrips.put(pair, rtt)));
         addSilences();
         nodeSites.forEach(this::addHost);
+    }
+
+    private List<String> unrecorded() {
+        if (!fields.has(KEY)) {
+            throw fields.error(UNRECORDED, "this key belongs to '" + KEY + "'. Remove it.");
+        }
+        List<String> sites = fields.texts(UNRECORDED, 0, World.MOST_SITES);
+        for (String site : sites) {
+            if (!nodeSites.contains(site)) {
+                throw fields.errorAt(UNRECORDED, site, "no node is in '" + site + "'" + Nearest.hint(site, nodeSites));
+            }
+        }
+        return sites;
     }
 
     private void read(ProfileFiles.Found profile, String name, List<String> sites) {
@@ -125,7 +143,6 @@ final class Recordings {
 
     private Map<List<String>, ObservedTime> observedLinks() {
         Map<List<String>, ObservedTime> observed = new LinkedHashMap<>();
-        List<String> missing = new ArrayList<>();
         for (String one : nodeSites) {
             for (String other : nodeSites.subList(nodeSites.indexOf(one) + 1, nodeSites.size())) {
                 ObservedTime periods = new ObservedTime();
@@ -133,14 +150,10 @@ final class Recordings {
                 if (periods.length() > 0) {
                     observed.put(List.of(one, other), periods);
                 } else {
-                    missing.add(one + " and " + other);
+                    addMissing(List.of(one, other), "no recording covers the link between " + one + " and " + other,
+                            "silences", "Give each recorder all other sites as --peer");
                 }
             }
-        }
-        if (!missing.isEmpty()) {
-            warn("no recording covers the link between " + missing.get(0)
-                    + (missing.size() > 1 ? ", or " + (missing.size() - 1) + " more" : "")
-                    + ", so the rates of silences are incomplete. Give each recorder all other sites as --peer.");
         }
         return observed;
     }
@@ -148,7 +161,8 @@ final class Recordings {
     private void addHost(String site) {
         SiteRecording recording = bySite.get(site);
         if (recording == null) {
-            warn("no recording of " + site + " is listed, so its pauses and disk stalls are not counted.");
+            addMissing(List.of(site), "no recording of " + site + " is listed", "pauses and disk stalls",
+                    "Add its file");
             return;
         }
         String file = recording.file.getFileName().toString();
@@ -175,6 +189,17 @@ final class Recordings {
                 source, RESOLUTIONS.get(place.kind()) * MILLI, bins));
     }
 
+    /** A forecast counts what nobody recorded as zero, so the user has to ask for that. */
+    private void addMissing(List<String> sites, String missing, String disturbances, String fix) {
+        if (sites.stream().anyMatch(unrecorded::contains)) {
+            warn(missing + ", so its " + disturbances + " are not counted.");
+            return;
+        }
+        String site = sites.stream().filter(one -> !bySite.containsKey(one)).findFirst().orElse(sites.get(0));
+        doubts.add(fields.error(KEY, missing + ", so it can have no " + disturbances + ", or many. " + fix
+                + ". Or, to count none, add '" + UNRECORDED + ": [" + site + "]'."));
+    }
+
     private void warn(String text) {
         warnings.add(fields.error(KEY, text).getMessage());
     }
@@ -187,6 +212,10 @@ final class Recordings {
     /** The median RTT in milliseconds of each ordered pair that a recording covers. */
     Map<RegionPair, Double> roundTrips() {
         return roundTrips;
+    }
+
+    List<ProfileException> doubts() {
+        return doubts;
     }
 
     List<String> warnings() {

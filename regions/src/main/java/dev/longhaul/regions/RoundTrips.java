@@ -1,7 +1,9 @@
 package dev.longhaul.regions;
 
+import dev.longhaul.text.Doubts;
 import dev.longhaul.text.Nearest;
 import dev.longhaul.text.Warnings;
+import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -31,6 +33,7 @@ final class RoundTrips {
     private final Recordings recordings;
     private final ReaderVersion version;
     private final Set<String> warnings = new LinkedHashSet<>();
+    private final List<ProfileException> doubts = new ArrayList<>();
     private final List<String> nodes;
     private final List<String> clients;
     private final Set<String> sites = new LinkedHashSet<>();
@@ -84,15 +87,16 @@ final class RoundTrips {
             if (roundTrips.get(pair) > 0 || pair.from().equals(pair.to())) {
                 continue;
             }
-            boolean back = roundTrips.getOrDefault(new RegionPair(pair.to(), pair.from()), 0.0) > 0;
-            if (back) {
+            Fields row = fields.fields("roundTrips").fields(pair.from());
+            if (roundTrips.getOrDefault(new RegionPair(pair.to(), pair.from()), 0.0) > 0) {
                 roundTrips.remove(pair);
+                warnings.add(row.error(pair.to(), "an RTT of 0 is taken as a failed ping. The RTT of the opposite"
+                        + " direction is used.").getMessage());
+            } else if (!oneWay.containsKey(pair)) {
+                doubts.add(row.error(pair.to(), "an RTT of 0 is ambiguous: the ping can have failed, or " + pair.from()
+                        + " and " + pair.to() + " can be in the same place. Write the measured RTT, or a small one"
+                        + " such as 0.1."));
             }
-            warnings.add(fields.fields("roundTrips").fields(pair.from()).error(pair.to(), back
-                    ? "an RTT of 0 is taken as a failed ping. The RTT of the opposite direction is used."
-                    : "an RTT of 0 puts " + pair.from() + " and " + pair.to() + " in the same place. If the ping"
-                            + " failed, replace the 0 with a measured RTT.")
-                    .getMessage());
         }
     }
 
@@ -107,14 +111,20 @@ final class RoundTrips {
         return estimates;
     }
 
-    /** Prints the warnings, and adds them to the sources so that reports show them too. */
-    void reportWarnings() {
-        warnings.addAll(recordings.warnings());
-        if (matrix != null) {
-            warnings.addAll(matrix.warnings());
+    /** Raises the doubts and prints the warnings. Both join the sources, so that reports show them too. */
+    void report() {
+        if (version != ReaderVersion.CURRENT) {
+            return;
         }
-        if (version == ReaderVersion.CURRENT && !warnings.isEmpty()) {
-            warnings.forEach(Warnings::add);
+        warnings.addAll(recordings.warnings());
+        doubts.addAll(recordings.doubts());
+        if (matrix != null) {
+            doubts.addAll(matrix.doubts());
+        }
+        doubts.forEach(Doubts::raise);
+        warnings.forEach(Warnings::add);
+        doubts.forEach(doubt -> warnings.add(doubt.getMessage()));
+        if (!warnings.isEmpty()) {
             sources.put(World.WARNINGS, String.join(" ", warnings));
         }
     }
@@ -207,7 +217,7 @@ final class RoundTrips {
         double millis = zones.roundTrip(known(zones, local, "from", from), known(zones, local, "to", to))
                 .orElseThrow(
                         () -> local.error("to", "no RTT from " + from + " to " + to + " in " + zones.file()));
-        warnings.addAll(zones.warnings());
+        doubts.addAll(zones.doubts());
         return millis;
     }
 

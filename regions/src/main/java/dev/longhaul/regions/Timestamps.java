@@ -4,12 +4,19 @@ import java.time.DateTimeException;
 import java.time.LocalDate;
 import java.time.ZoneOffset;
 import java.util.DoubleSummaryStatistics;
+import java.util.List;
+import java.util.Optional;
 import java.util.function.Function;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /** Reads the times of one log, in seconds: since 1970 if they have a date, and otherwise since midnight. */
 final class Timestamps {
+    /** The key of a {@code matrix} entry that says how to read 02/03/2026. */
+    static final String ORDER = "dateOrder";
+    static final String MONTH_FIRST = "month-first";
+    static final List<String> ORDERS = List.of("day-first", MONTH_FIRST);
+
     private static final String CLOCK = "(?<![\\d:])(\\d\\d?):(\\d\\d)(?::(\\d\\d(?:[.,]\\d+)?))?";
     private static final String DATE = "(?:\\d{4}[-/.]\\d\\d?[-/.]\\d\\d?|\\d\\d?[-/.]\\d\\d?[-/.]\\d{2,4})";
     /** Unix time in seconds, milliseconds, microseconds or nanoseconds. */
@@ -48,14 +55,15 @@ final class Timestamps {
     }
 
     /**
-     * Reads a log, and warns about its unclear times. A log with dates such as 02/03/2026 is read in both orders. The
-     * order with fewer invalid dates wins, and then the one with the shorter period.
+     * Reads a log, and records its unclear times as doubts. Unless the topology gives the order, a log with dates such
+     * as 02/03/2026 is read in both. The order with fewer invalid dates wins, and then the one with the shorter period.
      */
     static <T> T read(MatrixFile file, Matrix matrix, Function<Timestamps, T> reader) {
-        Timestamps times = new Timestamps(true, matrix.version());
+        Optional<String> order = file.option(ORDER);
+        Timestamps times = new Timestamps(!order.equals(Optional.of(MONTH_FIRST)), matrix.version());
         T result = reader.apply(times);
         Example ordered = times.firstOrdered;
-        if (ordered != null) {
+        if (ordered != null && order.isEmpty()) {
             Timestamps other = new Timestamps(false, matrix.version());
             T monthFirst = reader.apply(other);
             boolean ambiguous = other.unread == times.unread && times.days.getCount() > 0;
@@ -64,13 +72,14 @@ final class Timestamps {
                 result = monthFirst;
             }
             if (ambiguous) {
-                matrix.warn(file.label(), ordered.line, "date order", "the date '" + ordered.text + "' is ambiguous,"
-                        + " and is read with the " + (times.dayFirst ? "day" : "month") + " first." + FIX);
+                matrix.doubt(file.label(), ordered.line, ORDER, "the date '" + ordered.text + "' is ambiguous: the day"
+                        + " or the month can be first. With day-first or month-first as the ORDER, "
+                        + file.fix(ORDER + ": ORDER"));
             }
         }
         if (times.unread > 0) {
-            matrix.warn(file.label(), times.firstUnread.line, "date", "cannot read the date in '"
-                    + times.firstUnread.text + "', so the order and period of the samples may be wrong." + FIX);
+            matrix.doubt(file.label(), times.firstUnread.line, "date", "cannot read the date in '"
+                    + times.firstUnread.text + "', so the samples can be from one day or from several." + FIX);
         }
         return result;
     }

@@ -179,18 +179,6 @@ public record World(String name, String title, List<String> nodes, List<String> 
                 packets, exposure, spare);
     }
 
-    /** This topology without its packet loss, if all of that comes from tables or logs; otherwise empty. */
-    @API(status = API.Status.INTERNAL)
-    public Optional<World> withoutMeasuredLoss(String reason) {
-        if (!Estimates.isMeasuredLoss(sources.getOrDefault(LossReader.KEY, ""))) {
-            return Optional.empty();
-        }
-        Map<String, String> origins = new LinkedHashMap<>(sources);
-        origins.put(LossReader.KEY, "off: ignored, because " + reason + "; " + sources.get(LossReader.KEY));
-        return Optional.of(new World(name, title, nodes, clients, oneWay, jitterShare, drift, episodes, origins, roles,
-                Map.of(), packets, exposure, spare));
-    }
-
     /** This topology with other effects on single packets. */
     public World withPackets(Map<RegionPair, PacketEffects> newPackets) {
         return new World(name, title, nodes, clients, oneWay, jitterShare, drift, episodes, sources, roles, loss,

@@ -39,9 +39,11 @@ public final class NumberText {
         if (!number.find() || unit.isPresent() && TimeUnits.nanos(unit.get()).longValue() > 1_000_000) {
             return Optional.empty();
         }
-        return Optional.of("'" + number.group() + "' is read as "
-                + new BigDecimal(number.group()).stripTrailingZeros().toPlainString() + ". If you mean "
-                + number.group(1)
-                + number.group(2) + ", remove the point.");
+        String decimal = new BigDecimal(number.group()).stripTrailingZeros().toPlainString();
+        String whole = number.group(1) + number.group(2);
+        // A fourth decimal cannot belong to a group of thousands.
+        String clearDecimal = decimal.equals(number.group()) ? decimal + "0" : decimal;
+        return Optional.of("'" + number.group() + "' is ambiguous: it can mean " + decimal + " or " + whole + ". Write "
+                + clearDecimal + " or " + whole + ".");
     }
 }

@@ -10,7 +10,6 @@ import dev.longhaul.regions.Exposure.Failure;
 import dev.longhaul.regions.Exposure.FailureRate;
 import dev.longhaul.regions.Exposure.Kind;
 import dev.longhaul.regions.Exposure.Series;
-import dev.longhaul.text.Warnings;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Locale;
@@ -48,17 +47,22 @@ class ExposureReaderTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"2w, 336, false", "2 weeks, 336, false", "6 months, 4383, false", "3mo, 2191.5, false",
-            "1y, 8766, false",
-            "6min, 0.1, false", "6M, 0.1, true", "6 m, 0.1, true"})
-    void aPeriodTakesCalendarUnitsAndABareMIsDoubtful(String period, double hours, boolean warns) {
-        Warnings.clear();
+    @CsvSource({"2w, 336", "2 weeks, 336", "6 months, 4383", "3mo, 2191.5", "1y, 8766", "6min, 0.1"})
+    void aPeriodTakesCalendarUnits(String period, double hours) {
         Series read = read(
                 "disturbances: [{kind: pause, sites: a, length: 2s, count: 3, source: s, in: " + period + "}]")
                 .disturbances().get(0);
 
         assertEquals(Math.round(hours * 3600) * SECOND, read.period());
-        assertEquals(warns, Warnings.all().toString().contains("is read as minutes. Write 'min' or 'months'"));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"6M", "6 m"})
+    void aPeriodWithABareMIsADoubt(String period) {
+        Measurements.assertHas(
+                files.refused(NODES, "rtt\ndisturbances: [{kind: pause, length: 2s, count: 3, source: s, in: " + period
+                        + "}]"),
+                "'" + period + "' is ambiguous: it can mean minutes or months");
     }
 
     @Test

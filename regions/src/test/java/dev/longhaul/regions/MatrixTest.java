@@ -77,8 +77,8 @@ class MatrixTest {
     @ParameterizedTest
     @ValueSource(strings = {"from,to,rtt/Frankfurt,Dublin,0.0245/Frankfurt,Oslo,0.0312/Dublin,Oslo,0.0405",
             ",Frankfurt,Dublin,Oslo/Frankfurt,0,0.0245,0.0312/Dublin,0.0245,0,0.0405"})
-    void numbersTooSmallForMillisecondsGetAWarning(String text) {
-        Measurements.assertHas(read(text).warnings().toString(), "may be in seconds. Rename the RTT column");
+    void numbersTooSmallForMillisecondsAreADoubt(String text) {
+        Measurements.assertHas(read(text).doubts().toString(), "or in seconds. Rename the RTT column");
         assertEquals(0.04, read("a,b,rtt_ms/n1,n2,0.04").roundTrip("n1", "n2").orElseThrow());
     }
 

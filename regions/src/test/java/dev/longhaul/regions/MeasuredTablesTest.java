@@ -7,17 +7,11 @@ import static dev.longhaul.regions.Measurements.rtt;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 
-import dev.longhaul.text.Warnings;
-import java.io.ByteArrayOutputStream;
-import java.io.PrintStream;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.api.parallel.ResourceLock;
-import org.junit.jupiter.api.parallel.Resources;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -38,7 +32,8 @@ class MeasuredTablesTest {
         assertEquals(122, rtt(world, 0, 1));
         assertEquals(Map.of(), world.loss());
         assertHas(world.sources().get("notes"), "m.csv:5, which has no reply from dxb to fra");
-        assertHas(files.warnings("fra, nyc, dxb", "m.csv"), "m.csv:6: the RTT of 0.0 ms from nyc to dxb is used");
+        assertHas(files.doubt("fra, nyc, dxb", "m.csv"), "m.csv:6: the RTT of 0.0 ms from nyc to dxb is ambiguous");
+        assertHas(table("from,to,rtt_ms,loss_pct~a,b,5000,100").doubt("a, b", "m.csv"), "100% loss usually marks");
         assertHas(table("from,to,rtt_ms~a,b,-1").refused("a, b", "m.csv"), "m.csv:2: no RTT", "every ping failed");
     }
 
@@ -53,32 +48,47 @@ class MeasuredTablesTest {
     }
 
     @Test
-    @ResourceLock(Resources.SYSTEM_ERR)
-    void anInlineZeroAndAnUnusedColumnGetAWarning() {
-        Warnings.clear();
-        PrintStream before = System.err;
-        ByteArrayOutputStream err = new ByteArrayOutputStream();
-        System.setErr(new PrintStream(err, true, StandardCharsets.UTF_8));
-        try {
-            World world = table("Von;Nach;Latenz (ms);Verlust~b;c;11,4;12").load("a, b, c",
-                    "m.csv\nroundTrips: {a: {b: 0, c: 0}, b: {a: 122}}");
-            assertEquals(122, rtt(world, 0, 1));
-            assertEquals(0, rtt(world, 0, 2));
-        } finally {
-            System.setErr(before);
-        }
-        assertHas(err.toString(StandardCharsets.UTF_8), "roundTrips.a.b: an RTT of 0 is taken as a failed ping",
-                "roundTrips.a.c: an RTT of 0 puts a and c in the same place", "the column 'Verlust' is not used",
-                "columns: {loss: \"Verlust\"}");
+    void anInlineZeroIsAFailedPingOnlyIfTheOtherDirectionHasAnRtt() {
+        Measurements files = table("from,to,rtt_ms~b,c,11");
+        assertEquals(122, rtt(files.load("a, b", "m.csv\nroundTrips: {a: {b: 0}, b: {a: 122}}"), 0, 1));
+        assertHas(files.doubt("a, b", "m.csv\nroundTrips: {a: {b: 0}}"), "roundTrips.a.b: an RTT of 0 is ambiguous");
+        assertEquals(0.1, rtt(files.load("a, b", "m.csv\nroundTrips: {a: {b: 0.1}}"), 0, 1));
     }
 
     @Test
-    void valuesThatMayBeSecondsGetAWarning() {
+    void aColumnThatMayBeLossNeedsADecision() {
+        Measurements files = table("Von;Nach;Latenz (ms);Verlust~b;c;11,4;12");
+        assertHas(files.doubt("b, c", "m.csv"), "the column 'Verlust' is ambiguous", "columns: {loss: \"Verlust\"}",
+                "columns: {rtt: \"Latenz (ms)\"}");
+        assertEquals(Map.of(), files.load("b, c", "{file: m.csv, columns: {rtt: \"Latenz (ms)\"}}").loss());
+        assertEquals(0.12,
+                pingLoss(files.load("b, c", "{file: m.csv, columns: {loss: Verlust}, lossUnit: percent}"), 0, 1), 1e-9);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"samples~a,b,20,60", "probe_id~a,b,20,7", "port~a,b,20,2379", "loss~a,b,20,0",
+            "loss~a,b,20,", "loss_pct~a,b,20,0~x,y,20,120"})
+    void aColumnThatChangesNoResultIsNoDoubt(String rest) {
+        World world = table("from,to,rtt_ms," + rest).load("a, b", "m.csv");
+        assertEquals(20, rtt(world, 0, 1));
+        assertFalse(world.sources().containsKey(World.WARNINGS));
+    }
+
+    @Test
+    void theTopologyCanTurnATablesLossOff() {
+        World world = table("from,to,rtt_ms,loss_pct~a,b,20,5").load("a, b",
+                "m.csv\nloss: {roundTrip: 0%, source: assumed}");
+        assertEquals(0, pingLoss(world, 0, 1));
+    }
+
+    @Test
+    void valuesThatMayBeSecondsNeedAUnit() {
         Measurements files = table(resource("seconds.csv"));
-        assertHas(files.warnings("fra, nyc, sin", "m.csv"), "m.csv:1: ", "the largest is only 0.2249", "rtt_s");
+        assertHas(files.doubt("fra, nyc, sin", "m.csv"), "m.csv:1: ", "the largest is only 0.2249", "rtt_s");
         assertEquals(92.1, rtt(files.load("fra, nyc, sin", "[{file: m.csv, unit: s}]"), 0, 1), 1e-9);
-        assertHas(table("time,from,to,rtt~10:00,a,b,0.2~10:01,a,b,3.1~10:02,a,b,0.2").warnings("a, b", "m.csv"),
-                "may be in seconds");
+        assertEquals(0.0921, rtt(files.load("fra, nyc, sin", "[{file: m.csv, unit: ms}]"), 0, 1), 1e-9);
+        assertHas(table("time,from,to,rtt~10:00,a,b,0.2~10:01,a,b,3.1~10:02,a,b,0.2").doubt("a, b", "m.csv"),
+                "in milliseconds or in seconds");
     }
 
     @Test
@@ -104,18 +114,15 @@ class MeasuredTablesTest {
     }
 
     @ParameterizedTest
-    @CsvSource(delimiter = '|', value = {"loss~a,b,20,0.5|m.csv:2: the column 'loss' is ignored",
+    @CsvSource(delimiter = '|', value = {"loss~a,b,20,0.5|m.csv:2: the column 'loss' is ambiguous",
             "loss~a,b,20,12|lossUnit: UNIT", "loss_pct~a,b,20,120|from 0 to 100",
             "sent,received~a,b,20,5,6|from 0 to 5"})
-    void unclearLossIsIgnoredWithAWarning(String rest, String expected) {
-        World world = table("from,to,rtt_ms," + rest).load("a, b", "m.csv");
-        assertEquals(20, rtt(world, 0, 1));
-        assertEquals(Map.of(), world.loss());
-        assertHas(world.sources().get(World.WARNINGS), expected);
+    void unclearLossIsADoubt(String rest, String expected) {
+        assertHas(table("from,to,rtt_ms," + rest).doubt("a, b", "m.csv"), expected);
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"from,to,rtt_ms,loss_pct~a,b,20,100", "from,to,rtt_avg,min/avg/max~a,b,20,1/2/3",
+    @ValueSource(strings = {"from,to,rtt_avg,min/avg/max~a,b,20,1/2/3",
             "Estimated a <-> b rtt: 3 ms~from,to,rtt_ms~a,b,20", "from,to,rtt_ms,by~a,b,20,x~a,b,20,y~a,b,,z",
             ",a,b,note~a,0,20,64 bytes from x: time=3 ms"})
     void otherColumnsAndTitlesDoNotHideTheRtt(String text) {
@@ -141,7 +148,7 @@ class MeasuredTablesTest {
             "ts,from,to,rtt_ms~1772445600,a,b,8~1772445601,a,b,0~1772445602,a,b,900~1772445603,a,b,7|",
             "Zeit;Von;Nach;Latenz (ms)~02.03.2026 10:00;a;b;8,0~02.03.2026 10:01;a;b;~02.03.2026 10:02;a;b;900"
                     + "~02.03.2026 10:03;a;b;7|",
-            "date,from,to,rtt_ms~1 May,a,b,8~2 May,A,B,0~3 May,a,b,900~4 May,a,b,7|",
+            "date,from,to,rtt_ms~2026-05-01,a,b,8~2026-05-02,A,B,0~2026-05-03,a,b,900~2026-05-04,a,b,7|",
             "time,link,rtt_ms~10:00,a -> b,8~10:01,a -> b,0~10:02,a -> b,900~10:03,a -> b,7|",
             "from,to,seq,rtt_ms~a,b,1,8~a,b,2,-1~a,b,3,900~a,b,4,7|",
             "from,to,n,rtt_ms~a,b,1,8~a,b,2,-1~a,b,3,900~a,b,4,7|columns: {time: n}",

@@ -3,6 +3,7 @@ package dev.longhaul.regions;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.longhaul.text.Doubts;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
@@ -39,8 +40,16 @@ record Measurements(Path folder) {
         return assertThrows(ProfileException.class, () -> load(nodes, matrix)).getMessage();
     }
 
-    String warnings(String nodes, String matrix) {
-        return load(nodes, matrix).sources().getOrDefault(World.WARNINGS, "");
+    /** The doubt that stops a command. It must not keep {@code topologies} from showing the reading. */
+    String doubt(String nodes, String matrix) {
+        String message = refused(nodes, matrix);
+        assertHas(shown(nodes, matrix).sources().get(World.WARNINGS), message);
+        return message;
+    }
+
+    /** The topology as it is read in spite of doubts. */
+    World shown(String nodes, String matrix) {
+        return Doubts.tolerating(doubt -> {}, () -> load(nodes, matrix));
     }
 
     static double rtt(World world, int a, int b) {

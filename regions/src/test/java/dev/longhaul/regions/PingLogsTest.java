@@ -113,19 +113,28 @@ class PingLogsTest {
             "13/03/2026 23:00|14/03/2026 01:00|2 h, starting 2026-03-13|",
             "3/12/2026 11:00 PM|3/13/2026 1:00 AM|2 h, starting 2026-03-12|",
             "02.03.2026 23:00|03.03.2026 01:00|2 h, starting 2026-03-02|",
-            "03/01/2026 23:00|03/02/2026 01:00|2 h, starting 2026-03-01|read with the month first",
-            "01/03/2026 23:00|02/03/2026 01:00|2 h, starting 2026-03-01|read with the day first",
+            "03/01/2026 23:00|03/02/2026 01:00|2 h, starting 2026-03-01|'03/01/2026' is ambiguous",
+            "01/03/2026 23:00|02/03/2026 01:00|2 h, starting 2026-03-01|'01/03/2026' is ambiguous",
             "Mar 2 23:00|Mar 3 01:00|n = 2|cannot read the date in 'Mar 2 23:00'",
             "2026-02-28 23:00|2026-02-30 01:00|n = 2|cannot read the date in '2026-02-30", "10:00:00|10:00:01|n = 2|"})
-    void aTimeIsReadOrReported(String first, String second, String period, String warning) {
+    void aTimeIsReadOrDoubted(String first, String second, String period, String doubt) {
         for (String text : List.of("time,rtt_ms~" + first + ",21~" + second + ",22",
                 "date,time,rtt_ms~" + (first + ",21~" + second + ",22").replaceAll("(^| |(?<=~))(\\d+:)", ",$2"),
                 reply(first, 1) + reply(second, 2))) {
-            World world = log(text).load("a, b", LOG);
-            assertHas(source(world, "matrix"), period);
-            String warnings = source(world, World.WARNINGS);
-            assertTrue(warning == null ? warnings.isEmpty() : warnings.contains(warning), text + warnings);
+            Measurements files = log(text);
+            if (doubt != null) {
+                assertHas(files.doubt("a, b", LOG), doubt);
+            }
+            assertHas(source(doubt == null ? files.load("a, b", LOG) : files.shown("a, b", LOG), "matrix"), period);
         }
+    }
+
+    @ParameterizedTest
+    @CsvSource({"day-first, starting 2026-01-03", "month-first, starting 2026-03-01"})
+    void theTopologyCanGiveTheOrderOfDayAndMonth(String order, String period) {
+        World world = log(reply("03/01/2026 23:00", 1) + reply("03/02/2026 01:00", 2)).load("a, b",
+                LOG.replace("}", ", dateOrder: " + order + "}"));
+        assertHas(source(world, "matrix"), period);
     }
 
     @Test

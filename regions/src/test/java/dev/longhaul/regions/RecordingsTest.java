@@ -186,7 +186,11 @@ class RecordingsTest {
     @Test
     void theOtherSitesSeeTheSilencesOfASiteWhoseFileIsMissing() throws IOException {
         silence(10_000, 1000, "ac", "bc");
-        World world = load("nodes: [a, b, c]\nrecordings: [a.rec, b.rec]");
+        String keys = "nodes: [a, b, c]\nrecordings: [a.rec, b.rec]";
+        assertRefused(keys, "no recording of c is listed, so it can have no pauses and disk stalls, or many");
+        assertRefused(keys, "add 'unrecorded: [c]'");
+        assertRefused(keys + "\nunrecorded: [d]", "no node is in 'd'");
+        World world = load(keys + "\nunrecorded: [c]");
         assertEquals(List.of("SILENCE c 950-1000"), events(world));
         assertFalse(places(world).contains("PAUSE c 1000"));
         assertHas(world.sources().get(World.WARNINGS), "no recording of c is listed");
@@ -195,7 +199,9 @@ class RecordingsTest {
     @Test
     void oneFileCannotShowATotalOutage() throws IOException {
         silence(10_000, 1000, "ab", "ac");
-        World world = load("nodes: [a, b, c]\nrecordings: [a.rec]\nroundTrips: {b: {c: 40}}\nsource: assumed");
+        String keys = "nodes: [a, b, c]\nrecordings: [a.rec]\nroundTrips: {b: {c: 40}}\nsource: assumed";
+        assertRefused(keys, "no recording covers the link between b and c, so it can have no silences, or many");
+        World world = load(keys + "\nunrecorded: [b, c]");
         assertEquals(List.of("SILENCE a 950-1000"), events(world));
         assertHas(world.sources().get(World.WARNINGS), "no recording covers the link between b and c");
     }

@@ -13,9 +13,9 @@ import org.junit.jupiter.api.Test;
 class NumberTextTest {
     @Test
     void whoMayHaveMeantAThousandIsTold() {
-        assertEquals(Optional.of("'1.500' is read as 1.5. If you mean 1500, remove the point."),
+        assertEquals(Optional.of("'1.500' is ambiguous: it can mean 1.5 or 1500. Write 1.5 or 1500."),
                 NumberText.thousands("1.500-2.500"));
-        assertTrue(NumberText.thousands("10.000 ms").isPresent());
+        assertTrue(NumberText.thousands("12.345 ms").orElseThrow().endsWith("Write 12.3450 or 12345."));
         assertEquals(List.of(),
                 Stream.of("1.250-2.500 s", "2.345 s", "0.125", "12.5", "1.0000", "10.1.000.1", "150-300")
                         .flatMap(text -> NumberText.thousands(text).stream()).toList());

@@ -78,7 +78,7 @@ final class AgreeCommand implements Callable<Integer>, Flags.TakesProperties {
             throw new BadChoice(BACKEND, properties.given.get(BACKEND),
                     "'longhaul agree' runs several backends. List them with --backends.");
         }
-        properties.printWarnings();
+        properties.parsed().refuseUnknown();
         if (properties.printHelp()) {
             return 0;
         }

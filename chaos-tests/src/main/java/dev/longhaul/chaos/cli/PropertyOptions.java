@@ -3,7 +3,6 @@ package dev.longhaul.chaos.cli;
 import dev.longhaul.chaos.scenario.RunConfig;
 import dev.longhaul.chaos.scenario.RunProperties;
 import dev.longhaul.chaos.scenario.Settings;
-import dev.longhaul.text.Warnings;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Optional;
@@ -16,10 +15,6 @@ final class PropertyOptions {
 
     RunProperties parsed() {
         return RunProperties.ofCommandLine(given);
-    }
-
-    void printWarnings() {
-        parsed().warnings().forEach(Warnings::add);
     }
 
     /** Prints the help for each property whose value is {@code help}, and returns whether there was one. */

@@ -4,6 +4,7 @@ import dev.longhaul.chaos.experiment.TopologyText;
 import dev.longhaul.chaos.scenario.SiteHelp;
 import dev.longhaul.regions.CloudSites;
 import dev.longhaul.regions.World;
+import dev.longhaul.text.Doubts;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -31,7 +32,7 @@ final class RegionsCommand implements Callable<Integer> {
 
     @Override
     public Integer call() {
-        List<World> worlds = new ArrayList<>(named.stream().map(World::load).toList());
+        List<World> worlds = new ArrayList<>(Doubts.asWarnings(() -> named.stream().map(World::load).toList()));
         List<String> blocks = new ArrayList<>();
         if (sites != null && (sites.isEmpty() || sites.equals("help"))) {
             blocks.add(SiteHelp.text());
@@ -49,7 +50,7 @@ final class RegionsCommand implements Callable<Integer> {
 
     private static void list() {
         for (String name : World.names()) {
-            World world = World.load(name);
+            World world = Doubts.asWarnings(() -> World.load(name));
             System.out.println(String.format(Locale.ROOT, "%-12s %s (nodes in %s)", name, world.title(),
                     String.join(", ", world.nodes())));
         }

@@ -48,7 +48,7 @@ abstract class RunOptions implements Callable<Integer>, Flags.TakesProperties {
 
     @Override
     public Integer call() throws Exception {
-        properties.printWarnings();
+        properties.parsed().refuseUnknown();
         if (properties.printHelp()) {
             return 0;
         }
@@ -63,7 +63,6 @@ abstract class RunOptions implements Callable<Integer>, Flags.TakesProperties {
         RunConfig run = config(properties.parsed(), System.nanoTime());
         Writable.directory("--runs", runs);
         TopologyText.print(run, System.out);
-        properties.parsed().warnings().forEach(run::warn);
         configuration.ifPresent(file -> ConfigurationRun.compare(file, run, System.out::println));
         Plan.tooShort(run).ifPresent(run::warn);
         try {

@@ -46,10 +46,8 @@ final class SweepCommand implements Callable<Integer> {
         if (threads != null && (threads < 1 || threads > MOST_THREADS)) {
             throw new BadOption("--threads", threads.toString(), "the value must be from 1 to " + MOST_THREADS + ".");
         }
-        SweepPlan plan = SweepPlan.read(file);
-        if (out == null ? Files.isDirectory(SWEEPS) : SweepDirectory.isOne(out)) {
-            plan = StoredSweeps.resumed(plan, this::folder);
-        }
+        boolean mayBeStored = out == null ? Files.isDirectory(SWEEPS) : SweepDirectory.isOne(out);
+        SweepPlan plan = mayBeStored ? StoredSweeps.read(file, this::folder) : SweepPlan.read(file);
         Writable.directory("--out", folder(plan));
         Finished finished = SparkDriver.isHere() ? onSpark(plan) : onThreads(plan);
         System.out.println("sweep: " + finished.page().toAbsolutePath().normalize());

@@ -35,14 +35,18 @@ class InputWarningsTest {
 
     @Test
     void aWarningIsPrintedOnceAndStaysInTheReport() throws IOException {
-        Path scenario = Files.writeString(folder.resolve("test.yaml"), """
-                topology: three-az
-                timeouts: 150-300/50
-                schedule: [{at: 1.000 ms, fault: kill, target: leader, for: 1s}]
+        Files.writeString(folder.resolve("sites.yaml"), """
+                {title: t, nodes: [a, b, c], source: assumed, local: {roundTrip: 0.3, source: assumed},
+                 roundTrips: {a: {b: 0, c: 2}, b: {a: 2, c: 2}}}
                 """);
-        String console = printed("run", scenario.toString(), "-Dcluster=simulated", "-Dunrelated=1",
+        Path scenario = Files.writeString(folder.resolve("test.yaml"), """
+                topology: sites.yaml
+                timeouts: 150-300/50
+                schedule: [{at: 1s, fault: kill, target: leader, for: 1s}]
+                """);
+        String console = printed("run", scenario.toString(), "-Dcluster=simulated", "-Dbudget=1m",
                 "--runs=" + folder.resolve("runs"));
-        List<String> warnings = List.of("test.yaml:3:17: schedule", "ignoring unknown property -Dunrelated");
+        List<String> warnings = List.of("an RTT of 0 is taken as a failed ping", "has no effect on this kind of run");
         warnings.forEach(warning -> assertThat(console).containsOnlyOnce(warning));
 
         Path run;

@@ -1,15 +1,13 @@
 package dev.longhaul.chaos.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
-import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.longhaul.chaos.scenario.RunProperties;
 import dev.longhaul.regions.World;
-import java.io.ByteArrayOutputStream;
 import java.io.IOException;
-import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -63,9 +61,8 @@ class ReleasedCommandsTest {
     }
 
     @Test
-    void aLossColumnAppliesExceptOnToxiproxy() {
-        assertThat(lossy("toxiproxy").loss()).isEmpty();
-        assertThat(lossy("toxiproxy").sources().get("loss")).startsWith("off: ignored");
+    void aLossColumnAppliesOrStopsTheRun() {
+        assertThatThrownBy(() -> lossy("toxiproxy")).hasMessageContaining("does not support the packet loss");
         assertThat(lossy("longhaul").loss()).hasSize(6);
         assertThat(lossy("packets").loss()).hasSize(6);
     }
@@ -97,18 +94,6 @@ class ReleasedCommandsTest {
     }
 
     private String run(int exitCode, String command) {
-        PrintStream out = System.out;
-        PrintStream err = System.err;
-        ByteArrayOutputStream console = new ByteArrayOutputStream();
-        System.setOut(new PrintStream(console, true, StandardCharsets.UTF_8));
-        System.setErr(System.out);
-        try {
-            assertEquals(exitCode, Main.execute(Stream.of(command.split(" "))
-                    .map(word -> word.replace("@/", folder + "/")).toArray(String[]::new)), console::toString);
-        } finally {
-            System.setOut(out);
-            System.setErr(err);
-        }
-        return console.toString(StandardCharsets.UTF_8).replaceAll("\\s+", " ");
+        return Console.run(folder, exitCode, command);
     }
 }

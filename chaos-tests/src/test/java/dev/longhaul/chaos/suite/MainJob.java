@@ -108,7 +108,6 @@ final class MainJob {
         System.getProperties().stringPropertyNames().stream().sorted()
                 .forEach(name -> properties.put(name, System.getProperty(name)));
         RunProperties chosen = new RunProperties(properties);
-        chosen.thousands().forEach(System.out::println);
         Optional<String> help = chosen.help();
         help.ifPresent(System.out::println);
         return help.isPresent()

@@ -2,11 +2,13 @@ package dev.longhaul.chaos.suite;
 
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.longhaul.chaos.sweep.StoredSweeps;
 import dev.longhaul.chaos.sweep.SweepPlan;
 import dev.longhaul.chaos.sweep.SweepRun;
 import dev.longhaul.chaos.sweep.SweepRun.Finished;
 import dev.longhaul.text.BadFile;
 import dev.longhaul.text.UserPaths;
+import java.io.IOException;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
 
@@ -24,9 +26,10 @@ class SweepJob {
         assertTrue(finished.safe(), "a violation of safety; see " + finished.page());
     }
 
-    private static SweepPlan plan() {
+    private static SweepPlan plan() throws IOException {
         try {
-            return SweepPlan.read(UserPaths.find(System.getProperty("sweep", "chaos-tests/sweeps/example.yaml")));
+            Path file = UserPaths.find(System.getProperty("sweep", "chaos-tests/sweeps/example.yaml"));
+            return StoredSweeps.read(file, plan -> plan.folder(RUNS));
         } catch (BadFile wrong) {
             throw RunChecks.plain(wrong.getMessage());
         }

@@ -8,8 +8,10 @@ import dev.longhaul.chaos.scenario.RunProperties;
 import dev.longhaul.chaos.scenario.Setting;
 import dev.longhaul.chaos.scenario.Settings;
 import dev.longhaul.chaos.scenario.SystemChoice;
+import dev.longhaul.text.Doubts;
 import dev.longhaul.text.Durations;
 import dev.longhaul.text.Nearest;
+import dev.longhaul.text.NumberText;
 import dev.longhaul.text.WordList;
 import java.nio.file.Path;
 import java.util.List;
@@ -132,6 +134,7 @@ public record DistancePlan(List<Long> distances, List<Long> measured, List<Syste
     }
 
     private static long trip(String name, String value, String word) {
+        NumberText.thousands(word).ifPresent(remark -> Doubts.raise(new BadChoice(name, value, remark)));
         long nanos;
         try {
             nanos = Durations.nanos(word, "ms");

@@ -1,9 +1,9 @@
 package dev.longhaul.chaos.published;
 
+import dev.longhaul.text.Doubts;
 import dev.longhaul.text.Durations;
 import dev.longhaul.text.Nearest;
 import dev.longhaul.text.NumberText;
-import dev.longhaul.text.Warnings;
 import dev.longhaul.text.WordList;
 import java.math.BigDecimal;
 import java.util.Collections;
@@ -101,8 +101,7 @@ record Line(String file, int number, Map<String, String> fields) {
 
     /** @param text that stands for the column's field */
     int whole(String column, String text) {
-        NumberText.thousands(text)
-                .ifPresent(remark -> Warnings.add(wrong(column, remark).getMessage()));
+        NumberText.thousands(text).ifPresent(remark -> Doubts.raise(wrong(column, remark)));
         try {
             return new BigDecimal(text).intValueExact();
         } catch (ArithmeticException | NumberFormatException e) {

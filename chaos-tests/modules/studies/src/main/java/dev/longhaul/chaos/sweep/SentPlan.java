@@ -6,6 +6,7 @@ import dev.longhaul.regions.ProfileException;
 import dev.longhaul.regions.World;
 import dev.longhaul.results.record.Cell;
 import dev.longhaul.results.record.SimulatedCell;
+import dev.longhaul.text.Doubts;
 import java.io.Serializable;
 import java.nio.file.Path;
 import java.util.List;
@@ -42,7 +43,9 @@ public final class SentPlan implements Serializable {
 
     private synchronized SweepPlan plan() {
         if (plan == null) {
-            SweepPlan read = new SweepReader(Path.of(file), text).plan(List.of(worlds));
+            // The command that first read this text has dealt with its doubts.
+            SweepPlan read = Doubts.tolerating(repeated -> {},
+                    () -> new SweepReader(Path.of(file), text).plan(List.of(worlds)));
             if (!read.digest().equals(digest)) {
                 throw new ProfileException(file + ": the file changed while the sweep was starting. Start the sweep "
                         + "again.");

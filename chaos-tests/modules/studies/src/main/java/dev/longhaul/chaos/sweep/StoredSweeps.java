@@ -3,11 +3,14 @@ package dev.longhaul.chaos.sweep;
 import dev.longhaul.regions.ProfileException;
 import dev.longhaul.regions.ReaderVersion;
 import dev.longhaul.results.record.SweepDirectory;
+import dev.longhaul.text.Doubts;
+import dev.longhaul.text.Warnings;
 import java.io.IOException;
 import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
+import java.util.ArrayList;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Optional;
@@ -24,16 +27,29 @@ public final class StoredSweeps {
     }
 
     /**
-     * Returns the plan as an earlier release read it, if only that plan has stored results. Otherwise returns the plan.
+     * Reads a sweep's file. A doubt stops a new sweep, but not one whose results are stored and still valid.
      *
      * @param folder gives the directory of a plan
      */
-    public static SweepPlan resumed(SweepPlan plan, Function<SweepPlan, Path> folder) throws IOException {
+    public static SweepPlan read(Path file, Function<SweepPlan, Path> folder) throws IOException {
+        List<RuntimeException> doubts = new ArrayList<>();
+        SweepPlan plan = resumed(Doubts.tolerating(doubts::add, () -> SweepPlan.read(file)), folder);
+        Path directory = folder.apply(plan);
+        if (isStored(plan, directory) && SweepDirectory.header(directory).version().equals(SweepRun.version(plan))) {
+            doubts.forEach(doubt -> Warnings.add(doubt.getMessage()));
+        } else {
+            doubts.forEach(Doubts::raise);
+        }
+        return plan;
+    }
+
+    /** Returns the plan as an earlier release read it, if only that plan has stored results. */
+    private static SweepPlan resumed(SweepPlan plan, Function<SweepPlan, Path> folder) throws IOException {
         if (isStored(plan, folder.apply(plan))) {
             return plan;
         }
         for (ReaderVersion version : EnumSet.complementOf(EnumSet.of(ReaderVersion.CURRENT))) {
-            Optional<SweepPlan> earlier = read(Path.of(plan.file()), version);
+            Optional<SweepPlan> earlier = readAs(Path.of(plan.file()), version);
             if (earlier.isPresent() && isStored(earlier.get(), folder.apply(earlier.get()))) {
                 System.err.println("longhaul: warning: " + folder.apply(earlier.get()) + " resumes with the"
                         + " topologies as an earlier release read them: " + version.difference()
@@ -44,9 +60,11 @@ public final class StoredSweeps {
         return plan;
     }
 
-    private static Optional<SweepPlan> read(Path file, ReaderVersion version) {
+    private static Optional<SweepPlan> readAs(Path file, ReaderVersion version) {
         try {
-            return Optional.of(new SweepReader(file, SweepPlan.text(file)).plan(version));
+            // The current rules have raised the same doubts.
+            return Optional.of(
+                    Doubts.tolerating(repeated -> {}, () -> new SweepReader(file, SweepPlan.text(file)).plan(version)));
         } catch (ProfileException refusedByThatRelease) {
             return Optional.empty();
         }

@@ -12,6 +12,8 @@ import dev.longhaul.regions.Yaml;
 import dev.longhaul.results.measure.Sample;
 import dev.longhaul.results.record.Cell;
 import dev.longhaul.results.record.Timeouts;
+import dev.longhaul.text.Doubts;
+import dev.longhaul.text.NumberText;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -76,6 +78,8 @@ final class SweepReader {
         boolean named = true;
         for (Yaml item : Lists.items(fields, "timeouts")) {
             String word = fields.text("timeouts", item);
+            NumberText.thousands(word)
+                    .ifPresent(remark -> Doubts.raise(fields.error("timeouts", item.place(), remark)));
             Timeouts setting;
             try {
                 setting = TimeoutText.parse(word);

@@ -94,6 +94,12 @@ public final class SweepRun {
         return new Finished(SweepReport.write(sweep), measured, safe);
     }
 
+    /** The version of the simulator, as far as this plan depends on it. */
+    static String version(SweepPlan plan) {
+        // The fingerprint covers only the reset timer, and earlier versions simulated no leader lease.
+        return Fingerprint.taken() + (plan.extent().timer() == ElectionTimer.RESET ? "" : " with leader lease");
+    }
+
     static String counted(int number, String what) {
         return number + " " + what + (number == 1 ? "" : "s");
     }
@@ -121,13 +127,10 @@ public final class SweepRun {
         if (extent.writes() > 0) {
             settings.put("writes", counted(extent.writes(), "measurement window") + " with each node as leader");
         }
-        String version = Fingerprint.taken();
         if (extent.timer() != ElectionTimer.RESET) {
             settings.put(SweepHeader.ELECTION_TIMER, extent.timer().text());
-            // The fingerprint covers only the reset timer, and earlier versions simulated no leader lease.
-            version += " with leader lease";
         }
-        return new SweepHeader(SweepHeader.FORMAT, plan.title(), plan.file(), plan.digest(), version,
+        return new SweepHeader(SweepHeader.FORMAT, plan.title(), plan.file(), plan.digest(), version(plan),
                 plan.seed(), "longhaul sweep " + ConfigurationFile.word(plan.file().toString()), settings,
                 plan.worlds().stream().map(WorldRecords::of).toList(), plan.cells());
     }

@@ -81,6 +81,10 @@ final class ClientChoices {
         if (rate < MIN_RATE || rate > MAX_RATE) {
             throw new BadChoice(name, text, "invalid rate. Use 0.1 to 1000 requests per second.");
         }
+        // A rate such as 2.500 is clear, because 2500 exceeds the maximum.
+        if (rate * 1000 <= MAX_RATE) {
+            Parsers.doubtThousands(name, text);
+        }
         return rate;
     }
 

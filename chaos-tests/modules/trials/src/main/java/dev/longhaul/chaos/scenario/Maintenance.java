@@ -165,11 +165,11 @@ final class Maintenance {
                 .forEach(system -> ProcedureCheck.warnings(system.described().orElseThrow()).forEach(Warnings::add));
     }
 
-    /** Returns a warning if the remedy names no system of the run. */
-    static Optional<String> unusedRemedy(SettingValues values, List<SystemChoice> systems) {
+    /** Returns an error if the remedy names no system of the run. */
+    static Optional<String> unknownRemedy(SettingValues values, List<SystemChoice> systems) {
         List<String> names = systems.stream().map(SystemChoice::name).toList();
         return values.find(REMEDY).map(text -> text.split(": ", 2)[0]).filter(name -> !names.contains(name))
-                .map(name -> "the remedy is ignored, because the run has no system '" + name + "'"
+                .map(name -> "the run has no system '" + name + "'"
                         + Nearest.hint(name, names) + " (systems: " + String.join(", ", names) + ")");
     }
 }

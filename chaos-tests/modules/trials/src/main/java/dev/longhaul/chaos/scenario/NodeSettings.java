@@ -75,6 +75,7 @@ final class NodeSettings {
                 throw new BadChoice(name, text, "invalid format. Use NODE:MIN-MAX or NODE:MIN-MAX/HEARTBEAT in ms,"
                         + " for example 2:5000-10000/500. Node IDs start at 0.");
             }
+            Parsers.doubtThousands(name, entry.group(2));
             Timeouts timeouts;
             try {
                 timeouts = TimeoutText.parse(entry.group(2));

@@ -4,6 +4,7 @@ import dev.longhaul.chaos.scenario.Setting.Parser;
 import dev.longhaul.chaos.system.InstallationFile;
 import dev.longhaul.chaos.system.InstalledSystem;
 import dev.longhaul.regions.ProfileException;
+import dev.longhaul.text.Doubts;
 import dev.longhaul.text.Durations;
 import dev.longhaul.text.NumberText;
 import dev.longhaul.text.UserPaths;
@@ -72,7 +73,13 @@ final class Parsers {
         return text.equals("0") ? 0 : nanos(name, text);
     }
 
+    /** Stops at a number whose point can separate decimals or thousands. */
+    static void doubtThousands(String name, String text) {
+        NumberText.thousands(text).ifPresent(remark -> Doubts.raise(new BadChoice(name, text, remark)));
+    }
+
     private static long nanos(String name, String text) {
+        doubtThousands(name, text);
         try {
             return Durations.nanos(text);
         } catch (IllegalArgumentException wrong) {

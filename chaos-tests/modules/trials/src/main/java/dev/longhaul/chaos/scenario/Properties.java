@@ -4,7 +4,6 @@ import dev.longhaul.chaos.schedule.ScheduleReader;
 import java.nio.file.Path;
 import java.util.Collections;
 import java.util.LinkedHashMap;
-import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
@@ -27,11 +26,6 @@ public final class Properties {
         properties = new RunProperties(all);
     }
 
-    /** See {@link RunProperties#warnings}. */
-    public static List<String> remarks(Map<String, String> all) {
-        return new RunProperties(all).warnings();
-    }
-
     /** The default of every property except the objectives, by name. */
     public static Map<String, String> all() {
         Map<String, String> defaults = new LinkedHashMap<>();
@@ -39,11 +33,6 @@ public final class Properties {
                 .forEach(setting -> defaults.put(setting.name(),
                         setting.defaultText().equals(Setting.UNSET) ? setting.shownDefault() : setting.defaultText()));
         return Collections.unmodifiableMap(defaults);
-    }
-
-    /** See {@link RunProperties#thousands}. */
-    public List<String> thousands() {
-        return properties.thousands();
     }
 
     /** See {@link RunProperties#help}. */

@@ -46,12 +46,11 @@ final class PropertyHints {
         return Arrays.equals(one.chars().sorted().toArray(), other.chars().sorted().toArray());
     }
 
-    /** The warning for an unknown property. */
+    /** The error for an unknown property. */
     static String unknown(String name) {
         String ours = FOREIGN_NAMES.get(name.toLowerCase(Locale.ROOT));
         String hint = ours == null ? Nearest.hint(name, SPELLINGS) : ". Use " + ours + " instead.";
-        return "ignoring unknown property -D" + name
-                + (hint.isEmpty() ? ". 'longhaul run --help' lists all properties." : hint);
+        return "unknown property" + (hint.isEmpty() ? ". 'longhaul run --help' lists all properties." : hint);
     }
 
     static boolean asksForObjectives(String name, String value) {

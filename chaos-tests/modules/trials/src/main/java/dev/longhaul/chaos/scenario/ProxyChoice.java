@@ -10,7 +10,6 @@ import dev.longhaul.chaos.schedule.ScheduleChoice;
 import dev.longhaul.chaos.system.DescribedSystem;
 import dev.longhaul.regions.World;
 import dev.longhaul.results.record.DisturbanceKind;
-import dev.longhaul.text.Warnings;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -58,19 +57,6 @@ final class ProxyChoice {
                 && schedules.stream().anyMatch(ScheduleChoice.Drawn.class::isInstance);
         return images(values, systems, lacking.isPresent() || drawsAll ? Optional.of(LinkServer.LONGHAUL) : preferred,
                 false);
-    }
-
-    /** Drops the loss of tables and logs, with a warning, if the user chose links that cannot lose packets. */
-    static World supported(SettingValues values, World world) {
-        if (!values.has(Settings.LINKS)
-                || Capability.of(LinkServer.of(values.get(Settings.LINKS))).contains(Capability.PACKET_LOSS)) {
-            return world;
-        }
-        String reason = "-Dlinks=" + values.get(Settings.LINKS) + " does not support packet loss";
-        Optional<World> lossless = world.withoutMeasuredLoss(reason);
-        lossless.ifPresent(any -> Warnings.add("the loss columns and lost pings of topology "
-                + world.name() + " are ignored, because " + reason + ". To apply the loss, remove that property."));
-        return lossless.orElse(world);
     }
 
     private static ImageNames images(SettingValues values, List<SystemChoice> systems, Optional<LinkServer> links,

@@ -258,7 +258,6 @@ final class RunConfigReader {
         if (needsPackets.isPresent() && !NodeRuntimes.canRunImages(backend())) {
             throw values.error(Settings.REGIONS, needsPackets.get());
         }
-        worlds = worlds.stream().map(world -> ProxyChoice.supported(values, world)).toList();
         images = ProxyChoice.of(values, backend(), systems, worlds, schedules);
         if (images.choosesPackets()) {
             // 'auto' would fall back to local processes, and with them to a proxy.
@@ -289,6 +288,21 @@ final class RunConfigReader {
         return values.find(Settings.TRIALS).orElse(1L).intValue();
     }
 
+    private void checkRemedy() {
+        Optional<Scenario.Given> inFile = Optional.ofNullable(fromFile.get(Maintenance.REMEDY.name()));
+        Maintenance.unknownRemedy(values, systems).ifPresent(why -> {
+            if (inFile.isEmpty()) {
+                throw values.error(Maintenance.REMEDY, why);
+            }
+            boolean replaced = values.has(Settings.SYSTEMS) && !fromFile.containsKey(Settings.SYSTEMS.name());
+            if (!replaced) {
+                throw inFile.get().refusal().apply(why);
+            }
+            // The user's own choice of systems leaves nothing to compare.
+            Differences.report("The scenario's key 'remedy' has no effect with these systems.");
+        });
+    }
+
     private RunConfig config(long defaultSeed, int rounds) {
         values.defaultTo(Settings.SEED, Long.toString(defaultSeed));
         values.validate();
@@ -299,9 +313,7 @@ final class RunConfigReader {
         schedules = schedules.stream().map(choice -> Differences.checkable(choice, systems)).toList();
         systems = ApplicationChoices.apply(values, Maintenance.apply(values, systems));
         Maintenance.check(values, systems, worlds, schedules);
-        Optional<Scenario.Given> remedy = Optional.ofNullable(fromFile.get(Maintenance.REMEDY.name()));
-        Maintenance.unusedRemedy(values, systems).ifPresent(text -> Warnings
-                .add(remedy.map(given -> given.refusal().apply(text).getMessage()).orElse("-Dremedy: " + text)));
+        checkRemedy();
         Map<String, Long> objectives = new TreeMap<>();
         for (Setting<Long> objective : Settings.OBJECTIVES) {
             values.find(objective).ifPresent(

@@ -5,18 +5,14 @@ import dev.longhaul.chaos.system.ComposeFile;
 import dev.longhaul.regions.CloudSites;
 import dev.longhaul.regions.ProfileException;
 import dev.longhaul.regions.Yaml;
-import dev.longhaul.text.NumberText;
 import dev.longhaul.text.UserPaths;
 import dev.longhaul.text.Warnings;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
-import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Function;
-import java.util.stream.Stream;
 import org.apiguardian.api.API;
 
 /**
@@ -31,7 +27,7 @@ public final class RunProperties {
     private final Map<String, String> given = new TreeMap<>();
     /** The name that the user typed for each released name. */
     private final Map<String, String> spellings = new TreeMap<>();
-    private final List<String> unknown = new ArrayList<>();
+    private final Map<String, String> unknown = new TreeMap<>();
     /** Whether the command that repeats a run is Maven's. A release archive has only the launcher. */
     private final boolean maven;
 
@@ -51,7 +47,7 @@ public final class RunProperties {
                 given.put(name, value);
             } else {
                 PropertyHints.refuseTypo(name, value);
-                unknown.add(name);
+                unknown.put(name, value);
             }
         });
     }
@@ -85,17 +81,15 @@ public final class RunProperties {
         return new SettingValues(given).get(Settings.VERBOSE);
     }
 
-    /** The warnings for a command line, where every property is meant for Longhaul. */
-    public List<String> warnings() {
-        return Stream.concat(unknown.stream().map(PropertyHints::unknown), thousands().stream()).toList();
-    }
-
-    /** A warning for each number whose decimal point may be meant as a thousands separator. */
-    public List<String> thousands() {
-        return Stream.of(Settings.TIMEOUTS.name(), Settings.CLIENT_RATE.name()).filter(given::containsKey)
-                .flatMap(name -> NumberText.thousands(given.get(name).strip()).map(text -> "-D" + name + ": " + text)
-                        .stream())
-                .toList();
+    /**
+     * For a command line, where every property is meant for Longhaul.
+     *
+     * @throws BadChoice if Longhaul does not know one of the properties
+     */
+    public void refuseUnknown() {
+        unknown.forEach((name, value) -> {
+            throw new BadChoice(name, value, PropertyHints.unknown(name));
+        });
     }
 
     /** The help for each property whose value is {@code help}. */

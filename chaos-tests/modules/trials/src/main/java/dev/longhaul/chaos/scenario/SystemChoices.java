@@ -95,6 +95,7 @@ final class SystemChoices {
     }
 
     static Timeouts timeouts(String name, String word) {
+        Parsers.doubtThousands(name, word);
         try {
             return TimeoutText.parse(word);
         } catch (IllegalArgumentException wrong) {

@@ -1,5 +1,6 @@
 package dev.longhaul.chaos.schedule;
 
+import dev.longhaul.text.NumberText;
 import java.math.BigDecimal;
 
 /** Times as schedules write them. */
@@ -9,6 +10,8 @@ final class Times {
 
     /** For example {@code 2500 ms}. */
     static String text(long nanos) {
-        return BigDecimal.valueOf(nanos, 6).stripTrailingZeros().toPlainString() + " ms";
+        String millis = BigDecimal.valueOf(nanos, 6).stripTrailingZeros().toPlainString();
+        // The reader would refuse 12.345 as ambiguous.
+        return millis + (NumberText.thousands(millis).isPresent() ? "0" : "") + " ms";
     }
 }

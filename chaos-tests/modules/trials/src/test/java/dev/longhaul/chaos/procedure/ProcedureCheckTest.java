@@ -143,7 +143,7 @@ class ProcedureCheckTest {
 
     @Test
     void aRemedyMustNameASystemOfTheRun() throws IOException {
-        assertThat(plan("etcd", "remedy: {system: ectd, text: x}\nschedule: [{do: heal}]").warnings()).singleElement()
-                .asString().contains("test.yaml:3:1: remedy:", "did you mean 'etcd'?");
+        assertThatThrownBy(() -> plan("etcd", "remedy: {system: ectd, text: x}\nschedule: [{do: heal}]"))
+                .hasMessageContainingAll("test.yaml:3:1: remedy:", "did you mean 'etcd'?");
     }
 }

@@ -1,5 +1,7 @@
 package dev.longhaul.chaos.scenario;
 
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
@@ -306,14 +308,16 @@ class PropertiesTest {
 
     @Test
     void ofAllThatIsMeantForTheCommandTheUnknownIsToldWithTheRightWord() {
-        assertEquals(List.of("ignoring unknown property -Dheartbeat. Use -Dtimeouts=MIN-MAX/HEARTBEAT instead."),
-                new RunProperties(Map.of("heartbeat", "20", "seed", "7")).warnings());
+        assertThatThrownBy(new RunProperties(Map.of("heartbeat", "20", "seed", "7"))::refuseUnknown)
+                .hasMessage("-Dheartbeat=20: unknown property. Use -Dtimeouts=MIN-MAX/HEARTBEAT instead.");
     }
 
     @Test
-    void whoMayHaveMeantAThousandIsTold() {
-        assertEquals(List.of("-Dtimeouts: '1.000' is read as 1. If you mean 1000, remove the point."),
-                new RunProperties(Map.of("timeouts", "1.000-2.000", "client.rate", "0.125")).thousands());
+    void aNumberThatMayBeAThousandIsRefused() {
+        Map.of("timeouts", "1.000-2.000", "client.rate", "1.000", "client.timeout", "1.000ms", "node.timeouts",
+                "0:1.000-2.000").forEach((name, value) -> assertThatThrownBy(() -> selection(Map.of(name, value)))
+                        .hasMessageContainingAll("-D" + name, "'1.000' is ambiguous: it can mean 1 or 1000"));
+        assertDoesNotThrow(() -> selection(Map.of("client.rate", "2.500", "client.timeout", "1.000s")));
     }
 
     @Test

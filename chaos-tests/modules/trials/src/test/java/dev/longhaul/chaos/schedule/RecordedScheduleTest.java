@@ -75,7 +75,7 @@ class RecordedScheduleTest {
         Files.writeString(folder.resolve("a.rec"),
                 "longhaul-recording 1 a\nhost 0 9000\nlink 0 9000 b 2.0\npause 10 500 520\n");
         Path topology = Files.writeString(folder.resolve("t.yaml"),
-                "{title: t, nodes: [a, b, b], recordings: [a.rec]}");
+                "{title: t, nodes: [a, b, b], recordings: [a.rec], unrecorded: [b]}");
         RunConfig config = new RunProperties(Map.of("regions", topology.toString(), "faults", "recorded")).run(1);
         assertThat(config.schedules()).containsExactly(new ScheduleChoice.Recorded());
         assertThat(config.suites()).containsExactly(Suite.SAFETY);
