@@ -5,6 +5,7 @@ import dev.longhaul.chaos.advice.AdviceRequest;
 import dev.longhaul.chaos.advice.CurrentSettings;
 import dev.longhaul.chaos.cluster.Backend;
 import dev.longhaul.chaos.compose.ComposeProject;
+import dev.longhaul.chaos.compose.init.ComposeFiles;
 import dev.longhaul.chaos.compose.init.ProjectSettings;
 import dev.longhaul.chaos.diagnosis.ProductLogs;
 import dev.longhaul.chaos.engine.EngineException;
@@ -64,8 +65,8 @@ final class AdviseCommand implements Callable<Integer>, Flags.TakesProperties {
             .withZone(ZoneOffset.UTC);
 
     @Parameters(paramLabel = "FILE", arity = "0..*", description = "A product's configuration file, such as vault.hcl,"
-            + " etcd.conf.yml or patroni.yml, or a Compose file. Its timing settings are checked. Or the logs of all"
-            + " nodes, with at most one such file.")
+            + " etcd.conf.yml or patroni.yml, or the files of a Compose project. Its timing settings are checked. Or"
+            + " the logs of all nodes, with at most one such configuration.")
     private List<Path> files = List.of();
 
     @Mixin
@@ -105,21 +106,31 @@ final class AdviseCommand implements Callable<Integer>, Flags.TakesProperties {
     }
 
     private static Optional<ConfigurationFile> configuration(List<Path> files) {
-        List<ConfigurationFile> read = files.stream().map(AdviseCommand::read).toList();
-        if (read.size() > 1) {
+        if (isProject(files)) {
+            return Optional.of(project(files));
+        }
+        if (files.size() > 1) {
+            // A file that is no configuration at all has a better error.
+            files.stream().filter(file -> !ConfigurationFile.isCompose(file)).forEach(ConfigurationFile::read);
             throw new BadFile(files.get(0) + " and " + files.get(1) + " are both configuration files. Pass one, or"
                     + " concatenate them.");
         }
-        return read.stream().findFirst();
+        return files.stream().findFirst().map(ConfigurationFile::read);
     }
 
-    private static ConfigurationFile read(Path file) {
-        if (!ConfigurationFile.isCompose(file)) {
-            return ConfigurationFile.read(file);
+    /** An override need not have services, so only one of the files has to look like a Compose file. */
+    private static boolean isProject(List<Path> files) {
+        if (files.stream().noneMatch(ConfigurationFile::isCompose)) {
+            return false;
         }
+        return files.stream().allMatch(file -> ConfigurationFile.find(file).isEmpty());
+    }
+
+    private static ConfigurationFile project(List<Path> named) {
         try {
-            return ProjectSettings.read(file,
-                    ComposeProject.load(new ComposeProject.Source(List.of(file), Map.of(), List.of())));
+            List<Path> files = ComposeFiles.meant(named, System.getenv());
+            return ProjectSettings.read(files,
+                    ComposeProject.load(new ComposeProject.Source(files, Map.of(), List.of())));
         } catch (EngineException rejected) {
             throw new BadFile(rejected.getMessage() + ". Or pass the product's own configuration file, or --timeouts.");
         }

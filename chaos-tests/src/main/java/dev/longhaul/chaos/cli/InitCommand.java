@@ -177,7 +177,9 @@ final class InitCommand implements Callable<Integer>, Flags.TakesProperties {
             throw new BadOption(DIRECTORY, start.toString(), "no such directory");
         }
         try {
-            return named.isEmpty() ? ComposeFiles.find(start, System.getenv()) : named;
+            return named.isEmpty()
+                    ? ComposeFiles.find(start, System.getenv())
+                    : ComposeFiles.meant(named, System.getenv());
         } catch (EngineException rejected) {
             throw new BadFile(rejected.getMessage());
         }

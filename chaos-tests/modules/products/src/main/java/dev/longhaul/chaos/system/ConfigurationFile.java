@@ -8,6 +8,7 @@ import dev.longhaul.regions.ProfileException;
 import dev.longhaul.regions.Yaml;
 import dev.longhaul.results.record.Timeouts;
 import dev.longhaul.text.BadFile;
+import dev.longhaul.text.Doubts;
 import dev.longhaul.text.TextFile;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -17,6 +18,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.apiguardian.api.API;
 
@@ -29,24 +31,25 @@ public final class ConfigurationFile {
     private static final Pattern PRODUCT_NAME = Pattern.compile("(?i).*\\.(hcl|conf|cfg|env|service|j2|tm?pl|erb)");
     private static final int MAX_UNUSED = 40;
 
-    private final Path file;
+    private final List<Path> files;
     private final TuningReading reading;
     private final Tuning tuning;
-    private final List<String> doubts;
+    private final List<String> remarks;
     private final boolean project;
 
-    private ConfigurationFile(Path file, TuningReading reading, List<String> doubts, boolean project) {
+    private ConfigurationFile(List<Path> files, TuningReading reading, List<String> remarks, boolean project) {
         this.project = project;
-        this.file = file;
+        this.files = List.copyOf(files);
         this.reading = reading;
         tuning = reading.tuning();
-        this.doubts = doubts;
+        this.remarks = remarks;
+        reading.doubts().forEach(Doubts::raise);
         try {
             if (!isRefused()) {
                 timeouts();
             }
         } catch (IllegalArgumentException untestable) {
-            throw new BadFile(file + ": " + untestable.getMessage());
+            throw new BadFile(name() + ": " + untestable.getMessage());
         }
     }
 
@@ -67,7 +70,7 @@ public final class ConfigurationFile {
         if (products.isEmpty() && PRODUCT_NAME.matcher(file.toString()).matches()) {
             throw unknown(file);
         }
-        return products.stream().findFirst().map(product -> new ConfigurationFile(file,
+        return products.stream().findFirst().map(product -> new ConfigurationFile(List.of(file),
                 TuningReading.ofFiles(product, List.of(source)), products.stream().skip(1)
                         .map(other -> "The file also configures " + other.title() + ". To check that part, pass it as"
                                 + " a file of its own.")
@@ -76,8 +79,8 @@ public final class ConfigurationFile {
     }
 
     /** For settings that were read from a project's files. */
-    public static ConfigurationFile ofProject(Path file, TuningReading reading, List<String> doubts) {
-        return new ConfigurationFile(file, reading, doubts, true);
+    public static ConfigurationFile ofProject(List<Path> files, TuningReading reading, List<String> remarks) {
+        return new ConfigurationFile(files, reading, remarks, true);
     }
 
     public static boolean isCompose(Path file) {
@@ -113,8 +116,19 @@ public final class ConfigurationFile {
         return text.matches("[\\w./][\\w./:,=+-]*") ? text : Template.shellWord(text);
     }
 
+    /** The file, or the first of a Compose project's files. */
     public Path file() {
-        return file;
+        return files.get(0);
+    }
+
+    /** All files that were read. Only a Compose project has several. */
+    public List<Path> files() {
+        return files;
+    }
+
+    /** What messages call the files. */
+    public String name() {
+        return files.stream().map(Path::toString).collect(Collectors.joining(" and "));
     }
 
     /** Whether the file is a Compose file. */
@@ -158,18 +172,18 @@ public final class ConfigurationFile {
 
     /** Where a setting stands: its line, or for a project its file or service. */
     public String place(TuningReading.Found found) {
-        return found.source().equals(file.toString()) ? "line " + found.line() : found.place();
+        return found.source().equals(file().toString()) ? "line " + found.line() : found.place();
     }
 
-    /** Doubts about the file, whatever its timeouts are. */
-    public List<String> doubts() {
-        return Stream.of(reading.warnings(), reading.conflicts(), doubts).flatMap(List::stream).toList();
+    /** Remarks on the file, whatever its timeouts are. */
+    public List<String> remarks() {
+        return Stream.of(reading.warnings(), reading.conflicts(), remarks).flatMap(List::stream).toList();
     }
 
-    /** Doubts, assumed values and broken rules. */
+    /** Remarks, assumed values and broken rules. */
     public List<String> warnings() {
         String broken = String.join(" ", tuning.violations(reading.values()));
-        return Stream.concat(doubts().stream(), Stream.of(reading.assumption().orElse(""), broken))
+        return Stream.concat(remarks().stream(), Stream.of(reading.assumption().orElse(""), broken))
                 .filter(text -> !text.isEmpty()).toList();
     }
 

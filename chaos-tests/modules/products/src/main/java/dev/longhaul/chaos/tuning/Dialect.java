@@ -45,6 +45,7 @@ record Dialect(List<Condition> files, Pattern program, String variablePrefix, Pa
         ERROR,
         CONFLICT,
         WARNING,
+        DOUBT,
         UNKNOWN,
         DIFFERENCE
     }

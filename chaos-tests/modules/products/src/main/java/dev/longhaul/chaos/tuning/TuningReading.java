@@ -33,6 +33,7 @@ public final class TuningReading {
     private final Map<String, Found> found = new LinkedHashMap<>();
     private final Set<Remark> remarks = new LinkedHashSet<>();
     private final Set<String> warnings = new LinkedHashSet<>();
+    private final List<BadFile> doubts = new ArrayList<>();
     private final boolean complete;
 
     /**
@@ -65,9 +66,14 @@ public final class TuningReading {
         if (strict) {
             refuseUnusable(first);
             warnings.addAll(texts(Effect.WARNING));
-            warnOfSeveralClusters();
         }
         tuning.knobs.keySet().forEach(this::lookUp);
+        if (strict) {
+            Ambiguities ambiguities = new Ambiguities(tuning, entries);
+            ambiguities.warning().ifPresent(warnings::add);
+            texts(Effect.DOUBT).forEach(text -> doubts.add(new BadFile(first.name() + ": " + text)));
+            doubts.addAll(ambiguities.doubts());
+        }
         syntax.dialect().compared().forEach(setting -> warnIfMisplaced(setting.name(), others.blocks(setting)));
         findShadowedVariables();
     }
@@ -149,15 +155,6 @@ public final class TuningReading {
                 });
     }
 
-    private void warnOfSeveralClusters() {
-        Map<String, String> first = new LinkedHashMap<>();
-        if (entries.stream().filter(entry -> syntax.dialect().identity().matcher(entry.key()).matches())
-                .anyMatch(entry -> !first.computeIfAbsent(entry.key(), key -> entry.value()).equals(entry.value()))) {
-            warnings.add(
-                    "The file has several configurations, which Longhaul combines. If they differ, pass only one.");
-        }
-    }
-
     private void lookUp(String name) {
         List<Entry> mentions = entries.stream().filter(entry -> tuning.setBy(entry).equals(Optional.of(name))).toList();
         if (mentions.size() > MAX_MENTIONS) {
@@ -167,7 +164,6 @@ public final class TuningReading {
         for (Entry entry : mentions) {
             Entry replaced = last.put(List.of(entry.key(), entry.scope() == Entry.FALLBACK ? entry : entry.scope()),
                     entry);
-            // A script may start several servers, and a file may be several files.
             if (replaced != null && replaced.line() != entry.line() && !replaced.value().equals(entry.value())) {
                 warnings.add(replaced.place() + ": " + name + " has another value in line " + entry.line()
                         + ". Longhaul uses the last one.");
@@ -327,7 +323,12 @@ public final class TuningReading {
         return !contents.home.isEmpty();
     }
 
-    /** Settings that stand where the product ignores them, and other doubts. */
+    /** What makes the settings ambiguous. Whoever answers from this reading has to raise these. */
+    public List<BadFile> doubts() {
+        return List.copyOf(doubts);
+    }
+
+    /** Settings that stand where the product ignores them, and other remarks. */
     public List<String> warnings() {
         return List.copyOf(warnings);
     }

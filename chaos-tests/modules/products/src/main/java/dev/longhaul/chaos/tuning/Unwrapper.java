@@ -159,7 +159,7 @@ final class Unwrapper {
         // If nothing else configures the server, the reference must be missing from the user's excerpt.
         boolean ignored = hasOwnContainer && recognized;
         for (YamlTree file : strays.stream().filter(item -> !item.key().matches(VARIABLE)).toList()) {
-            warnOfUnreferenced("file", file, ignored, "volumes");
+            remarkUnreferenced("file", file, ignored, "volumes");
             if (!ignored) {
                 text(file.value());
             }
@@ -172,10 +172,12 @@ final class Unwrapper {
                 .filter(one -> !hasOwnContainer || runsProduct(one));
     }
 
-    private void warnOfUnreferenced(String kind, YamlTree item, boolean ignored, String key) {
-        remarks.add(new Remark(Effect.WARNING, "No server references the ConfigMap's " + kind + " in line "
-                + item.line() + ". Longhaul " + (ignored ? "ignores it." : "assumes that it applies.")
-                + " Check the server's " + key + ".", Map.of()));
+    private void remarkUnreferenced(String kind, YamlTree item, boolean ignored, String key) {
+        String start = "No server references the ConfigMap's " + kind + " in line " + item.line();
+        remarks.add(ignored
+                ? new Remark(Effect.WARNING, start + ". Longhaul ignores it. Check the server's " + key + ".", Map.of())
+                : new Remark(Effect.DOUBT, start + ", so it can apply or be unused. Add the server's pod with its "
+                        + key + ", or pass only the ConfigMap.", Map.of()));
     }
 
     private boolean ownFile(Source source, List<Entry> keys) {
@@ -335,7 +337,7 @@ final class Unwrapper {
             commands.variable(item, Entry.FALLBACK);
             List<Entry> added = entries.subList(Math.min(before, entries.size()), entries.size());
             if (unreferenced.contains(item.value()) && added.stream().anyMatch(one -> tuning.setBy(one).isPresent())) {
-                warnOfUnreferenced("variable", item, hasOwnContainer, "envFrom");
+                remarkUnreferenced("variable", item, hasOwnContainer, "envFrom");
                 added.removeIf(one -> hasOwnContainer && tuning.setBy(one).isPresent());
             }
         } else if (!unreferenced.contains(item.value())) {

@@ -29,5 +29,5 @@ compared:
   last_contact_threshold: {in: [autopilot], default: 200ms, affects: which servers count as healthy}
   server_stabilization_time: {in: [autopilot], default: 10s, affects: how soon a new node votes}
 checks:
-  - {when: server = false and not server = true, warning: The file configures a client. Pass a server's file to check failover.}
+  - {when: server = false and not server = true, doubt: The file configures a client. The servers can have the same timeouts or others. Pass a server's file.}
   - {when: '@files and not @document', unknown: The command names configuration files that Longhaul has not seen.}

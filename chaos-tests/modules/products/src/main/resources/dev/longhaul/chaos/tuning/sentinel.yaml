@@ -9,7 +9,7 @@ wrappers:
   - at: sentinel
     when: enabled = false
     as: other
-    warning: These values do not start Sentinel, so the cluster has no failover. Set sentinel.enabled to true.
+    doubt: These values do not start Sentinel. Other values can start it, or the cluster has no failover. Set sentinel.enabled to true.
   - {at: 'downAfterMilliseconds|down-after-milliseconds', as: setting, name: down-after-milliseconds}
   - {at: '(?i)\w*sentinel.*\.failover-?timeout', as: setting, name: failover-timeout}
   - {at: 'sentinel\.customConfig', as: configuration, unknown: 'The chart, operator or image has its own defaults.'}

@@ -94,6 +94,16 @@ class ConfigurationFileTest {
             "e.sh | etcd --election-timeout=$hunter2 | e.sh:1: election-timeout has an unresolved variable",
             "e.yml | election-timeout: hunter2 | e.yml:1: election-timeout must be a whole number",
             "e.sh | ETCD_ELECTION_TIMEOUT=2000~etcd --election-timeout=3000 | is 3000 here, but 2000 at",
+            "f | loop_wait: 5~---~retry_timeout: 5 | f:1: the file has several configurations, and not all",
+            "f | tickTime=2000~server.1=a~server.1=hunter2 | f:1: the file has several configurations, and not all",
+            "f | tickTime=900~server.1=a~tickTime=800~server.1=hunter2 | f:1: tickTime has another value in line 3",
+            "f | etcd --election-timeout=900 &~etcd --election-timeout=800 | f:1: election-timeout has another value",
+            "f | server = false~performance { raft_multiplier = 1 } | configures a client",
+            "f | sentinel: {enabled: false, downAfterMilliseconds: 5000} | do not start Sentinel",
+            "f | kind: ConfigMap~metadata: {name: a}~data: {ETCD_ELECTION_TIMEOUT: '3000'}~---~"
+                    + "spec: {containers: [{name: other}]} | variable in line 3, so it can apply or be unused",
+            "f | kind: ConfigMap~metadata: {name: a}~data: {zoo.cfg: tickTime=900}~---~"
+                    + "spec: {containers: [{name: zookeeper}]} | file in line 3, so it can apply or be unused",
             "e.sh | etcd --config-file e.yml --election-timeout=3000 | etcd ignores its flags and variables",
             "v.hcl | storage \"raft\" {~ token = \"hunter2~} | v.hcl:2: invalid HCL",
             "v.hcl | storage \"raft\" {~ hunter2 = 1 | v.hcl:2: invalid HCL or JSON: expected a key or '}'",
@@ -135,15 +145,11 @@ class ConfigurationFileTest {
             "server = true~auto_config { a = [\"${f(\"x\",~\"y\")}\"] }~performance { raft_multiplier = 2"
                     + " } | line 4: raft_",
             "ZOO_SERVERS=server.1=hunter2:1:2 | syncLimit is unknown (assumed: 2);official image",
-            "loop_wait: 5~---~retry_timeout: 5 | several configurations",
-            "etcd --election-timeout=900 &~etcd --election-timeout=800 | f:1: election-timeout has another value",
             "spec: {numberOfInstances: 2, synchronous_mode: true} | system: patroni (;synchronous_mode outside",
             "- {op: add, path: /cluster/etcd/extraArgs, value: {election-timeout: 900}} | line 1: election-timeout",
             "include(a.m4)~env:~- name: \"ZOO_TICK_TIME\"~  value: \"900\" | line 3: ZOO_TICK_TIME=900",
-            "server = false~performance { raft_multiplier = 1 } | configures a client",
             "cluster-init: true | election-timeout is unknown (assumed: 5000)",
             "tickTime=2000~syncLimit=2~tickTime=500 | line 3: tickTime=500;f:1: tickTime has another value in line 3",
-            "tickTime=2000~server.1=a~server.1=hunter2 | several configurations",
             "kind: EtcdCluster~spec: {replicas: 5, options: {election-timeout: '900'}} | line 2: election-timeout",
             "tickTime=2000 | syncLimit is not set, so it is 5",
             "tickTime=2000~server.1=hunter2~server.2=hunter2 | ZooKeeper does not start"})
@@ -159,14 +165,14 @@ class ConfigurationFileTest {
             "---~kind: ConfigMap~data: {c.json: '{\"server\": true, \"datacenter\": \"ID\"}'}~",
             "---~kind: ZookeeperCluster~metadata: {name: ID}~spec: {config: {tickTime: 900}}~",
             "---~kind: Pod~metadata: {name: ID}~spec: {containers: [{name: etcd, args: [--election-timeout=900]}]}~"})
-    void severalClustersGetAWarning(String cluster) throws IOException {
-        assertThat(read("f", cluster).doubts()).isEmpty();
-        assertThat(read("f", cluster + cluster.replace("ID", "hunter2")).doubts()).singleElement().asString()
+    void severalClustersWithTheSameTimeoutsGetAWarning(String cluster) throws IOException {
+        assertThat(read("f", cluster).remarks()).isEmpty();
+        assertThat(read("f", cluster + cluster.replace("ID", "hunter2")).remarks()).singleElement().asString()
                 .contains("several configurations").doesNotContain("hunter2");
     }
 
     @ParameterizedTest
-    @CsvSource(delimiter = '|', value = {"{name: etcd} | 1000 | 1", "{name: other} | 3000 | 1",
+    @CsvSource(delimiter = '|', value = {"{name: etcd} | 1000 | 1",
             "{name: etcd}, {name: other, envFrom: [{configMapRef: {name: a}}]} | 1000 | 1",
             "{name: etcd, envFrom: [{prefix: OLD_, configMapRef: {name: a}}]} | 1000 | 1",
             "{name: etcd, envFrom: [{configMapRef: {name: a}}]} | 3000 | 0",
@@ -177,12 +183,11 @@ class ConfigurationFileTest {
                 + "~---~kind: Pod~spec: {containers: [" + containers + "]}");
 
         assertThat(file.reading().values()).containsEntry("election-timeout", timeout);
-        assertThat(file.doubts()).hasSize(warnings);
+        assertThat(file.remarks()).hasSize(warnings);
     }
 
     @ParameterizedTest
-    @CsvSource({"zookeeper, a b, a, 900, 7, ignores it", "zookeeper, a b, b, 700, 3, ignores it",
-            "zookeeper, a, b, 900, 3, assumes", "other, a, b, 900, 3, assumes"})
+    @CsvSource({"zookeeper, a b, a, 900, 7, ignores it", "zookeeper, a b, b, 700, 3, ignores it"})
     void aConfigMapsFileNeedsAReference(String container, String maps, String mounted, long tickTime, int line,
             String treatment) throws IOException {
         String map = "kind: ConfigMap~metadata: {name: %s}~data: {zoo.cfg: tickTime=%d}~---~";
@@ -190,12 +195,12 @@ class ConfigurationFileTest {
                 + "spec: {containers: [{name: " + container + "}], volumes: [{configMap: {name: " + mounted + "}}]}");
 
         assertThat(file.reading().values()).containsEntry("tickTime", tickTime);
-        assertThat(file.doubts()).singleElement().asString().contains("line " + line, treatment);
+        assertThat(file.remarks()).singleElement().asString().contains("line " + line, treatment);
     }
 
     @Test
     void aScriptThatWritesOneFileLineByLineHasOneConfiguration() throws IOException {
-        assertThat(read("f", "echo tickTime=900 > zoo.cfg~echo syncLimit=3 >> zoo.cfg").doubts()).isEmpty();
+        assertThat(read("f", "echo tickTime=900 > zoo.cfg~echo syncLimit=3 >> zoo.cfg").remarks()).isEmpty();
     }
 
     @Test

@@ -116,7 +116,7 @@ class ConfigurationPropertyTest {
         ConfigurationFile file = ConfigurationFile.read(Files.writeString(folder.resolve("file"), text));
 
         assertThat(file.reading().system()).isEqualTo(system);
-        assertThat(file.doubts()).isEmpty();
+        assertThat(file.remarks()).isEmpty();
         assertThat(file.reading().found()).containsOnlyKeys(written.keySet()).allSatisfy((name, found) -> {
             assertThat(found.value()).isEqualTo(written.get(name));
             assertThat(text.lines().toList().get(found.line() - 1)).containsAnyOf(name, named("VARIABLE", name));

@@ -234,7 +234,8 @@ public record CurrentSettings(Tuning tuning, String system, Optional<Configurati
 
     /** What passes these settings to another {@code longhaul advise}. */
     String arguments() {
-        return file.map(one -> " " + ConfigurationFile.word(one.file().toString())).orElse("")
+        return file.stream().flatMap(one -> one.files().stream())
+                .map(path -> " " + ConfigurationFile.word(path.toString())).collect(Collectors.joining())
                 + (given.isEmpty() ? "" : " --timeouts " + Terms.text(given));
     }
 

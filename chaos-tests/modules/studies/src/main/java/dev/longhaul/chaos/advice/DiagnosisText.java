@@ -10,6 +10,7 @@ import dev.longhaul.chaos.diagnosis.Cause;
 import dev.longhaul.chaos.diagnosis.Election;
 import dev.longhaul.chaos.diagnosis.Election.Finding;
 import dev.longhaul.chaos.diagnosis.ProductLogs;
+import dev.longhaul.chaos.system.ConfigurationFile;
 import dev.longhaul.chaos.tuning.Terms;
 import dev.longhaul.results.chart.Numbers;
 import dev.longhaul.results.report.page.TerminalText;
@@ -61,7 +62,7 @@ final class DiagnosisText {
     }
 
     private void addInput(AdviceRequest request) {
-        String origin = diagnosis.given.map(own -> own.file().map(file -> file.file().toString()).orElse("--timeouts"))
+        String origin = diagnosis.given.map(own -> own.file().map(ConfigurationFile::name).orElse("--timeouts"))
                 .orElse("");
         String source = diagnosis.logged.isEmpty() ? origin : "the logs";
         add(Part.READ, Weight.ESSENTIAL, "Read the logs of " + Words.count(logs.nodes().size(), "node", "nodes") + " ("

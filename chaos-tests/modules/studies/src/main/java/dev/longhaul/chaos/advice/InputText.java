@@ -47,11 +47,11 @@ final class InputText {
     private void addSettings(CurrentSettings settings) {
         String product = settings.tuning().title() + settings.version().map(one -> ", version " + one).orElse("");
         add(Part.READ, Weight.ESSENTIAL,
-                settings.file().map(file -> "Read " + file.file()).orElse("Read --timeouts") + " (" + product + "): "
+                settings.file().map(file -> "Read " + file.name()).orElse("Read --timeouts") + " (" + product + "): "
                         + settings.sources().stream().map(CurrentSettings.Value::text).collect(Collectors.joining(", "))
                         + ".");
         settings.assumption().ifPresent(text -> add(Part.ASSUMED, Weight.ESSENTIAL, text));
-        settings.file().ifPresent(file -> file.doubts().forEach(text -> add(Part.WARNING,
+        settings.file().ifPresent(file -> file.remarks().forEach(text -> add(Part.WARNING,
                 file.reading().conflicts().contains(text) ? Weight.ESSENTIAL : Weight.HIGH, text)));
     }
 
@@ -170,6 +170,6 @@ final class InputText {
         }
         unused.addAll(reading.unused());
         reading.others().lock().ifPresent(dcs -> unused.removeIf(key -> key.replace("3", "").equalsIgnoreCase(dcs)));
-        list("Not used from " + file.file() + ": ", unused).ifPresent(text -> add(Part.UNUSED, Weight.HIGH, text));
+        list("Not used from " + file.name() + ": ", unused).ifPresent(text -> add(Part.UNUSED, Weight.HIGH, text));
     }
 }

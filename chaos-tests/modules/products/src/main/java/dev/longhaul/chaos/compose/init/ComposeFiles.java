@@ -23,8 +23,38 @@ public final class ComposeFiles {
     private ComposeFiles() {
     }
 
+    /**
+     * Returns the files that a user means by naming these. One file stands for all that {@code docker compose} reads in
+     * its directory, if it is among them. Several files stand for themselves, as with {@code -f}.
+     */
+    public static List<Path> meant(List<Path> named, Map<String, String> environment) {
+        if (named.size() != 1) {
+            return named;
+        }
+        Path file = named.get(0).toAbsolutePath().normalize();
+        if (!Files.isRegularFile(file)) {
+            return named;
+        }
+        Path directory = file.getParent();
+        List<Path> found = chosen(directory, environment).stream().map(Path::normalize).toList();
+        if (!found.contains(file)) {
+            return named;
+        }
+        // Messages show the other files in the form in which the user named the first.
+        return found.stream().map(one -> named.get(0).resolveSibling(directory.relativize(one))).toList();
+    }
+
     /** @throws BadFile if neither the directory nor one of its parents has a Compose file */
     public static List<Path> find(Path directory, Map<String, String> environment) {
+        List<Path> files = chosen(directory, environment);
+        if (files.isEmpty()) {
+            throw new BadFile("no Compose file in " + directory.toAbsolutePath() + " or its parents (looked for "
+                    + String.join(", ", NAMES) + "). Name the file: longhaul init FILE");
+        }
+        return files;
+    }
+
+    private static List<Path> chosen(Path directory, Map<String, String> environment) {
         Map<String, String> variables = Files.isRegularFile(directory.resolve(".env"))
                 ? ComposeProject.variables(directory.toAbsolutePath(), environment)
                 : environment;
@@ -40,8 +70,7 @@ public final class ComposeFiles {
                 return Stream.concat(file.stream(), first(at, OVERRIDES).stream()).toList();
             }
         }
-        throw new BadFile("no Compose file in " + directory.toAbsolutePath() + " or its parents (looked for "
-                + String.join(", ", NAMES) + "). Name the file: longhaul init FILE");
+        return List.of();
     }
 
     private static Optional<Path> first(Path directory, List<String> names) {

@@ -22,30 +22,30 @@ public final class ProjectSettings {
     /**
      * Returns the settings of the service under test, or else of the first cluster that has any.
      *
-     * @param file what messages call the project
+     * @param files the project's Compose files
      */
-    public static ConfigurationFile read(Path file, ComposeProject project) {
+    public static ConfigurationFile read(List<Path> files, ComposeProject project) {
         Layout layout = new Layout(new ComposeModel(project), List.of(), Map.of());
         List<Group> tuned = layout.groups().stream().filter(ProjectSettings::isTuned)
                 .sorted(Comparator.comparing(group -> !group.equals(Subject.of(layout).product()))).toList();
         if (tuned.isEmpty()) {
-            throw ConfigurationFile.unknown(file);
+            throw ConfigurationFile.unknown(files.get(0));
         }
         Group group = tuned.get(0);
         Tuning tuning = Failover.tuning(group).orElseThrow();
         List<TuningReading> readings = group.services().stream().map(one -> TuningReading.ofService(tuning,
-                sources(file, one), one.workload().image().names(), group.services().size())).toList();
+                sources(files, one), one.workload().image().names(), group.services().size())).toList();
         // The node with the shortest timeouts starts the elections.
         TuningReading shortest = readings.stream()
                 .min(Comparator.comparingLong(one -> tuning.failoverSeconds(one.values()))).orElseThrow();
-        List<String> doubts = new ArrayList<>();
+        List<String> remarks = new ArrayList<>();
         if (readings.stream().anyMatch(one -> !one.values().equals(shortest.values()))) {
-            doubts.add("The services " + group + " have different timeouts. Longhaul uses the shortest, those of "
+            remarks.add("The services " + group + " have different timeouts. Longhaul uses the shortest, those of "
                     + group.services().get(readings.indexOf(shortest)).label() + ".");
         }
-        tuned.stream().skip(1).forEach(other -> doubts.add("The project also runs " + other.title()
+        tuned.stream().skip(1).forEach(other -> remarks.add("The project also runs " + other.title()
                 + ". To check that part, pass its own configuration."));
-        return ConfigurationFile.ofProject(file, shortest, doubts);
+        return ConfigurationFile.ofProject(files, shortest, remarks);
     }
 
     /** PostgreSQL has the recipe of Patroni, whether or not Patroni runs it. */
@@ -54,8 +54,10 @@ public final class ProjectSettings {
                 || group.first().workload().image().names().stream().anyMatch(tuning::isImage)).isPresent();
     }
 
-    private static List<Source> sources(Path file, Evidence service) {
+    private static List<Source> sources(List<Path> files, Evidence service) {
+        // Compose does not say which of several files a merged value comes from.
+        String place = (files.size() == 1 ? files.get(0) + ", " : "") + "service " + service.set();
         return Stream.concat(service.configuration().fileSources().stream(), service.configuration().inlineSources()
-                .stream().map(source -> source.at(file + ", service " + service.set()))).toList();
+                .stream().map(source -> source.at(place))).toList();
     }
 }

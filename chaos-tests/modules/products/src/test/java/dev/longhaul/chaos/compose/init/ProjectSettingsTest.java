@@ -7,6 +7,7 @@ import dev.longhaul.chaos.system.ConfigurationFile;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -15,7 +16,7 @@ class ProjectSettingsTest {
     private Path folder;
 
     private ConfigurationFile read(String model) throws IOException {
-        return ProjectSettings.read(Files.writeString(folder.resolve("compose.yaml"), model),
+        return ProjectSettings.read(List.of(Files.writeString(folder.resolve("compose.yaml"), model)),
                 Drafts.project(Drafts.parse(model)));
     }
 
