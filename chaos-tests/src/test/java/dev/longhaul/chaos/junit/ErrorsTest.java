@@ -80,6 +80,19 @@ class ErrorsTest {
         refused(File.class, "world = \"no/such.yaml\"", "no/such.yaml");
     }
 
+    @LonghaulCluster(world = "src/test/resources/released/commands/loss-column.yaml", cluster = "simulated")
+    static class Ambiguous {
+        @Test
+        void test() {
+            fail("it must not begin");
+        }
+    }
+
+    @Test
+    void anAmbiguousTopology() {
+        refused(Ambiguous.class, "loss-column.csv:2: the column 'loss' is ambiguous");
+    }
+
     static class Timeouts {
         @Test
         @LonghaulCluster(timeouts = "1200-800", cluster = "simulated")

@@ -31,7 +31,8 @@ final class Ambiguities {
         if (configurations == 1) {
             return Optional.empty();
         }
-        return Optional.of("The file has several configurations, which Longhaul combines. If they differ, pass only one.");
+        return Optional.of("The file has several configurations, which Longhaul combines. If they differ, pass only"
+                + " one.");
     }
 
     List<BadFile> doubts() {

@@ -315,8 +315,9 @@ class PropertiesTest {
     @Test
     void aNumberThatMayBeAThousandIsRefused() {
         Map.of("timeouts", "1.000-2.000", "client.rate", "1.000", "client.timeout", "1.000ms", "node.timeouts",
-                "0:1.000-2.000").forEach((name, value) -> assertThatThrownBy(() -> selection(Map.of(name, value)))
-                        .hasMessageContainingAll("-D" + name, "'1.000' is ambiguous: it can mean 1 or 1000"));
+                "0:1.000-2.000").forEach(
+                        (name, value) -> assertThatThrownBy(() -> selection(Map.of(name, value)))
+                                .hasMessageContainingAll("-D" + name, "'1.000' is ambiguous: it can mean 1 or 1000"));
         assertDoesNotThrow(() -> selection(Map.of("client.rate", "2.500", "client.timeout", "1.000s")));
     }
 
