@@ -2,10 +2,10 @@ package dev.longhaul.chaos.cli;
 
 import dev.longhaul.results.check.CheckResult.Answer;
 import dev.longhaul.results.check.linearizability.Contradiction;
+import dev.longhaul.results.check.linearizability.Decision;
 import dev.longhaul.results.check.linearizability.InitialValues;
 import dev.longhaul.results.check.linearizability.Limits;
 import dev.longhaul.results.check.linearizability.Linearizability;
-import dev.longhaul.results.check.linearizability.Linearizability.Progress;
 import dev.longhaul.results.check.linearizability.Model;
 import dev.longhaul.results.check.linearizability.SequentialConsistency;
 import dev.longhaul.results.history.Assumption;
@@ -77,9 +77,9 @@ final class Doubts {
     /**
      * What the user has to settle; empty if the verdict stands.
      *
-     * @param found the contradiction in the default reading
+     * @param found the verdict of the default reading
      */
-    List<String> lines(Contradiction found) throws HistoryFormatException {
+    List<String> lines(Decision found) throws HistoryFormatException {
         reached = found.reached();
         if (history.format() == HistoryFormat.LONGHAUL) {
             // The format defines all else, but not who is meant where only some lock operations name a holder.
@@ -202,7 +202,7 @@ final class Doubts {
             return Answer.UNKNOWN;
         }
         try {
-            Progress progress = Linearizability.decide(started, model, left());
+            Decision progress = Linearizability.decide(started, model, left());
             if (progress.answer() == Answer.ILLEGAL && progress.reached() > 2 * reached + FURTHER) {
                 reached = progress.reached();
                 likelier = new Likelier(options(changes), started, model);

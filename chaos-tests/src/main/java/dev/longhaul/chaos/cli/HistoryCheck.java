@@ -3,9 +3,9 @@ package dev.longhaul.chaos.cli;
 import dev.longhaul.results.check.CheckResult.Answer;
 import dev.longhaul.results.check.linearizability.Contradiction;
 import dev.longhaul.results.check.linearizability.ContradictionText;
+import dev.longhaul.results.check.linearizability.Decision;
 import dev.longhaul.results.check.linearizability.Limits;
 import dev.longhaul.results.check.linearizability.Linearizability;
-import dev.longhaul.results.check.linearizability.Linearization;
 import dev.longhaul.results.check.linearizability.Model;
 import dev.longhaul.results.check.linearizability.Provenance;
 import dev.longhaul.results.check.linearizability.SequentialConsistency;
@@ -78,14 +78,14 @@ final class HistoryCheck {
         long searching = System.nanoTime();
         History history = reading.object().begun(written, limits);
         Model model = reading.object().of(history);
-        Linearization found = Linearizability.check(history, model, limits);
+        Decision found = Linearizability.decide(history, model, limits);
         Answer answer = found.answer() == Answer.ILLEGAL && reading.unordered()
                 ? SequentialConsistency.check(history, model, limits)
                 : found.answer();
         if (answer == Answer.ILLEGAL) {
             Doubts doubts = new Doubts(recording, reading, written, limits, searching);
             List<String> open = new ArrayList<>(siblings.doubt(file, written).stream().toList());
-            open.addAll(doubts.lines(found.contradiction().orElseThrow()));
+            open.addAll(doubts.lines(found));
             answer = open.isEmpty() ? answer : Answer.UNKNOWN;
             line(file, answer, written.operations().size(), begin);
             if (open.isEmpty()) {
@@ -93,7 +93,7 @@ final class HistoryCheck {
             } else {
                 open.forEach(doubt -> out.println("    " + doubt));
                 out.println("    With the default interpretation, these operations conflict:");
-                explain(history, model, found.contradiction().orElseThrow(), limits);
+                explain(history, model, found.explain().orElseThrow(), limits);
             }
             return answer;
         }
@@ -105,12 +105,12 @@ final class HistoryCheck {
         return answer;
     }
 
-    private void illegal(History history, Model model, Linearization found, Optional<Doubts.Likelier> likelier,
+    private void illegal(History history, Model model, Decision found, Optional<Doubts.Likelier> likelier,
             Limits limits) throws IOException {
         Optional<Contradiction> better = likelier.isEmpty()
                 ? Optional.empty()
                 : Linearizability.check(likelier.get().history(), likelier.get().model(), limits).contradiction();
-        Contradiction shown = better.or(found::contradiction).orElseThrow();
+        Contradiction shown = better.or(found::explain).orElseThrow();
         if (better.isPresent()) {
             out.println("    No plausible interpretation of the file is linearizable. These options fit best: "
                     + likelier.get().options());

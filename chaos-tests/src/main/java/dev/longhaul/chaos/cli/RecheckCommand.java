@@ -80,10 +80,6 @@ final class RecheckCommand implements Callable<Integer> {
 
     private static void explain(PrintWriter out, IllegalHistory history) {
         ContradictionText.lines(history.contradiction(), true).forEach(line -> out.println("    " + line));
-        out.println("    sequentially consistent: " + switch (history.sequential()) {
-            case OK -> "yes";
-            case ILLEGAL -> "no";
-            case UNKNOWN -> "not known within the budget";
-        });
+        out.println("    sequentially consistent: " + VerdictFiles.yes(history.sequential()));
     }
 }

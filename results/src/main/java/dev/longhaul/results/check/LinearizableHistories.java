@@ -3,9 +3,9 @@ package dev.longhaul.results.check;
 import dev.longhaul.results.check.CheckResult.Answer;
 import dev.longhaul.results.check.linearizability.Contradiction;
 import dev.longhaul.results.check.linearizability.ContradictionText;
+import dev.longhaul.results.check.linearizability.Decision;
 import dev.longhaul.results.check.linearizability.Limits;
 import dev.longhaul.results.check.linearizability.Linearizability;
-import dev.longhaul.results.check.linearizability.Linearization;
 import dev.longhaul.results.check.linearizability.Model;
 import dev.longhaul.results.check.linearizability.SequentialConsistency;
 import dev.longhaul.results.check.linearizability.Unanswered;
@@ -35,15 +35,17 @@ import java.util.stream.Stream;
 final class LinearizableHistories {
     static final String NAME = CheckResult.LINEARIZABLE;
     private static final int SHARE = 4;
-    /** For whether an illegal history is at least sequentially consistent. */
-    private static final Duration PATIENCE = Duration.ofSeconds(2);
 
     private record Unit(String cluster, String trial, KeyHistory.Kind kind) {}
+
+    /** An illegal history that awaits its explanation. */
+    private record Refuted(Unit unit, List<Operation> operations, History history, Model model, Decision decision) {}
 
     private final Limits limits;
     private final long deadline;
     private final CheckTally tally = new CheckTally(NAME, true);
     private final List<IllegalHistory> illegal = new ArrayList<>();
+    private final List<Refuted> refuted = new ArrayList<>();
     private final List<String> remarks = new ArrayList<>();
     private final Map<Operation, Integer> lines = new IdentityHashMap<>();
     private final Map<Unit, List<Operation>> units = new LinkedHashMap<>();
@@ -79,6 +81,9 @@ final class LinearizableHistories {
             }
         });
         units.clear();
+        // Explanations come last, so that one system's violations cannot use up the time for the others' verdicts.
+        refuted.forEach(this::explain);
+        refuted.clear();
         return tally.result(Stream.concat(Stream.of(first).filter(text -> !text.isEmpty()), remarks.stream().limit(3))
                 .collect(Collectors.joining("; ")));
     }
@@ -92,12 +97,9 @@ final class LinearizableHistories {
         int[] line = operations.stream().mapToInt(lines::get).toArray();
         History history = History.of("history.ndjson", operations, line);
         Model model = Model.guess(history);
-        Linearization found = Linearizability.check(history, model, left(limits.time().dividedBy(SHARE)));
-        if (found.contradiction().isPresent()) {
-            Contradiction contradiction = found.contradiction().get();
-            illegal.add(new IllegalHistory(unit.cluster, unit.trial, contradiction,
-                    SequentialConsistency.check(history, model, left(PATIENCE))));
-            tally.violation(violation(contradiction, operations));
+        Decision found = Linearizability.decide(history, model, left(limits.time().dividedBy(SHARE)));
+        if (found.answer() == Answer.ILLEGAL) {
+            refuted.add(new Refuted(unit, operations, history, model, found));
         } else if (found.answer() == Answer.UNKNOWN) {
             Set<String> open = new HashSet<>();
             for (Unanswered key : found.unanswered()) {
@@ -105,6 +107,17 @@ final class LinearizableHistories {
                 remarks.add(remark(key));
             }
             operations.stream().filter(o -> open.contains(o.cluster() + "/" + o.key())).forEach(tally::undecided);
+        }
+    }
+
+    private void explain(Refuted found) {
+        Contradiction contradiction = found.decision.explain().orElseThrow();
+        tally.violation(violation(contradiction, found.operations));
+        try {
+            Answer sequential = SequentialConsistency.checkBriefly(found.history, found.model);
+            illegal.add(new IllegalHistory(found.unit.cluster, found.unit.trial, contradiction, sequential));
+        } catch (HistoryFormatException e) {
+            throw new IllegalStateException("the model refused a history that it had admitted", e);
         }
     }
 

@@ -3,13 +3,19 @@ package dev.longhaul.results.check;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
 
 import org.junit.jupiter.api.Test;
 
 import dev.longhaul.results.check.CheckResult.Answer;
 import dev.longhaul.results.check.linearizability.Limits;
+import dev.longhaul.results.record.Operation;
 import dev.longhaul.results.record.Operation.Outcome;
+import dev.longhaul.results.record.Run;
 
 class LinearizableHistoriesTest {
     private final Clients clients = new Clients();
@@ -42,6 +48,28 @@ class LinearizableHistoriesTest {
         assertEquals(Answer.OK, clients.safety().illegal().get(0).sequential());
         clients.done(1, "get", "y", 60, 70).done(1, "get", "x", 80, 90);
         assertEquals(Answer.ILLEGAL, clients.safety().illegal().get(0).sequential());
+    }
+
+    /** Each violation is found at once, but its search for a sequential order would try 2^40 sets of increments. */
+    @Test
+    void explanationsTakeNoTimeFromTheChecksOfLaterHistories() {
+        List<Operation> operations = new ArrayList<>();
+        int trials = 12;
+        for (int trial = 0; trial < trials; trial++) {
+            for (int process = 0; process <= 40; process++) {
+                long t = 10_000L * trial + 10 * process;
+                boolean reads = process == 40;
+                operations.add(new Operation(t, "c1", "t" + trial, "a", process, reads ? "get" : "add", "n" + trial,
+                        reads ? "1" : "2", Outcome.OK, 0, t + 5, 0, 1, 0, 0));
+            }
+        }
+        Run run = Run.of(Path.of("run"), null).withOperations(operations);
+
+        Safety safety = Safety.of(run, Limits.ofTime(Duration.ofSeconds(10)), (check, nanos) -> {});
+
+        assertEquals(0, safety.checks().get(3).undecided());
+        assertEquals(Collections.nCopies(trials, Answer.UNKNOWN),
+                safety.illegal().stream().map(IllegalHistory::sequential).toList());
     }
 
     @Test

@@ -2,7 +2,6 @@ package dev.longhaul.results.check.linearizability;
 
 import dev.longhaul.results.history.Op;
 import dev.longhaul.results.history.Op.Function;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.LinkedHashSet;
@@ -15,13 +14,11 @@ import java.util.Set;
  * illegal without it is illegal with it.
  */
 final class Explanation {
-    private static final Duration PATIENCE = Duration.ofSeconds(1);
-    private static final long MEMORY = 16 << 20;
     private static final int SHOWN = 16;
     private static final int TAIL = 6;
 
     private final KeySearch part;
-    private final SearchBudget budget = new SearchBudget(new Limits(PATIENCE, MEMORY));
+    private final SearchBudget budget = SearchBudget.forExplanation();
     private final StateSpace space;
     private final NumberedOperations timeline;
     private final SearchTrace trace;
@@ -95,6 +92,8 @@ final class Explanation {
     private boolean illegal(List<Op> rest, List<Op> reads) {
         List<Op> operations = new ArrayList<>(rest);
         operations.addAll(reads);
+        // Even a search that ends at once has to number its operations.
+        budget.spend(operations.size());
         StateSpace fewer = new StateSpace(part.model(), budget, part.model().seen(operations));
         Search.Outcome outcome = new Search(NumberedOperations.of(operations, fewer), fewer, budget).run();
         fewer.release();

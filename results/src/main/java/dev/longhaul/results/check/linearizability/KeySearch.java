@@ -62,6 +62,10 @@ final class KeySearch {
         return outcome;
     }
 
+    boolean illegal() {
+        return outcome == Search.Outcome.ILLEGAL;
+    }
+
     /** Of an illegal one. */
     StateSpace space() {
         return space;

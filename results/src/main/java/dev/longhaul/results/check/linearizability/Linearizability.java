@@ -1,6 +1,5 @@
 package dev.longhaul.results.check.linearizability;
 
-import dev.longhaul.results.check.CheckResult.Answer;
 import dev.longhaul.results.history.History;
 import dev.longhaul.results.history.HistoryFormatException;
 import dev.longhaul.results.history.Op;
@@ -10,7 +9,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
-import org.apiguardian.api.API;
 
 /** Checks histories. */
 public final class Linearizability {
@@ -26,28 +24,13 @@ public final class Linearizability {
      * @throws HistoryFormatException if the model does not know one of its operations
      */
     public static Linearization check(History history, Model model, Limits limits) throws HistoryFormatException {
-        List<KeySearch> parts = searched(history, model, limits);
-        return new Linearization(answer(parts), history.operations().size(), parts.size(), contradiction(parts),
-                unanswered(parts));
+        Decision decision = decide(history, model, limits);
+        return new Linearization(decision.answer(), history.operations().size(), decision.keys(), decision.explain(),
+                decision.unanswered());
     }
 
-    /**
-     * The answer of a check without the cost of explaining it.
-     *
-     * @param reached how many operations of an illegal key an order takes in
-     */
-    @API(status = API.Status.INTERNAL)
-    public record Progress(Answer answer, int reached) {}
-
-    /** Checks as {@link #check} does. */
-    @API(status = API.Status.INTERNAL)
-    public static Progress decide(History history, Model model, Limits limits) throws HistoryFormatException {
-        List<KeySearch> parts = searched(history, model, limits);
-        return new Progress(answer(parts), parts.stream().filter(part -> part.outcome() == Search.Outcome.ILLEGAL)
-                .mapToInt(KeySearch::reached).min().orElse(0));
-    }
-
-    private static List<KeySearch> searched(History history, Model model, Limits limits) throws HistoryFormatException {
+    /** Checks as {@link #check} does, but seeks no explanation yet. */
+    public static Decision decide(History history, Model model, Limits limits) throws HistoryFormatException {
         SearchBudget budget = new SearchBudget(limits);
         List<KeySearch> parts = parts(history, model.startingAs(history), budget);
         int threads = Math.min(parts.size(), Runtime.getRuntime().availableProcessors());
@@ -58,7 +41,7 @@ public final class Linearizability {
         } else {
             Workers.run(parts, threads);
         }
-        return parts;
+        return new Decision(parts);
     }
 
     private static List<KeySearch> parts(History history, Model model, SearchBudget budget)
@@ -88,37 +71,5 @@ public final class Linearizability {
                     "This model expects " + model.values() + ".");
         }
         return admitted.get();
-    }
-
-    private static Answer answer(List<KeySearch> parts) {
-        Answer answer = Answer.OK;
-        for (KeySearch part : parts) {
-            if (part.outcome() == Search.Outcome.ILLEGAL) {
-                return Answer.ILLEGAL;
-            }
-            answer = part.outcome() == Search.Outcome.LINEARIZABLE ? answer : Answer.UNKNOWN;
-        }
-        return answer;
-    }
-
-    /** Of the smallest illegal part. */
-    private static Optional<Contradiction> contradiction(List<KeySearch> parts) {
-        for (int i = parts.size() - 1; i >= 0; i--) {
-            if (parts.get(i).outcome() == Search.Outcome.ILLEGAL) {
-                return Optional.of(new Explanation(parts.get(i)).contradiction());
-            }
-        }
-        return Optional.empty();
-    }
-
-    private static List<Unanswered> unanswered(List<KeySearch> parts) {
-        List<Unanswered> unanswered = new ArrayList<>();
-        for (KeySearch part : parts) {
-            boolean memory = part.outcome() == Search.Outcome.MEMORY;
-            if (memory || part.outcome() == Search.Outcome.TIME) {
-                unanswered.add(new Unanswered(part.key(), memory, part.reached(), part.completed()));
-            }
-        }
-        return unanswered;
     }
 }

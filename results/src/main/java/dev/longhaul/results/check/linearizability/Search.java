@@ -85,7 +85,7 @@ final class Search {
         boolean done = enter(space.initial(), StateSpace.IMPOSSIBLE, 0);
         int steps = 0;
         while (!done && depth > 0) {
-            if (++steps % CHECKED_EVERY == 0 && budget.end() != null) {
+            if (++steps % CHECKED_EVERY == 0 && budget.spend(CHECKED_EVERY) != null) {
                 trace.leave(left);
                 return budget.end() == SearchBudget.End.SETTLED ? Outcome.SETTLED : Outcome.TIME;
             }

@@ -6,31 +6,50 @@ import java.util.concurrent.atomic.AtomicLong;
 final class SearchBudget {
     /** Why a search ended with no answer. */
     enum End {
+        /** Out of time, or of steps. */
         TIME,
         MEMORY,
         /** Another key is illegal already. */
         SETTLED
     }
 
-    private final Limits limits;
+    /** A fraction of a second. Neither limit of an explanation depends on the host, so neither does its text. */
+    private static final long EXPLANATION_STEPS = 200_000;
+    private static final long EXPLANATION_BYTES = 32 << 20;
+    private static final long FOREVER = Long.MAX_VALUE / 2;
+
     private final long deadline;
+    private final AtomicLong steps;
     private final AtomicLong free;
     private volatile boolean settled;
 
     SearchBudget(Limits limits) {
-        this.limits = limits;
-        long nanos;
-        try {
-            nanos = limits.time().toNanos();
-        } catch (ArithmeticException centuries) {
-            nanos = Long.MAX_VALUE / 2;
-        }
-        this.deadline = System.nanoTime() + Math.min(nanos, Long.MAX_VALUE / 2);
-        this.free = new AtomicLong(limits.bytes());
+        this(nanos(limits), FOREVER, limits.bytes());
     }
 
-    Limits limits() {
-        return limits;
+    private SearchBudget(long nanos, long steps, long bytes) {
+        this.deadline = System.nanoTime() + nanos;
+        this.steps = new AtomicLong(steps);
+        this.free = new AtomicLong(bytes);
+    }
+
+    /** For a search that only explains a verdict. It counts steps instead of time. */
+    static SearchBudget forExplanation() {
+        return new SearchBudget(FOREVER, EXPLANATION_STEPS, EXPLANATION_BYTES);
+    }
+
+    private static long nanos(Limits limits) {
+        try {
+            return Math.min(limits.time().toNanos(), FOREVER);
+        } catch (ArithmeticException centuries) {
+            return FOREVER;
+        }
+    }
+
+    /** Counts steps that a search has taken, and returns {@link #end}. */
+    End spend(int taken) {
+        steps.addAndGet(-taken);
+        return end();
     }
 
     /** Takes memory, if there is so much. */
@@ -56,6 +75,6 @@ final class SearchBudget {
         if (settled) {
             return End.SETTLED;
         }
-        return System.nanoTime() - deadline >= 0 ? End.TIME : null;
+        return steps.get() <= 0 || System.nanoTime() - deadline >= 0 ? End.TIME : null;
     }
 }

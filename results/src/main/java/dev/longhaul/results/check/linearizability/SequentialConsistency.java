@@ -24,7 +24,19 @@ public final class SequentialConsistency {
 
     /** @throws HistoryFormatException if the model does not know one of the operations */
     public static Answer check(History history, Model model, Limits limits) throws HistoryFormatException {
-        SearchBudget budget = new SearchBudget(limits);
+        return search(history, model, new SearchBudget(limits));
+    }
+
+    /**
+     * Checks within the small limit of an explanation, which gives the same answer on every host.
+     *
+     * @throws HistoryFormatException if the model does not know one of the operations
+     */
+    public static Answer checkBriefly(History history, Model model) throws HistoryFormatException {
+        return search(history, model, SearchBudget.forExplanation());
+    }
+
+    private static Answer search(History history, Model model, SearchBudget budget) throws HistoryFormatException {
         Model object = model.startingAs(history);
         Map<String, List<Op>> keys = new LinkedHashMap<>();
         for (Op op : history.operations()) {

@@ -94,9 +94,9 @@ final class SessionSearch {
         if (settle(first, open)) {
             return Answer.OK;
         }
-        int steps = 0;
         while (!open.isEmpty()) {
-            if (++steps % 64 == 0 && budget.end() != null || full()) {
+            // Each operation that may come next is one step.
+            if (budget.spend(sessions.length + pendingKeys.length) != null || full()) {
                 return Answer.UNKNOWN;
             }
             if (expand(open.pop(), open)) {
