@@ -52,7 +52,7 @@
     <toxiproxy-java.version>2.1.11</toxiproxy-java.version>
     <hdrhistogram.version>2.2.2</hdrhistogram.version>
     <xchart.version>4.0.3</xchart.version>
-    <jfreesvg.version>5.0.7</jfreesvg.version>
+    <xmlgraphics.version>2.12</xmlgraphics.version>
     <commons-statistics.version>1.3</commons-statistics.version>
     <jna.version>5.18.1</jna.version>
     <apiguardian.version>1.1.2</apiguardian.version>
@@ -207,9 +207,9 @@
         <version>${xchart.version}</version>
       </dependency>
       <dependency>
-        <groupId>org.jfree</groupId>
-        <artifactId>org.jfree.svg</artifactId>
-        <version>${jfreesvg.version}</version>
+        <groupId>org.apache.xmlgraphics</groupId>
+        <artifactId>xmlgraphics-commons</artifactId>
+        <version>${xmlgraphics.version}</version>
       </dependency>
       <dependency>
         <groupId>org.apache.commons</groupId>

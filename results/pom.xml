@@ -27,9 +27,12 @@
       <artifactId>xchart</artifactId>
     </dependency>
     <dependency>
-      <!-- a Graphics2D that writes SVG: XChart paints on it -->
-      <groupId>org.jfree</groupId>
-      <artifactId>org.jfree.svg</artifactId>
+      <!-- AbstractGraphics2D reduces what XChart paints to shapes. It needs none of the library's dependencies. -->
+      <groupId>org.apache.xmlgraphics</groupId>
+      <artifactId>xmlgraphics-commons</artifactId>
+      <exclusions>
+        <exclusion><groupId>*</groupId><artifactId>*</artifactId></exclusion>
+      </exclusions>
     </dependency>
     <dependency>
       <!-- exact Poisson and binomial intervals -->

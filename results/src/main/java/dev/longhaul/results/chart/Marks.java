@@ -1,12 +1,6 @@
 package dev.longhaul.results.chart;
 
 import java.awt.Color;
-import java.util.ArrayList;
-import java.util.List;
-import java.util.function.DoubleFunction;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
-import org.jfree.svg.SVGGraphics2D;
 
 import org.knowm.xchart.internal.chartpart.Chart;
 import org.knowm.xchart.style.AxesChartStyler;
@@ -19,8 +13,6 @@ import org.knowm.xchart.style.AxesChartStyler;
  */
 final class Marks {
     private static final int NO_TICKS = 1_000_000;
-    private static final Pattern SHAPE = Pattern.compile("<(g|line|path|rect|ellipse|polygon) ([^>]*?)/?>");
-    private static final DoubleFunction<String> ROUNDED = Svg::number;
 
     private Marks() {
     }
@@ -37,33 +29,8 @@ final class Marks {
 
     /** The marks of a chart painted at the given size, its upper left corner at 0, 0. */
     static String of(Chart<?, ?> chart, double width, double height) {
-        SVGGraphics2D graphics = new SVGGraphics2D(width, height);
-        graphics.setDefsKeyPrefix("x");
-        graphics.setGeomDoubleConverter(ROUNDED);
-        graphics.setTransformDoubleConverter(ROUNDED);
-        chart.paint(graphics, (int) Math.round(width), (int) Math.round(height));
-        List<Mark> shapes = new ArrayList<>();
-        String group = "";
-        Matcher found = SHAPE.matcher(graphics.getSVGElement());
-        while (found.find()) {
-            if ("g".equals(found.group(1))) {
-                group = found.group(2);
-                continue;
-            }
-            Mark shape = Mark.read(found.group(1),
-                    found.group(2).contains("style=") ? found.group(2) : group + " " + found.group(2));
-            if (shape.invisible()) {
-                continue;
-            }
-            Mark last = shapes.isEmpty() ? null : shapes.get(shapes.size() - 1);
-            if (last != null && last.continuedBy(shape)) {
-                shapes.set(shapes.size() - 1, last.with(shape));
-            } else {
-                shapes.add(shape);
-            }
-        }
-        StringBuilder out = new StringBuilder();
-        shapes.forEach(shape -> out.append(shape.svg()));
-        return out.toString();
+        MarkCanvas canvas = new MarkCanvas();
+        chart.paint(canvas, (int) Math.round(width), (int) Math.round(height));
+        return canvas.svg();
     }
 }
