@@ -137,6 +137,8 @@
     <skipIntegrationTests>${skipTests}</skipIntegrationTests>
     <skipParallelTests>${skipIntegrationTests}</skipParallelTests>
     <unitTestForks>2</unitTestForks>
+    <!-- When the licenses are checked and the release archive is built. The profiles that measure need neither. -->
+    <releasePhase>package</releasePhase>
   </properties>
 
   <build>
@@ -226,7 +228,7 @@
               <outputFile>${project.build.directory}/longhaul.jar</outputFile>
               <artifactSet>
                 <excludes>
-                  <!-- what only chaos tests of one's own need -->
+                  <!-- what only chaos tests of one's own need; release.xml and libraries.ftl repeat this list -->
                   <exclude>org.junit.*:*</exclude>
                   <exclude>org.opentest4j:*</exclude>
                   <exclude>org.apiguardian:*</exclude>
@@ -241,6 +243,16 @@
                     <exclude>dev/longhaul/chaos/junit/**</exclude>
                     <exclude>META-INF/services/org.junit.*</exclude>
                   </excludes>
+                </filter>
+                <filter>
+                  <!-- The charts need one package. The rest includes Adobe's font data, which has its own terms. -->
+                  <artifact>org.apache.xmlgraphics:xmlgraphics-commons</artifact>
+                  <includes>
+                    <include>org/apache/xmlgraphics/java2d/*.class</include>
+                    <include>META-INF/LICENSE</include>
+                    <include>META-INF/NOTICE</include>
+                    <include>META-INF/maven/**</include>
+                  </includes>
                 </filter>
               </filters>
               <transformers>
@@ -326,19 +338,56 @@
         </executions>
       </plugin>
       <plugin>
-        <!-- behind both: longhaul-VERSION.tar.gz, which runs without a checkout -->
+        <!-- Fails on a library that Apache-2.0 cannot ship, and lists the others for the release archive.
+             This module depends on all others, so the check also covers longhaul-node.jar and longhaul-links.jar. -->
+        <groupId>org.codehaus.mojo</groupId>
+        <artifactId>license-maven-plugin</artifactId>
+        <!-- Later versions do not run on Maven 3.8. -->
+        <version>2.7.1</version>
+        <executions>
+          <execution>
+            <id>licenses</id>
+            <phase>${releasePhase}</phase>
+            <goals><goal>add-third-party</goal></goals>
+            <configuration>
+              <force>true</force>
+              <includedScopes>compile,runtime</includedScopes>
+              <excludedGroups>^dev\.longhaul</excludedGroups>
+              <failOnMissing>true</failOnMissing>
+              <failOnBlacklist>true</failOnBlacklist>
+              <!-- A library with a choice of licenses needs only one of these. -->
+              <includedLicenses>Apache-2.0|MIT|BSD-2-Clause|BSD-3-Clause|CC0-1.0|EPL-2.0</includedLicenses>
+              <!-- The SPDX name first, then the spellings in the libraries' POMs. -->
+              <licenseMerges>
+                <licenseMerge>Apache-2.0|Apache 2.0|Apache License 2.0|Apache License, Version 2.0|The Apache License, Version 2.0|The Apache Software License, Version 2.0|The Apache Software License, version 2.0</licenseMerge>
+                <licenseMerge>BSD-3-Clause|BSD Licence 3</licenseMerge>
+                <licenseMerge>MIT|MIT License|The MIT License</licenseMerge>
+                <licenseMerge>CC0-1.0|Public Domain, per Creative Commons CC0</licenseMerge>
+                <licenseMerge>EPL-2.0|Eclipse Public License v2.0</licenseMerge>
+              </licenseMerges>
+              <fileTemplate>${project.basedir}/src/assembly/libraries.ftl</fileTemplate>
+              <outputDirectory>${project.build.directory}/licenses</outputDirectory>
+              <thirdPartyFilename>LIBRARIES.txt</thirdPartyFilename>
+              <addOutputDirectoryAsResourceDir>false</addOutputDirectoryAsResourceDir>
+            </configuration>
+          </execution>
+        </executions>
+      </plugin>
+      <plugin>
+        <!-- behind all three: longhaul-VERSION.tar.gz, which runs without a checkout -->
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-assembly-plugin</artifactId>
         <version>3.8.0</version>
         <executions>
           <execution>
             <id>release</id>
-            <phase>package</phase>
+            <phase>${releasePhase}</phase>
             <goals><goal>single</goal></goals>
             <configuration>
               <finalName>longhaul-${project.version}</finalName>
               <appendAssemblyId>false</appendAssemblyId>
               <attach>false</attach>
+              <tarLongFileMode>gnu</tarLongFileMode>
               <descriptors>
                 <descriptor>src/assembly/release.xml</descriptor>
               </descriptors>
@@ -391,6 +440,7 @@
       <properties>
         <integrationTests>**/*Suite.java</integrationTests>
         <skipParallelTests>true</skipParallelTests>
+        <releasePhase>none</releasePhase>
       </properties>
     </profile>
     <profile>
@@ -398,6 +448,7 @@
       <properties>
         <integrationTests>**/DecisionJob.java</integrationTests>
         <skipParallelTests>true</skipParallelTests>
+        <releasePhase>none</releasePhase>
       </properties>
     </profile>
     <profile>
@@ -405,6 +456,7 @@
       <properties>
         <integrationTests>**/ChaosJob.java</integrationTests>
         <skipParallelTests>true</skipParallelTests>
+        <releasePhase>none</releasePhase>
       </properties>
     </profile>
     <profile>
@@ -412,6 +464,7 @@
       <properties>
         <integrationTests>**/SweepJob.java</integrationTests>
         <skipParallelTests>true</skipParallelTests>
+        <releasePhase>none</releasePhase>
       </properties>
     </profile>
     <profile>
@@ -419,6 +472,7 @@
       <properties>
         <integrationTests>**/DistanceJob.java</integrationTests>
         <skipParallelTests>true</skipParallelTests>
+        <releasePhase>none</releasePhase>
       </properties>
     </profile>
     <profile>

@@ -20,7 +20,37 @@
       <source>${project.build.directory}/longhaul.classes</source>
       <outputDirectory>lib</outputDirectory>
     </file>
+    <file>
+      <source>${project.build.directory}/licenses/LIBRARIES.txt</source>
+      <outputDirectory>licenses</outputDirectory>
+    </file>
+    <file>
+      <source>${project.basedir}/src/assembly/NOTICES.txt</source>
+      <outputDirectory>licenses</outputDirectory>
+    </file>
   </files>
+  <dependencySets>
+    <!-- The license and notice files in each library of longhaul.jar. -->
+    <dependencySet>
+      <outputDirectory>licenses/${artifact.artifactId}</outputDirectory>
+      <useProjectArtifact>false</useProjectArtifact>
+      <excludes>
+        <exclude>dev.longhaul:*</exclude>
+        <exclude>org.junit.*:*</exclude>
+        <exclude>org.opentest4j:*</exclude>
+        <exclude>org.apiguardian:*</exclude>
+        <exclude>org.assertj:*</exclude>
+        <exclude>net.bytebuddy:*</exclude>
+      </excludes>
+      <unpack>true</unpack>
+      <unpackOptions>
+        <includes>
+          <include>META-INF/**/*LICENSE*</include>
+          <include>META-INF/**/*NOTICE*</include>
+        </includes>
+      </unpackOptions>
+    </dependencySet>
+  </dependencySets>
   <fileSets>
     <fileSet>
       <directory>${project.basedir}/..</directory>
