@@ -12,7 +12,6 @@ import dev.longhaul.results.history.Assumption;
 import dev.longhaul.results.history.History;
 import dev.longhaul.results.history.HistoryFormat;
 import dev.longhaul.results.history.HistoryFormatException;
-import dev.longhaul.results.history.NilReads;
 import dev.longhaul.results.history.Op;
 import dev.longhaul.results.history.Recording;
 import dev.longhaul.results.history.Recording.Alternative;
@@ -35,6 +34,7 @@ final class Doubts {
     private static final int FURTHER = 2;
     private static final String INITIAL = "Did a key hold a value before the history began?"
             + " Settle it with --initial VALUE|any|nil.";
+    private static final String WITHOUT_NIL_READS = "--assume nil-read=no-result";
 
     /**
      * One answer that differs from the default reading.
@@ -54,6 +54,7 @@ final class Doubts {
     private final long begun;
     private int reached;
     private Likelier likelier;
+    private Likelier withoutNilReads;
 
     /**
      * @param given what the user said
@@ -69,9 +70,20 @@ final class Doubts {
         this.begun = begun;
     }
 
-    /** After {@link #lines}: the reading whose contradiction to show, where that of the default is a misreading. */
-    Optional<Likelier> likelier() {
-        return Optional.ofNullable(likelier);
+    /**
+     * After {@link #lines}: the reading whose contradiction to show, where that of the default is a misreading.
+     *
+     * @param found the contradiction in the default reading
+     */
+    Optional<Likelier> likelier(Contradiction found) {
+        if (likelier != null) {
+            return Optional.of(likelier);
+        }
+        // A read that may have no result is no evidence.
+        boolean restsOnNil = withoutNilReads != null && withoutNilReads.history.operations().stream()
+                .filter(op -> op.function() == Op.Function.READ && op.pending())
+                .anyMatch(ignored -> found.needed().stream().anyMatch(op -> op.line() == ignored.line()));
+        return restsOnNil ? Optional.of(withoutNilReads) : Optional.empty();
     }
 
     /**
@@ -129,19 +141,29 @@ final class Doubts {
         } else if (model.equals("versioned-register")) {
             changes.add(model("May versions skip numbers, as the revisions of a store do?", "cas-register", model));
         }
-        if (given.format() == null && history.format() == HistoryFormat.PORCUPINE_ETCD && mayBeJepsen()) {
-            changes.add(new Change("Is this a log of one register in which a failed compare-and-set found another"
-                    + " value? Settle it with --format porcupine-etcd|jepsen.", 0, "--format jepsen",
-                    reading -> reading.with(HistoryFormat.JEPSEN)));
+        if (given.format() == null && history.format() == HistoryFormat.PORCUPINE_ETCD) {
+            changes.addAll(asJepsen());
         }
         return changes;
     }
 
-    /** Jepsen's format ignores a read of nil. That alone must not explain away a lost write. */
-    private boolean mayBeJepsen() {
+    /** Jepsen's readings of a log that was taken for Porcupine's log of one register. */
+    private List<Change> asJepsen() {
+        String question = "Is this a log of one register in which a failed compare-and-set found another value?"
+                + " Settle it with --format porcupine-etcd|jepsen.";
+        Change format = new Change(question, 0, "--format jepsen", reading -> reading.with(HistoryFormat.JEPSEN));
+        // In a log of one register, nil means that it was empty. A log with keys leaves that open.
+        if (given.assumed().containsKey(Assumption.NIL_READ) || !hasKeys()) {
+            return List.of(format);
+        }
+        return List.of(format, new Change(question, 0, "--format jepsen " + WITHOUT_NIL_READS,
+                reading -> reading.with(HistoryFormat.JEPSEN).with(Assumption.NIL_READ, "no-result")));
+    }
+
+    private boolean hasKeys() {
         try {
             History other = recording.read(HistoryFormat.JEPSEN, given.assumed());
-            return NilReads.remark(other).isEmpty() || other.operations().stream().anyMatch(op -> !op.key().isEmpty());
+            return other.operations().stream().anyMatch(op -> !op.key().isEmpty());
         } catch (HistoryFormatException notJepsen) {
             return false;
         }
@@ -206,6 +228,9 @@ final class Doubts {
             if (progress.answer() == Answer.ILLEGAL && progress.reached() > 2 * reached + FURTHER) {
                 reached = progress.reached();
                 likelier = new Likelier(options(changes), started, model);
+            }
+            if (withoutNilReads == null && options(changes).equals(WITHOUT_NIL_READS)) {
+                withoutNilReads = new Likelier(WITHOUT_NIL_READS, started, model);
             }
             return progress.answer() == Answer.ILLEGAL && reading.unordered()
                     ? SequentialConsistency.check(started, model, left())

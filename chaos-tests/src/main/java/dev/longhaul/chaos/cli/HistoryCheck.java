@@ -11,7 +11,6 @@ import dev.longhaul.results.check.linearizability.Provenance;
 import dev.longhaul.results.check.linearizability.SequentialConsistency;
 import dev.longhaul.results.history.History;
 import dev.longhaul.results.history.HistoryFormat;
-import dev.longhaul.results.history.NilReads;
 import dev.longhaul.results.history.Op;
 import dev.longhaul.results.history.Recording;
 import dev.longhaul.results.record.FileFailure;
@@ -89,7 +88,7 @@ final class HistoryCheck {
             answer = open.isEmpty() ? answer : Answer.UNKNOWN;
             line(file, answer, written.operations().size(), begin);
             if (open.isEmpty()) {
-                illegal(history, model, found, doubts.likelier(), limits);
+                illegal(history, model, found, doubts, limits);
             } else {
                 open.forEach(doubt -> out.println("    " + doubt));
                 out.println("    With the default interpretation, these operations conflict:");
@@ -99,18 +98,17 @@ final class HistoryCheck {
         }
         line(file, answer, written.operations().size(), begin);
         found.unanswered().stream().limit(3).forEach(key -> out.println("    " + key.text()));
-        if (answer == Answer.OK) {
-            NilReads.remark(history).ifPresent(line -> out.println("    " + line));
-        }
         return answer;
     }
 
-    private void illegal(History history, Model model, Decision found, Optional<Doubts.Likelier> likelier,
-            Limits limits) throws IOException {
+    private void illegal(History history, Model model, Decision found, Doubts doubts, Limits limits)
+            throws IOException {
+        Contradiction usual = found.explain().orElseThrow();
+        Optional<Doubts.Likelier> likelier = doubts.likelier(usual);
         Optional<Contradiction> better = likelier.isEmpty()
                 ? Optional.empty()
                 : Linearizability.check(likelier.get().history(), likelier.get().model(), limits).contradiction();
-        Contradiction shown = better.or(found::explain).orElseThrow();
+        Contradiction shown = better.orElse(usual);
         if (better.isPresent()) {
             out.println("    No plausible interpretation of the file is linearizable. These options fit best: "
                     + likelier.get().options());

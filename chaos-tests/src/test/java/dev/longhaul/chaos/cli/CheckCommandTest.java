@@ -136,10 +136,12 @@ class CheckCommandTest {
     }
 
     @Test
-    void readsOfNilAfterAWriteAreToldOfAndCountOnceTheyAreAWord() throws IOException {
+    void aReadOfNilAfterAWriteIsAmbiguousButAWordForNothingIsNot() throws IOException {
         String lost = LEGAL.replace(":ok, :f :read, :value 1", ":ok, :f :read, :value nil");
-        assertEquals(0, check(file("lost.edn", lost)));
-        assertTrue(out.contains("1 read that returned nil after a write was ignored"), out);
+        assertEquals(2, check(file("lost.edn", lost)));
+        assertTrue(out.contains("lost.edn UNKNOWN 2 operations"), out);
+        assertTrue(out.contains("Line 3: Does a read that returned nil or no value mean that the key was absent"), out);
+        assertTrue(out.contains("Settle it with --assume nil-read=absent|no-result."), out);
         assertEquals(1,
                 check("--initial", "none",
                         file("word.edn", lost.replace("nil}\n{:process 1, :type :ok, :f :read, :value nil",

@@ -70,13 +70,41 @@ class CheckReadingsTest {
     }
 
     @Test
-    void aReadWithoutAValueFoundNothingInParticular() throws IOException {
-        assertEquals(0, check("", file("kv.edn", """
+    void aReadWithoutAValueIsAmbiguousInPorcupinesFormatToo() throws IOException {
+        assertEquals(2, check("", file("kv.edn", """
                 {:process 0, :type :invoke, :f :put, :key "x", :value "a"}
                 {:process 0, :type :ok, :f :put, :key "x", :value "a"}
                 {:process 1, :type :invoke, :f :get, :key "x"}
                 {:process 1, :type :ok, :f :get, :key "x"}
                 """)), out);
+    }
+
+    @Test
+    void aLostWriteInAJepsenLogIsAmbiguousOnlyIfTheLogHasKeys() throws IOException {
+        String keyed = """
+                INFO  jepsen.util - 0 :invoke :write [1 3]
+                INFO  jepsen.util - 0 :ok :write [1 3]
+                INFO  jepsen.util - 1 :invoke :read [1 nil]
+                INFO  jepsen.util - 1 :ok :read [1 3]
+                INFO  jepsen.util - 1 :invoke :read [1 nil]
+                INFO  jepsen.util - 1 :ok :read [1 nil]
+                """;
+        assertEquals(2, check("", file("keyed.log", keyed)), out);
+        assertTrue(out.contains("It is linearizable with: --format jepsen --assume nil-read=no-result"), out);
+        assertEquals(1, check("", file("register.log", keyed.replace("[1 ", "").replace("]", ""))), out);
+    }
+
+    @Test
+    void aViolationIsNotExplainedByAReadThatMayHaveNoResult() throws IOException {
+        assertEquals(1, check("", file("both.json", json("0 write 1 1; 1 read null null; " + STALE))), out);
+        assertTrue(out.contains("explains process 1's read -> 1 (line 9)"), out);
+    }
+
+    @Test
+    void anExportKeepsALostWrite() throws IOException {
+        Path log = directory.resolve("out.log");
+        check("--export porcupine-etcd:" + log, file("lost.json", json("0 write 3 3; 1 read null null; 1 write 4 4")));
+        assertEquals(1, check("", log), out);
     }
 
     @Test

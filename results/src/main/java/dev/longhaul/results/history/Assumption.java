@@ -23,6 +23,8 @@ public enum Assumption {
     ADD_VALUE("Does an increment add another field, the value that it was invoked or completed with, or 1?",
             "invoked", "completed", "one"),
     ABSENT("Does a value such as \"none\", 0 or 404 mean that the key is absent?", "nil", "words"),
+    NIL_READ("Does a read that returned nil or no value mean that the key was absent, or that the read has no result?",
+            "absent", "no-result"),
     READ_VALUE("Do reads return the stored value, or something else that cannot be checked?", "stored", "other"),
     LOCK_VALUE("Is the value of a lock operation the holder, the name of the lock, a token that the acquire returns,"
             + " or irrelevant because the process holds the lock?", "holder", "name", "token", "process"),

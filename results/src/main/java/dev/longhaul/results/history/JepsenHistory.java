@@ -11,8 +11,8 @@ import java.util.Set;
  * Makes operations of the events of Jepsen and Knossos ({@code {:process 0, :type :invoke, :f :cas, :value [1 2]}}), and of those of Porcupine's key-value
  * tests, which are the same with a {@code :key}.
  *
- * <p>As in Knossos, the value with which an operation ended is the one that counts, and a read that returned nil says nothing, unless values are
- * deleted: nil is what is read then. In Porcupine's format there is no nil.
+ * <p>As in Knossos, the value with which an operation ended is the one that counts. A read that returned nil found no value; {@link NilReads} has
+ * the other reading.
  */
 final class JepsenHistory {
     static final String EXAMPLE = "An event is a map such as {:process 0, :type :invoke, :f :write, :value 3}.";
@@ -27,7 +27,6 @@ final class JepsenHistory {
     private final List<Op> operations = new ArrayList<>();
     private final List<Op> failed = new ArrayList<>();
     private final LearntValues learnt;
-    private boolean deletes;
     private WriteAnswers answers;
 
     private JepsenHistory(String source, HistoryFormat format, Map<Assumption, String> assumed) {
@@ -50,7 +49,6 @@ final class JepsenHistory {
         List<Request> opened = Readings.applied(reader.opened(calls, assumed, guessLocks), assumed);
         opened.forEach(request -> reader.keys.add(request.key()));
         reader.answers = new WriteAnswers(opened);
-        reader.deletes = opened.stream().anyMatch(request -> request.function() == Function.DELETE);
         opened.forEach(reader::add);
         reader.learnt.demandKnown();
         return new History(source, format, reader.operations, false, reader.failed.size(), 0,
@@ -101,7 +99,7 @@ final class JepsenHistory {
     private Request request(Call call) throws HistoryFormatException {
         HistoryEntry begun = call.begun();
         String word = HistoryEntry.word(begun.function());
-        if (word.equals("txn") || isTransaction(begun)) {
+        if (isTransaction(begun)) {
             List<?> one = single(begun.value(), begun.line());
             Object answer = call.answer() instanceof List<?>
                     ? single(call.answer(), begun.line()).get(2)
@@ -131,8 +129,11 @@ final class JepsenHistory {
                 call.answer());
     }
 
-    /** Whether it has the operations of a transaction, such as {@code [[:w 9 2]]}, though it is called a write or a read. */
-    private static boolean isTransaction(HistoryEntry begun) {
+    /** Whether it is called a transaction, or has the operations of one, such as {@code [[:w 9 2]]}. */
+    static boolean isTransaction(HistoryEntry begun) {
+        if (HistoryEntry.word(begun.function()).equals("txn")) {
+            return true;
+        }
         return begun.value() instanceof List<?> all && !all.isEmpty() && all.stream().allMatch(
                 one -> one instanceof List<?> parts && parts.size() == 3
                         && MICRO.contains(HistoryEntry.word(parts.get(0))));
@@ -179,13 +180,6 @@ final class JepsenHistory {
         if (request.function() == Function.CAS) {
             return !Boolean.FALSE.equals(answered);
         }
-        // what transactions read goes to Elle, to which nil is what was there at first
-        boolean known = request.answered() != HistoryEntry.ABSENT
-                && (deletes || HistoryEntry.word(request.call().begun().function()).equals("txn")
-                        || isTransaction(request.call().begun()));
-        boolean silent = request.answered() == HistoryEntry.ABSENT
-                || answered == null && format == HistoryFormat.JEPSEN && !known
-                || answered instanceof Versioned read && read.version() == null && read.value() == null;
-        return request.function() != Function.READ || silent ? Op.UNKNOWN : answered;
+        return request.function() == Function.READ ? answered : Op.UNKNOWN;
     }
 }

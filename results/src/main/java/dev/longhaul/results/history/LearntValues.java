@@ -44,7 +44,7 @@ final class LearntValues {
             }
         }
         for (Op op : operations) {
-            if (open != null && op.readSomething()
+            if (open != null && op.readSomething() && op.result() != null
                     && !written.contains(List.of(op.key(), String.valueOf(op.result())))) {
                 throw new HistoryFormatException(source, open.line(),
                         "'" + open.text()

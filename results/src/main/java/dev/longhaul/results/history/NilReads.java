@@ -1,38 +1,37 @@
 package dev.longhaul.results.history;
 
-import java.util.HashMap;
-import java.util.Map;
-import java.util.Optional;
-
 import dev.longhaul.results.history.Op.Function;
+import java.util.List;
 
 /**
- * Reads that found nil where a value had been written. To Knossos they say nothing; but clients of other tests write null for a value that was not there, and
- * then these reads are what a lost write looks like.
+ * Reads that completed with nil or without a value. Most clients record an absent key so, which after a write means
+ * that the write was lost. To Knossos such a read has no result.
  */
-public final class NilReads {
+final class NilReads {
     private NilReads() {
     }
 
-    /** What a person has to know of them who takes the history for linearizable; empty if there are none. */
-    public static Optional<String> remark(History history) {
-        Map<String, Long> written = new HashMap<>();
-        for (Op op : history.operations()) {
-            if (!op.silent() && !op.pending() && op.function() != Function.DELETE) {
-                written.merge(op.key(), op.returned(), Math::min);
-            }
+    /** The requests, with an unknown outcome for each such read. */
+    static List<Request> ignored(List<Request> requests) {
+        return ValueReadings.each(requests, NilReads::foundNil, Request::pending);
+    }
+
+    /** Whether the file leaves open what such a read means. */
+    static boolean ambiguous(List<Request> requests, HistoryFormat format) {
+        // JSON writers often omit a null field, but a client may also record no results at all.
+        if (requests.stream().anyMatch(request -> foundNil(request) && request.answered() == HistoryEntry.ABSENT)) {
+            return true;
         }
-        long count = history.operations().stream()
-                .filter(op -> op.function() == Function.READ && !op.pending() && op.result() == Op.UNKNOWN
-                        && written.getOrDefault(op.key(), Op.NEVER) < op.invoked())
-                .count();
-        return count == 0
-                ? Optional.empty()
-                : Optional.of(
-                        (count == 1
-                                ? "1 read that returned nil after a write was"
-                                : count + " reads that returned nil after a write were")
-                                + " ignored, as in Knossos. If nil means that the key was absent, record a word"
-                                + " such as \"none\" instead and pass --initial none.");
+        // Porcupine's formats define nil as absent. So do deletes, and transactions as Elle reads them.
+        return format == HistoryFormat.JEPSEN
+                && requests.stream().noneMatch(request -> request.is(Function.DELETE))
+                && requests.stream().noneMatch(request -> JepsenHistory.isTransaction(request.call().begun()));
+    }
+
+    private static boolean foundNil(Request request) {
+        if (!request.is(Function.READ) || !request.done()) {
+            return false;
+        }
+        return !request.hasAnswer() || request.answered() instanceof Versioned read && read.value() == null;
     }
 }

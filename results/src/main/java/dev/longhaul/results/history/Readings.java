@@ -29,6 +29,7 @@ final class Readings {
             new Reading(Assumption.CAS, "version-first", ValueReadings::versionFirst, ValueReadings::comparesVersions),
             new Reading(Assumption.ADD_VALUE, "completed", ValueReadings::addsCompleted, ValueReadings::addsUnnamed),
             new Reading(Assumption.ADD_VALUE, "one", ValueReadings::addsOne, ValueReadings::incrementsMayBeTotals),
+            new Reading(Assumption.NIL_READ, "no-result", NilReads::ignored),
             new Reading(Assumption.ABSENT, "words", ValueReadings::absentWords,
                     requests -> requests.stream().anyMatch(request -> request.is(Function.DELETE))),
             new Reading(Assumption.LOCK_VALUE, "name", LockReadings::named, LockReadings::mayBeNames),
@@ -60,9 +61,7 @@ final class Readings {
         List<Request> opened = KeysInValues.opened(requests);
         List<List<Request>> views = opened.equals(requests) ? List.of(requests) : List.of(requests, opened);
         for (Reading reading : ALL) {
-            // Jepsen itself wrote these logs, so the arguments are in its order.
-            boolean fixed = reading.assumption == Assumption.CAS && format == HistoryFormat.PORCUPINE_ETCD;
-            int line = fixed
+            int line = settled(reading.assumption, requests, format)
                     ? 0
                     : views.stream().filter(reading.plausible)
                             .mapToInt(view -> firstChange(view, reading.rewrite.apply(view))).filter(at -> at > 0)
@@ -83,6 +82,16 @@ final class Readings {
                         || flat && one.is(Function.APPEND) && one.asked() instanceof List)
                 .findFirst().ifPresent(one -> all.add(new Alternative(Assumption.UNMODELLED, null, one.line())));
         return all;
+    }
+
+    /** Whether the file itself answers the question. */
+    private static boolean settled(Assumption assumption, List<Request> requests, HistoryFormat format) {
+        return switch (assumption) {
+            // Jepsen itself wrote these logs, so the arguments are in its order.
+            case CAS -> format == HistoryFormat.PORCUPINE_ETCD;
+            case NIL_READ -> !NilReads.ambiguous(requests, format);
+            default -> false;
+        };
     }
 
     /** The line of the first request that differs; 0 if none does. */

@@ -91,11 +91,6 @@ public final class Recording {
         }
     }
 
-    /** Whether clients commonly record this value for a key that is absent. */
-    public static boolean meansAbsent(Object value) {
-        return ValueReadings.meansAbsent(value);
-    }
-
     /** The names of the clients. */
     public Set<String> processes() {
         Set<String> names = new TreeSet<>();

@@ -3,7 +3,6 @@ package dev.longhaul.results.history;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNull;
-import static org.junit.jupiter.api.Assertions.assertSame;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -62,12 +61,12 @@ class HistoryFormatTest {
     }
 
     @Test
-    void jepsenReadOfNilSaysNothing() throws IOException {
+    void jepsenReadOfNilFindsNoValue() throws IOException {
         History history = read("""
                 {:process 1, :type :invoke, :f :read, :value nil}
                 #jepsen.history.Op{:process 1, :type :ok, :f :read, :value nil}
                 """, HistoryFormat.JEPSEN);
-        assertSame(Op.UNKNOWN, history.operations().get(0).result());
+        assertEquals(null, history.operations().get(0).result());
     }
 
     @Test

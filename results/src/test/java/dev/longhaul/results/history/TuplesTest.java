@@ -1,7 +1,6 @@
 package dev.longhaul.results.history;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertSame;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -104,6 +103,6 @@ class TuplesTest {
         assertEquals(new Versioned(1L, 3L), history.operations().get(0).argument());
         assertEquals(new Versioned(null, List.of(3L, 4L)), history.operations().get(1).argument());
         assertEquals(new Versioned(1L, 3L), history.operations().get(2).result());
-        assertSame(Op.UNKNOWN, history.operations().get(3).result());
+        assertEquals(new Versioned(null, null), history.operations().get(3).result());
     }
 }

@@ -5,7 +5,6 @@ import dev.longhaul.results.history.History;
 import dev.longhaul.results.history.HistoryFormatException;
 import dev.longhaul.results.history.Op;
 import dev.longhaul.results.history.Op.Function;
-import dev.longhaul.results.history.Recording;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -103,18 +102,12 @@ public final class InitialValues {
     private List<Object> candidates(List<Op> operations) {
         long overwritten = operations.stream().filter(op -> op.function() == Function.WRITE
                 || op.function() == Function.DELETE).mapToLong(Op::returned).min().orElse(Op.NEVER);
-        // Knossos ignores a read of nil, but it does show that the key was empty.
-        long empty = operations.stream().filter(op -> op.function() == Function.READ && op.result() == Op.UNKNOWN)
-                .mapToLong(Op::returned).min().orElse(Op.NEVER);
         List<Op> changes = operations.stream()
                 .filter(op -> op.function() == Function.ADD || op.function() == Function.APPEND).toList();
         List<Op> early = operations.stream().filter(op -> op.invoked() <= overwritten && found(op) != null)
                 .sorted(Comparator.comparingLong(Op::invoked)).limit(changes.isEmpty() ? MOST_CANDIDATES : 1).toList();
         Set<Object> candidates = new LinkedHashSet<>();
-        for (Op op : early) {
-            before(op, changes).stream().filter(value -> op.invoked() <= empty || Recording.meansAbsent(value))
-                    .forEach(candidates::add);
-        }
+        early.forEach(op -> candidates.addAll(before(op, changes)));
         return model instanceof Lock || model instanceof Mutex || model instanceof VersionedRegister
                 ? List.of()
                 : List.copyOf(candidates);

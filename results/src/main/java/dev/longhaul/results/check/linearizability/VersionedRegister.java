@@ -12,7 +12,7 @@ import dev.longhaul.results.history.Versioned;
 
 /**
  * One value with its version, as the register test of Jepsen's etcd tests models it: at first nil with version 0, and each change makes the version one more.
- * Of a version or a value that is nil nothing is known.
+ * Of a version that is nil nothing is known.
  *
  * @param first the value before the first operation
  */
@@ -41,6 +41,9 @@ record VersionedRegister(Object first) implements Model {
 
     @Override
     public Optional<Op> admit(Op op) {
+        if (op.function() == Function.READ && op.result() == null) {
+            return Optional.of(op.with(null, new Versioned(null, null)));
+        }
         Object value = op.function() == Function.READ ? op.result() : op.argument();
         boolean unknown = op.function() == Function.READ && value == Op.UNKNOWN;
         boolean pair = op.function() != Function.CAS || value instanceof Versioned versioned
@@ -74,7 +77,7 @@ record VersionedRegister(Object first) implements Model {
 
     private static boolean reads(Versioned state, Versioned read) {
         return (read.version() == null || read.version().equals(state.version()))
-                && (read.value() == null || read.value().equals(state.value()));
+                && Objects.equals(read.value(), state.value());
     }
 
     /** Versions never go back. */

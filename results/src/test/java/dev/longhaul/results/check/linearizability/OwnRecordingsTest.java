@@ -34,8 +34,8 @@ class OwnRecordingsTest {
 
     /** Only {@code :key} is Porcupine's, to whose tests nil is no value. */
     @Test
-    void aReadOfNilSaysNothingWhateverTheFieldIsCalled() throws IOException {
-        assertEquals(Answer.OK, answer("""
+    void aReadOfNilFindsTheKeyAbsentWhateverTheFieldIsCalled() throws IOException {
+        assertEquals(Answer.ILLEGAL, answer("""
                 {:process 0, :type :invoke, :f :write, :value 1, :register "x"}
                 {:process 0, :type :ok, :f :write, :value 1, :register "x"}
                 {:process 1, :type :invoke, :f :read, :value nil, :register "x"}
