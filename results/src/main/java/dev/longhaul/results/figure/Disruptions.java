@@ -153,6 +153,11 @@ public record Disruptions(List<Downtime> trials, List<Timeline> timelines, List<
         return FaultFreeFailures.of(timelines, incidental);
     }
 
+    /** Returns the trials whose login probes were not ended by a refused credential. */
+    Stream<Downtime> withLogins() {
+        return probed().filter(one -> timelines.stream().noneMatch(timeline -> timeline.logins().endedBy(one.trial())));
+    }
+
     FigureValue backgroundErrors() {
         return FigureValue.counted(timelines.stream().mapToLong(one -> one.background().hits()).sum(),
                 timelines.stream().mapToLong(one -> one.background().n()).sum());

@@ -158,7 +158,7 @@ public final class Figures {
 
     public static final Figure LOGIN_DOWNTIME = detail(new Figure("login-downtime", "Login downtime",
             "longest time for which the probes prove that clients could not log in", Statistic.MAXIMUM, Sensor.PROBES,
-            Scope.ALL, set -> FigureValue.of(set.disruptions().probed().flatMap(trial -> trial.logins().stream())
+            Scope.ALL, set -> FigureValue.of(set.disruptions().withLogins().flatMap(trial -> trial.logins().stream())
                     .map(Wait::sample).reduce(Sample.EMPTY, Sample::plus))));
     public static final Figure STALE_READ_AGE = detail(new Figure("stale-read-age", "Stale read age",
             "longest time for which an ordinary read missed an acknowledged write", Statistic.MAXIMUM,

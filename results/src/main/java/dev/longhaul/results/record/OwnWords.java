@@ -18,7 +18,7 @@ final class OwnWords {
     private static final Pattern BETWEEN = Pattern.compile("[;,.]? (and )?");
     private static final Pattern PROBE_REASON = Pattern.compile("((\\d{1,3}|SQLSTATE \\w{0,5}|timeout|no endpoint"
             + "|not leader|rejected|refused|reset|not found|wrong value|diverged|error|error message as value)"
-            + "( from (read|write|delete)\\[\\d+])?( after )?){0,3}");
+            + "( from (read|write|delete|setup)\\[\\d+])?( after )?){0,3}");
 
     private OwnWords() {
     }

@@ -84,7 +84,9 @@ public record Probe(long t, String cluster, String trial, String client, Kind ki
         /** A read-back kept finding a deleted key, although reads had converged. */
         RETURNED,
         /** A read-back kept getting errors, although newer keys were readable at the same node. */
-        UNREADABLE
+        UNREADABLE,
+        /** The system no longer accepts the login's credential. That is no outage, and ends the login probes. */
+        REFUSED
     }
 
     public Probe(long t, String cluster, String trial, String client, Kind kind, String key, boolean newConnection,

@@ -41,14 +41,12 @@ public final class Timeline {
     private static final long MIN_SLOWDOWN = 300_000_000;
     /** A forwarded write on a new connection takes this many more round trips if the leader moves far away. */
     private static final int SLOWDOWN_ROUND_TRIPS = 5;
-    private static final String UNAUTHORIZED = "401";
 
     final Causes causes;
     final Lateness lateness;
     private final long interval;
     private final long detour;
-    private final boolean logsIn;
-    private final List<Probe> endedSessions;
+    private final LoginHistory logins;
     private final Map<Probe.Kind, String> unmeasured = new EnumMap<>(Probe.Kind.class);
     private final List<Series> all;
     private final List<Outage> outages = new ArrayList<>();
@@ -63,7 +61,9 @@ public final class Timeline {
     private final long longest;
 
     /** @param longestRtt of the topology */
-    Timeline(List<Probe> probes, Causes causes, Lateness lateness, long longestRtt) {
+    Timeline(List<Probe> recorded, Causes causes, Lateness lateness, long longestRtt) {
+        logins = LoginHistory.of(recorded);
+        List<Probe> probes = logins.measured(recorded);
         this.causes = causes;
         this.lateness = lateness;
         // One round trip opens the connection, one carries the request, and the node may forward it.
@@ -71,7 +71,6 @@ public final class Timeline {
         List<Probe> due = probes.stream().filter(Probe::periodic)
                 .sorted(Comparator.comparingLong(Probe::t)).toList();
         interval = interval(due);
-        logsIn = probes.stream().anyMatch(one -> one.kind() == Probe.Kind.LOGIN || one.kind() == Probe.Kind.SESSION);
         List<Series> periodic = interval == 0
                 ? List.of()
                 : bySeries(due.stream()).map(own -> new Series(own, interval)).toList();
@@ -85,8 +84,6 @@ public final class Timeline {
                         .sorted(Comparator.comparingLong(Probe::t)))
                         .flatMap(own -> Series.occasional(own, interval).stream()))
                 .toList();
-        endedSessions = probes.stream()
-                .filter(probe -> probe.kind() == Probe.Kind.SESSION && probe.result() == Probe.Result.OK).toList();
         bySeries(probes.stream().filter(probe -> probe.kind().occasional()))
                 .filter(own -> own.size() > 1 && own.stream().filter(probe -> probe.result() == Probe.Result.OK)
                         .count() <= (older ? own.size() / 2 : 0))
@@ -293,8 +290,8 @@ public final class Timeline {
                 ? new Wait(lower, lower, found.over())
                 : new Wait(measured.length() - own, measured.length(), found.over()))
                 .within(lower, seen.upper(measured, cause.planned() ? cause.t() : Long.MIN_VALUE));
-        // An application would have logged in again, and the file has not told Longhaul how.
-        boolean ours = !logsIn && seen.reason().startsWith(UNAUTHORIZED);
+        // An application would have logged in again, but Longhaul has no login or no valid credential.
+        boolean ours = logins.excuses(seen.reason(), found.span().from(), found.over());
         return new Outage(series.client, seen.kind, found.span(), ours ? length.doubtful() : length,
                 probes.stream().filter(Operation::failed).count(), seen.partial(), cause, seen.reason());
     }
@@ -354,9 +351,8 @@ public final class Timeline {
         return Collections.unmodifiableMap(unmeasured);
     }
 
-    /** Returns the logins that clients needed because the system had ended their session. */
-    public List<Probe> endedSessions() {
-        return endedSessions;
+    public LoginHistory logins() {
+        return logins;
     }
 
     /** Returns whether a region's probes of some kind have a downtime. */

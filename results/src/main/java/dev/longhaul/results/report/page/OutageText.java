@@ -99,8 +99,8 @@ public record OutageText(Facts facts, Cell cell) {
 
     /** Returns the warnings. */
     Stream<String> cautions() {
-        return Stream.of(rejection(), find(any -> true).filter(this::isSurprising).map(this::describe), unmeasured())
-                .flatMap(Optional::stream);
+        return Stream.of(rejection(), find(any -> true).filter(this::isSurprising).map(this::describe), unmeasured(),
+                refusedLogin()).flatMap(Optional::stream);
     }
 
     /** Returns what is worth knowing, but no warning. */
@@ -116,8 +116,25 @@ public record OutageText(Facts facts, Cell cell) {
                 .map(outage -> "The server rejected " + ProbeText.requests(outage.kind()) + " for "
                         + Words.longest(outage.length().upperBound()) + ProbeText.reason(outage) + ". "
                         + (outage.length().untold()
-                                ? "This does not count against the product. Add a login with 'every' to the file."
+                                ? "This does not count against the product. " + loginAdvice()
                                 : "Check the requests, the token and the rate first."));
+    }
+
+    private String loginAdvice() {
+        return refusal().isPresent()
+                ? "Longhaul could not log in again."
+                : "Add a login with 'every' to the file.";
+    }
+
+    private Optional<Probe> refusal() {
+        return seen().timelines().stream().flatMap(timeline -> timeline.logins().refusal().stream()).findFirst();
+    }
+
+    private Optional<String> refusedLogin() {
+        return refusal().map(login -> "Logins were not measured"
+                + (login.trial().isEmpty() ? "" : " from trial " + login.trial() + " on")
+                + ", because the server refused the credential (" + login.reason() + "). Longhaul stopped its login"
+                + " probes to avoid a lockout. Use a credential with unlimited uses, or set 'loginProbes: no'.");
     }
 
     private Optional<String> unmeasured() {
@@ -135,7 +152,7 @@ public record OutageText(Facts facts, Cell cell) {
     }
 
     private Optional<String> sessions() {
-        List<Probe> logins = seen().timelines().stream().flatMap(timeline -> timeline.endedSessions().stream())
+        List<Probe> logins = seen().timelines().stream().flatMap(timeline -> timeline.logins().endedSessions().stream())
                 .filter(login -> seen().trials().stream().map(Downtime::trial)
                         .anyMatch(trial -> trial.trial().equals(login.trial()) && trial.phases().from() <= login.t()))
                 .toList();
