@@ -2,6 +2,7 @@ package dev.longhaul.chaos.calibration;
 
 import dev.longhaul.chaos.workload.Login;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.Consumer;
 
 /** The login of a {@link CalibrationStore}. A token is the time at which it was issued. */
@@ -10,9 +11,16 @@ final class VirtualLogin implements Login {
 
     private final VirtualCluster cluster;
     private long token;
+    private long refusedFrom = Long.MAX_VALUE;
+    private Optional<String> refusal = Optional.empty();
 
     VirtualLogin(VirtualCluster cluster) {
         this.cluster = cluster;
+    }
+
+    /** The credential has no uses left from this time on. */
+    void useUpAt(long time) {
+        refusedFrom = time;
     }
 
     long token() {
@@ -34,13 +42,26 @@ final class VirtualLogin implements Login {
 
     @Override
     public boolean canProbe() {
-        return true;
+        return refusal.isEmpty();
+    }
+
+    @Override
+    public Optional<String> refusal() {
+        return refusal;
     }
 
     @Override
     public void probe(List<Integer> nearest, long timeout, Consumer<String> done) {
         cluster.requests.add(cluster.now());
-        String failure = cluster.store().failsLogin() ? "503" : "";
-        cluster.clock().schedule(LATENCY, () -> done.accept(failure));
+        if (cluster.store().failsLogin()) {
+            cluster.clock().schedule(LATENCY, () -> done.accept("503"));
+        } else if (cluster.now() >= refusedFrom) {
+            cluster.clock().schedule(LATENCY, () -> {
+                refusal = Optional.of("400 from setup[2]");
+                done.accept(refusal.get());
+            });
+        } else {
+            cluster.clock().schedule(LATENCY, () -> done.accept(""));
+        }
     }
 }

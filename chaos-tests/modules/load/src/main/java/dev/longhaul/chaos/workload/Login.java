@@ -1,6 +1,7 @@
 package dev.longhaul.chaos.workload;
 
 import java.util.List;
+import java.util.Optional;
 import java.util.function.Consumer;
 import org.apiguardian.api.API;
 
@@ -13,8 +14,11 @@ public interface Login {
     /** Logs in, so that all later requests use the new token. */
     void renew(Consumer<String> done);
 
-    /** Returns whether a further login leaves the clients' session intact. */
+    /** Returns whether login probes are allowed, leave the clients' session intact, and have not been refused. */
     boolean canProbe();
+
+    /** Returns the failure with which the system has refused the credential, which ends the login probes for good. */
+    Optional<String> refusal();
 
     /**
      * Logs in within {@code timeout} nanoseconds, and discards the token.

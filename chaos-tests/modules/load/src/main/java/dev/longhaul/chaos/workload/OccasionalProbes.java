@@ -51,7 +51,7 @@ final class OccasionalProbes {
         this.plan = plan;
         this.keys = keys;
         this.sink = sink;
-        login = requests.login().filter(one -> plan.application() && one.canProbe());
+        login = requests.login().filter(one -> plan.application());
         login.ifPresent(one -> recent.put(Kind.LOGIN, new RecentProbes()));
         if (plan.application()) {
             recent.put(Kind.UPDATE, new RecentProbes());
@@ -85,7 +85,8 @@ final class OccasionalProbes {
 
     /** Returns whether each kind has succeeded, or has failed twice. Any thread may call this. */
     boolean isTried() {
-        return recent.values().stream()
+        boolean logsIn = login.filter(Login::canProbe).isPresent();
+        return recent.keySet().stream().filter(kind -> kind != Kind.LOGIN || logsIn).map(recent::get)
                 .map(probes -> probes.since(0).stream().filter(probe -> probe.end() != Probes.OPEN).toList())
                 .allMatch(ended -> ended.size() > 1 || ended.stream().anyMatch(one -> one.result() == Result.OK));
     }
@@ -94,6 +95,9 @@ final class OccasionalProbes {
         if (whenDrained != null) {
             return;
         }
+        // A renewal can be refused too, or a probe after its timeout.
+        login.flatMap(Login::refusal).filter(reason -> keys.recordRefusal())
+                .ifPresent(reason -> end(begin(Kind.LOGIN, "", ""), Result.REFUSED, Belief.NOBODY, reason));
         long cycle = slots / Probe.CYCLE;
         long slot = slots++ % Probe.CYCLE;
         long loginCycles = (LOGIN_PAUSE * site.clients().size() - 1) / (Probe.CYCLE * plan.interval()) + 1;
@@ -104,7 +108,7 @@ final class OccasionalProbes {
             } else if (slot == 1 && recent.containsKey(Kind.UPDATE)) {
                 update();
             } else if (slot == 2 && cycle % loginCycles == client.number % loginCycles) {
-                login.ifPresent(this::logIn);
+                login.filter(Login::canProbe).ifPresent(this::logIn);
             } else if (slot == Probe.CYCLE - 1 && !deletable.isEmpty()) {
                 delete(deletable.remove());
             }
@@ -135,7 +139,13 @@ final class OccasionalProbes {
         Probe probe = begin(Kind.LOGIN, "", "");
         AtomicBoolean ended = new AtomicBoolean();
         Consumer<String> once = failure -> {
-            if (!ended.getAndSet(true)) {
+            if (ended.getAndSet(true)) {
+                return;
+            }
+            if (how.refusal().equals(Optional.of(failure))) {
+                keys.recordRefusal();
+                end(probe, Result.REFUSED, Belief.NOBODY, failure);
+            } else {
                 end(probe, Belief.NOBODY, failure);
             }
         };
@@ -192,13 +202,17 @@ final class OccasionalProbes {
     }
 
     private void end(Probe probe, int node, String failure) {
+        end(probe, failure.isEmpty() ? Result.OK : Result.FAILED, node, failure);
+    }
+
+    private void end(Probe probe, Result how, int node, String failure) {
         if (failure.isEmpty()) {
             keys.served(probe);
         }
         if (failure.isEmpty() && probe.kind() == Kind.DELETE) {
             keys.deleted(probe.key());
         }
-        Probe result = probe.ended(failure.isEmpty() ? Result.OK : Result.FAILED, client.now(), node, failure);
+        Probe result = probe.ended(how, client.now(), node, failure);
         sink.accept(result);
         remember(result);
         if (--open == 0 && whenDrained != null) {

@@ -32,6 +32,7 @@ final class ProbeKeys {
     private BooleanSupplier hasRoom = () -> true;
     private final Set<List<Object>> served = ConcurrentHashMap.newKeySet();
     private volatile boolean full;
+    private boolean refusalRecorded;
     private long updates;
     private int series;
     private int taken;
@@ -103,6 +104,13 @@ final class ProbeKeys {
     /** Any thread may call this. */
     boolean hasServed(String region, Probe.Kind kind) {
         return served.contains(List.of(region, kind));
+    }
+
+    /** Notes that the login's refusal is being recorded, and returns whether it is the first time. */
+    boolean recordRefusal() {
+        boolean first = !refusalRecorded;
+        refusalRecorded = true;
+        return first;
     }
 
     void acknowledged(String key) {

@@ -200,6 +200,9 @@ public final class Probes {
 
     /** Returns whether a kind of occasional probe has ever succeeded in a region, and is still being sent. */
     public boolean hasServed(String region, Probe.Kind kind) {
+        if (kind == Probe.Kind.LOGIN && requests.login().filter(Login::canProbe).isEmpty()) {
+            return false;
+        }
         return plan.application() && keys.hasServed(region, kind) && (kind != Probe.Kind.DELETE || !keys.isFull());
     }
 

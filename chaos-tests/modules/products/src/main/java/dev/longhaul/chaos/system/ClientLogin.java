@@ -1,6 +1,7 @@
 package dev.longhaul.chaos.system;
 
 import dev.longhaul.chaos.cluster.ClusterFailure;
+import dev.longhaul.chaos.workload.Answer;
 import dev.longhaul.chaos.workload.Login;
 import dev.longhaul.chaos.workload.Transport;
 import dev.longhaul.text.Warnings;
@@ -10,6 +11,7 @@ import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
@@ -20,11 +22,14 @@ import java.util.stream.IntStream;
 final class ClientLogin implements Login {
     private static final String ERROR = "error";
     private static final Duration CHECK_TIMEOUT = Duration.ofSeconds(10);
+    /** After a refusal, a node that hangs must not outlast the probe. */
+    private static final Duration TOKEN_CHECK_TIMEOUT = Duration.ofSeconds(2);
 
     private final DescribedNodes cluster;
     private final List<List<SetUpStep>> logins;
     /** The recipients that have an open request, or whose latest one failed. A login tries them last. */
     private final Set<String> avoided = ConcurrentHashMap.newKeySet();
+    private final LoginRefusals refusals;
     private final boolean canProbe;
 
     /** One place to which a setup step can go. */
@@ -37,8 +42,10 @@ final class ClientLogin implements Login {
     ClientLogin(DescribedNodes cluster, List<List<SetUpStep>> logins) throws InterruptedException {
         this.cluster = cluster;
         this.logins = logins;
-        canProbe = logins.stream().noneMatch(ClientLogin::replacesItsCredential) && keepsSession();
-        if (!canProbe) {
+        refusals = cluster.logins.refusals;
+        boolean allowed = cluster.system.procedures().clients().loginProbes();
+        canProbe = allowed && logins.stream().noneMatch(ClientLogin::replacesItsCredential) && keepsSession();
+        if (allowed && !canProbe) {
             Warnings.add("the login downtime of " + cluster.system.name() + " is not measured, because a further login"
                     + " would end the clients' session.");
         }
@@ -72,8 +79,8 @@ final class ClientLogin implements Login {
 
     private boolean isRejected() throws InterruptedException {
         try {
-            Heard read = new DirectCall(cluster, cluster.clientEndpoints().get(0),
-                    new Transport.Call.Get("longhaul-unwritten", false, CHECK_TIMEOUT.toNanos()), CHECK_TIMEOUT).send();
+            Heard read = new DirectCall(cluster, cluster.clientEndpoints().get(0), readOfNothing(CHECK_TIMEOUT),
+                    CHECK_TIMEOUT).send();
             return !read.said().ofTheKey() && endsSession(read.answer().status());
         } catch (IOException silent) {
             return false;
@@ -87,7 +94,12 @@ final class ClientLogin implements Login {
 
     @Override
     public boolean canProbe() {
-        return canProbe;
+        return canProbe && refusal().isEmpty();
+    }
+
+    @Override
+    public Optional<String> refusal() {
+        return refusals.finalReason();
     }
 
     @Override
@@ -132,6 +144,7 @@ final class ClientLogin implements Login {
                 return failure;
             }
         }
+        refusals.accepted();
         return "";
     }
 
@@ -146,7 +159,7 @@ final class ClientLogin implements Login {
         String silence = "no endpoint";
         for (Recipient recipient : recipients) {
             long left = deadline - System.nanoTime();
-            if (left < TimeUnit.MILLISECONDS.toNanos(1)) {
+            if (left < TimeUnit.MILLISECONDS.toNanos(1) || refusal().isPresent()) {
                 break;
             }
             Map<String, String> values = new HashMap<>(recipient.variables);
@@ -159,12 +172,35 @@ final class ClientLogin implements Login {
                     avoided.remove(recipient.label);
                     return "";
                 }
-                status = answer.status() + " from setup[" + (step.indexIn(cluster.system.setUp()) + 1) + "]";
+                status = Logins.reason(cluster, step, answer);
+                if (LoginRefusals.isRefusal(answer)) {
+                    // Each further recipient would count toward a lockout.
+                    noteRefusal(status, recipient.node);
+                    return status;
+                }
             } catch (IOException silent) {
                 silence = System.nanoTime() >= deadline ? "timeout" : "refused";
             }
         }
-        return status.isEmpty() ? silence : status;
+        return refusal().orElse(status.isEmpty() ? silence : status);
+    }
+
+    /** A cluster that serves the clients' token has no outage, so it is the credential that no longer works. */
+    private void noteRefusal(String reason, int node) throws InterruptedException {
+        refusals.count(reason);
+        List<Integer> refusingFirst = cluster.clientEndpoints().stream()
+                .sorted(Comparator.comparing(endpoint -> endpoint != node)).toList();
+        for (int endpoint : refusingFirst) {
+            if (cluster.call(endpoint, readOfNothing(TOKEN_CHECK_TIMEOUT), TOKEN_CHECK_TIMEOUT)
+                    .filter(Answer::ofTheKey).isPresent()) {
+                refusals.giveUp(reason);
+                return;
+            }
+        }
+    }
+
+    private static Transport.Call readOfNothing(Duration timeout) {
+        return new Transport.Call.Get("longhaul-unwritten", false, timeout.toNanos());
     }
 
     private boolean accept(SetUpStep step, HttpAnswer answer, Map<String, String> values, Map<String, String> kept) {

@@ -9,13 +9,15 @@ import java.util.Set;
  * What a file says about its clients' keys and sessions.
  *
  * @param expired the statuses after which a client logs in again
+ * @param loginProbes whether the file allows login probes
  */
-record ClientSetup(Optional<Declaration> declaration, Condition expired) {
+record ClientSetup(Optional<Declaration> declaration, Condition expired, boolean loginProbes) {
     static final String EXPIRED = "expired";
+    static final String LOGIN_PROBES = "loginProbes";
     /** OpenBao and Vault answer 403. */
     private static final List<Condition.Statuses> USUAL = List.of(new Condition.Statuses(401, 401),
             new Condition.Statuses(403, 403));
-    static final ClientSetup NONE = new ClientSetup(Optional.empty(), Condition.of(USUAL));
+    static final ClientSetup NONE = new ClientSetup(Optional.empty(), Condition.of(USUAL), true);
 
     static ClientSetup read(Fields file, Fields clients, Set<String> secrets, List<SetUpStep> steps) {
         if (clients.has(EXPIRED) && Logins.of(steps).isEmpty()) {
@@ -23,6 +25,23 @@ record ClientSetup(Optional<Declaration> declaration, Condition expired) {
         }
         return new ClientSetup(Declaration.read(file, clients, secrets), clients.has(EXPIRED)
                 ? RequestForms.condition(clients.fields(EXPIRED, "status"), USUAL, List.of())
-                : NONE.expired);
+                : NONE.expired, loginProbes(clients, steps, true));
+    }
+
+    /** Reads the key that turns login probes on or off. */
+    static boolean loginProbes(Fields fields, List<SetUpStep> steps, boolean byDefault) {
+        if (!fields.has(LOGIN_PROBES)) {
+            return byDefault;
+        }
+        boolean wanted = Forms.yes(fields, LOGIN_PROBES);
+        if (wanted && Logins.of(steps).isEmpty()) {
+            throw fields.error(LOGIN_PROBES,
+                    "no setup step is a login that could be probed. Add 'every' to that step.");
+        }
+        return wanted;
+    }
+
+    ClientSetup withLoginProbes(boolean allowed) {
+        return new ClientSetup(declaration, expired, allowed);
     }
 }

@@ -40,7 +40,7 @@ final class ComposeReader {
             "delete", Declaration.KEY, "leader", "category", "directory", ApplicationForms.KEY, NamedProcedures.KEY,
             KubernetesPlacement.KEY);
     static final String[] CLIENTS = {"connect", "tls", "headers", "jdbc", "libraries", "vendored", "program", "image",
-            "environment", "copy", ClientSetup.EXPIRED};
+            "environment", "copy", ClientSetup.EXPIRED, ClientSetup.LOGIN_PROBES};
     private static final String DEFAULT_TOPOLOGY = "us-eu-ap";
     private static final long SECOND = 1_000_000_000;
     private static final long DEFAULT_FAILOVER = 15 * SECOND;

@@ -40,6 +40,7 @@ abstract class DescribedNodes implements Deployment {
     final ClusterSetUp setUp;
     volatile Optional<Observer> observer = Optional.empty();
     final DescribedStore store;
+    final Optional<DescribedToken> token;
     final Logins logins = new Logins();
     private final ApplicationSetup application = new ApplicationSetup(this);
     private final RememberedValues remembered = new RememberedValues();
@@ -59,6 +60,7 @@ abstract class DescribedNodes implements Deployment {
                 Optional.of(ground)));
         setUp = new ClusterSetUp(system, names, nodes, connector);
         store = new DescribedStore(this);
+        token = system.tokens().map(tokens -> new DescribedToken(tokens, this));
         keys = system.procedures().clients().declaration().map(declaration -> declaration.keysOf(this));
     }
 
@@ -156,7 +158,7 @@ abstract class DescribedNodes implements Deployment {
     @Override
     public List<Withdrawable> withdrawables() {
         List<Withdrawable> things = new ArrayList<>();
-        system.tokens().ifPresent(tokens -> things.add(new DescribedToken(tokens, this)));
+        token.ifPresent(things::add);
         things.add(new StoredSecret(this::put, this::get, false));
         if (system.operations().containsKey(Operation.Kind.STALE_GET)) {
             things.add(new StoredSecret(this::put, this::get, true));

@@ -1,13 +1,26 @@
 package dev.longhaul.chaos.system;
 
+import dev.longhaul.chaos.cluster.ClusterFailure;
 import dev.longhaul.chaos.cluster.Withdrawable;
 import dev.longhaul.results.record.Access.Answer;
+import dev.longhaul.text.Warnings;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.Map;
 
 /** A token of a described system, which is revoked. There is one at a time. */
-record DescribedToken(Tokens tokens, DescribedNodes cluster) implements Withdrawable {
+final class DescribedToken implements Withdrawable {
+    private static final Duration CLEANUP_TIMEOUT = Duration.ofSeconds(5);
+
+    private final Tokens tokens;
+    private final DescribedNodes cluster;
+    private volatile boolean valid;
+
+    DescribedToken(Tokens tokens, DescribedNodes cluster) {
+        this.tokens = tokens;
+        this.cluster = cluster;
+    }
+
     @Override
     public String kind() {
         return "token";
@@ -15,12 +28,39 @@ record DescribedToken(Tokens tokens, DescribedNodes cluster) implements Withdraw
 
     @Override
     public boolean grant(int leader, String name, Duration patience) throws InterruptedException {
-        return asked(tokens.grant(), leader);
+        valid = asked(tokens.grant(), leader);
+        return valid;
     }
 
     @Override
     public boolean withdraw(int leader, String name, Duration patience) throws InterruptedException {
-        return asked(tokens.revoke(), leader);
+        boolean revoked = asked(tokens.revoke(), leader);
+        valid &= !revoked;
+        return revoked;
+    }
+
+    /** Revokes a token that no trial has revoked, at the first node that accepts the request. */
+    void revokeLeftover() {
+        for (int node = 0; valid && node < cluster.nodes.size(); node++) {
+            valid = !revokeAt(node);
+        }
+        if (valid) {
+            Warnings.add("a token that Longhaul created in " + cluster.system.name() + " could not be revoked. It stays"
+                    + " valid until it expires, unless you revoke it.");
+        }
+    }
+
+    private boolean revokeAt(int node) {
+        Map<String, String> values = cluster.names.of(node);
+        return ClusterFailure.whileDoing("revoking a token", () -> {
+            try {
+                return tokens.revoke().until().holds(
+                        cluster.send(node, cluster.names.request(tokens.revoke().ask(), values), CLEANUP_TIMEOUT),
+                        values);
+            } catch (IOException silent) {
+                return false;
+            }
+        });
     }
 
     private boolean asked(SetUpStep step, int leader) throws InterruptedException {

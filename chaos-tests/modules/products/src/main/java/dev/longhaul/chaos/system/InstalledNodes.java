@@ -1,8 +1,14 @@
 package dev.longhaul.chaos.system;
 
 import dev.longhaul.chaos.cluster.Watch;
+import dev.longhaul.chaos.cluster.Withdrawable;
 import dev.longhaul.chaos.engine.Launch;
+import dev.longhaul.chaos.system.Ask.HttpAsked;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import javax.net.ssl.SSLContext;
 
 /** The nodes of an existing cluster. Longhaul sends requests to them, but neither starts them nor sets them up. */
@@ -21,6 +27,41 @@ final class InstalledNodes extends DescribedNodes {
     public void rehearse() {
         super.rehearse();
         voters = VoterCount.of(this).flatMap(VoterCount::asItIs);
+    }
+
+    /** Only a login is repeated here. Its retries must not lock a role that others use. */
+    @Override
+    void repeat(SetUpStep step) throws InterruptedException {
+        setUp.through((node, asked, within) -> logIn(step, node, asked, within), names::label).ask(step,
+                "login failed", () -> true);
+    }
+
+    private HttpAnswer logIn(SetUpStep step, int node, HttpAsked asked, Duration within)
+            throws IOException, InterruptedException {
+        if (logins.refusals.risksLockout()) {
+            throw new SystemFailure(system.name() + " keeps refusing the login's credential");
+        }
+        HttpAnswer answer = send(node, asked, within);
+        if (LoginRefusals.isRefusal(answer)) {
+            logins.refusals.count(Logins.reason(this, step, answer));
+        }
+        return answer;
+    }
+
+    /** A trial that ends early has not revoked its token. */
+    @Override
+    public List<Withdrawable> withdrawables() {
+        token.ifPresent(DescribedToken::revokeLeftover);
+        return super.withdrawables();
+    }
+
+    @Override
+    public void end() {
+        // On a thread of its own, the request also finishes after an interrupt.
+        token.ifPresent(lent -> CompletableFuture
+                .runAsync(lent::revokeLeftover, task -> ProjectDeployment.inBackground("longhaul-teardown", task))
+                .join());
+        super.end();
     }
 
     @Override

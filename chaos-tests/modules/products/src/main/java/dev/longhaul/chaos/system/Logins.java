@@ -12,6 +12,7 @@ import java.util.concurrent.locks.ReentrantLock;
 
 /** Repeats the setup steps that have {@code every}. An expired token would otherwise count as the product's outage. */
 final class Logins {
+    final LoginRefusals refusals = new LoginRefusals();
     private final Set<Thread> threads = ConcurrentHashMap.newKeySet();
     /** Lets one renewal run at a time. */
     private final Lock renewal = new ReentrantLock();
@@ -56,6 +57,11 @@ final class Logins {
         return all.stream().filter(login -> login.get(0).every() > 0).toList();
     }
 
+    /** Returns why a login has failed, without any text of the response. */
+    static String reason(DescribedNodes cluster, SetUpStep step, HttpAnswer answer) {
+        return answer.status() + " from setup[" + (step.indexIn(cluster.system.setUp()) + 1) + "]";
+    }
+
     private static void repeat(DescribedNodes cluster, List<SetUpStep> login) throws InterruptedException {
         long pause = login.get(0).every();
         while (true) {
@@ -73,6 +79,7 @@ final class Logins {
                     return false;
                 }
             }
+            cluster.logins.refusals.accepted();
             return true;
         } finally {
             cluster.logins.renewal.unlock();

@@ -33,9 +33,8 @@ final class SystemReader {
     private static final List<String> OPERATION = Stream.concat(RequestForms.ASK.stream(),
             Stream.of("reads", "shipped", "answers", "like")).toList();
     private static final List<String> KINDS = Stream.of(Kind.values()).map(Kind::text).toList();
-    private static final String[] CLIENTS = {"headers", ClientSetup.EXPIRED, "operations", "answers", "connect",
-            "program", "libraries",
-            "vendored", "tls", "routing", "stay", "keys"};
+    private static final String[] CLIENTS = {"headers", ClientSetup.EXPIRED, ClientSetup.LOGIN_PROBES, "operations",
+            "answers", "connect", "program", "libraries", "vendored", "tls", "routing", "stay", "keys"};
     /** In {@code connect}: host and port of a node. */
     static final String ADDRESS = "address";
     private static final long LONGEST = 600_000_000_000L;

@@ -20,6 +20,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Logins, declared keys and reasons, against a local server with sessions. */
 class ClientSetupTest {
@@ -38,13 +39,13 @@ class ClientSetupTest {
     private final AtomicInteger logins = new AtomicInteger();
     private volatile int rejection = 401;
     private volatile boolean oneSession;
-    private volatile boolean loginsFail;
+    private volatile int loginStatus = 200;
     private MockedProject safe;
 
     private String serve(HttpExchange exchange, String body) {
         String path = exchange.getRequestURI().getPath();
         if (path.equals("/login")) {
-            return loginsFail ? "503 down" : "200 " + logIn();
+            return loginStatus == 200 ? "200 " + logIn() : loginStatus + " no";
         } else if (!tokens.contains(exchange.getRequestHeaders().getFirst("X-Token"))) {
             return rejection + " no";
         } else if (path.equals("/declare")) {
@@ -103,10 +104,49 @@ class ClientSetupTest {
         String token = safe.cluster.secrets().get("TOKEN");
 
         assertThat(probeLogin()).isEmpty();
-        loginsFail = true;
+        loginStatus = 503;
         assertThat(probeLogin()).isEqualTo("503 from setup[1]");
         assertThat(safe.cluster.secrets()).containsEntry("TOKEN", token);
         assertThat(safe.cluster.login().orElseThrow().canProbe()).isTrue();
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {400, 401, 403})
+    void oneRefusalEndsTheLoginProbesIfTheTokenWorks(int status) throws Exception {
+        start(CLIENTS + LOGIN + REQUESTS);
+        safe.requests.clear();
+        loginStatus = status;
+
+        assertThat(List.of(probeLogin(), probeLogin())).containsOnly(status + " from setup[1]");
+        assertThat(safe.requests).containsOnlyOnce("POST /login");
+        assertThat(safe.cluster.login().orElseThrow().canProbe()).isFalse();
+    }
+
+    @Test
+    void refusalsDuringAnOutageEndTheLoginProbesOnlyBeforeALockout() throws Exception {
+        start(CLIENTS + LOGIN + REQUESTS);
+        tokens.clear();
+        loginStatus = 403;
+        probeLogin();
+        probeLogin();
+        loginStatus = 200;
+        assertThat(probeLogin()).isEmpty();
+        safe.requests.clear();
+        loginStatus = 403;
+
+        Stream.generate(this::probeLogin).limit(6).forEach(failure -> assertThat(failure).startsWith("403"));
+
+        assertThat(safe.requests).filteredOn("POST /login"::equals).hasSize(3);
+    }
+
+    @Test
+    void aFileCanTurnLoginProbesOffAndKeepItsLogin() throws Exception {
+        start(CLIENTS.replace("}}\n", "}, loginProbes: no}\n") + LOGIN + REQUESTS);
+
+        assertThat(safe.cluster.login().orElseThrow().canProbe()).isFalse();
+        assertThat(logins).hasValue(1);
+        tokens.clear();
+        assertThat(safe.put("a", "1")).isEqualTo("DONE");
     }
 
     @Test
