@@ -91,7 +91,7 @@ class ApplicationIT {
                 like: %s
                 title: Calibration store
                 version: "1"
-                nodes: [{region: a, address: "%s"}]
+                nodes: [{region: a, address: "http://%s"}]
                 """, descriptor, address).toString()));
         List<String> command = new ArrayList<>(List.of(System.getProperty("java.home") + "/bin/java", "-cp",
                 Files.write(folder.resolve("store.jar"), RealCase.jar()).toString(), "-Dcapacity=330", "-Dttl=2"));

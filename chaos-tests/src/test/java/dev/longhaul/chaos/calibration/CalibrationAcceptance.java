@@ -91,7 +91,10 @@ class CalibrationAcceptance {
                 like: %s
                 title: Calibration store
                 version: "1"
-                nodes: [{region: a, address: "%s"}, {region: b, address: "%s"}, {region: c, address: "%s"}]
+                nodes:
+                  - {region: a, address: "http://%s"}
+                  - {region: b, address: "http://%s"}
+                  - {region: c, address: "http://%s"}
                 faults:
                   kill:
                     begin: kill -9 $(cat n0.pid) && rm n0.pid n0-store.log

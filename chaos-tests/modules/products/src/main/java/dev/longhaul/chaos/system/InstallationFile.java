@@ -10,10 +10,8 @@ import dev.longhaul.regions.ProfileException;
 import dev.longhaul.regions.Yaml;
 import dev.longhaul.results.record.ManualStep.Purpose;
 import dev.longhaul.text.UserPaths;
-import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.nio.file.Path;
-import java.security.GeneralSecurityException;
 import java.util.ArrayList;
 import java.util.EnumMap;
 import java.util.LinkedHashMap;
@@ -26,17 +24,15 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import javax.net.ssl.SSLContext;
 
 /** Reads what people write down of a system that already runs. */
 public final class InstallationFile {
     private static final int MOST_NODES = 101;
     private static final int MOST_STEPS = 50;
-    private static final Pattern ADDRESS = Pattern.compile("(?:https?://)?([^/:\\s]+|\\[[0-9a-fA-F:]+]):(\\d{1,5})/?");
+    private static final Pattern ADDRESS = Pattern
+            .compile("(?:(?:https?|tcp)://)?([^/:\\s]+|\\[[0-9a-fA-F:]+]):(\\d{1,5})/?");
     private static final Pattern NAME = Pattern.compile("[A-Za-z0-9][A-Za-z0-9._-]{0,62}");
     private static final List<String> NODE = List.of("name", "region", "address");
-    private static final String SECURE = "https://";
-    private static final String CERTIFICATE = "certificate";
     /** Instead of a command line. */
     private static final String BY_HAND = "by hand";
     /** As {@code -Dfaults} calls them. */
@@ -73,7 +69,8 @@ public final class InstallationFile {
      */
     public static InstalledSystem read(Path file, Function<String, Optional<String>> environment) {
         Fields fields = Fields.of(file.toString(), "", Yaml.read(file),
-                List.of("like", "title", "version", "licence", "nodes", "certificate", "secrets", "faults"));
+                List.of("like", "title", "version", "licence", "nodes", Encryption.CERTIFICATE, "secrets",
+                        ClientSetup.LOGIN_PROBES, "faults"));
         String name = file.getFileName().toString().replaceFirst("\\.ya?ml$", "");
         return ProfileException
                 .told(() -> new InstallationFile(fields, file.toAbsolutePath().getParent(), environment).system(name));
@@ -91,10 +88,14 @@ public final class InstallationFile {
                             + " Set them on the cluster's hosts, and use a descriptor without them.");
         }
         refuseCommands(like, descriptor);
+        Map<String, String> secrets = secrets(descriptor);
+        List<Place> nodes = nodes();
+        Encryption encryption = new Encryption(fields, folder, fields.list("nodes", 1, MOST_NODES, NODE), nodes,
+                descriptor);
         DescribedSystem installed = new DescribedSystem(descriptor.installed(name, fields.text("title"),
-                fields.text("version"), fields.has("licence") ? fields.text("licence") : descriptor.licence()),
-                List.of());
-        return new InstalledSystem(installed, secrets(descriptor), nodes(), runbooks(), trust(descriptor),
+                fields.text("version"), fields.has("licence") ? fields.text("licence") : descriptor.licence(),
+                encryption.jdbcUrl(), ClientSetup.loginProbes(fields, descriptor.setUp(), false)), List.of());
+        return new InstalledSystem(installed, secrets, nodes, runbooks(), encryption,
                 Stream.of("nodes", "faults").filter(fields::has).collect(Collectors.toMap(key -> key,
                         key -> Digest.of(fields.value(key)), Digest::concat, TreeMap::new)));
     }
@@ -110,40 +111,6 @@ public final class InstallationFile {
         if (descriptor.program().isPresent() && descriptor.protocols().stream().anyMatch(Protocol::startsProcesses)) {
             throw fields.error("like", "RUN and EXEC do not work with an existing cluster. Remove the steps and polls"
                     + " that use them from '" + like + "', and prepare the cluster yourself.");
-        }
-    }
-
-    /** Empty where nodes are asked without TLS. */
-    private Optional<SSLContext> trust(SystemDescriptor descriptor) {
-        List<Fields> nodes = fields.list("nodes", 1, MOST_NODES, NODE);
-        List<Fields> secure = nodes.stream().filter(node -> node.text("address").startsWith(SECURE)).toList();
-        if (secure.isEmpty()) {
-            if (fields.has(CERTIFICATE)) {
-                throw fields.error(CERTIFICATE, "a certificate is set, but no node address uses HTTPS. Start the"
-                        + " addresses with " + SECURE + " or remove this key.");
-            }
-            return Optional.empty();
-        }
-        if (secure.size() < nodes.size()) {
-            throw secure.get(0).error("address", "this node uses HTTPS but others do not. Use the same scheme for all"
-                    + " nodes.");
-        }
-        if (!descriptor.protocol().overTls()) {
-            throw secure.get(0).error("address",
-                    "Longhaul connects to " + descriptor.name() + " through " + descriptor.protocol().name()
-                            + ", not HTTPS. Remove https:// from the address.");
-        }
-        try {
-            return Optional.of(Trust.of(fields.has(CERTIFICATE)
-                    ? Optional.of(
-                            ProfileException.told(() -> UserPaths.find(fields.text(CERTIFICATE), Optional.of(folder))))
-                    : Optional.empty()));
-        } catch (IOException missing) {
-            throw fields.error(CERTIFICATE, "cannot read the certificate file '" + fields.text(CERTIFICATE) + "'");
-        } catch (GeneralSecurityException other) {
-            throw fields.error(CERTIFICATE,
-                    "'" + fields.text(CERTIFICATE) + "' contains no certificate. Use a PEM file with BEGIN CERTIFICATE"
-                            + " and END CERTIFICATE lines.");
         }
     }
 

@@ -1,5 +1,6 @@
 package dev.longhaul.chaos.system;
 
+import dev.longhaul.chaos.cluster.ClusterFailure;
 import dev.longhaul.chaos.cluster.Deployment;
 import dev.longhaul.chaos.cluster.ForeignSystem;
 import dev.longhaul.chaos.cluster.Ground;
@@ -12,9 +13,7 @@ import dev.longhaul.chaos.random.Streams;
 import dev.longhaul.regions.World;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
-import javax.net.ssl.SSLContext;
 
 /** A described system that already runs: its descriptor says how clients speak to it, and nothing of it is started. No record: it keeps secrets. */
 public final class InstalledSystem implements ForeignSystem {
@@ -22,19 +21,15 @@ public final class InstalledSystem implements ForeignSystem {
     private final Map<String, String> secrets;
     private final Installation installation;
     private final Map<String, Digest> digests;
+    private final Encryption encryption;
 
-    private final Optional<SSLContext> trust;
-
-    /**
-     * @param secrets that its requests need, by name
-     * @param trust of its nodes; empty: they are asked without TLS
-     */
+    /** @param secrets that its requests need, by name */
     InstalledSystem(DescribedSystem described, Map<String, String> secrets, List<Installation.Place> nodes,
-            Map<FaultKind, Runbook> runbooks, Optional<SSLContext> trust, Map<String, Digest> digests) {
+            Map<FaultKind, Runbook> runbooks, Encryption encryption, Map<String, Digest> digests) {
         this.digests = digests;
         this.described = described;
         this.secrets = Map.copyOf(secrets);
-        this.trust = trust;
+        this.encryption = encryption;
         secrets.values().forEach(Redaction::register);
         installation = new Installation(this, nodes, runbooks);
     }
@@ -77,6 +72,6 @@ public final class InstalledSystem implements ForeignSystem {
     public Deployment deploy(Ground ground, NodeOptions options, Streams random) {
         ClusterNames names = described.names(ground, options, random);
         secrets.forEach(names::keep);
-        return new InstalledNodes(names, described.certify(names).or(() -> trust));
+        return new InstalledNodes(names, ClusterFailure.whileDoing("checking the nodes for TLS", encryption::https));
     }
 }

@@ -1,8 +1,11 @@
 package dev.longhaul.chaos.system;
 
+import java.io.IOException;
+import java.net.InetSocketAddress;
 import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
+import javax.net.ssl.SSLContext;
 
 /**
  * In which nodes are asked: how a descriptor spells requests, and what carries them. A further protocol is a package beside {@code http} and
@@ -70,6 +73,15 @@ public interface Protocol {
     /** Whether addresses of an installation can begin with {@code https://}. */
     default boolean overTls() {
         return false;
+    }
+
+    /**
+     * Returns whether a node on this machine has no TLS, and serves this protocol unencrypted. Sends no secret.
+     *
+     * @throws IOException if the node accepts no connection
+     */
+    default boolean isServedWithoutTls(SSLContext trust, InetSocketAddress node) throws IOException {
+        return true;
     }
 
     /** Made for each cluster, before its nodes answer. */

@@ -197,11 +197,13 @@ public record SystemDescriptor(String name, String title, String version, String
      * The same product as somebody runs it. What its descriptor's steps do on machines of ours says nothing of theirs; and who leads there is known by
      * that node's own word alone.
      */
-    SystemDescriptor installed(String as, String another, String itsVersion, String itsLicence) {
+    SystemDescriptor installed(String as, String another, String itsVersion, String itsLicence,
+            Optional<Template> jdbcUrl, boolean loginProbes) {
+        ClientSetup clients = procedures.clients().withLoginProbes(loginProbes);
         return new SystemDescriptor(as, another, itsVersion, itsLicence, tried, processes, lists, secrets, timing,
                 ready, setUp, new RoleSources(roles.log(), roles.polls(), true, roles.leaderless()), operations, tokens,
-                connect, program.map(ClientProgram::onHost), requirements.toAsk(), List.of(), stay, spots, Map.of(),
-                Optional.empty(), Procedures.only(procedures.application(), Map.of(), procedures.clients()), category);
+                jdbcUrl, program.map(ClientProgram::onHost), requirements.toAsk(), List.of(), stay, spots, Map.of(),
+                Optional.empty(), Procedures.only(procedures.application(), Map.of(), clients), category);
     }
 
     /** In which clients ask. */

@@ -88,8 +88,9 @@ class InstallationFileTest {
     /** OpenBao's standbys answer reads from their own state as it is shipped; the descriptor's own clusters have another setting. */
     @Test
     void readsOfAnInstallationAreHeldToWhatTheProductIsShippedWith() throws IOException {
-        InstalledSystem openbao = read(WHOLE);
-        InstalledSystem etcd = read(WHOLE.replace("like: openbao", "like: etcd"));
+        String plain = WHOLE.replace("127.0.0.1:8201", "http://127.0.0.1:8201");
+        InstalledSystem openbao = read(plain);
+        InstalledSystem etcd = read(plain.replace("like: openbao", "like: etcd"));
 
         assertTrue(deployed(openbao).readsLocally());
         assertFalse(deployed(etcd).readsLocally());
@@ -130,8 +131,9 @@ class InstallationFileTest {
             "secrets: {token: TRIAL_TOKEN} | '' | requests to openbao need the secret 'token'",
             "like: openbao | like: patroni | requests to patroni need the secret 'database'. Specify the environment"
                     + " variable",
-            "http://127 | https://127 | this node uses HTTPS but others do not",
-            "secrets: | 'certificate: ca.pem\nsecrets:' | no node address uses HTTPS",
+            "127.0.0.1:8201 | https://127.0.0.1:8201 | this node uses HTTPS but others do not",
+            "secrets: | 'loginProbes: yes\nsecrets:' | no setup step is a login",
+            "secrets: | 'certificate: ca.pem\nsecrets:' | an address starts with http://",
             "127.0.0.1:8201 | 127.0.0.1 | invalid address '127.0.0.1'. Use HOST:PORT",
             "bao-1 | a; rm | may contain only letters, digits",
             "bao-1 | n1 | duplicate node name 'n1'",

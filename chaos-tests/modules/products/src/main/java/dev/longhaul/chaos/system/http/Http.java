@@ -3,7 +3,10 @@ package dev.longhaul.chaos.system.http;
 import dev.longhaul.chaos.system.Connector;
 import dev.longhaul.chaos.system.Contact;
 import dev.longhaul.chaos.system.Protocol;
+import java.io.IOException;
+import java.net.InetSocketAddress;
 import java.util.List;
+import javax.net.ssl.SSLContext;
 
 /** Requests with a method and a path, with headers and a body. */
 public final class Http implements Protocol {
@@ -30,6 +33,11 @@ public final class Http implements Protocol {
     @Override
     public boolean overTls() {
         return true;
+    }
+
+    @Override
+    public boolean isServedWithoutTls(SSLContext trust, InetSocketAddress node) throws IOException {
+        return TlsCheck.isPlain(trust, node);
     }
 
     @Override

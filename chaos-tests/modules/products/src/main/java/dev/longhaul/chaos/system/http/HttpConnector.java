@@ -28,7 +28,6 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import javax.net.ssl.SSLContext;
-import javax.net.ssl.SSLException;
 import javax.net.ssl.SSLParameters;
 import javax.net.ssl.SSLSocket;
 
@@ -37,7 +36,6 @@ final class HttpConnector implements Connector {
     /** Bytes of an answer, at most; a longer one counts as none. */
     static final int MOST_ANSWER = 1 << 20;
     private static final Duration CONNECT_WITHIN = Duration.ofSeconds(2);
-    private static final int GREET_MILLIS = 5000;
 
     private final Optional<SSLContext> trust;
     private final HttpClient client;
@@ -158,7 +156,7 @@ final class HttpConnector implements Connector {
 
     @Override
     public Optional<String> refusal(InetSocketAddress node) {
-        return trust.flatMap(believed -> doubt(believed, node));
+        return trust.flatMap(believed -> TlsCheck.problem(believed, node));
     }
 
     /** Performs the TLS handshake on a connected socket. */
@@ -170,21 +168,5 @@ final class HttpConnector implements Connector {
         socket.setSSLParameters(parameters);
         socket.startHandshake();
         return socket;
-    }
-
-    private static Optional<String> doubt(SSLContext trust, InetSocketAddress node) {
-        String name = node.getHostString();
-        try (Socket plain = new Socket()) {
-            plain.connect(node, GREET_MILLIS);
-            plain.setSoTimeout(GREET_MILLIS);
-            secure(trust, plain, node).close();
-        } catch (SSLException refused) {
-            return Optional.of("the TLS handshake with " + name + ":" + node.getPort() + " failed: "
-                    + refused.getMessage() + ". Specify the CA certificate (certificate: ca.pem), and use the host name"
-                    + " that is in the node's certificate.");
-        } catch (IOException silent) {
-            // told of with all others that do not answer
-        }
-        return Optional.empty();
     }
 }

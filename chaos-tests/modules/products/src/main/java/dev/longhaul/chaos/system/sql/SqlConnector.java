@@ -18,12 +18,16 @@ import java.util.concurrent.BlockingDeque;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.LinkedBlockingDeque;
 import java.util.function.Function;
+import java.util.regex.Pattern;
 
 /** Asks nodes in SQL. Connections are kept for the next call. */
 final class SqlConnector implements Connector {
     private static final int MOST_KEPT = 4;
     /** Classes of the states of who is not let in: by user and password, or to the database. */
     private static final List<String> SHUT = List.of("28", "3D");
+    private static final String CONNECTION_ERROR = "08";
+    /** No SQLSTATE tells a TLS failure from a server that is down. */
+    private static final Pattern ABOUT_TLS = Pattern.compile("SSL|(?i:hostnameverifier)");
 
     private final Drivers drivers;
     private final Function<InetSocketAddress, String> url;
@@ -70,12 +74,21 @@ final class SqlConnector implements Connector {
             close(drivers.connect(url.apply(node)));
             return Optional.empty();
         } catch (SQLException refused) {
+            if (Statements.state(refused).startsWith(CONNECTION_ERROR) && ABOUT_TLS.matcher(said(refused)).find()) {
+                return Optional.of(tlsProblem(node.getHostString() + ":" + node.getPort(), refused));
+            }
             return SHUT.stream().anyMatch(Statements.state(refused)::startsWith)
                     ? Optional.of(node.getHostString() + ":" + node.getPort() + " rejected the login: " + said(refused)
                             + ". Check the variable under 'secrets' in the cluster's file, and the user and database under"
                             + " 'connect' in the descriptor that 'like' refers to.")
                     : Optional.empty();
         }
+    }
+
+    private static String tlsProblem(String address, SQLException failure) {
+        return "the TLS handshake with " + address + " failed: " + said(failure).replaceFirst("\\.$", "")
+                + ". Enable TLS on the server, specify its CA certificate (certificate: ca.pem), and use the host name"
+                + " that is in its certificate. To allow an unencrypted connection, write tcp://" + address + ".";
     }
 
     /** Without a word to the server, which may be silent. */
