@@ -94,7 +94,7 @@ final class ClientLogin implements Login {
 
     @Override
     public boolean canProbe() {
-        return canProbe && refusal().isEmpty();
+        return canProbe && refusal().isEmpty() && cluster.allowsLoginProbe();
     }
 
     @Override
@@ -118,7 +118,11 @@ final class ClientLogin implements Login {
 
     @Override
     public void probe(List<Integer> nearest, long timeout, Consumer<String> done) {
-        inBackground(() -> logIn(nearest, timeout), done);
+        refusals.probeBegan();
+        inBackground(() -> logIn(nearest, timeout), failure -> {
+            refusals.probeEnded();
+            done.accept(failure);
+        });
     }
 
     /** Clients wait for the result, so there is one whatever happens. */

@@ -67,6 +67,11 @@ abstract class DescribedNodes implements Deployment {
     /** Returns the watch of a node's latest process, or nothing if Longhaul did not start the node. */
     abstract Optional<DescribedWatch> life(int node);
 
+    /** Nobody else uses the roles of Longhaul's own cluster, so its probes need not wait for each other. */
+    boolean allowsLoginProbe() {
+        return true;
+    }
+
     @Override
     public void begin(RunNotes given) {
         notes = Optional.of(given);

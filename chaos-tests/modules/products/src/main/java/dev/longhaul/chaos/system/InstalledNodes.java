@@ -29,6 +29,11 @@ final class InstalledNodes extends DescribedNodes {
         voters = VoterCount.of(this).flatMap(VoterCount::asItIs);
     }
 
+    @Override
+    boolean allowsLoginProbe() {
+        return logins.refusals.leavesRoomForProbe();
+    }
+
     /** Only a login is repeated here. Its retries must not lock a role that others use. */
     @Override
     void repeat(SetUpStep step) throws InterruptedException {

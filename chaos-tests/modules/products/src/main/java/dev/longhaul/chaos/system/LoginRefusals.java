@@ -9,10 +9,13 @@ import java.util.Optional;
  */
 final class LoginRefusals {
     private static final List<Integer> STATUSES = List.of(400, 401, 403);
-    /** OpenBao and Vault lock a role after five. The rest is left for logins that are still open. */
+    /** OpenBao and Vault lock a role after this many refusals in a row. */
+    private static final int LOCKOUT = 5;
+    /** The rest is left for logins that are still open. */
     private static final int MAX_IN_A_ROW = 3;
 
     private int inARow;
+    private int openProbes;
     private Optional<String> finalReason = Optional.empty();
 
     static boolean isRefusal(HttpAnswer answer) {
@@ -34,6 +37,19 @@ final class LoginRefusals {
     /** A successful login resets the product's count too. */
     synchronized void accepted() {
         inARow = 0;
+    }
+
+    synchronized void probeBegan() {
+        openProbes++;
+    }
+
+    synchronized void probeEnded() {
+        openProbes--;
+    }
+
+    /** Returns whether the role stays unlocked even if a further probe and all open ones are refused. */
+    synchronized boolean leavesRoomForProbe() {
+        return inARow + openProbes + 1 < LOCKOUT;
     }
 
     /** Returns whether a further login could bring a lockout too near. */

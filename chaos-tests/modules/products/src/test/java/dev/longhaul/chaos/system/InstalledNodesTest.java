@@ -12,6 +12,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -31,11 +32,13 @@ class InstalledNodesTest {
     private Path folder;
     private final List<String> paths = new CopyOnWriteArrayList<>();
     private volatile int loginStatus = 200;
+    private volatile CompletableFuture<Void> answering = CompletableFuture.completedFuture(null);
     private MadeUpStore server;
 
     private String serve(HttpExchange exchange, String body) {
         String path = exchange.getRequestURI().getPath();
         paths.add(path);
+        answering.join();
         return (path.equals(LOGIN) ? loginStatus : 200) + " {\"auth\":{\"client_token\":\"s.chestnut\"}}";
     }
 
@@ -80,6 +83,23 @@ class InstalledNodesTest {
     @Test
     void theClusterFileCanAllowLoginProbes() throws IOException {
         assertThat(deploy("loginProbes: yes").login().orElseThrow().canProbe()).isTrue();
+    }
+
+    @Test
+    void fewerProbesAwaitAnAnswerThanWouldLockTheRole() throws IOException {
+        Login login = deploy("loginProbes: yes").login().orElseThrow();
+        answering = new CompletableFuture<>();
+        List<CompletableFuture<String>> open = new ArrayList<>();
+
+        while (login.canProbe() && open.size() < 10) {
+            CompletableFuture<String> failure = new CompletableFuture<>();
+            login.probe(List.of(0), Duration.ofSeconds(30).toNanos(), failure::complete);
+            open.add(failure);
+        }
+        answering.complete(null);
+
+        assertThat(open).hasSize(4).extracting(CompletableFuture::join).containsOnly("");
+        assertThat(login.canProbe()).isTrue();
     }
 
     @Test
