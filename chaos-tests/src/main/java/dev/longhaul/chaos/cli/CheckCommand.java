@@ -8,6 +8,7 @@ import dev.longhaul.results.history.HistoryFormat;
 import dev.longhaul.results.history.HistoryFormatException;
 import dev.longhaul.results.history.HistoryWriter;
 import dev.longhaul.results.record.FileFailure;
+import dev.longhaul.results.record.GeneratedFile;
 import dev.longhaul.text.UserPaths;
 import java.io.IOException;
 import java.io.Writer;
@@ -80,6 +81,7 @@ final class CheckCommand implements Callable<Integer> {
     public Integer call() throws Exception {
         if (picture != null) {
             Writable.file("--picture", picture);
+            GeneratedFile.requireReplaceable(picture);
         }
         Reading reading = new Reading(format == null ? null : format(format),
                 new ObjectOfHistory(model == null ? null : model(), initial), Reading.assumptions(assume));
@@ -123,6 +125,7 @@ final class CheckCommand implements Callable<Integer> {
         HistoryFormat as = format(export.substring(0, colon));
         History history = reading.read(only);
         Path file = UserPaths.of(export.substring(colon + 1));
+        GeneratedFile.requireReplaceable(file);
         try (Writer out = Files.newBufferedWriter(file)) {
             HistoryWriter.write(key == null ? history : history.of(key), as, out);
         } catch (HistoryFormatException cannotBeSaid) {

@@ -52,7 +52,12 @@ class StoredTimelinesTest {
         List<String> searches = run.trials().stream().filter(trial -> trial.kind() == TrialKind.TOLERANCE)
                 .map(TrialRecord::trial).toList();
         assertEquals(run.probes().stream().filter(probe -> !searches.contains(probe.trial()))
-                .filter(probe -> probe.measuresService() && probe.result() == Probe.Result.FAILED).count(), accounted);
+                .filter(probe -> counts(probe) && probe.result() == Probe.Result.FAILED).count(), accounted);
+    }
+
+    /** The deletes of runs that recorded no reasons have no downtime. */
+    private static boolean counts(Probe probe) {
+        return probe.measuresService() || probe.kind().occasional() && !probe.reason().isEmpty();
     }
 
     @Test

@@ -7,7 +7,6 @@ import dev.longhaul.regions.Fields;
 import dev.longhaul.regions.NodeRole;
 import dev.longhaul.regions.ProfileException;
 import dev.longhaul.regions.Yaml;
-import dev.longhaul.text.Warnings;
 import java.util.ArrayList;
 import java.util.EnumMap;
 import java.util.LinkedHashMap;
@@ -298,8 +297,8 @@ final class SystemReader {
             List<Fields> other = RequestStep.entries(named, own.word("like", named.keys()), OPERATION);
             answers = other.get(other.size() - 1);
             if (own.has("answers")) {
-                Warnings.add(own.error("answers", "these rules are ignored, because the operation has 'like: "
-                        + own.text("like") + "'. Remove one of the two keys.").getMessage());
+                throw own.error("answers", "the operation has both these rules and 'like: " + own.text("like")
+                        + "'. Remove one of the two keys.");
             }
         }
         return optional && !answers.has("answers") && RequestForms.protocol(own).answers().isEmpty()
