@@ -11,4 +11,4 @@ changes:
     replacement: |-
       static final int ROUNDS = 0;
 trial: kill
-verdict: UNFIT
+verdict: FAIL

@@ -11,7 +11,6 @@ import dev.longhaul.chaos.system.DescriptorFailure;
 import dev.longhaul.results.check.Violation;
 import dev.longhaul.results.evaluation.Criterion;
 import dev.longhaul.results.evaluation.CriterionResult;
-import dev.longhaul.results.evaluation.RunEvaluation;
 import dev.longhaul.results.evaluation.Status;
 import dev.longhaul.results.figure.Figures;
 import dev.longhaul.results.record.Probe;
@@ -136,7 +135,7 @@ class ApplicationRequestsTest {
 
         assertThat(run.assessment().status()).isEqualTo(Status.PROVISIONAL);
         assertThat(unchecked.assessment().status()).isEqualTo(Status.UNKNOWN);
-        assertThat(new RunEvaluation(unchecked.analysis()).ending().code()).isEqualTo(2);
+        assertThat(unchecked.analysis().evaluation().ending().code()).isEqualTo(2);
     }
 
     @ParameterizedTest

@@ -45,7 +45,7 @@ class KnownScenariosTest {
     }
 
     private static ScenarioFigures figures(Analysis analysis) {
-        return ScenarioFigures.of(analysis).get(0);
+        return ScenarioFigures.of(analysis.figures()).get(0);
     }
 
     /** Clients also need up to three round trips: to find the leader, to reach it, and for the commit. */

@@ -13,7 +13,6 @@ import dev.longhaul.chaos.scenario.Trials;
 import dev.longhaul.chaos.schedule.Schedule;
 import dev.longhaul.chaos.workload.Workload;
 import dev.longhaul.results.evaluation.Assessment;
-import dev.longhaul.results.evaluation.RunEvaluation;
 import dev.longhaul.results.measure.Analysis;
 import dev.longhaul.results.record.Access;
 import dev.longhaul.results.record.Cell;
@@ -220,6 +219,6 @@ record ProgramRun(VirtualCase spec, Run run, List<Program.Period> periods, Truth
     }
 
     Assessment assessment() {
-        return new RunEvaluation(analysis()).assessments().get(0);
+        return analysis().evaluation().assessments().get(0);
     }
 }

@@ -9,7 +9,6 @@ import dev.longhaul.chaos.experiment.ExitCode;
 import dev.longhaul.chaos.experiment.Merge;
 import dev.longhaul.chaos.random.Streams;
 import dev.longhaul.results.evaluation.Assessment;
-import dev.longhaul.results.evaluation.RunEvaluation;
 import dev.longhaul.results.measure.Analysis;
 import dev.longhaul.results.record.Operation;
 import dev.longhaul.results.record.Probe;
@@ -106,7 +105,7 @@ class RandomEndingsTest {
         Report.write(analysis, folder);
 
         String name = "seed " + seed + ": " + kind + " " + ending + " " + episode + " " + spec;
-        Assessment found = new RunEvaluation(analysis).assessments().get(0);
+        Assessment found = analysis.evaluation().assessments().get(0);
         boolean lost = recorded.run().probes().stream().anyMatch(probe -> probe.result() == Probe.Result.MISSING);
         boolean outage = Math.max(longestSeen(recorded, false), longestWithoutProbes(recorded, kind)) > RTO + MARGIN;
         if (lost || outage) {

@@ -10,7 +10,6 @@ import dev.longhaul.chaos.random.Streams;
 import dev.longhaul.results.evaluation.Assessment;
 import dev.longhaul.results.evaluation.Criterion;
 import dev.longhaul.results.evaluation.CriterionResult;
-import dev.longhaul.results.evaluation.RunEvaluation;
 import dev.longhaul.results.evaluation.Status;
 import dev.longhaul.results.figure.FigureValue;
 import dev.longhaul.results.figure.Figures;
@@ -82,7 +81,7 @@ class RandomProgramsTest {
                 pick(random, List.of(0.0, 0.0, 0.0, 0.01, 0.05, 0.1)));
         ProgramRun run = ProgramRun.of(spec, program, TRIALS, RTO);
         Analysis analysis = run.analysis();
-        Assessment found = new RunEvaluation(analysis).assessments().get(0);
+        Assessment found = analysis.evaluation().assessments().get(0);
         String name = "seed " + seed + ": " + spec + " " + program + "\n" + run.periods() + "\n"
                 + outages(found).toList() + "\n";
 
@@ -93,7 +92,7 @@ class RandomProgramsTest {
 
         ProgramRun discarded = run.discard(random.nextInt(TRIALS), random.nextLong(SECOND), 3 * SECOND);
         isNoBetter(name + "with a discard",
-                new RunEvaluation(Analysis.of(discarded.run(), analysis.safety())).assessments().get(0), found, true,
+                Analysis.of(discarded.run(), analysis.safety()).evaluation().assessments().get(0), found, true,
                 resolution(run, Effect.DOWN, 0));
         if (seed % 3 == 0) {
             List<Episode> more = new ArrayList<>(program.episodes());

@@ -7,7 +7,6 @@ import dev.longhaul.results.evaluation.Confidence;
 import dev.longhaul.results.evaluation.Criterion;
 import dev.longhaul.results.evaluation.CriterionResult;
 import dev.longhaul.results.evaluation.Evaluation;
-import dev.longhaul.results.evaluation.RunEvaluation;
 import dev.longhaul.results.figure.FigureSet;
 import dev.longhaul.results.figure.FigureValue;
 import dev.longhaul.results.figure.Figures;
@@ -38,8 +37,8 @@ final class Reported {
         this.latency = latency;
         assertThat(trials()).as("trials with a fault, of %s", analysis.run().trials()).isNotEmpty();
         cell = trials().get(0).cell();
-        figures = FigureSet.of(analysis).get(cell);
-        evaluation = new RunEvaluation(analysis).of(cell);
+        figures = FigureSet.of(analysis.figures()).get(cell);
+        evaluation = analysis.evaluation().of(cell);
     }
 
     /** Returns the nanoseconds by which a downtime may differ from the truth. */

@@ -10,7 +10,6 @@ import dev.longhaul.chaos.scenario.ProbeWatch;
 import dev.longhaul.chaos.scenario.Traits;
 import dev.longhaul.chaos.scenario.TrialResult;
 import dev.longhaul.chaos.scenario.Trials;
-import dev.longhaul.results.evaluation.RunEvaluation;
 import dev.longhaul.results.evaluation.Status;
 import dev.longhaul.results.measure.Analysis;
 import dev.longhaul.results.measure.TargetTrial;
@@ -114,7 +113,7 @@ class RequiredFaultsTest {
     }
 
     private static Status status(Analysis analysis) {
-        return new RunEvaluation(analysis).assessments().get(0).status();
+        return analysis.evaluation().assessments().get(0).status();
     }
 
     private static long watched(Analysis analysis, String trial) {

@@ -10,7 +10,6 @@ import dev.longhaul.chaos.workload.Workload;
 import dev.longhaul.results.evaluation.Assessment;
 import dev.longhaul.results.evaluation.Criterion;
 import dev.longhaul.results.evaluation.CriterionResult;
-import dev.longhaul.results.evaluation.RunEvaluation;
 import dev.longhaul.results.figure.Figure;
 import dev.longhaul.results.figure.FigureSet;
 import dev.longhaul.results.figure.Figures;
@@ -92,7 +91,7 @@ class SensorsTest {
     }
 
     private static List<Assessment> assess(UnaryOperator<Run> change) {
-        return RUNS.stream().map(change).flatMap(run -> new RunEvaluation(Analysis.of(run)).assessments().stream())
+        return RUNS.stream().map(change).flatMap(run -> Analysis.of(run).evaluation().assessments().stream())
                 .toList();
     }
 
@@ -162,7 +161,7 @@ class SensorsTest {
                 .of(Analysis.of(RUNS.get(0).withEvents(RUNS.get(0).events().stream()
                         .filter(event -> !(event instanceof RunEvent.RoleChanged change)
                                 || roles.contains(change.role()))
-                        .toList())))
+                        .toList())).figures())
                 .values().iterator().next());
 
         assertThat(Figures.all()).allMatch(figure -> figures.has(figure.sensor()) || !figures.get(figure).measured());

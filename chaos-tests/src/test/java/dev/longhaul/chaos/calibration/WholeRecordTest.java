@@ -14,7 +14,6 @@ import dev.longhaul.results.check.Violation;
 import dev.longhaul.results.evaluation.Assessment;
 import dev.longhaul.results.evaluation.Criterion;
 import dev.longhaul.results.evaluation.CriterionResult.Outcome;
-import dev.longhaul.results.evaluation.RunEvaluation;
 import dev.longhaul.results.evaluation.Status;
 import dev.longhaul.results.figure.FigureValue;
 import dev.longhaul.results.figure.Figures;
@@ -89,7 +88,7 @@ class WholeRecordTest {
 
     private void report(Run run) throws IOException {
         analysis = Analysis.of(run);
-        found = new RunEvaluation(analysis).assessments().get(0);
+        found = analysis.evaluation().assessments().get(0);
         console = Summary.ending(analysis, Report.write(analysis, folder)).replaceAll("\\s+", " ");
     }
 

@@ -9,7 +9,6 @@ import dev.longhaul.chaos.scenario.RunConfig;
 import dev.longhaul.chaos.scenario.RunProperties;
 import dev.longhaul.chaos.system.ConfigurationFile;
 import dev.longhaul.chaos.system.SystemFiles;
-import dev.longhaul.results.evaluation.RunEvaluation;
 import dev.longhaul.results.record.RunEvent;
 import dev.longhaul.text.Warnings;
 import java.io.IOException;
@@ -102,7 +101,7 @@ class ConfigurationRunTest {
         RunConfig run = new RunProperties(given).run(2);
         ConfigurationRun.compare(file, run, quiet::println);
 
-        assertThat(new RunEvaluation(new Experiment(run, quiet).run(folder).analysis()).assessments()).hasSize(2)
+        assertThat(new Experiment(run, quiet).run(folder).analysis().evaluation().assessments()).hasSize(2)
                 .filteredOn(one -> one.baseline().current()).extracting(one -> one.cell().system())
                 .containsExactly("timers-of-etcd");
     }

@@ -16,10 +16,10 @@ import dev.longhaul.results.check.Violation;
 import dev.longhaul.results.check.linearizability.Limits;
 import dev.longhaul.results.check.linearizability.Linearizability;
 import dev.longhaul.results.check.linearizability.Model;
+import dev.longhaul.results.evaluation.Status;
 import dev.longhaul.results.history.History;
 import dev.longhaul.results.history.HistoryFormat;
 import dev.longhaul.results.measure.TrialResult;
-import dev.longhaul.results.measure.Verdict;
 import dev.longhaul.results.record.TrialRecord;
 import dev.longhaul.results.record.TrialRecord.Outcome;
 import java.io.ByteArrayOutputStream;
@@ -116,7 +116,7 @@ class BrokenNodesIT {
         return node.scheduled()
                 ? new RunProperties(Map.of("cluster", "processes")).scenario(node.schedule(), seed)
                 : properties("faults", node.trial().get(), "seed", Long.toString(seed), "trials",
-                        node.verdict().equals(Verdict.Kind.UNFIT.name()) ? ENOUGH_TO_BE_UNFIT : "1").run(seed);
+                        node.verdict().equals(Status.FAIL.name()) ? ENOUGH_TO_BE_UNFIT : "1").run(seed);
     }
 
     private static RunProperties properties(String... more) {
@@ -142,7 +142,7 @@ class BrokenNodesIT {
             violations.removeAll(OF_HISTORIES);
         }
         Set<String> verdict = violations.stream().map(Enum::name).collect(Collectors.toSet());
-        finished.analysis().cells().forEach(cell -> verdict.add(cell.verdict().kind().name()));
+        finished.analysis().cells().forEach(cell -> verdict.add(finished.analysis().status(cell.cell()).name()));
         return verdict;
     }
 

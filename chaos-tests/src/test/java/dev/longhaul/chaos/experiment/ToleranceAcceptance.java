@@ -8,7 +8,6 @@ import dev.longhaul.chaos.scenario.RunProperties;
 import dev.longhaul.regions.RegionPair;
 import dev.longhaul.regions.World;
 import dev.longhaul.results.evaluation.Assessment;
-import dev.longhaul.results.evaluation.RunEvaluation;
 import dev.longhaul.results.figure.FigureSet;
 import dev.longhaul.results.measure.summary.ScenarioFigures;
 import dev.longhaul.results.record.Cell;
@@ -53,7 +52,7 @@ class ToleranceAcceptance {
     void theExposureDecidesAndReplaysConfirmIt() throws IOException {
         Containers.system("openbao");
         Finished measured = run(NOISY, "suites", "TimeToLeader,ElectionFrequency");
-        for (Assessment one : new RunEvaluation(measured.analysis()).assessments()) {
+        for (Assessment one : measured.analysis().evaluation().assessments()) {
             Tolerance found = one.figures().tolerances().get(DisturbanceKind.SILENCE).orElseThrow();
             long lease = one.cell().timeouts().min() / 2;
             // The RTT and TCP's backoff prolong the gap between replies, but by no more than the silence itself. The
@@ -70,17 +69,17 @@ class ToleranceAcceptance {
     }
 
     private static Cell best(Finished run) {
-        return new RunEvaluation(run.analysis()).contests().get(0).best().get(0).cell();
+        return run.analysis().evaluation().contests().get(0).best().get(0).cell();
     }
 
     /** Returns the setting with the least yearly downtime, from the replay and the measured kills. */
     private Cell replay(Recording recording, Finished forecast) throws IOException {
         Map<Cell, Double> yearly = new HashMap<>();
         for (ScenarioFigures replay : ScenarioFigures
-                .of(run(recording, "suites", "Safety", "faults", "recorded").analysis())) {
+                .of(run(recording, "suites", "Safety", "faults", "recorded").analysis().figures())) {
             assertThat(replay.trial().trial().valid()).as(replay.trial().trial().reason()).isTrue();
             Cell cell = replay.trial().trial().cell();
-            FigureSet figures = FigureSet.of(forecast.analysis()).get(cell);
+            FigureSet figures = FigureSet.of(forecast.analysis().figures()).get(cell);
             Forecast expected = figures.forecast().orElseThrow();
             yearly.put(cell, replay.totalDowntime() * 365.25 / recording.days
                     + KILLS_A_YEAR * figures.writeDowntime(TrialKind.KILL).mean());

@@ -70,7 +70,7 @@ final class MutantTable {
 
     private static String result(BrokenNode node) {
         return switch (node.verdict()) {
-            case "UNFIT" -> "verdict Fail";
+            case "FAIL" -> "verdict Fail";
             case "SAME_TERM_LEADERS" -> "two leaders in one term";
             default -> node.verdict().toLowerCase(Locale.ROOT).replace('_', ' ');
         };

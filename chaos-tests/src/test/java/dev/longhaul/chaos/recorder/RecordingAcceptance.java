@@ -164,7 +164,7 @@ class RecordingAcceptance {
     }
 
     private static void check(Recorded one, Analysis searched) {
-        List<Tolerance> tolerances = FigureSet.of(searched).values().stream()
+        List<Tolerance> tolerances = FigureSet.of(searched.figures()).values().stream()
                 .filter(figures -> figures.result().cell().system().equals(one.product.system()))
                 .flatMap(figures -> figures.tolerances().reported().stream()).toList();
         double stretch = 1 + (double) CALM * one.first.episodes.size() / one.first.length;

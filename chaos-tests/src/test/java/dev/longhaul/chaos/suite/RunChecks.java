@@ -7,7 +7,6 @@ import dev.longhaul.chaos.experiment.Experiment.Finished;
 import dev.longhaul.chaos.experiment.OutputDirectory;
 import dev.longhaul.chaos.experiment.Summary;
 import dev.longhaul.chaos.experiment.Unmeasured;
-import dev.longhaul.results.evaluation.RunEvaluation;
 import dev.longhaul.results.record.HarnessFailure;
 import dev.longhaul.results.record.RunHeader.LeftOut;
 import dev.longhaul.results.record.RunHeader.PlannedCell;
@@ -81,7 +80,7 @@ final class RunChecks {
     }
 
     private static Optional<String> unmetObjectives(Finished run) {
-        return new RunEvaluation(run.analysis()).unmet().stream().filter(one -> one.result().limit().enforced())
+        return run.analysis().evaluation().unmet().stream().filter(one -> one.result().limit().enforced())
                 .map(one -> ObjectiveText.sentence(run.analysis().run().header(), one))
                 .reduce((first, next) -> first + " " + next)
                 .or(() -> Summary.exitReason(new Facts(run.analysis()))

@@ -1,6 +1,6 @@
 package dev.longhaul.results.decision;
 
-import dev.longhaul.results.measure.Analysis;
+import dev.longhaul.results.measure.RunFigures;
 import dev.longhaul.results.measure.Sample;
 import dev.longhaul.results.measure.TrialResult;
 import dev.longhaul.results.record.Cell;
@@ -38,7 +38,7 @@ public record Calm(Optional<String> leader, List<OfRegion> regions, boolean ownK
     public record OfRegion(String client, Sample writes, Sample reads) {}
 
     /** Of a cell; empty where none of its trials had calm for long enough. */
-    public static Optional<Calm> of(Analysis analysis, Cell cell) {
+    public static Optional<Calm> of(RunFigures analysis, Cell cell) {
         Optional<WorldRecord> world = analysis.run().header().worlds().stream()
                 .filter(one -> one.name().equals(cell.world())).findFirst();
         Map<String, TrialResult> trials = new HashMap<>();

@@ -4,7 +4,7 @@ import dev.longhaul.results.check.CheckResult;
 import dev.longhaul.results.check.ProbeWrites;
 import dev.longhaul.results.check.Safety;
 import dev.longhaul.results.check.Violation;
-import dev.longhaul.results.measure.Analysis;
+import dev.longhaul.results.measure.RunFigures;
 import dev.longhaul.results.measure.CellClients;
 import dev.longhaul.results.measure.CellResult;
 import dev.longhaul.results.measure.TrialResult;
@@ -34,14 +34,14 @@ public record Decision(Goals goals, List<Choice> choices) {
     }
 
     /** Of a measured run. */
-    public static Decision of(Analysis analysis) {
+    public static Decision of(RunFigures analysis) {
         return new Decision(Goals.of(analysis.run().header().objectives()), everyChoice(analysis).stream()
                 .filter(choice -> !choice.cell().cell().protection().equals("none")).toList());
     }
 
     /** Returns the figures of each configuration, including the unprotected ones. */
     @API(status = API.Status.INTERNAL)
-    public static List<Choice> everyChoice(Analysis analysis) {
+    public static List<Choice> everyChoice(RunFigures analysis) {
         Run run = analysis.run();
         Map<String, TrialResult> trials = new HashMap<>();
         analysis.trials().forEach(trial -> trials.put(trial.trial().trial(), trial));
@@ -58,7 +58,7 @@ public record Decision(Goals goals, List<Choice> choices) {
         return choices;
     }
 
-    private static Choice choice(Analysis analysis, CellResult cell, WorldRecord world, Gaps gaps, ProbeWrites probes,
+    private static Choice choice(RunFigures analysis, CellResult cell, WorldRecord world, Gaps gaps, ProbeWrites probes,
             Map<String, TrialResult> trials) {
         List<TrialResult> own = analysis.trials().stream().filter(t -> t.trial().cell().equals(cell.cell())).toList();
         Optional<Safety> safety = analysis.clients(cell.cell()).map(CellClients::safety);
@@ -91,7 +91,7 @@ public record Decision(Goals goals, List<Choice> choices) {
                 && trials.get(a.trial()).trial().cell().equals(cell)).toList();
     }
 
-    /** Whether the limits are enforced, and a choice misses one. {@link Analysis#exitCode()} also covers schedules. */
+    /** Whether the limits are enforced, and a choice misses one. {@link RunFigures#exitCode()} also covers schedules. */
     public boolean fails() {
         return goals.enforced() && choices.stream().anyMatch(choice -> choice.misses(goals));
     }

@@ -1,6 +1,6 @@
 package dev.longhaul.results.decision;
 
-import dev.longhaul.results.measure.Objectives;
+import dev.longhaul.results.evaluation.Objectives;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;

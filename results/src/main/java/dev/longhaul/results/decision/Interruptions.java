@@ -11,7 +11,7 @@ import java.util.stream.Stream;
 import org.apiguardian.api.API;
 
 import dev.longhaul.results.decision.Interruption.Clients;
-import dev.longhaul.results.measure.Analysis;
+import dev.longhaul.results.measure.RunFigures;
 import dev.longhaul.results.measure.CellResult;
 import dev.longhaul.results.measure.Sample;
 import dev.longhaul.results.measure.TrialResult;
@@ -49,7 +49,7 @@ public record Interruptions(List<Interruption> trials) {
     }
 
     /** Of each cell of a run that lost anything while clients were there. */
-    public static Map<Cell, Interruptions> of(Analysis analysis) {
+    public static Map<Cell, Interruptions> of(RunFigures analysis) {
         Gaps gaps = new Gaps(analysis.run());
         Map<Cell, Interruptions> cells = new LinkedHashMap<>();
         for (CellResult cell : analysis.cells()) {

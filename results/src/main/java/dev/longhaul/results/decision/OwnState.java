@@ -2,7 +2,7 @@ package dev.longhaul.results.decision;
 
 import dev.longhaul.results.check.ReplacedValues;
 import dev.longhaul.results.check.Violation;
-import dev.longhaul.results.measure.Analysis;
+import dev.longhaul.results.measure.RunFigures;
 import dev.longhaul.results.record.Cell;
 import dev.longhaul.results.record.Operation;
 import dev.longhaul.results.record.Run;
@@ -28,7 +28,7 @@ public final class OwnState {
      * the workload if the system has only local reads.
      */
     @API(status = API.Status.INTERNAL)
-    public static List<Violation> staleReads(Analysis analysis, Cell cell) {
+    public static List<Violation> staleReads(RunFigures analysis, Cell cell) {
         Set<String> clusters = analysis.run().trials().stream().filter(trial -> trial.cell().equals(cell))
                 .map(TrialRecord::cluster).collect(Collectors.toSet());
         List<Violation> local = analysis.safety().staleLocalReads().stream()

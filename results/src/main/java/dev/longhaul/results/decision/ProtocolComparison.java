@@ -1,6 +1,6 @@
 package dev.longhaul.results.decision;
 
-import dev.longhaul.results.measure.Analysis;
+import dev.longhaul.results.measure.RunFigures;
 import dev.longhaul.results.measure.CellResult;
 import dev.longhaul.results.measure.Sample;
 import dev.longhaul.results.record.Cell;
@@ -27,7 +27,7 @@ public final class ProtocolComparison {
     }
 
     private record Measured(RunHeader header, Map<Cell, Calm> steady, Map<Cell, Interruptions> failures) {
-        static Measured of(Analysis run) {
+        static Measured of(RunFigures run) {
             Map<Cell, Calm> steady = new HashMap<>();
             run.cells().stream().map(CellResult::cell)
                     .forEach(cell -> Calm.of(run, cell).ifPresent(calm -> steady.put(cell, calm)));
@@ -39,7 +39,7 @@ public final class ProtocolComparison {
     private final List<Cell> cells;
 
     /** @throws IllegalArgumentException if the runs have nothing in common, or use the wrong keys */
-    public ProtocolComparison(Analysis shared, Analysis own) {
+    public ProtocolComparison(RunFigures shared, RunFigures own) {
         runs = Map.of(Keys.SHARED, Measured.of(shared), Keys.OWN, Measured.of(own));
         cells = run(Keys.SHARED).cells().stream().map(RunHeader.PlannedCell::cell)
                 .filter(cell -> runs.values().stream().allMatch(run -> run.steady.containsKey(cell))).toList();

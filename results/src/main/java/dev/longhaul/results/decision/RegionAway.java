@@ -1,6 +1,6 @@
 package dev.longhaul.results.decision;
 
-import dev.longhaul.results.measure.Analysis;
+import dev.longhaul.results.measure.RunFigures;
 import dev.longhaul.results.measure.Lateness;
 import dev.longhaul.results.measure.Sample;
 import dev.longhaul.results.measure.TrialResult;
@@ -57,7 +57,7 @@ public record RegionAway(int trials, int unresumed, Period before, Period failov
     }
 
     /** Returns the figures of every configuration of a run. */
-    public static Map<Cell, RegionAway> of(Analysis analysis) {
+    public static Map<Cell, RegionAway> of(RunFigures analysis) {
         Lateness lateness = Lateness.of(analysis.run());
         Map<String, List<Operation>> requests = analysis.run().operations().stream()
                 .filter(one -> !one.op().equals("stale_get") && !lateness.excuses(one))

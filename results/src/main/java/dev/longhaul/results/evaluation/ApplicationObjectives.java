@@ -3,7 +3,6 @@ package dev.longhaul.results.evaluation;
 import dev.longhaul.results.figure.ApplicationFigures;
 import dev.longhaul.results.figure.Capacity;
 import dev.longhaul.results.measure.Interval;
-import dev.longhaul.results.measure.Verdict;
 import dev.longhaul.results.record.Cell;
 import dev.longhaul.results.record.Measurement;
 import dev.longhaul.results.record.Measurement.Latency;
@@ -22,7 +21,7 @@ final class ApplicationObjectives {
     static Optional<CriterionResult> judge(Run run, Cell cell, Criterion objective) {
         ApplicationFigures figures = ApplicationFigures.of(run, cell);
         long limit = run.header().objectives().get(objective.key());
-        Optional<Verdict.Finding> finding = switch (objective) {
+        Optional<Finding> finding = switch (objective) {
             case THROUGHPUT -> figures.capacity(Measurement.MIX).map(mix -> throughput(mix, limit));
             case LATENCY -> figures.slowest().map(slowest -> latency(slowest, limit));
             default -> Optional.empty();
@@ -31,24 +30,24 @@ final class ApplicationObjectives {
         return finding.map(CriterionResult::of).map(one -> one.met() ? one.with(CriterionResult.Outcome.MET, "") : one);
     }
 
-    private static Verdict.Finding throughput(Capacity mix, long limit) {
+    private static Finding throughput(Capacity mix, long limit) {
         // Between the last rate that passed and the first that failed, nothing is known.
         boolean missed = !mix.lowerBound()
                 && mix.steps().stream().anyMatch(step -> step.rate() > mix.rate() && step.rate() <= limit);
-        return new Verdict.Finding(Verdict.Metric.THROUGHPUT, status(mix.rate() >= limit, missed), mix.rate(),
+        return new Finding(Metric.THROUGHPUT, status(mix.rate() >= limit, missed), mix.rate(),
                 mix.lowerBound(), Interval.UNKNOWN, limit, mix.requests(), mix.lowerBound() ? "a lower bound" : "");
     }
 
-    private static Verdict.Finding latency(Latency slowest, long limit) {
+    private static Finding latency(Latency slowest, long limit) {
         long p99 = slowest.requests().p99();
         boolean fails = ApplicationFigures.failsOften(slowest);
-        return new Verdict.Finding(Verdict.Metric.OPERATION_LATENCY, status(!fails && p99 <= limit, p99 > limit), p99,
+        return new Finding(Metric.OPERATION_LATENCY, status(!fails && p99 <= limit, p99 > limit), p99,
                 fails, Interval.UNKNOWN, limit, slowest.requests().total(),
                 slowest.operation() + " from " + slowest.client());
     }
 
-    private static Verdict.Status status(boolean met, boolean missed) {
-        return met ? Verdict.Status.MET : missed ? Verdict.Status.MISSED : Verdict.Status.NOT_MEASURED;
+    private static Finding.Outcome status(boolean met, boolean missed) {
+        return met ? Finding.Outcome.MET : missed ? Finding.Outcome.MISSED : Finding.Outcome.NOT_MEASURED;
     }
 
     /** Returns whether some configuration has no valid trial of a planned application suite. */

@@ -1,10 +1,9 @@
 package dev.longhaul.results.evaluation;
 
 import dev.longhaul.results.evaluation.Contest.Basis;
-import dev.longhaul.results.measure.Analysis;
 import dev.longhaul.results.measure.CellResult;
 import dev.longhaul.results.measure.MedianDifference;
-import dev.longhaul.results.measure.SimulatedCells;
+import dev.longhaul.results.measure.RunFigures;
 import dev.longhaul.results.measure.summary.ScenarioFigures;
 import dev.longhaul.results.record.Cell;
 import dev.longhaul.results.record.EarlierVariant;
@@ -22,19 +21,19 @@ import java.util.stream.Stream;
 
 /** Decides what a run recommends. */
 final class Contests {
-    private final Analysis analysis;
+    private final RunFigures analysis;
     private final RunHeader run;
     private final List<Assessment> all;
 
     /** @param all without the controls that Longhaul added */
-    Contests(Analysis analysis, List<Assessment> all) {
+    Contests(RunFigures analysis, List<Assessment> all) {
         this.analysis = analysis;
         this.run = analysis.run().header();
         this.all = all;
     }
 
     /** Returns whether a run compares election timeouts of the built-in node, and not products or fills. */
-    static boolean comparesTimeouts(Analysis analysis) {
+    static boolean comparesTimeouts(RunFigures analysis) {
         List<Cell> cells = analysis.cells().stream().map(CellResult::cell).toList();
         return cells.stream().allMatch(Cell::own) && cells.stream().map(Cell::fillLabel).distinct().count() < 2
                 && !ScenarioFigures.onlySchedules(analysis);
@@ -109,9 +108,9 @@ final class Contests {
     /** Trials that a later run repeated with other settings count only where the later ones gave no verdict. */
     private Contest amongTimeouts(String topology) {
         List<Assessment> settings = all.stream().filter(one -> one.cell().world().equals(topology)).toList();
-        Optional<Assessment> best = bestTimeouts(topology,
+        Optional<Assessment> best = bestTimeouts(
                 settings.stream().filter(one -> one.cell().earlierSettings().isEmpty()).toList())
-                .or(() -> bestTimeouts(topology, settings.stream().filter(this::hasNoNewerVerdict).toList()));
+                .or(() -> bestTimeouts(settings.stream().filter(this::hasNoNewerVerdict).toList()));
         Basis basis = best.map(one -> {
             if (one.isBelowUntestedBaseline(all)) {
                 return Basis.UNTESTED_BASELINE;
@@ -132,20 +131,16 @@ final class Contests {
     }
 
     /** Those that miss no objective come first. */
-    private Optional<Assessment> bestTimeouts(String topology, List<Assessment> settings) {
+    private Optional<Assessment> bestTimeouts(List<Assessment> settings) {
         List<Assessment> proven = settings.stream().filter(one -> one.yieldsTo(all).isEmpty()).toList();
         List<Assessment> passing = proven.stream().filter(Assessment::passes).toList();
         if (Assessment.haveForecasts(passing)) {
             return passing.stream().min(Comparator.comparingDouble(Assessment::yearlyDowntime));
         }
         return Stream.<Predicate<Evaluation>>of(one -> one.deciding().isEmpty(),
-                one -> one.kind().usable() && one.objectives().stream().noneMatch(RunEvaluation::unmet),
-                one -> one.kind().usable())
-                .flatMap(tier -> SimulatedCells.recommended(topology, proven.stream().map(Assessment::evaluation)
-                        .filter(tier).map(Evaluation::configuration).toList()).stream())
-                .flatMap(cell -> proven.stream().filter(one -> one.cell().equals(cell))).findFirst()
-                // A setting can pass with fewer trials than the tuning criteria need.
-                .or(() -> passing.stream().filter(one -> !one.rankedDowntime().isEmpty())
-                        .min(Comparator.comparingLong(one -> one.rankedDowntime().median().orElseThrow().value())));
+                one -> one.objectives().stream().noneMatch(RunEvaluation::unmet), one -> true)
+                .flatMap(tier -> TimeoutOrder.best(proven.stream().map(Assessment::evaluation).filter(tier).toList())
+                        .stream())
+                .flatMap(best -> proven.stream().filter(one -> one.evaluation() == best)).findFirst();
     }
 }

@@ -6,8 +6,6 @@ import dev.longhaul.results.measure.CellResult;
 import dev.longhaul.results.measure.Interval;
 import dev.longhaul.results.measure.Proportion;
 import dev.longhaul.results.measure.Targets;
-import dev.longhaul.results.measure.Verdict;
-import dev.longhaul.results.measure.Verdict.Finding;
 import dev.longhaul.results.record.RunHeader;
 import dev.longhaul.results.record.Shard;
 import dev.longhaul.results.record.TrialKind;
@@ -31,8 +29,8 @@ final class CoverageRule {
         }
         // A run that the user has narrowed or sharded was not meant to cover the standard, and keeps its exit code.
         boolean whole = new Applicability(run).plans(result.cell(), TrialKind.ROLE_FAULT) && Shard.of(run).isEmpty();
-        return Optional.of(CriterionResult.of(new Finding(Verdict.Metric.SINGLE_POINTS,
-                found > 0 ? Verdict.Status.MISSED : Verdict.Status.NOT_MEASURED, found, false, Interval.UNKNOWN, 0,
+        return Optional.of(CriterionResult.of(new Finding(Metric.SINGLE_POINTS,
+                found > 0 ? Finding.Outcome.MISSED : Finding.Outcome.NOT_MEASURED, found, false, Interval.UNKNOWN, 0,
                 tested.hits(), "")).with(new Limit(0, whole, whole && goals.enforced())));
     }
 }

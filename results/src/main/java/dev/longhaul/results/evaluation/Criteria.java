@@ -9,14 +9,12 @@ import dev.longhaul.results.evaluation.Criterion.Role;
 import dev.longhaul.results.evaluation.CriterionResult.Limit;
 import dev.longhaul.results.evaluation.CriterionResult.Outcome;
 import dev.longhaul.results.figure.FigureSet;
-import dev.longhaul.results.measure.Analysis;
 import dev.longhaul.results.measure.Interval;
 import dev.longhaul.results.measure.Proportion;
+import dev.longhaul.results.measure.RunFigures;
 import dev.longhaul.results.measure.Sample;
 import dev.longhaul.results.measure.Targets;
 import dev.longhaul.results.measure.TrialResult;
-import dev.longhaul.results.measure.Verdict;
-import dev.longhaul.results.measure.Verdict.Finding;
 import dev.longhaul.results.measure.summary.Estimate;
 import dev.longhaul.results.measure.summary.ScenarioFigures;
 import dev.longhaul.results.record.Cell;
@@ -41,14 +39,14 @@ import java.util.stream.Stream;
 final class Criteria {
     private static final double MAX_FAULT_FREE_FAILURES = 0.05;
 
-    private final Analysis analysis;
+    private final RunFigures analysis;
     private final RunHeader run;
     private final Goals goals;
     private final Applicability plan;
     private final boolean scenario;
     private final boolean tuning;
 
-    Criteria(Analysis analysis) {
+    Criteria(RunFigures analysis) {
         this.analysis = analysis;
         run = analysis.run().header();
         goals = Goals.of(run.objectives());
@@ -59,7 +57,7 @@ final class Criteria {
     }
 
     Evaluation evaluate(Choice choice, FigureSet figures, Confidence confidence) {
-        Evaluation measured = Evaluation.tuning(choice.cell());
+        Evaluation measured = new TuningCriteria(choice.cell(), Objectives.of(run.objectives())).evaluate();
         Cell cell = measured.cell();
         List<CriterionResult> results = new ArrayList<>(List.of(safety(measured)));
         schedules(cell).ifPresent(results::add);
@@ -101,7 +99,7 @@ final class Criteria {
         results.replaceAll(result -> scenario || targets.required().isEmpty() ? result : covered(result, tested));
         // An outage or an exit without a known cause keeps a pass provisional.
         return new Evaluation(choice.cell(), results,
-                (!tuning || measured.thorough()) && figures.disruptions().outages(Cause.Type.UNKNOWN).isEmpty()
+                (!tuning || measured.verdict() == Status.PASS) && figures.disruptions().outages(Cause.Type.UNKNOWN).isEmpty()
                         && figures.disruptions().exits().isEmpty());
     }
 
@@ -175,11 +173,11 @@ final class Criteria {
         Interval sum = new Interval(daily.low() + (result.missed() ? base.low() : 0), value
                 + Math.hypot(daily.high() - daily.value(), base.high() - steady.map(Finding::value).orElse(0.0)));
         double limit = result.limit().value();
-        Verdict.Status status = sum.low() > limit
-                ? Verdict.Status.MISSED
-                : sum.high() <= limit ? Verdict.Status.MET : Verdict.Status.NOT_MEASURED;
+        Finding.Outcome status = sum.low() > limit
+                ? Finding.Outcome.MISSED
+                : sum.high() <= limit ? Finding.Outcome.MET : Finding.Outcome.NOT_MEASURED;
         boolean simulated = modeled || daily.low() <= limit && steady.filter(Finding::simulated).isPresent();
-        return CriterionResult.of(new Finding(Verdict.Metric.SPURIOUS_PER_DAY, status, value, daily.beyond(), sum,
+        return CriterionResult.of(new Finding(Metric.SPURIOUS_PER_DAY, status, value, daily.beyond(), sum,
                 limit, daily.n(), source + (simulated ? ", " + Finding.SIMULATED : "")))
                 .with(result.limit());
     }
@@ -194,7 +192,7 @@ final class Criteria {
     /** A few trials within the limit meet the p99 time to first write, but do not confirm it. */
     private static Optional<CriterionResult> tuning(Evaluation measured, Criterion objective, Choice choice) {
         return measured.result(objective).map(result -> {
-            boolean few = result.met() && result.n() < Sample.MIN_FOR_P99 && !measured.thorough();
+            boolean few = result.met() && result.n() < Sample.MIN_FOR_P99 && measured.verdict() != Status.PASS;
             return objective == Criterion.TIME_TO_FIRST_WRITE && (few || boundedByDowntime(result, choice))
                     ? result.with(Outcome.MET, "")
                     : result;

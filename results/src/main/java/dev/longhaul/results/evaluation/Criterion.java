@@ -3,7 +3,6 @@ package dev.longhaul.results.evaluation;
 import dev.longhaul.results.figure.Figure;
 import dev.longhaul.results.figure.Figures;
 import dev.longhaul.results.figure.Sensor;
-import dev.longhaul.results.measure.Verdict.Metric;
 import dev.longhaul.results.record.RunHeader;
 import dev.longhaul.results.record.TrialKind;
 import dev.longhaul.results.timeline.Downtime;

@@ -1,7 +1,6 @@
 package dev.longhaul.results.evaluation;
 
 import dev.longhaul.results.evaluation.Confidence.Claim;
-import dev.longhaul.results.measure.Verdict.Finding;
 import dev.longhaul.results.measure.summary.Estimate;
 import java.util.List;
 import java.util.Optional;

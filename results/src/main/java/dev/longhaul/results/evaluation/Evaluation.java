@@ -4,10 +4,10 @@ import dev.longhaul.results.evaluation.Criterion.Role;
 import dev.longhaul.results.evaluation.CriterionResult.Outcome;
 import dev.longhaul.results.measure.CellResult;
 import dev.longhaul.results.measure.Pauses;
-import dev.longhaul.results.measure.Verdict;
 import dev.longhaul.results.record.Cell;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
@@ -20,34 +20,24 @@ import org.apiguardian.api.API;
  */
 @API(status = API.Status.INTERNAL)
 public record Evaluation(CellResult configuration, List<CriterionResult> results, boolean thorough) {
-    private record Rule(Verdict.Kind kind, Predicate<CriterionResult> applies) {}
+    private record Rule(Status status, Predicate<CriterionResult> applies) {}
 
     /** The first rule that applies to any result decides. A tuning default matters only if the cluster works. */
     private static final List<Rule> RULES = List.of(
-            new Rule(Verdict.Kind.UNSAFE, one -> one.missed() && one.criterion().role() == Role.SAFETY),
-            new Rule(Verdict.Kind.UNFIT, one -> one.missed() && one.criterion().role() == Role.REQUIREMENT),
-            new Rule(Verdict.Kind.AT_A_COST, one -> one.missed() && !isTuningDefault(one)),
-            new Rule(Verdict.Kind.NOT_ENOUGH_DATA, one -> one.open() && one.limit().chosen()),
-            new Rule(Verdict.Kind.NOT_ENOUGH_DATA, one -> one.open() && one.criterion().role() == Role.REQUIREMENT),
-            new Rule(Verdict.Kind.AT_A_COST, CriterionResult::missed));
+            new Rule(Status.UNSAFE, one -> one.missed() && one.criterion().role() == Role.SAFETY),
+            new Rule(Status.FAIL, one -> one.missed() && one.criterion().role() == Role.REQUIREMENT),
+            new Rule(Status.MISSES_OBJECTIVE, one -> one.missed() && !isTuningDefault(one)),
+            new Rule(Status.UNKNOWN, one -> one.open() && one.limit().chosen()),
+            new Rule(Status.UNKNOWN, one -> one.open() && one.criterion().role() == Role.REQUIREMENT),
+            new Rule(Status.MISSES_OBJECTIVE, CriterionResult::missed));
 
     public Evaluation {
         results = results.stream().sorted(Comparator.comparing(CriterionResult::criterion)).toList();
     }
 
-    /** Judges by the tuning criteria alone, as a sweep does. */
-    public static Evaluation tuning(CellResult configuration) {
-        Verdict verdict = configuration.verdict();
-        return tuning(configuration, verdict.findings(), verdict.kind() == Verdict.Kind.FITS);
-    }
-
-    /** Judges the findings of a configuration that has no {@link Verdict} yet. */
-    public static Evaluation tuning(CellResult configuration, List<Verdict.Finding> findings, boolean thorough) {
-        // Few runs fail the leader often enough in each region. That leaves a doubt only if writes did stop.
-        return new Evaluation(configuration, findings.stream().map(CriterionResult::of)
-                .filter(one -> one.criterion() != Criterion.WRITES_RESUME || !one.open()
-                        || one.value() < one.limit().value())
-                .toList(), thorough);
+    /** Judges a configuration of a bulk simulation, which has only totals and the default objectives. */
+    public static Evaluation ofTotals(CellResult configuration) {
+        return new TuningCriteria(configuration, Objectives.of(Map.of())).evaluate();
     }
 
     private static boolean isTuningDefault(CriterionResult result) {
@@ -58,29 +48,27 @@ public record Evaluation(CellResult configuration, List<CriterionResult> results
         return RULES.stream().filter(rule -> results.stream().anyMatch(rule.applies)).findFirst();
     }
 
-    /** Returns the status as the released {@link Verdict} names it. */
-    public Verdict.Kind kind() {
+    /** Returns the status before Control or Fragile can replace it. */
+    Status verdict() {
         boolean confirmed = thorough && results.stream()
                 .allMatch(one -> one.outcome() == Outcome.CONFIRMED || one.outcome() == Outcome.NOT_APPLICABLE);
-        return rule().map(Rule::kind).orElse(confirmed ? Verdict.Kind.FITS : Verdict.Kind.NOTHING_AGAINST);
+        return rule().map(Rule::status).orElse(confirmed ? Status.PASS : Status.PROVISIONAL);
+    }
+
+    /** Returns whether the cluster is safe and meets the basic requirements. It may still miss an objective. */
+    boolean works() {
+        return verdict().passes() || verdict() == Status.MISSES_OBJECTIVE;
     }
 
     /** Returns the status that every output shows. */
     public Status status() {
-        if (cell().protection().equals("none") && kind().usable()
+        if (cell().protection().equals("none") && works()
                 && deciding().stream().allMatch(Evaluation::isTuningDefault)) {
             return Status.CONTROL;
         }
         boolean fragile = cell().own() && !configuration.leaderless() && result(Criterion.STEADY_STATE).isPresent()
                 && configuration.toleratedPause() < Pauses.USUAL;
-        return switch (kind()) {
-            case FITS -> fragile ? Status.FRAGILE : Status.PASS;
-            case NOTHING_AGAINST -> fragile ? Status.FRAGILE : Status.PROVISIONAL;
-            case AT_A_COST -> Status.MISSES_OBJECTIVE;
-            case UNFIT -> Status.FAIL;
-            case UNSAFE -> Status.UNSAFE;
-            case NOT_ENOUGH_DATA -> Status.UNKNOWN;
-        };
+        return fragile && verdict().passes() ? Status.FRAGILE : verdict();
     }
 
     /** Returns the result that keeps the configuration from passing. */
@@ -90,10 +78,10 @@ public record Evaluation(CellResult configuration, List<CriterionResult> results
 
     /** Returns whether only the simulation shows that the configuration works, or that it does not. */
     public boolean simulated() {
-        if (kind() == Verdict.Kind.UNFIT) {
+        if (verdict() == Status.FAIL) {
             return deciding().orElseThrow().simulated();
         }
-        return kind().usable() && deciding().stream().allMatch(one -> isTuningDefault(one) || one.simulated())
+        return works() && deciding().stream().allMatch(one -> isTuningDefault(one) || one.simulated())
                 && Stream.of(Criterion.ELECTS_LEADER, Criterion.STEADY_STATE)
                         .anyMatch(criterion -> result(criterion).filter(CriterionResult::simulated).isPresent());
     }

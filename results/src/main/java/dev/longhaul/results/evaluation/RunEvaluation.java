@@ -5,7 +5,7 @@ import dev.longhaul.results.decision.Choice;
 import dev.longhaul.results.decision.Decision;
 import dev.longhaul.results.decision.Goals;
 import dev.longhaul.results.figure.FigureSet;
-import dev.longhaul.results.measure.Analysis;
+import dev.longhaul.results.measure.RunFigures;
 import dev.longhaul.results.measure.TrialResult;
 import dev.longhaul.results.record.Cell;
 import dev.longhaul.results.record.MergedParts;
@@ -23,14 +23,14 @@ import org.apiguardian.api.API;
 /** The evaluation of every configuration of a run, and what follows from it for the run as a whole. */
 @API(status = API.Status.INTERNAL)
 public final class RunEvaluation {
-    private final Analysis analysis;
+    private final RunFigures analysis;
     private final Map<Cell, Assessment> assessments = new LinkedHashMap<>();
     private List<Contest> contests;
 
     /** One criterion in one configuration. */
     public record Entry(Cell cell, CriterionResult result) {}
 
-    public RunEvaluation(Analysis analysis) {
+    public RunEvaluation(RunFigures analysis) {
         this.analysis = analysis;
         RunHeader run = analysis.run().header();
         Goals goals = Goals.of(run.objectives());

@@ -1,6 +1,6 @@
 package dev.longhaul.results.evaluation;
 
-import dev.longhaul.results.measure.Analysis;
+import dev.longhaul.results.measure.RunFigures;
 import dev.longhaul.results.measure.TrialResult;
 import dev.longhaul.results.record.RunHeader.PlannedCell;
 import dev.longhaul.results.record.TrialKind;
@@ -24,7 +24,7 @@ public final class UnmeasuredTopologies {
     }
 
     /** Returns their names, in the order of the run. */
-    public static List<String> of(Analysis analysis) {
+    public static List<String> of(RunFigures analysis) {
         // A user's fault command is too slow to time an election, but the clients still measure the downtime.
         List<TrialRecord> counted = analysis.trials().stream().filter(one -> one.exact()
                 || one.trial().valid() && analysis.run().header().existingCluster(one.trial().cell()))

@@ -4,7 +4,7 @@ import dev.longhaul.results.decision.Choice;
 import dev.longhaul.results.decision.Decision;
 import dev.longhaul.results.decision.Interruptions;
 import dev.longhaul.results.decision.Lost;
-import dev.longhaul.results.measure.Analysis;
+import dev.longhaul.results.measure.RunFigures;
 import dev.longhaul.results.measure.CellClients;
 import dev.longhaul.results.measure.CellResult;
 import dev.longhaul.results.measure.ClientView;
@@ -59,7 +59,7 @@ public final class FigureSet {
     public static final String TEST_HOST = "the test host";
 
     /** Empty in a sweep, which stores totals and no single trials. */
-    private final Optional<Analysis> analysis;
+    private final Optional<RunFigures> analysis;
     private final Optional<Choice> choice;
     private final CellResult result;
     private final Map<String, FigureValue> values = new HashMap<>();
@@ -92,7 +92,7 @@ public final class FigureSet {
     /** Spurious elections in steady state, and whether the simulation counted them. */
     public record SpuriousElections(Rate rate, boolean simulated) {}
 
-    private FigureSet(Optional<Analysis> analysis, Optional<Choice> choice, CellResult result) {
+    private FigureSet(Optional<RunFigures> analysis, Optional<Choice> choice, CellResult result) {
         this.analysis = analysis;
         this.choice = choice;
         this.result = result;
@@ -108,7 +108,7 @@ public final class FigureSet {
         return analysis.filter(run -> run.run().header().has(result.cell(), SystemTrait.HIDDEN_ELECTIONS)).isPresent();
     }
 
-    public static FigureSet of(Analysis analysis, Choice choice) {
+    public static FigureSet of(RunFigures analysis, Choice choice) {
         return new FigureSet(Optional.of(analysis), Optional.of(choice), choice.cell());
     }
 
@@ -118,7 +118,7 @@ public final class FigureSet {
     }
 
     /** Returns the figures of each configuration, in the order of the run. */
-    public static Map<Cell, FigureSet> of(Analysis analysis) {
+    public static Map<Cell, FigureSet> of(RunFigures analysis) {
         Map<Cell, FigureSet> all = new LinkedHashMap<>();
         Decision.everyChoice(analysis).forEach(choice -> all.put(choice.cell().cell(), of(analysis, choice)));
         return all;
@@ -139,7 +139,7 @@ public final class FigureSet {
     }
 
     /** Returns the whole run, for figures that need its requests or events. */
-    Optional<Analysis> analysis() {
+    Optional<RunFigures> analysis() {
         return analysis;
     }
 

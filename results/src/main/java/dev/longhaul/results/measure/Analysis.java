@@ -1,181 +1,102 @@
 package dev.longhaul.results.measure;
 
 import dev.longhaul.results.check.Safety;
-import dev.longhaul.results.check.Violation;
+import dev.longhaul.results.evaluation.Assessment;
 import dev.longhaul.results.evaluation.RunEvaluation;
+import dev.longhaul.results.evaluation.Status;
 import dev.longhaul.results.record.Cell;
 import dev.longhaul.results.record.Run;
 import dev.longhaul.results.record.RunHeader;
-import dev.longhaul.results.record.TrialRecord;
-import dev.longhaul.results.record.WholeRecord;
 import java.util.ArrayList;
-import java.util.Comparator;
-import java.util.HashMap;
-import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
-import java.util.OptionalLong;
-import java.util.Set;
-import java.util.stream.Collectors;
 
-/**
- * A run, measured: all that a report may say.
- *
- * @param objectives the limits behind the verdicts, defaults included
- * @param cells in the order planned, then any others in the order of their trials and twins
- * @param trials every recorded trial in order of time, valid or not
- * @param safety the invariants over the whole run
- * @param recommendations one per world, in the order of the worlds
- * @param links one per world and pair of nodes
- * @param clients what the clients of each cell saw, of those cells that had a cluster, in the order of the cells
- */
-public record Analysis(Run run, List<Objective> objectives, List<CellResult> cells, List<TrialResult> trials,
-        Safety safety, List<Recommendation> recommendations, List<LinkCheck> links, List<CellClients> clients) {
-    public Analysis {
-        objectives = List.copyOf(objectives);
-        cells = List.copyOf(cells);
-        trials = List.copyOf(trials);
-        recommendations = List.copyOf(recommendations);
-        links = List.copyOf(links);
-        clients = List.copyOf(clients);
-    }
-
-    /** An objective that the user chose and a cell misses. */
-    public record Missed(Cell cell, Verdict.Finding finding) {}
-
+/** A run with its figures, its verdicts and its recommendation. The pages and the exports print the same answers. */
+public record Analysis(RunFigures figures) {
     /**
-     * Measures a run; one that was interrupted too, as far as it went.
+     * Checks and measures a run. An interrupted one counts as far as it went.
      *
-     * @throws IllegalArgumentException if the run contradicts itself: a trial in an unknown world, a node that the world has not
+     * @throws IllegalArgumentException if the run contradicts itself, as with a trial in a topology that it lacks
      */
     public static Analysis of(Run run) {
         return of(run, Safety.of(run));
     }
 
-    /** Measures a run whose invariants were checked before. */
-    public static Analysis of(Run recorded, Safety safety) {
-        Run run = WholeRecord.of(recorded);
-        List<Objective> objectives = Objectives.of(run.header().objectives());
-        List<Violation> violations = safety.violations();
-        List<Violation> seen = new ArrayList<>(violations);
-        seen.addAll(safety.staleLocalReads());
-        Map<Cell, CellMeasures> cells = new LinkedHashMap<>();
-        RunHeader header = run.header();
-        header.cells().forEach(planned -> cells(cells, header, planned.cell()));
-        List<TrialResult> trials = new ArrayList<>();
-        Map<String, Cell> cellOfCluster = new LinkedHashMap<>();
-        Map<Cell, ClientMeasures> clients = new LinkedHashMap<>();
-        for (ClusterRun cluster : ClusterRun.of(run)) {
-            cellOfCluster.put(cluster.cluster, cluster.cell);
-            List<TrialResult> own = new ArrayList<>();
-            for (TrialRecord trial : cluster.trials) {
-                TrialResult result = TrialMeasures.of(cluster, trial, seen);
-                own.add(result);
-                cells(cells, header, trial.cell()).accept(cluster, result, seen);
-            }
-            trials.addAll(own);
-            clients.computeIfAbsent(cluster.cell, ClientMeasures::new).accept(cluster, own,
-                    seen.stream().filter(v -> v.cluster().equals(cluster.cluster)).toList());
-        }
-        run.twins().forEach(twin -> cells(cells, header, twin.cell()).accept(twin));
-        trials.sort(Comparator.comparingLong(r -> r.trial().t()));
-        List<CellResult> results = new ArrayList<>();
-        Map<List<String>, WorldWrites> writes = writes(run, cells);
-        boolean busy = MachineLoad.of(run).busy();
-        cells.forEach((cell, measures) -> results.add(measures.result(objectives,
-                violations.stream().filter(v -> cell.equals(cellOfCluster.get(v.cluster()))).toList(),
-                writes.get(place(cell)), busy)));
-        return new Analysis(run, objectives, results, trials, safety, Recommendations.of(header, results),
-                LinkChecks.of(run), clients(cells.keySet(), clients, safety, cellOfCluster));
+    /** Measures a run whose safety checks have already run. */
+    public static Analysis of(Run run, Safety safety) {
+        return new Analysis(RunFigures.of(run, safety));
     }
 
-    /** What a write takes depends on these. */
-    private static List<String> place(Cell cell) {
-        return List.of(cell.world(), cell.system());
-    }
-
-    private static Map<List<String>, WorldWrites> writes(Run run, Map<Cell, CellMeasures> cells) {
-        Map<List<String>, List<WriteLatency>> worlds = new LinkedHashMap<>();
-        cells.forEach((cell, measures) -> worlds.computeIfAbsent(place(cell), place -> new ArrayList<>())
-                .addAll(measures.writes()));
-        Map<List<String>, WorldWrites> writes = new LinkedHashMap<>();
-        Map<String, Long> syncs = new HashMap<>();
-        worlds.forEach((place, all) -> writes.put(place,
-                WorldWrites.of(all, syncs.computeIfAbsent(place.get(1), system -> sync(run, system)))));
-        return writes;
-    }
-
-    /** Median of a system's nodes: what another one's disks take says nothing of its own. */
-    private static long sync(Run run, String system) {
-        if (run.header().backendDescription().simulated()) {
-            return WorldWrites.UNMEASURED;
-        }
-        List<TrialRecord> trials = run.trials().stream().filter(trial -> trial.cell().system().equals(system)).toList();
-        Set<String> clusters = trials.stream().map(TrialRecord::cluster).collect(Collectors.toSet());
-        List<Long> syncs = MeasuredSyncs.of(trials,
-                run.events().stream().filter(event -> clusters.contains(event.cluster())).toList());
-        return syncs.isEmpty() ? WorldWrites.UNMEASURED : syncs.get(syncs.size() / 2);
-    }
-
-    private static List<CellClients> clients(Set<Cell> order, Map<Cell, ClientMeasures> measures, Safety safety,
-            Map<String, Cell> cellOfCluster) {
-        return order.stream().filter(measures::containsKey).map(cell -> measures.get(cell)
-                .result(safety.within(at -> cell.equals(cellOfCluster.get(at.cluster()))))).toList();
-    }
-
-    /** The same measurements under another header of their run. */
+    /** Returns the same figures under the header that the run ends with. */
     public Analysis with(RunHeader header) {
-        return new Analysis(run.withHeader(header), objectives, cells, trials, safety, recommendations, links, clients);
+        return new Analysis(figures.with(header));
     }
 
-    /** What the clients of a cell saw, if it had a cluster. */
-    public Optional<CellClients> clients(Cell cell) {
-        return clients.stream().filter(c -> c.cell().equals(cell)).findFirst();
+    public Run run() {
+        return figures.run();
+    }
+
+    /** Returns the figures of each configuration, in the order of the plan. */
+    public List<CellResult> cells() {
+        return figures.cells();
+    }
+
+    public Optional<CellResult> cell(Cell configuration) {
+        return figures.cell(configuration);
+    }
+
+    /** Returns every trial in order of time, including the discarded ones. */
+    public List<TrialResult> trials() {
+        return figures.trials();
+    }
+
+    public Safety safety() {
+        return figures.safety();
+    }
+
+    /** Judges every configuration. Each call does so again, so keep the result. */
+    public RunEvaluation evaluation() {
+        return new RunEvaluation(figures);
+    }
+
+    /** Returns the verdict of a configuration of this run. */
+    public Status status(Cell configuration) {
+        return evaluation().of(configuration).status();
     }
 
     /**
-     * Returns the best timeouts of one system by the tuning criteria alone, as {@link #recommendations()} does. Do not
-     * use either for products: {@code metrics.json} has the recommendation that the pages give.
+     * Returns what the pages recommend for each topology. A topology has several entries if products tie or do
+     * different jobs, and one empty entry if Longhaul recommends nothing.
      */
-    public Optional<Cell> best(String world, String system) {
-        return Recommendations.best(world,
-                cells.stream().filter(result -> result.cell().system().equals(system)).toList());
+    public List<Recommendation> recommendations() {
+        RunEvaluation evaluation = evaluation();
+        List<Recommendation> all = new ArrayList<>();
+        for (String topology : run().header().topologies()) {
+            List<Cell> winners = winners(evaluation, topology);
+            if (winners.isEmpty()) {
+                all.add(new Recommendation(topology, Optional.empty()));
+            }
+            winners.forEach(winner -> all.add(new Recommendation(topology, Optional.of(winner))));
+        }
+        return all;
     }
 
-    /** The result of a cell, if the run has it. */
-    public Optional<CellResult> cell(Cell cell) {
-        return cells.stream().filter(c -> c.cell().equals(cell)).findFirst();
+    /** Returns the best timeouts of one system in a topology, as if it had no rivals. */
+    public Optional<Cell> best(String topology, String system) {
+        RunEvaluation evaluation = evaluation();
+        if (evaluation.comparesTimeouts()) {
+            return winners(evaluation, topology).stream().filter(cell -> cell.system().equals(system)).findFirst();
+        }
+        return evaluation.bestTimeouts(topology, system);
     }
 
-    /** Objectives that the user chose and a cell misses, without the RTO, RPO and revocation. */
-    public List<Missed> missed() {
-        return new RunEvaluation(this).unmet().stream().filter(one -> one.result().failsRun())
-                .flatMap(one -> one.result().finding().map(finding -> new Missed(one.cell(), finding)).stream())
-                .toList();
+    private static List<Cell> winners(RunEvaluation evaluation, String topology) {
+        return evaluation.contests().stream().filter(contest -> contest.topology().equals(topology))
+                .flatMap(contest -> contest.winners().stream()).map(Assessment::cell).toList();
     }
 
-    /** Largest error of a node's clock in the run, ns; empty where the nodes' clock is the harness's. */
-    public OptionalLong clockError() {
-        return ClusterRun.clockError(run.events());
-    }
-
-    /** How busy the machine was with something else. */
-    public MachineLoad machine() {
-        return MachineLoad.of(run);
-    }
-
-    /** What the data come to as the command line's exit code: 0 as wanted, 1 unsafe, 2 unknown, 3 objective missed. */
+    /** Returns the exit code that the figures give: 0, 1 if unsafe, 2 if undecided, or 3 for a missed objective. */
     public int exitCode() {
-        return new RunEvaluation(this).ending(false).code();
-    }
-
-    private static CellMeasures cells(Map<Cell, CellMeasures> cells, RunHeader header, Cell cell) {
-        return cells.computeIfAbsent(cell,
-                c -> new CellMeasures(header,
-                        header.worlds().stream().filter(w -> w.name().equals(c.world())).findFirst()
-                                .orElseThrow(() -> new IllegalArgumentException(
-                                        "configuration " + c.label() + " uses a topology that run.json does not list")),
-                        c, true));
+        return evaluation().ending(false).code();
     }
 }

@@ -12,18 +12,17 @@ import java.util.List;
 
 /**
  * Measures one cell while its trials run: each trial when it has ended, after which its lines may be forgotten. The definitions are those of
- * {@link Analysis}, and so are the figures, but that a window with two leaders ends with its trial, and that a term is not known to have
+ * {@link RunFigures}, and so are the figures, but that a window with two leaders ends with its trial, and that a term is not known to have
  * failed when the trial ends before the next one. Kills are not held against the closed formula. One thread.
  */
 public final class CellAnalysis {
     private final CellMeasures measures;
-    private final List<Objective> objectives;
     private final List<Violation> violations = new ArrayList<>();
     private String cluster = "";
     private Fold fold;
 
     /**
-     * @param header has the cell's world, its planned trials and the objectives
+     * @param header has the cell's world and its planned trials
      * @throws IllegalArgumentException if the header lacks the cell's world
      */
     public CellAnalysis(RunHeader header, Cell cell) {
@@ -31,7 +30,6 @@ public final class CellAnalysis {
                 .findFirst().orElseThrow(() -> new IllegalArgumentException("unknown topology '" + cell.world() + "'")),
                 cell,
                 false);
-        objectives = Objectives.of(header.objectives());
     }
 
     /**
@@ -83,6 +81,6 @@ public final class CellAnalysis {
 
     /** The cell as measured so far. */
     public CellResult result() {
-        return measures.result(objectives, violations, WorldWrites.of(measures.writes(), 0), false);
+        return measures.result(violations, WorldWrites.of(measures.writes(), 0), false);
     }
 }

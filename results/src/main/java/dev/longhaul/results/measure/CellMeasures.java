@@ -143,7 +143,7 @@ final class CellMeasures {
      * @param world what writes take there, in all its cells
      * @param busy the machine did something else, which is in the real trials and not in the twin: they are not held against each other
      */
-    CellResult result(List<Objective> objectives, List<Violation> violations, WorldWrites world, boolean busy) {
+    CellResult result(List<Violation> violations, WorldWrites world, boolean busy) {
         TreeMap<TrialKind, TrialCount> counts = new TreeMap<>();
         List<Recovery> recoveries = new ArrayList<>();
         List<SplitBrain> splits = new ArrayList<>();
@@ -168,13 +168,13 @@ final class CellMeasures {
         Quiet seen = leaderless ? quiet.result().withoutLeaders() : quiet.result();
         Optional<Twin> measured = twin
                 .map(t -> TwinMeasures.of(t, busy ? List.of() : recoveries, busy ? Quiet.NONE : seen, header.seed()));
-        CellResult open = new CellResult(cell, counts, seen, recoveries, splits, writes.result(), availability,
-                List.copyOf(traffic.values()), LostRegions.of(this.world, results, leaderless), clockError, measured,
-                null, leaderless, FollowerTimer.of(header, cell),
-                targets.map(Targets.Builder::build).orElse(Targets.NONE));
         boolean simulated = !results.isEmpty() && header.backendDescription().simulated();
-        return open.with(new VerdictRules(objectives, open, world, Stalls.replacement(this.world, cell.timeouts()),
-                violations.size(), simulated).verdict());
+        CellResult.Context context = new CellResult.Context(world, Stalls.replacement(this.world, cell.timeouts()),
+                violations.size(), simulated);
+        return new CellResult(cell, counts, seen, recoveries, splits, writes.result(), availability,
+                List.copyOf(traffic.values()), LostRegions.of(this.world, results, leaderless), clockError, measured,
+                context, leaderless, FollowerTimer.of(header, cell),
+                targets.map(Targets.Builder::build).orElse(Targets.NONE));
     }
 
     /** Whether it lost a leader or, where nobody leads, a node. */

@@ -4,6 +4,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.SortedMap;
+import java.util.stream.Stream;
 
 import dev.longhaul.results.record.Cell;
 import dev.longhaul.results.record.FollowerTimer;
@@ -24,52 +25,21 @@ import dev.longhaul.results.record.TrialKind;
 public record CellResult(Cell cell, SortedMap<TrialKind, TrialCount> trials, Quiet quiet, List<Recovery> recoveries,
         List<SplitBrain> splitBrain, List<WriteLatency> writes, List<Availability> availability,
         List<TrafficRate> traffic, List<LostRegion> lostRegions, OptionalLong clockError, Optional<Twin> twin,
-        Verdict verdict, boolean leaderless, FollowerTimer timer, Targets targets) {
-    /** Creates a result without targets. */
-    public CellResult(Cell cell, SortedMap<TrialKind, TrialCount> trials, Quiet quiet, List<Recovery> recoveries,
-            List<SplitBrain> splitBrain, List<WriteLatency> writes, List<Availability> availability,
-            List<TrafficRate> traffic, List<LostRegion> lostRegions, OptionalLong clockError, Optional<Twin> twin,
-            Verdict verdict, boolean leaderless, FollowerTimer timer) {
-        this(cell, trials, quiet, recoveries, splitBrain, writes, availability, traffic, lostRegions, clockError, twin,
-                verdict, leaderless, timer, Targets.NONE);
-    }
-
-    /** Of nodes whose election timer is reset by each heartbeat. */
-    public CellResult(Cell cell, SortedMap<TrialKind, TrialCount> trials, Quiet quiet, List<Recovery> recoveries,
-            List<SplitBrain> splitBrain, List<WriteLatency> writes, List<Availability> availability,
-            List<TrafficRate> traffic, List<LostRegion> lostRegions, OptionalLong clockError, Optional<Twin> twin,
-            Verdict verdict, boolean leaderless) {
-        this(cell, trials, quiet, recoveries, splitBrain, writes, availability, traffic, lostRegions, clockError, twin,
-                verdict, leaderless, FollowerTimer.RESET);
-    }
-
-    /** Of a system that has leaders. */
-    public CellResult(Cell cell, SortedMap<TrialKind, TrialCount> trials, Quiet quiet, List<Recovery> recoveries,
-            List<SplitBrain> splitBrain, List<WriteLatency> writes, List<Availability> availability,
-            List<TrafficRate> traffic, List<LostRegion> lostRegions, OptionalLong clockError, Optional<Twin> twin,
-            Verdict verdict) {
-        this(cell, trials, quiet, recoveries, splitBrain, writes, availability, traffic, lostRegions, clockError, twin,
-                verdict, false);
-    }
-
-    /** Of losses of which is not known whose region they struck. */
-    public CellResult(Cell cell, SortedMap<TrialKind, TrialCount> trials, Quiet quiet, List<Recovery> recoveries,
-            List<SplitBrain> splitBrain, List<WriteLatency> writes, List<Availability> availability,
-            List<TrafficRate> traffic, OptionalLong clockError, Optional<Twin> twin, Verdict verdict) {
-        this(cell, trials, quiet, recoveries, splitBrain, writes, availability, traffic, List.of(), clockError, twin,
-                verdict);
-    }
-
-    /** The same cell judged so. */
-    CellResult with(Verdict judged) {
-        return new CellResult(cell, trials, quiet, recoveries, splitBrain, writes, availability, traffic, lostRegions,
-                clockError, twin, judged, leaderless, timer, targets);
-    }
+        Context context, boolean leaderless, FollowerTimer timer, Targets targets) {
+    /**
+     * What the figures must be read against.
+     *
+     * @param writes the write latencies of the system in this topology, over all its configurations
+     * @param replacement the most nanoseconds that a failover takes if its first election succeeds
+     * @param violations of safety, in the trials
+     * @param simulated whether the trials ran in virtual time
+     */
+    public record Context(WorldWrites writes, long replacement, int violations, boolean simulated) {}
 
     /** Returns the same results for nodes with another election timer. */
     public CellResult timedBy(FollowerTimer other) {
         return new CellResult(cell, trials, quiet, recoveries, splitBrain, writes, availability, traffic, lostRegions,
-                clockError, twin, verdict, leaderless, other, targets);
+                clockError, twin, context, leaderless, other, targets);
     }
 
     /** Returns the longest leader pause that cannot cause an election, ns. */
@@ -77,14 +47,10 @@ public record CellResult(Cell cell, SortedMap<TrialKind, TrialCount> trials, Qui
         return timer.toleratedPause(cell.timeouts());
     }
 
-    /** Whether nothing speaks against it but that it ran without protections: that shows what they are for, and nobody is to take it. */
-    public boolean showsRisk() {
-        return cell.protection().equals("none") && verdict.kind().usable();
-    }
-
     /** Returns the time to leader of all leader kills and leader partitions. */
     public Sample timeToLeader() {
-        return RealFindings.timeToLeader(this);
+        return Stream.of(TrialKind.KILL, TrialKind.CUT_OFF).flatMap(kind -> recovery(kind).stream())
+                .map(Recovery::timeToLeader).reduce(Sample.EMPTY, Sample::plus);
     }
 
     /** The recovery of a kind of trial, if it was measured. */

@@ -50,9 +50,9 @@ public record Comparison(Analysis before, Analysis after, List<CellComparison> c
     /** Only partitions of the same length are comparable. */
     private static List<Difference> recoveries(Analysis before, Analysis after, Cell cell) {
         List<Difference> all = new ArrayList<>();
-        List<RecoveryTimes> later = RecoveryTimes.of(after, cell);
+        List<RecoveryTimes> later = RecoveryTimes.of(after.figures(), cell);
         long seed = before.run().header().seed();
-        for (RecoveryTimes first : RecoveryTimes.of(before, cell)) {
+        for (RecoveryTimes first : RecoveryTimes.of(before.figures(), cell)) {
             first.sameLength(later).ifPresent(second -> {
                 Difference.medians(Figure.SERVICE_RECOVERY, first.label(), first.service(), second.service(), seed)
                         .ifPresent(all::add);

@@ -22,6 +22,8 @@ public record Quiet(long nanos, int windows, Rate elections, Rate campaigns, Rat
         long failedRounds, long refusedPreVotes, long leaderless, long paused, double leaderlessShare, int open,
         long episodes) {
     static final Quiet NONE = new QuietTime().result();
+    /** A shorter steady state says nothing about a configuration. */
+    public static final double MIN_NANOS = 5e9;
     /** Above this share without a leader, or with an election open, the share decides and not the elections per hour. */
     public static final double LEADERLESS_LIMIT = 0.05;
 
@@ -40,7 +42,7 @@ public record Quiet(long nanos, int windows, Rate elections, Rate campaigns, Rat
 
     /** Too short for anything to be said of it. */
     public boolean tooShort() {
-        return nanos < Fitness.LEAST_QUIET;
+        return nanos < MIN_NANOS;
     }
 
     /** Whether elections were laid to stalls of the machine: another machine may have fewer, or more. */

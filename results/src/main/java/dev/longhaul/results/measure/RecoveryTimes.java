@@ -39,7 +39,7 @@ public record RecoveryTimes(TrialKind kind, Sample lengths, Sample service, Samp
     }
 
     /** Returns the times of a configuration's valid trials: recovery trials by rising length, then other kinds. */
-    public static List<RecoveryTimes> of(Analysis analysis, Cell cell) {
+    public static List<RecoveryTimes> of(RunFigures analysis, Cell cell) {
         Map<Long, List<TrialRecord>> byLength = new TreeMap<>();
         Map<TrialKind, List<TrialRecord>> byKind = new TreeMap<>();
         for (TrialResult result : analysis.trials()) {

@@ -25,7 +25,7 @@ public record Schedules(Cell cell, Proportion unsafe, Proportion invalid, Propor
         Proportion unrecovered, Rate elections,
         double leaderless) {
     /** One for each cell with such trials, in the order of the cells. */
-    public static List<Schedules> of(Analysis analysis) {
+    public static List<Schedules> of(RunFigures analysis) {
         Set<String> broken = analysis.safety().violations().stream().map(Violation::trial).collect(Collectors.toSet());
         List<Schedules> schedules = new ArrayList<>();
         for (CellResult cell : analysis.cells()) {

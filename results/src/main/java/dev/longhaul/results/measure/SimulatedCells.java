@@ -1,7 +1,6 @@
 package dev.longhaul.results.measure;
 
-import dev.longhaul.results.record.Cell;
-import dev.longhaul.results.record.RunHeader.WorldRecord;
+import dev.longhaul.results.record.FollowerTimer;
 import dev.longhaul.results.record.SimulatedCell;
 import dev.longhaul.results.record.SimulatedCell.DisturbanceTotals;
 import dev.longhaul.results.record.SimulatedCell.KindTotals;
@@ -14,7 +13,6 @@ import dev.longhaul.results.record.TrialKind;
 import dev.longhaul.results.record.TwinRecord;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.SortedMap;
@@ -110,24 +108,8 @@ public final class SimulatedCells {
         return new Times(sample.observed().boxed().toList(), sample.censored().boxed().toList());
     }
 
-    /**
-     * The cell again, with its verdict. Availability and traffic are not kept.
-     *
-     * @param objectives as {@link Objectives#of}
-     */
-    public static CellResult result(SimulatedCell cell, Map<String, Long> objectives) {
-        return result(cell, objectives, kill -> Optional.empty());
-    }
-
-    /** The same, kills held against the closed formula. */
-    public static CellResult result(SimulatedCell cell, Map<String, Long> objectives, WorldRecord world) {
-        return result(cell, objectives,
-                kill -> Expectations.of(world, cell.cell(), sample(kill.timeToLeader()), sample(kill.election()),
-                        cell.seed()));
-    }
-
-    private static CellResult result(SimulatedCell cell, Map<String, Long> objectives,
-            Function<KindTotals, Optional<Expectation>> expectations) {
+    /** Returns the figures of a stored configuration. Availability and traffic are not stored. */
+    public static CellResult result(SimulatedCell cell) {
         SortedMap<TrialKind, TrialCount> counts = new TreeMap<>();
         List<Recovery> recoveries = new ArrayList<>();
         List<SplitBrain> splits = new ArrayList<>();
@@ -135,9 +117,7 @@ public final class SimulatedCells {
             Trials n = totals.trials();
             counts.put(totals.kind(), new TrialCount(n.planned(), n.run(), n.valid(), n.censored(), n.failedToStart(),
                     n.failedToRecover()));
-            Recovery recovery = recovery(totals, totals.kind() == TrialKind.KILL
-                    ? expectations.apply(totals)
-                    : Optional.empty());
+            Recovery recovery = recovery(totals);
             if (!recovery.timeToLeader().isEmpty()) {
                 recoveries.add(recovery);
             }
@@ -148,15 +128,11 @@ public final class SimulatedCells {
         List<WriteLatency> writes = cell.writes().stream().map(w -> new WriteLatency(w.client(), w.leader(),
                 w.bound() < 0 ? OptionalLong.empty() : OptionalLong.of(w.bound()), sample(w.latency()), w.refused(),
                 w.unknown(), w.moved())).toList();
-        CellResult open = new CellResult(cell.cell(), counts, quiet(cell.quiet()), recoveries, splits, writes,
-                List.of(), List.of(), cell.lostRegions(), OptionalLong.empty(), Optional.empty(), null);
-        return open.with(new VerdictRules(Objectives.of(objectives), open, WorldWrites.of(writes, 0),
-                Stalls.replacement(0, cell.cell().timeouts()), cell.violations().size(), true).verdict());
-    }
-
-    /** Returns the best usable configuration of a topology, by the same rule as in a run. */
-    public static Optional<Cell> recommended(String topology, List<CellResult> results) {
-        return Recommendations.best(topology, results);
+        CellResult.Context context = new CellResult.Context(WorldWrites.of(writes, 0),
+                Stalls.replacement(0, cell.cell().timeouts()), cell.violations().size(), true);
+        return new CellResult(cell.cell(), counts, quiet(cell.quiet()), recoveries, splits, writes, List.of(), List.of(),
+                cell.lostRegions(), OptionalLong.empty(), Optional.empty(), context, false, FollowerTimer.RESET,
+                Targets.NONE);
     }
 
     /** How the cell fared under faults that need not take the leader away. */
@@ -175,12 +151,12 @@ public final class SimulatedCells {
                         cell.kinds().stream().map(kind -> sample(kind.timeToLeader())).toList()));
     }
 
-    private static Recovery recovery(KindTotals totals, Optional<Expectation> expectation) {
+    private static Recovery recovery(KindTotals totals) {
         return new Recovery(totals.kind(), sample(totals.timeToLeader()), sample(totals.detection()),
                 sample(totals.election()), sample(totals.recognition()),
                 Proportion.of(totals.failedRounds(), totals.rounds()),
                 mapped(totals.firstWrite(), SimulatedCells::sample),
-                totals.cutOffClients(), 0, expectation);
+                totals.cutOffClients(), 0, Optional.empty());
     }
 
     private static SplitBrain split(KindTotals totals) {

@@ -7,7 +7,7 @@ import org.apache.commons.statistics.distribution.NormalDistribution;
 import org.apache.commons.statistics.distribution.TDistribution;
 
 /** Exact intervals. All are at 95 %. */
-final class Statistics {
+public final class Statistics {
     private static final double TAIL = 0.025;
     static final double ONE_SIDED = 0.05;
 
@@ -15,7 +15,7 @@ final class Statistics {
     }
 
     /** Exact two-sided interval of a Poisson mean of which {@code events} were seen (Garwood 1936). */
-    static Interval poisson(long events) {
+    public static Interval poisson(long events) {
         if (events < 0) {
             throw new IllegalArgumentException("events: " + events);
         }
@@ -92,7 +92,7 @@ final class Statistics {
     }
 
     /** Whether {@code hits} of {@code n} are more than a share of {@code share} explains, at 95 %. */
-    static boolean moreThan(double share, long hits, long n) {
+    public static boolean moreThan(double share, long hits, long n) {
         return hits > 0 && BinomialDistribution.of((int) n, share).survivalProbability((int) hits - 1) <= ONE_SIDED;
     }
 

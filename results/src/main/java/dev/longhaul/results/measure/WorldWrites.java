@@ -21,7 +21,7 @@ import dev.longhaul.results.record.RunHeader.WorldRecord;
  */
 public record WorldWrites(List<WriteLatency> pairs, long sync) {
     /** Nobody knows what a sync takes there. */
-    static final long UNMEASURED = -1;
+    public static final long UNMEASURED = -1;
     /** Below this RTT between voters, in nanoseconds, it does not matter which of them leads. */
     private static final long NEAR = 5_000_000;
 

@@ -15,6 +15,8 @@ import java.util.OptionalLong;
  */
 public record WriteLatency(String client, String leader, OptionalLong bound, Sample latency, long refused,
         long unknown, long moved) {
+    /** The nanoseconds that a write may take beyond its links and disk, because processing is independent of distance. */
+    public static final double PROCESSING = 2e6;
     /** Stands for the leader's region where nobody ever leads. */
     public static final String NO_LEADER = "";
 

@@ -74,7 +74,7 @@ final class Writes {
 
     /** What a write takes at the least under a leader, ns: its way to a majority, and the turns of the processes. */
     static double least(WorldRecord world, int leader) {
-        return RealFindings.PROCESSING + (leader < 0 ? 0 : commitBound(world, leader).orElse(0));
+        return WriteLatency.PROCESSING + (leader < 0 ? 0 : commitBound(world, leader).orElse(0));
     }
 
     /** Round trip from the leader to the floor(n/2)-th nearest voting follower, ns. */

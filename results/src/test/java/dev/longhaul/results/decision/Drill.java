@@ -359,6 +359,6 @@ public final class Drill {
     }
 
     Decision decision() {
-        return Decision.of(Analysis.of(run()));
+        return Decision.of(Analysis.of(run()).figures());
     }
 }

@@ -5,12 +5,13 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.longhaul.results.decision.Interruption.Clients;
+import dev.longhaul.results.evaluation.Finding;
+import dev.longhaul.results.evaluation.Metric;
+import dev.longhaul.results.evaluation.Status;
+import dev.longhaul.results.evaluation.Tuning;
 import dev.longhaul.results.measure.Analysis;
 import dev.longhaul.results.measure.CellResult;
 import dev.longhaul.results.measure.Sample;
-import dev.longhaul.results.measure.Verdict;
-import dev.longhaul.results.measure.Verdict.Kind;
-import dev.longhaul.results.measure.Verdict.Metric;
 import dev.longhaul.results.measure.WriteLatency;
 import dev.longhaul.results.record.FaultRecord;
 import dev.longhaul.results.record.Operation.Outcome;
@@ -59,8 +60,8 @@ public class LeaderlessTest {
         assertEquals(0, cell.quiet().leaderless());
         assertEquals(0, cell.quiet().elections().nanos());
         assertTrue(cell.recovery(TrialKind.KILL).orElseThrow().timeToLeader().isEmpty());
-        assertEquals(Kind.NOTHING_AGAINST, cell.verdict().kind());
-        Set<Metric> asked = cell.verdict().findings().stream().map(Verdict.Finding::metric)
+        assertEquals(Status.PROVISIONAL, Tuning.of(cell).status());
+        Set<Metric> asked = Tuning.of(cell).findings().stream().map(Finding::metric)
                 .collect(Collectors.toSet());
         assertTrue(asked.contains(Metric.SERVED_AGAIN) && asked.stream().noneMatch(OF_LEADERS::contains),
                 asked::toString);
@@ -73,8 +74,8 @@ public class LeaderlessTest {
             drill.trial(TrialKind.CUT_OFF, 0).write("eu", 1010, 1200, Outcome.OK).write("ap", 1010, 9500,
                     Outcome.UNKNOWN);
         }
-        Verdict verdict = drill.choice().cell().verdict();
-        assertEquals(Kind.UNFIT, verdict.kind());
+        Tuning verdict = Tuning.of(drill.choice().cell());
+        assertEquals(Status.FAIL, verdict.status());
         assertEquals("us", verdict.deciding().about());
     }
 
@@ -86,8 +87,8 @@ public class LeaderlessTest {
                         t.seed(), t.cap(), t.phases(), TrialRecord.Outcome.FAILED_TO_START, true, "", t.leader(),
                         t.before(), t.after(), t.traffic()))
                 .toList();
-        assertEquals(Kind.UNFIT, Analysis.of(run.withTrials(never).withFaults(List.of())).cells().get(0).verdict()
-                .kind());
+        assertEquals(Status.FAIL, Tuning.of(Analysis.of(run.withTrials(never).withFaults(List.of())).cells().get(0))
+                .status());
     }
 
     /** A fault that took nearly a second to bring about leaves no time to a leader, and every time of a client. */
@@ -105,8 +106,8 @@ public class LeaderlessTest {
 
     @Test
     void withoutALostNodeNothingIsKnownOfIt() {
-        assertEquals(Kind.NOT_ENOUGH_DATA,
-                new Drill().leaderless().trial(TrialKind.QUIET).choice().cell().verdict().kind());
+        assertEquals(Status.UNKNOWN,
+                Tuning.of(new Drill().leaderless().trial(TrialKind.QUIET).choice().cell()).status());
     }
 
     @Test

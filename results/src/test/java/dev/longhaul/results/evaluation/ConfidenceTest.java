@@ -116,6 +116,6 @@ class ConfidenceTest {
     }
 
     private static Assessment assess(Drill drill) {
-        return new RunEvaluation(Analysis.of(drill.run())).assessments().get(0);
+        return Analysis.of(drill.run()).evaluation().assessments().get(0);
     }
 }

@@ -42,7 +42,7 @@ class RunEvaluationTest {
     }
 
     private static void assertJudged(Drill drill, Status status, int exitCode) {
-        RunEvaluation run = new RunEvaluation(Analysis.of(drill.run()));
+        RunEvaluation run = Analysis.of(drill.run()).evaluation();
         assertEquals(List.of(status, exitCode), List.of(run.assessments().get(0).status(), run.ending(false).code()));
     }
 
@@ -63,7 +63,7 @@ class RunEvaluationTest {
         Run repeated = run.withTrials(
                 List.of(run.trials().get(0).discarded(TrialCause.HOST_BUSY, "busy"), run.trials().get(1)));
 
-        assertEquals(exitCode, new RunEvaluation(Analysis.of(repeated)).ending(false).code());
+        assertEquals(exitCode, Analysis.of(repeated).evaluation().ending(false).code());
     }
 
     @Test
@@ -130,7 +130,7 @@ class RunEvaluationTest {
                 t -> t == 1000);
         assertJudged(drill, Status.UNKNOWN, 2);
         Analysis mixed = Analysis.of(drill.system("other", "Other").run());
-        assertEquals(Status.PROVISIONAL, new RunEvaluation(mixed).assessments().get(0).status());
+        assertEquals(Status.PROVISIONAL, mixed.evaluation().assessments().get(0).status());
     }
 
     /** Ten probe writes precede a kill. In the pattern, "." is found later, "x" is missing and "?" is never read. */
@@ -149,7 +149,7 @@ class RunEvaluationTest {
                         pattern.charAt(at) == 'x' ? Probe.Result.MISSING : Probe.Result.OK, end, 0));
             }
         }
-        return new RunEvaluation(Analysis.of(run.withProbes(probes))).of(trial.cell()).result(Criterion.RPO)
+        return Analysis.of(run.withProbes(probes)).evaluation().of(trial.cell()).result(Criterion.RPO)
                 .orElseThrow().outcome();
     }
 

@@ -97,7 +97,7 @@ class CellAnalysisTest {
         for (CellAnalysis parts : PARTS.values()) {
             CellResult cell = parts.result();
             SimulatedCell kept = kept(cell);
-            CellResult again = SimulatedCells.result(kept, Map.of());
+            CellResult again = SimulatedCells.result(kept);
             assertEquals(cell.trials(), again.trials());
             assertEquals(cell.recoveries().stream().map(Recovery::timeToLeader).toList(),
                     again.recoveries().stream().map(Recovery::timeToLeader).toList());
@@ -116,7 +116,7 @@ class CellAnalysisTest {
 
     private static SimulatedCell kept(CellResult cell) {
         CellResult nothing = new CellResult(cell.cell(), new TreeMap<>(), cell.quiet(), List.of(), List.of(), List.of(),
-                List.of(), List.of(), OptionalLong.empty(), Optional.empty(), null);
+                List.of(), List.of(), List.of(), OptionalLong.empty(), Optional.empty(), cell.context(), false, cell.timer(), Targets.NONE);
         return SimulatedCells.record(cell, List.of(), nothing, Outages.NONE, kind -> 10_000_000_000L, 3, 7, 8,
                 List.of());
     }

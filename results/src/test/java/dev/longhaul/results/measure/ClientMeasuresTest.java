@@ -104,6 +104,6 @@ class ClientMeasuresTest {
     }
 
     private CellClients clients() {
-        return Analysis.of(run()).clients().get(0);
+        return Analysis.of(run()).figures().clients().get(0);
     }
 }

@@ -5,6 +5,14 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.longhaul.results.check.CheckResult;
+import dev.longhaul.results.evaluation.Finding;
+import dev.longhaul.results.evaluation.Metric;
+import dev.longhaul.results.evaluation.Status;
+import dev.longhaul.results.evaluation.Tuning;
+import dev.longhaul.results.record.Role;
+import dev.longhaul.results.record.RunReader;
+import dev.longhaul.results.record.TrialKind;
 import java.io.IOException;
 import java.net.URISyntaxException;
 import java.nio.file.Path;
@@ -12,14 +20,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.OptionalLong;
 import java.util.stream.LongStream;
-
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
-
-import dev.longhaul.results.check.CheckResult;
-import dev.longhaul.results.record.Role;
-import dev.longhaul.results.record.RunReader;
-import dev.longhaul.results.record.TrialKind;
 
 /** Figures worked out by hand from the lines in {@code golden-run}. */
 class GoldenRunTest {
@@ -95,8 +97,8 @@ class GoldenRunTest {
         assertEquals(Map.of("c", 1), cut.cutOffClients());
         assertEquals(List.of(1, 1, 0), List.of(cut.trialsWith("c"), cut.trialsWith("a"), cut.trialsWith("d")));
         assertEquals(Map.of(), cell.recovery(TrialKind.KILL).orElseThrow().cutOffClients());
-        assertTrue(cell.verdict().findings().stream()
-                .noneMatch(f -> f.metric() == Verdict.Metric.TIME_TO_FIRST_WRITE && f.about().equals("c")));
+        assertTrue(Tuning.of(cell).findings().stream()
+                .noneMatch(f -> f.metric() == Metric.TIME_TO_FIRST_WRITE && f.about().equals("c")));
         // by the fault's node 2: it alone is in region c
         assertEquals(List.of("c"), List.copyOf(analysis.trials().get(1).cutOffClients()));
     }
@@ -110,7 +112,7 @@ class GoldenRunTest {
     @Test
     void theClockOfAnotherKernelIsExactToItsLargestError() {
         assertEquals(OptionalLong.of(700_000), cell.clockError());
-        assertEquals(OptionalLong.of(700_000), analysis.clockError());
+        assertEquals(OptionalLong.of(700_000), analysis.figures().clockError());
     }
 
     @Test
@@ -144,7 +146,7 @@ class GoldenRunTest {
 
     @Test
     void linksAreHeldAgainstWhatWasConfigured() {
-        LinkCheck pair = analysis.links().get(0);
+        LinkCheck pair = analysis.figures().links().get(0);
         assertEquals(new LinkCheck("w", 0, 1, 10, 1, 10 * MS, 200_000, 4 * MS), pair);
     }
 
@@ -158,12 +160,12 @@ class GoldenRunTest {
 
     @Test
     void twoSpuriousElectionsInTwelveSecondsMissTheirLimitAndTwoLostLeadersAreTooFewForAVerdict() {
-        Verdict.Finding spurious = cell.verdict().findings().get(0);
-        assertEquals(Verdict.Status.MISSED, spurious.status());
+        Finding spurious = Tuning.of(cell).findings().get(0);
+        assertEquals(Finding.Outcome.MISSED, spurious.status());
         assertEquals(2 * 86_400 / 11.701, spurious.value(), 1e-6);
-        assertEquals(Verdict.Kind.NOT_ENOUGH_DATA, cell.verdict().kind());
-        assertEquals(Verdict.Metric.LEADER_FOUND, cell.verdict().deciding().metric());
-        assertEquals(List.of(), analysis.missed());
+        assertEquals(Status.UNKNOWN, Tuning.of(cell).status());
+        assertEquals(Metric.LEADER_FOUND, Tuning.of(cell).deciding().metric());
+        assertEquals(List.of(), analysis.evaluation().unmet());
         assertEquals(0, analysis.exitCode());
     }
 

@@ -135,7 +135,7 @@ class RecomputationTest {
         assertEquals(leaderless, again.leaderlessInWindows());
         assertEquals(writes, again.timesToFirstWrite());
         again.momentErrors().forEach((trial, error) -> assertEquals(error, moments.get(trial), trial));
-        assertEquals(analysis.clockError().orElse(-1), again.clockError());
+        assertEquals(analysis.figures().clockError().orElse(-1), again.clockError());
         return writes;
     }
 

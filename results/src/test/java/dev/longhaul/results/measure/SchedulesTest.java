@@ -39,13 +39,12 @@ class SchedulesTest {
     private List<Schedules> schedules(Violation... violations) {
         Safety safety = new Safety(List.of(
                 new CheckResult("x", CheckResult.Answer.ILLEGAL, 1, 0, List.of(violations))));
-        return Schedules.of(new Analysis(RUN.run(), RUN.objectives(), RUN.cells(), trials, safety,
-                RUN.recommendations(), RUN.links(), RUN.clients()));
+        return Schedules.of(new RunFigures(RUN.run(), RUN.cells(), trials, safety, List.of(), List.of()));
     }
 
     @Test
     void runsWithoutSchedulesHaveNone() {
-        assertEquals(List.of(), Schedules.of(RUN));
+        assertEquals(List.of(), Schedules.of(RUN.figures()));
     }
 
     @Test

@@ -3,16 +3,16 @@ package dev.longhaul.results.measure;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import java.util.List;
-
-import org.junit.jupiter.api.Test;
-
 import dev.longhaul.results.check.CheckResult;
+import dev.longhaul.results.evaluation.Status;
+import dev.longhaul.results.evaluation.Tuning;
 import dev.longhaul.results.record.Cell;
 import dev.longhaul.results.record.Run;
 import dev.longhaul.results.record.Timeouts;
 import dev.longhaul.results.record.TrialKind;
 import dev.longhaul.results.testdata.SyntheticRun;
+import java.util.List;
+import org.junit.jupiter.api.Test;
 
 class SyntheticAnalysisTest {
     private static final Run RUN = SyntheticRun.of(1);
@@ -28,7 +28,7 @@ class SyntheticAnalysisTest {
     @Test
     void aCellThatElectsNobodyIsUnfitAndItsTimeToLeaderIsBeyondTheCap() {
         CellResult cell = cell("us-eu-ap", 50, 100);
-        assertEquals(Verdict.Kind.UNFIT, cell.verdict().kind());
+        assertEquals(Status.FAIL, Tuning.of(cell).status());
         Quantile median = cell.recovery(TrialKind.COLD_START).orElseThrow().timeToLeader().median().orElseThrow();
         assertTrue(median.beyond());
         assertEquals(10_000_000_000L, median.value());
@@ -37,9 +37,9 @@ class SyntheticAnalysisTest {
 
     @Test
     void realTrialsNeverSayFits() {
-        List<Verdict.Kind> kinds = ANALYSIS.cells().stream().map(c -> c.verdict().kind()).toList();
-        assertTrue(kinds.contains(Verdict.Kind.NOTHING_AGAINST), kinds::toString);
-        assertTrue(!kinds.contains(Verdict.Kind.FITS), kinds::toString);
+        List<Status> kinds = ANALYSIS.cells().stream().map(c -> Tuning.of(c).status()).toList();
+        assertTrue(kinds.contains(Status.PROVISIONAL), kinds::toString);
+        assertTrue(!kinds.contains(Status.PASS), kinds::toString);
     }
 
     @Test

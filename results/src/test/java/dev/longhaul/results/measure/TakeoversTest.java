@@ -5,16 +5,9 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import java.io.IOException;
-import java.net.URISyntaxException;
-import java.nio.file.Path;
-import java.util.List;
-import java.util.Optional;
-
-import org.junit.jupiter.api.BeforeEach;
-import org.junit.jupiter.api.Test;
-
 import dev.longhaul.results.check.CheckResult;
+import dev.longhaul.results.evaluation.Status;
+import dev.longhaul.results.evaluation.Tuning;
 import dev.longhaul.results.record.Cell;
 import dev.longhaul.results.record.FaultRecord;
 import dev.longhaul.results.record.Run;
@@ -26,6 +19,13 @@ import dev.longhaul.results.record.TrialRecord.Outcome;
 import dev.longhaul.results.record.TrialRecord.Phases;
 import dev.longhaul.results.report.page.Facts;
 import dev.longhaul.results.report.page.ProbeText;
+import java.io.IOException;
+import java.net.URISyntaxException;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
 
 class TakeoversTest {
     /** Node 0 leads term 1 from 110 ms, and a fault hits it at 500 ms. */
@@ -116,7 +116,7 @@ class TakeoversTest {
         CellResult cell = analysis.cells().get(1);
         assertEquals(1, cell.trials().get(TrialKind.QUIET).failedToStart());
         assertEquals(10_000 * MS, cell.quiet().leaderless());
-        assertEquals(Verdict.Kind.UNFIT, cell.verdict().kind());
+        assertEquals(Status.FAIL, Tuning.of(cell).status());
     }
 
     @Test
@@ -134,13 +134,13 @@ class TakeoversTest {
         CellResult cell = measured(TrialKind.QUIET, "60 0 up\n100 1 stall 9000", List.of(),
                 new Phases(60 * MS, 0, 0, 0, 0, 0, 10_060 * MS), 0, Outcome.FAILED_TO_START).cells().get(1);
         assertEquals(0, cell.trials().get(TrialKind.QUIET).failedToStart());
-        assertEquals(Verdict.Kind.NOT_ENOUGH_DATA, cell.verdict().kind());
+        assertEquals(Status.UNKNOWN, Tuning.of(cell).status());
     }
 
     @Test
     void aRunThatWasInterruptedBeforeItsFirstTrialStillHasItsCells() {
         Analysis analysis = Analysis.of(Run.of(Path.of("run"), header).withEvents(Story.events(BEFORE)));
-        assertEquals(Verdict.Kind.NOT_ENOUGH_DATA, analysis.cells().get(0).verdict().kind());
+        assertEquals(Status.UNKNOWN, Tuning.of(analysis.cells().get(0)).status());
         assertEquals(CheckResult.Answer.OK, analysis.safety().answer());
         assertEquals(Optional.empty(), analysis.recommendations().get(0).cell());
     }

@@ -11,7 +11,9 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import dev.longhaul.results.check.CheckResult;
 import dev.longhaul.results.decision.Choice;
 import dev.longhaul.results.decision.Decision;
-import dev.longhaul.results.evaluation.RunEvaluation;
+import dev.longhaul.results.evaluation.Metric;
+import dev.longhaul.results.evaluation.Status;
+import dev.longhaul.results.evaluation.Tuning;
 import dev.longhaul.results.record.LateStretch;
 import dev.longhaul.results.record.Run;
 import dev.longhaul.results.report.page.Facts;
@@ -44,22 +46,22 @@ class TargetsTest {
         assertEquals(11_020 * MS, worst.reads().longest());
         assertEquals(List.of(132L, 174L), List.of(worst.failed().hits(), worst.failed().n()));
         assertEquals(100 * MS, worst.recovery().longest());
-        assertEquals(Verdict.Kind.AT_A_COST, result.verdict().kind());
-        assertEquals(11_100.0 * MS, result.verdict().deciding().value());
+        assertEquals(Status.MISSES_OBJECTIVE, Tuning.of(result).status());
+        assertEquals(11_100.0 * MS, Tuning.of(result).deciding().value());
     }
 
     @Test
     void isolatedClientsMakeNoSinglePointOfFailure() {
         CellResult result = result(new ComposeRun().everyTarget());
         assertEquals(100 * MS, result.targets().worst().orElseThrow().writes().longest());
-        assertEquals(Verdict.Kind.NOTHING_AGAINST, result.verdict().kind());
+        assertEquals(Status.PROVISIONAL, Tuning.of(result).status());
     }
 
     @Test
     void oneTrialThatStopsWritesFailsTheVerdict() {
-        Verdict verdict = result(new ComposeRun().stops(KILL, "lb")).verdict();
-        assertEquals(Verdict.Kind.UNFIT, verdict.kind());
-        assertEquals(Verdict.Metric.SINGLE_POINTS, verdict.deciding().metric());
+        Tuning verdict = Tuning.of(result(new ComposeRun().stops(KILL, "lb")));
+        assertEquals(Status.FAIL, verdict.status());
+        assertEquals(Metric.SINGLE_POINTS, verdict.deciding().metric());
     }
 
     @Test
@@ -89,14 +91,14 @@ class TargetsTest {
     }
 
     private static long rankedMedian(ComposeRun run) {
-        return new RunEvaluation(Analysis.of(run.run())).assessments().get(0).rankedDowntime().median().orElseThrow()
+        return Analysis.of(run.run()).evaluation().assessments().get(0).rankedDowntime().median().orElseThrow()
                 .value();
     }
 
     @Test
     void theHealDoesNotEndAnOutage() {
         Decision decision = Decision
-                .of(Analysis.of(new ComposeRun().outage(KILL, "db2", 0, 0).stops(KILL, "db2", "eu").run()));
+                .of(Analysis.of(new ComposeRun().outage(KILL, "db2", 0, 0).stops(KILL, "db2", "eu").run()).figures());
         assertEquals(Sample.of(LongStream.of(100 * MS), LongStream.of(15_000 * MS)),
                 decision.choices().get(0).downtime(KILL, true).orElseThrow());
         assertEquals(Choice.Status.OPEN, decision.choices().get(0).service(KILL, decision.goals()));
@@ -109,7 +111,7 @@ class TargetsTest {
         for (Run run : List.of(new ComposeRun().invalid().stops(KILL, "lb").run(), late,
                 new ComposeRun().outage(KILL, "lb", 12_000, 15_000).run())) {
             CellResult result = Analysis.of(run).cells().get(0);
-            assertEquals(Verdict.Kind.NOT_ENOUGH_DATA, result.verdict().kind());
+            assertEquals(Status.UNKNOWN, Tuning.of(result).status());
             assertEquals(0, result.targets().coverage().hits());
             assertEquals(12, result.targets().coverage().n());
         }

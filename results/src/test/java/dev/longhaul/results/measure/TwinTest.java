@@ -5,6 +5,19 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.longhaul.results.check.CheckResult;
+import dev.longhaul.results.evaluation.Status;
+import dev.longhaul.results.evaluation.Tuning;
+import dev.longhaul.results.measure.Difference.Answer;
+import dev.longhaul.results.measure.Difference.Figure;
+import dev.longhaul.results.record.Cell;
+import dev.longhaul.results.record.Run;
+import dev.longhaul.results.record.RunReader;
+import dev.longhaul.results.record.TrialKind;
+import dev.longhaul.results.record.TwinRecord;
+import dev.longhaul.results.testdata.GoldenRuns;
+import dev.longhaul.results.testdata.SyntheticRun;
+import dev.longhaul.results.testdata.SyntheticTwins;
 import java.io.IOException;
 import java.net.URISyntaxException;
 import java.nio.file.Path;
@@ -15,24 +28,10 @@ import java.util.SplittableRandom;
 import java.util.random.RandomGenerator;
 import java.util.stream.IntStream;
 import java.util.stream.LongStream;
-
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-
-import dev.longhaul.results.check.CheckResult;
-import dev.longhaul.results.measure.Difference.Answer;
-import dev.longhaul.results.measure.Difference.Figure;
-import dev.longhaul.results.measure.Verdict.Kind;
-import dev.longhaul.results.record.Cell;
-import dev.longhaul.results.record.Run;
-import dev.longhaul.results.record.RunReader;
-import dev.longhaul.results.record.TrialKind;
-import dev.longhaul.results.record.TwinRecord;
-import dev.longhaul.results.testdata.GoldenRuns;
-import dev.longhaul.results.testdata.SyntheticRun;
-import dev.longhaul.results.testdata.SyntheticTwins;
 
 /** Figures worked out by hand from the line in {@code golden-twin}, and what the twins of a synthetic run come to. */
 class TwinTest {
@@ -101,7 +100,7 @@ class TwinTest {
         assertEquals(alone, new CellResult(cell.cell(), cell.trials(), cell.quiet(), cell.recoveries(),
                 cell.splitBrain(), cell.writes(), cell.availability(), cell.traffic(), cell.lostRegions(),
                 cell.clockError(),
-                Optional.empty(), cell.verdict()));
+                Optional.empty(), cell.context(), false, cell.timer(), Targets.NONE));
     }
 
     @Test
@@ -183,14 +182,14 @@ class TwinTest {
 
     @Test
     void syntheticCellsComeToWhatTheirTwinsWereMadeFor() {
-        assertEquals(Kind.AT_A_COST, kind(SyntheticTwins.NERVOUS));
-        assertEquals(Kind.NOTHING_AGAINST, kind(SyntheticTwins.UNDECIDED));
-        assertEquals(Kind.NOTHING_AGAINST, kind(SyntheticTwins.DISAGREES));
-        assertEquals(Kind.UNFIT, kind("us-eu-ap 50-100"));
+        assertEquals(Status.MISSES_OBJECTIVE, kind(SyntheticTwins.NERVOUS));
+        assertEquals(Status.PROVISIONAL, kind(SyntheticTwins.UNDECIDED));
+        assertEquals(Status.PROVISIONAL, kind(SyntheticTwins.DISAGREES));
+        assertEquals(Status.FAIL, kind("us-eu-ap 50-100"));
         assertEquals(List.of(SyntheticTwins.DISAGREES), SYNTHETIC.cells().stream()
                 .filter(c -> c.twin().orElseThrow().disagrees()).map(c -> c.cell().label()).toList());
-        assertEquals(Kind.FITS, kind("three-az 50-100"));
-        assertEquals(Kind.FITS, kind("us-eu-ap 800-1200"));
+        assertEquals(Status.PASS, kind("three-az 50-100"));
+        assertEquals(Status.PASS, kind("us-eu-ap 800-1200"));
     }
 
     @Test
@@ -202,7 +201,7 @@ class TwinTest {
         assertEquals(CheckResult.Answer.ILLEGAL, analysis.safety().answer());
         assertEquals(1, analysis.exitCode());
         assertEquals(List.of("three-az 50-100"), analysis.cells().stream()
-                .filter(c -> c.verdict().kind() == Kind.UNSAFE).map(c -> c.cell().label()).toList());
+                .filter(c -> Tuning.of(c).status() == Status.UNSAFE).map(c -> c.cell().label()).toList());
     }
 
     @Test
@@ -228,9 +227,8 @@ class TwinTest {
                 t.wall());
     }
 
-    private static Kind kind(String label) {
-        return SYNTHETIC.cells().stream().filter(c -> c.cell().label().equals(label)).findFirst().orElseThrow()
-                .verdict().kind();
+    private static Status kind(String label) {
+        return Tuning.of(SYNTHETIC.cells().stream().filter(c -> c.cell().label().equals(label)).findFirst().orElseThrow()).status();
     }
 
     /** n times of 100 to 110 ms; of these so many censored at 10 s. */

@@ -5,10 +5,12 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.longhaul.results.measure.Verdict.Finding;
-import dev.longhaul.results.measure.Verdict.Kind;
-import dev.longhaul.results.measure.Verdict.Metric;
+import dev.longhaul.results.evaluation.Finding;
+import dev.longhaul.results.evaluation.Metric;
+import dev.longhaul.results.evaluation.Status;
+import dev.longhaul.results.evaluation.Tuning;
 import dev.longhaul.results.record.Cell;
+import dev.longhaul.results.record.FollowerTimer;
 import dev.longhaul.results.record.LostRegion;
 import dev.longhaul.results.record.TrialKind;
 import dev.longhaul.results.record.TwinRecord;
@@ -44,12 +46,11 @@ class TwinVerdictTest {
 
     @Test
     void fourSimulatedDaysWithoutASpuriousElectionFitAndThreeDoNot() {
-        assertEquals(Kind.FITS, verdict().kind());
-        assertEquals(Metric.SPURIOUS_PER_DAY, verdict().deciding().metric());
-        assertTrue(verdict().deciding().simulated());
-        assertEquals(3.6889 / 4, verdict().deciding().interval().high(), 1e-4);
+        assertEquals(Status.PASS, verdict().status());
+        assertTrue(verdict().finding(Metric.SPURIOUS_PER_DAY).simulated());
+        assertEquals(3.6889 / 4, verdict().finding(Metric.SPURIOUS_PER_DAY).interval().high(), 1e-4);
         quiet = 3 * DAY;
-        assertEquals(Kind.NOTHING_AGAINST, verdict().kind());
+        assertEquals(Status.PROVISIONAL, verdict().status());
         assertFalse(verdict().deciding().simulated());
     }
 
@@ -57,19 +58,19 @@ class TwinVerdictTest {
     void threeDaysDoNotFitAlsoWhereTheLimitIsLaxEnoughForThem() {
         chosen = Map.of("spuriousPerDay", 5L);
         quiet = 3 * DAY;
-        assertEquals(Kind.NOTHING_AGAINST, verdict().kind());
+        assertEquals(Status.PROVISIONAL, verdict().status());
         quiet = 4 * DAY;
-        assertEquals(Kind.FITS, verdict().kind());
+        assertEquals(Status.PASS, verdict().status());
     }
 
     @Test
     void whatSpeaksAgainstTheRealTrialsIsNotOutweighedByTheTwin() {
         realSpurious = 2;
-        assertEquals(Kind.AT_A_COST, verdict().kind());
+        assertEquals(Status.MISSES_OBJECTIVE, verdict().status());
         assertFalse(verdict().deciding().simulated());
         realSpurious = 0;
         writes = times(6, 10);
-        assertEquals(Kind.AT_A_COST, verdict().kind());
+        assertEquals(Status.MISSES_OBJECTIVE, verdict().status());
         writes = times(6, 1);
     }
 
@@ -77,22 +78,22 @@ class TwinVerdictTest {
     void whereTheRealTrialsAreTooFewTheTwinDecidesAndIsSaidTo() {
         assertFalse(verdict().simulated());
         realQuiet = 4 * SECOND;
-        assertEquals(Kind.FITS, verdict().kind());
+        assertEquals(Status.PASS, verdict().status());
         assertTrue(verdict().simulated());
         slower = 2;
-        assertEquals(Kind.NOT_ENOUGH_DATA, verdict().kind(), "a twin that disagrees decides nothing");
+        assertEquals(Status.UNKNOWN, verdict().status(), "a twin that disagrees decides nothing");
     }
 
     @Test
     void anObjectiveThatNeitherDecidesIsNotMet() {
         writes = Sample.EMPTY;
-        assertEquals(Kind.NOTHING_AGAINST, verdict().kind());
+        assertEquals(Status.PROVISIONAL, verdict().status());
     }
 
     @Test
     void spuriousElectionsThatTheRealTrialsCannotSeeAreACost() {
         elections = 30;
-        assertEquals(Kind.AT_A_COST, verdict().kind());
+        assertEquals(Status.MISSES_OBJECTIVE, verdict().status());
         assertEquals(7.5, verdict().deciding().value(), 1e-9);
         assertTrue(verdict().deciding().simulated());
         assertEquals(30, verdict().deciding().n());
@@ -101,9 +102,9 @@ class TwinVerdictTest {
     @Test
     void anIntervalRoundTheLimitDecidesNothing() {
         elections = 2;
-        assertEquals(Kind.NOTHING_AGAINST, verdict().kind());
+        assertEquals(Status.PROVISIONAL, verdict().status());
         Finding spurious = verdict().findings().get(0);
-        assertEquals(Verdict.Status.NOT_MEASURED, spurious.status());
+        assertEquals(Finding.Outcome.NOT_MEASURED, spurious.status());
         assertEquals(0.5, spurious.value());
     }
 
@@ -112,29 +113,29 @@ class TwinVerdictTest {
         elections = 400;
         quiet = 2 * DAY;
         chosen = Map.of("spuriousPerDay", 250L);
-        assertEquals(Kind.FITS, verdict().kind());
+        assertEquals(Status.PASS, verdict().status());
         elections = 399;
-        assertEquals(Kind.NOTHING_AGAINST, verdict().kind());
+        assertEquals(Status.PROVISIONAL, verdict().status());
     }
 
     @Test
     void aTwinThatDisagreesDecidesNothing() {
         slower = 2;
-        assertEquals(Kind.NOTHING_AGAINST, verdict().kind());
+        assertEquals(Status.PROVISIONAL, verdict().status());
         elections = 30;
-        assertEquals(Kind.NOTHING_AGAINST, verdict().kind());
+        assertEquals(Status.PROVISIONAL, verdict().status());
         assertTrue(verdict().findings().stream().noneMatch(Finding::simulated));
         slower = 1;
-        assertEquals(Kind.AT_A_COST, verdict().kind());
+        assertEquals(Status.MISSES_OBJECTIVE, verdict().status());
     }
 
     @Test
     void twoLeadersOfOneTermInTheTwinAreUnsafeAlsoWhenItDisagrees() {
         sameTerm = 1;
-        assertEquals(Kind.UNSAFE, verdict().kind());
+        assertEquals(Status.UNSAFE, verdict().status());
         assertTrue(verdict().deciding().simulated());
         slower = 2;
-        assertEquals(Kind.UNSAFE, verdict().kind());
+        assertEquals(Status.UNSAFE, verdict().status());
         violations = 1;
         assertEquals(2, verdict().deciding().value());
         assertFalse(verdict().deciding().simulated());
@@ -143,7 +144,7 @@ class TwinVerdictTest {
     @Test
     void anInvariantThatDoesNotHoldInTheTwinIsUnsafe() {
         broken = List.of("committed-stays at 3 ms, node 1: removes an entry");
-        assertEquals(Kind.UNSAFE, verdict().kind());
+        assertEquals(Status.UNSAFE, verdict().status());
         assertEquals(1, verdict().deciding().value());
         assertTrue(verdict().deciding().simulated());
     }
@@ -155,7 +156,7 @@ class TwinVerdictTest {
         assertTrue(met.simulated());
         assertEquals(SECOND, met.value());
         firstWrite = 10 * SECOND;
-        assertEquals(Kind.AT_A_COST, verdict().kind());
+        assertEquals(Status.MISSES_OBJECTIVE, verdict().status());
         assertEquals(Metric.TIME_TO_FIRST_WRITE, verdict().deciding().metric());
         firstWrite = 0;
         assertFalse(verdict().findings().get(1).simulated(), "without clients the twin says nothing of it");
@@ -164,11 +165,11 @@ class TwinVerdictTest {
     @Test
     void aTwinThatCannotKeepOrFindALeaderIsUnfit() {
         leaderless = quiet / 20 + 1;
-        assertEquals(Kind.UNFIT, verdict().kind());
+        assertEquals(Status.FAIL, verdict().status());
         assertTrue(verdict().deciding().simulated());
         leaderless = 0;
         censored = 601;
-        assertEquals(Kind.UNFIT, verdict().kind());
+        assertEquals(Status.FAIL, verdict().status());
         assertEquals(Metric.LEADER_FOUND, verdict().deciding().metric());
         assertEquals(600.0 / 1201, verdict().deciding().value());
     }
@@ -177,27 +178,27 @@ class TwinVerdictTest {
     void aTwinSeesTheRegionWhoseLossStopsWritesWhereTheRealTrialsNeverLostIt() {
         realLosses = List.of(new LostRegion("b", 3, 0));
         simulatedLosses = List.of(new LostRegion("a", 400, 400), new LostRegion("b", 600, 0));
-        assertEquals(Kind.UNFIT, verdict().kind());
+        assertEquals(Status.FAIL, verdict().status());
         assertEquals("a, simulated", verdict().deciding().about());
         assertTrue(verdict().deciding().simulated());
         slower = 2;
-        assertEquals(Kind.NOTHING_AGAINST, verdict().kind(), "a twin that disagrees decides nothing");
+        assertEquals(Status.PROVISIONAL, verdict().status(), "a twin that disagrees decides nothing");
     }
 
     @Test
     void oneTrialWithoutAWriteIsAnAccidentWhereTheTwinHasHundredsWithOne() {
         realLosses = List.of(new LostRegion("a", 1, 1));
         simulatedLosses = List.of(new LostRegion("a", 400, 3));
-        assertEquals(Kind.FITS, verdict().kind());
+        assertEquals(Status.PASS, verdict().status());
         realLosses = List.of(new LostRegion("a", 2, 2));
-        assertEquals(Kind.UNFIT, verdict().kind());
+        assertEquals(Status.FAIL, verdict().status());
         assertFalse(verdict().deciding().simulated());
     }
 
     @Test
     void theMedianOfTheRealTrialsStandsWhateverTheTwinSays() {
         chosen = Map.of("timeToLeader", 50 * MS);
-        assertEquals(Kind.AT_A_COST, verdict().kind());
+        assertEquals(Status.MISSES_OBJECTIVE, verdict().status());
         assertFalse(verdict().deciding().simulated());
     }
 
@@ -208,19 +209,19 @@ class TwinVerdictTest {
         quiet = 0;
         realLosses = List.of(new LostRegion("a", 3, 0), new LostRegion("b", 3, 0));
         simulatedLosses = List.of(new LostRegion("a", 149, 0), new LostRegion("b", 149, 0));
-        assertEquals(Kind.NOTHING_AGAINST, verdict().kind());
+        assertEquals(Status.PROVISIONAL, verdict().status());
         simulatedLosses = List.of(new LostRegion("a", 149, 0), new LostRegion("b", 150, 0));
-        assertEquals(Kind.FITS, verdict().kind());
-        assertTrue(verdict().deciding().simulated());
-        assertEquals(299, verdict().deciding().n());
+        assertEquals(Status.PASS, verdict().status());
+        assertTrue(verdict().finding(Metric.SERVED_AGAIN).simulated());
+        assertEquals(299, verdict().finding(Metric.SERVED_AGAIN).n());
         simulatedLosses = List.of(new LostRegion("a", 149, 0), new LostRegion("b", 150, 120));
-        assertEquals(Kind.UNFIT, verdict().kind());
+        assertEquals(Status.FAIL, verdict().status());
         assertEquals("b, simulated", verdict().deciding().about());
         firstWrite = 230 * MS;
-        assertEquals(Kind.NOTHING_AGAINST, verdict().kind(), "half of the real first writes took longer than its p99");
+        assertEquals(Status.PROVISIONAL, verdict().status(), "half of the real first writes took longer than its p99");
     }
 
-    private Verdict verdict() {
+    private Tuning verdict() {
         Quiet time = new Quiet(realQuiet, 3, Rate.of(0, realQuiet), Rate.of(0, realQuiet),
                 Rate.of(realSpurious, realQuiet), 0, 0, 0, 0, 0, 0, 0, 0);
         Recovery kill = new Recovery(TrialKind.KILL, MEASURED, Sample.EMPTY, Sample.EMPTY, Sample.EMPTY,
@@ -234,10 +235,8 @@ class TwinVerdictTest {
                 simulatedLosses, quiet, elections, elections, elections, 0, leaderless, 0, 0, broken, 0, 0);
         Twin twin = TwinMeasures.of(record, List.of(kill), time, 1);
         CellResult result = new CellResult(cell, new TreeMap<>(), time, List.of(kill), List.of(), List.of(pair),
-                List.of(), List.of(), realLosses, OptionalLong.empty(), Optional.of(twin), null, nobodyLeads);
-        return new VerdictRules(Objectives.of(chosen), result, WorldWrites.of(List.of(pair), 0), 200 * MS, violations,
-                false)
-                .verdict();
+                List.of(), List.of(), realLosses, OptionalLong.empty(), Optional.of(twin), new CellResult.Context(WorldWrites.of(List.of(pair), 0), 200 * MS, violations, false), nobodyLeads, FollowerTimer.RESET, Targets.NONE);
+        return Tuning.of(result, chosen);
     }
 
     /** n times spread evenly from 200 to 260 ms, or as many times as long. */

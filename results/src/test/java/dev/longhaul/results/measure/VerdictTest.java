@@ -5,10 +5,13 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.longhaul.results.measure.Verdict.Kind;
-import dev.longhaul.results.measure.Verdict.Metric;
-import dev.longhaul.results.measure.Verdict.Status;
+import dev.longhaul.results.evaluation.Finding.Outcome;
+import dev.longhaul.results.evaluation.Metric;
+import dev.longhaul.results.evaluation.Objectives;
+import dev.longhaul.results.evaluation.Status;
+import dev.longhaul.results.evaluation.Tuning;
 import dev.longhaul.results.record.Cell;
+import dev.longhaul.results.record.FollowerTimer;
 import dev.longhaul.results.record.LostRegion;
 import dev.longhaul.results.record.TrialKind;
 import java.util.List;
@@ -39,43 +42,42 @@ class VerdictTest {
 
     @Test
     void realTrialsWithNothingAgainstThemSayForHowLongTheyWereWatched() {
-        assertEquals(Kind.NOTHING_AGAINST, verdict().kind());
-        assertEquals(Metric.QUIET_TIME, verdict().deciding().metric());
-        assertEquals(30 * SECOND, verdict().deciding().value());
+        assertEquals(Status.PROVISIONAL, verdict().status());
+        assertEquals(30 * SECOND, verdict().finding(Metric.QUIET_TIME).value());
     }
 
     @Test
     void fourQuietSimulatedDaysFitAndThreeDoNot() {
         simulated = true;
         quiet = 4 * DAY;
-        assertEquals(Kind.FITS, verdict().kind());
+        assertEquals(Status.PASS, verdict().status());
         quiet = 3 * DAY;
-        assertEquals(Kind.NOTHING_AGAINST, verdict().kind());
+        assertEquals(Status.PROVISIONAL, verdict().status());
         quiet = 4 * DAY;
         simulated = false;
-        assertEquals(Kind.NOTHING_AGAINST, verdict().kind());
+        assertEquals(Status.PROVISIONAL, verdict().status());
     }
 
     @Test
     void aViolationIsUnsafeWhateverElseIsGood() {
         violations = 1;
-        assertEquals(Kind.UNSAFE, verdict().kind());
+        assertEquals(Status.UNSAFE, verdict().status());
         assertEquals(Metric.VIOLATIONS, verdict().deciding().metric());
     }
 
     @Test
     void moreThanATwentiethWithoutALeaderIsUnfit() {
         leaderless = quiet / 20;
-        assertEquals(Kind.NOTHING_AGAINST, verdict().kind());
+        assertEquals(Status.PROVISIONAL, verdict().status());
         leaderless = quiet / 6;
-        assertEquals(Kind.UNFIT, verdict().kind());
+        assertEquals(Status.FAIL, verdict().status());
         assertTrue(verdict().deciding().interval().low() > 0.05);
     }
 
     @Test
     void aLittleMoreTimeWithoutALeaderThanATwentiethMayBeChanceAndDecidesNothing() {
         leaderless = quiet / 12;
-        assertEquals(Kind.NOT_ENOUGH_DATA, verdict().kind());
+        assertEquals(Status.UNKNOWN, verdict().status());
         assertEquals(Metric.LEADERLESS_SHARE, verdict().deciding().metric());
     }
 
@@ -83,72 +85,72 @@ class VerdictTest {
     void aThirdOfASecondOfQuietTimeSaysNothingOfALeaderThatWasMissingInMostOfIt() {
         quiet = SECOND / 3;
         leaderless = quiet * 4 / 5;
-        assertEquals(Kind.NOT_ENOUGH_DATA, verdict().kind());
+        assertEquals(Status.UNKNOWN, verdict().status());
     }
 
     @Test
     void timeWithoutALeaderThatPausesOfTheMachineExplainDoesNotCountAgainstASetting() {
         leaderless = quiet / 2;
         paused = leaderless;
-        assertEquals(Kind.NOTHING_AGAINST, verdict().kind());
+        assertEquals(Status.PROVISIONAL, verdict().status());
     }
 
     @Test
     void fewTrialsThatAllFoundALeaderDoNotSayThatASettingCanBeUsed() {
         timeToLeader = times(200, 210, 220, 230);
-        assertEquals(Kind.NOT_ENOUGH_DATA, verdict().kind());
+        assertEquals(Status.UNKNOWN, verdict().status());
         assertEquals(Metric.LEADER_FOUND, verdict().deciding().metric());
         timeToLeader = times(200, 210, 220, 230, 240);
-        assertEquals(Kind.NOTHING_AGAINST, verdict().kind());
+        assertEquals(Status.PROVISIONAL, verdict().status());
     }
 
     @Test
     void oneTrialWithoutALeaderIsAnAccidentAndTwoOfTwoAreNot() {
         timeToLeader = Sample.of(LongStream.empty(), LongStream.of(10 * SECOND));
-        assertEquals(Kind.NOT_ENOUGH_DATA, verdict().kind());
+        assertEquals(Status.UNKNOWN, verdict().status());
         timeToLeader = Sample.of(LongStream.empty(), LongStream.of(10 * SECOND, 10 * SECOND));
-        assertEquals(Kind.UNFIT, verdict().kind());
+        assertEquals(Status.FAIL, verdict().status());
     }
 
     @Test
     void aLeaderFoundInFewerThanHalfOfTheTrialsIsUnfit() {
         timeToLeader = Sample.of(LongStream.of(900 * MS), LongStream.of(10 * SECOND, 10 * SECOND));
-        assertEquals(Kind.UNFIT, verdict().kind());
+        assertEquals(Status.FAIL, verdict().status());
         assertEquals(Metric.LEADER_FOUND, verdict().deciding().metric());
     }
 
     @Test
     void twoSpuriousElectionsInHalfAMinuteAreACostAndOneIsAnAccident() {
         spurious = 1;
-        assertEquals(Kind.NOTHING_AGAINST, verdict().kind());
+        assertEquals(Status.PROVISIONAL, verdict().status());
         spurious = 2;
-        assertEquals(Kind.AT_A_COST, verdict().kind());
+        assertEquals(Status.MISSES_OBJECTIVE, verdict().status());
         assertEquals(5760, verdict().deciding().value(), 1e-9);
     }
 
     @Test
     void writesBeyondThreeTimesTheirBoundAndWhatAProcessTakesAreACost() {
         writes = all(302);
-        assertEquals(Kind.NOTHING_AGAINST, verdict().kind());
+        assertEquals(Status.PROVISIONAL, verdict().status());
         writes = all(306);
-        assertEquals(Kind.AT_A_COST, verdict().kind());
+        assertEquals(Status.MISSES_OBJECTIVE, verdict().status());
         assertEquals("a to a leader in b", verdict().deciding().about());
     }
 
     @Test
     void aFewSlowWritesAreNoCost() {
         writes = times(400, 400, 400);
-        assertEquals(Kind.NOTHING_AGAINST, verdict().kind());
+        assertEquals(Status.PROVISIONAL, verdict().status());
     }
 
     @Test
     void whatADiskTakesIsNoCostOfDistance() {
         writes = all(330);
-        assertEquals(Kind.AT_A_COST, verdict().kind());
+        assertEquals(Status.MISSES_OBJECTIVE, verdict().status());
         sync = 10 * MS;
-        assertEquals(Kind.NOTHING_AGAINST, verdict().kind());
+        assertEquals(Status.PROVISIONAL, verdict().status());
         writes = all(336);
-        assertEquals(Kind.AT_A_COST, verdict().kind());
+        assertEquals(Status.MISSES_OBJECTIVE, verdict().status());
         assertEquals(336 / 110.0, verdict().deciding().value(), 1e-9);
     }
 
@@ -157,66 +159,66 @@ class VerdictTest {
         sync = 10 * MS;
         writes = all(335);
         assertTrue(verdict().findings().stream()
-                .anyMatch(f -> f.metric() == Metric.WRITE_FACTOR && f.status() == Status.NOT_MEASURED));
+                .anyMatch(f -> f.metric() == Metric.WRITE_FACTOR && f.status() == Outcome.NOT_MEASURED));
     }
 
     @Test
     void slowWritesAreNoCostOfDistanceWhereNobodyMeasuredTheDisk() {
         writes = all(14_200);
         sync = WorldWrites.UNMEASURED;
-        assertEquals(Kind.NOTHING_AGAINST, verdict().kind());
+        assertEquals(Status.PROVISIONAL, verdict().status());
         assertTrue(verdict().findings().stream()
-                .anyMatch(f -> f.metric() == Metric.WRITE_FACTOR && f.status() == Status.NOT_MEASURED));
+                .anyMatch(f -> f.metric() == Metric.WRITE_FACTOR && f.status() == Outcome.NOT_MEASURED));
         writes = all(299);
         assertTrue(verdict().findings().stream()
-                .anyMatch(f -> f.metric() == Metric.WRITE_FACTOR && f.status() == Status.MET));
+                .anyMatch(f -> f.metric() == Metric.WRITE_FACTOR && f.status() == Outcome.MET));
     }
 
     @Test
     void aSettingThatTakesNoWriteWhileTheLeaderOfARegionIsLostIsUnfitHoweverQuicklyItElects() {
         losses = List.of(new LostRegion("a", 4, 0), new LostRegion("b", 2, 1), new LostRegion("c", 3, 2));
-        assertEquals(Kind.UNFIT, verdict().kind());
+        assertEquals(Status.FAIL, verdict().status());
         assertEquals(Metric.WRITES_GO_ON, verdict().deciding().metric());
         assertEquals("c", verdict().deciding().about());
         losses = losses.subList(0, 2);
-        assertEquals(Kind.NOTHING_AGAINST, verdict().kind());
+        assertEquals(Status.PROVISIONAL, verdict().status());
     }
 
     @Test
     void aFewFirstWritesMissTheirLimitWhereMoreAreBeyondItThanOneInAHundredExplains() {
         firstWrite = times(200, 210, 220, 230, 240, 10_001);
-        assertEquals(Kind.NOTHING_AGAINST, verdict().kind());
-        assertEquals(Status.NOT_MEASURED, verdict().findings().get(1).status());
+        assertEquals(Status.PROVISIONAL, verdict().status());
+        assertEquals(Outcome.NOT_MEASURED, verdict().findings().get(1).status());
         firstWrite = times(200, 210, 220, 230, 10_001, 10_001);
-        assertEquals(Kind.AT_A_COST, verdict().kind());
+        assertEquals(Status.MISSES_OBJECTIVE, verdict().status());
         assertEquals(10_001 * MS, verdict().deciding().value());
     }
 
     @Test
     void aFirstWriteAfterMoreThanTenSecondsIsACostAlsoWhenItNeverCame() {
         firstWrite = times(10_001);
-        assertEquals(Kind.NOTHING_AGAINST, verdict().kind(), "one trial is an accident");
+        assertEquals(Status.PROVISIONAL, verdict().status(), "one trial is an accident");
         firstWrite = times(10_001, 10_001);
-        assertEquals(Kind.AT_A_COST, verdict().kind());
+        assertEquals(Status.MISSES_OBJECTIVE, verdict().status());
         firstWrite = Sample.of(LongStream.empty(), LongStream.of(10 * SECOND, 10 * SECOND));
-        assertEquals(Kind.AT_A_COST, verdict().kind());
+        assertEquals(Status.MISSES_OBJECTIVE, verdict().status());
         assertTrue(verdict().deciding().beyond());
     }
 
     @Test
     void fewSecondsAreNotEnoughAlsoToSayAtWhatCostASettingCanBeUsed() {
         quiet = 4 * SECOND;
-        assertEquals(Kind.NOT_ENOUGH_DATA, verdict().kind());
+        assertEquals(Status.UNKNOWN, verdict().status());
         spurious = 2;
-        assertEquals(Kind.NOT_ENOUGH_DATA, verdict().kind());
+        assertEquals(Status.UNKNOWN, verdict().status());
     }
 
     @Test
     void anObjectiveOfTheUsersIsHeldAgainstTheMedian() {
         chosen = Map.of("timeToLeader", 225 * MS);
-        assertEquals(Kind.NOTHING_AGAINST, verdict().kind());
+        assertEquals(Status.PROVISIONAL, verdict().status());
         chosen = Map.of("timeToLeader", 224 * MS);
-        assertEquals(Kind.AT_A_COST, verdict().kind());
+        assertEquals(Status.MISSES_OBJECTIVE, verdict().status());
         assertEquals(Metric.TIME_TO_LEADER, verdict().deciding().metric());
     }
 
@@ -224,9 +226,9 @@ class VerdictTest {
     void aMedianThatItsErrorMayHavePutBeyondTheLimitMissesNothing() {
         chosen = Map.of("timeToLeader", 224 * MS);
         timeToLeader = QUICK.within(2 * MS);
-        assertEquals(Kind.NOTHING_AGAINST, verdict().kind());
+        assertEquals(Status.PROVISIONAL, verdict().status());
         chosen = Map.of("timeToLeader", 220 * MS);
-        assertEquals(Kind.AT_A_COST, verdict().kind());
+        assertEquals(Status.MISSES_OBJECTIVE, verdict().status());
     }
 
     @Test
@@ -237,7 +239,7 @@ class VerdictTest {
         assertThrows(IllegalArgumentException.class, () -> Objectives.of(Map.of("timeToLeader", 0L)));
     }
 
-    private Verdict verdict() {
+    private Tuning verdict() {
         Quiet time = new Quiet(quiet, 3, Rate.of(spurious, quiet), Rate.of(spurious, quiet), Rate.of(spurious, quiet),
                 0, 0, 0, 0, leaderless, paused, (double) leaderless / quiet, 0, 0);
         TreeMap<String, Sample> clients = new TreeMap<>(Map.of("a", firstWrite));
@@ -248,10 +250,8 @@ class VerdictTest {
         WriteLatency pair = new WriteLatency("a", "b", OptionalLong.of(100 * MS), writes, 0, 0, 0);
         CellResult cell = new CellResult(new Cell("w", Story.TIMEOUTS, "all"), new TreeMap<>(), time, List.of(kill),
                 List.of(), List.of(pair), List.of(), List.of(), losses, OptionalLong.empty(), Optional.empty(),
-                null);
-        return new VerdictRules(Objectives.of(chosen), cell, WorldWrites.of(List.of(pair), sync), 200 * MS, violations,
-                simulated)
-                .verdict();
+                new CellResult.Context(WorldWrites.of(List.of(pair), sync), 200 * MS, violations, simulated), false, FollowerTimer.RESET, Targets.NONE);
+        return Tuning.of(cell, chosen);
     }
 
     /** As many as a median needs for an interval. */

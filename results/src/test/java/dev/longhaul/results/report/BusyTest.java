@@ -65,7 +65,7 @@ class BusyTest {
     @Tag("long")
     @Test
     void aFewTrialsWithALateLinkAreNoBusyMachine() {
-        MachineLoad machine = Analysis.of(Runs.WHOLE).machine();
+        MachineLoad machine = Analysis.of(Runs.WHOLE).figures().machine();
         assertTrue(machine.late() > 0 && machine.worst() > 0);
         assertFalse(machine.busy());
     }

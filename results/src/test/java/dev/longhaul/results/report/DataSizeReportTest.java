@@ -11,13 +11,12 @@ import dev.longhaul.results.check.Violation;
 import dev.longhaul.results.decision.Drill;
 import dev.longhaul.results.evaluation.Assessment;
 import dev.longhaul.results.evaluation.Ranking;
-import dev.longhaul.results.evaluation.RunEvaluation;
 import dev.longhaul.results.evaluation.Status;
+import dev.longhaul.results.evaluation.Tuning;
 import dev.longhaul.results.measure.Analysis;
 import dev.longhaul.results.measure.CellResult;
 import dev.longhaul.results.measure.Comparison;
 import dev.longhaul.results.measure.TransferTimes;
-import dev.longhaul.results.measure.Verdict;
 import dev.longhaul.results.record.FaultRecord;
 import dev.longhaul.results.record.Operation.Outcome;
 import dev.longhaul.results.record.Role;
@@ -109,9 +108,9 @@ class DataSizeReportTest {
         Drill drill = store().trial(TrialKind.RESTORE).moved(3000, DAMAGED);
         Analysis analysis = Analysis.of(drill.run());
         assertEquals(1, analysis.exitCode());
-        assertEquals(Verdict.Kind.UNSAFE, analysis.cells().get(0).verdict().kind());
+        assertEquals(Status.UNSAFE, Tuning.of(analysis.cells().get(0)).status());
         assertEquals(Status.UNSAFE,
-                new RunEvaluation(analysis).rankings().get(0).products().get(0).status());
+                analysis.evaluation().rankings().get(0).products().get(0).status());
         Map<String, String> files = files(drill);
         assertHas(firstScreen(files.get(Report.PAGE)), "Unsafe (store (fill 1MB)): stored data lost",
                 "2 missing and 1 with a wrong value");
@@ -145,10 +144,10 @@ class DataSizeReportTest {
     @Test
     void fillsAreNotRivals() {
         Analysis analysis = Analysis.of(twoSystems().run());
-        Ranking ranking = new RunEvaluation(analysis).rankings().get(0);
+        Ranking ranking = analysis.evaluation().rankings().get(0);
         assertEquals(List.of("store+fill=1MB", "other+fill=1MB", "store+fill=100MB", "other+fill=100MB"),
                 systems(ranking.products()));
-        assertTrue(systems(new RunEvaluation(analysis).contests().stream()
+        assertTrue(systems(analysis.evaluation().contests().stream()
                 .flatMap(contest -> contest.best().stream()).toList())
                 .containsAll(List.of("store+fill=1MB", "store+fill=100MB")));
         assertEquals("With a fill of 100MB, catch-up takes 12 s for other and 9 s for store."

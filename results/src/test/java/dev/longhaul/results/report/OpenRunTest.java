@@ -7,7 +7,6 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import dev.longhaul.results.check.CheckResult;
 import dev.longhaul.results.check.CheckResult.Answer;
 import dev.longhaul.results.check.Safety;
-import dev.longhaul.results.evaluation.RunEvaluation;
 import dev.longhaul.results.evaluation.Status;
 import dev.longhaul.results.measure.Analysis;
 import dev.longhaul.results.record.FaultRecord;
@@ -59,7 +58,7 @@ class OpenRunTest {
                 .toList()));
 
         assertTrue(slow.trials().stream().anyMatch(one -> one.trial().valid() && !one.exact()));
-        assertTrue(new RunEvaluation(slow).assessments().get(0).passes());
+        assertTrue(slow.evaluation().assessments().get(0).passes());
         assertEquals(0, slow.exitCode());
     }
 
@@ -70,7 +69,7 @@ class OpenRunTest {
                 run.header().withCells(List.of(run.header().cells().get(0).with("db did not restart", false)))));
 
         assertEquals(2, givenUp.exitCode());
-        assertEquals(Status.UNKNOWN, new RunEvaluation(givenUp).assessments().get(0).status());
+        assertEquals(Status.UNKNOWN, givenUp.evaluation().assessments().get(0).status());
         assertTrue(junit(givenUp).contains("<error message=\"Longhaul stopped testing: db did not restart."));
         assertTrue(Report.headline(givenUp).contains("db did not restart"), Report.headline(givenUp));
     }

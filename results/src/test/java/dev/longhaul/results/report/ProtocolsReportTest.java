@@ -70,7 +70,7 @@ class ProtocolsReportTest {
     @Test
     void calmIsWhatIsFarFromFaultsAndFromTheEnd() {
         Analysis run = run(true);
-        Calm calm = Calm.of(run, run.cells().get(0).cell()).orElseThrow();
+        Calm calm = Calm.of(run.figures(), run.cells().get(0).cell()).orElseThrow();
 
         assertTrue(calm.ownKeys());
         assertEquals("eu", calm.leader().orElseThrow());

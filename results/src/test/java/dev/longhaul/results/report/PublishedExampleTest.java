@@ -1,11 +1,15 @@
 package dev.longhaul.results.report;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.longhaul.reference.SummaryCheck;
 import dev.longhaul.results.measure.Analysis;
+import dev.longhaul.results.record.Cell;
 import dev.longhaul.results.record.RunReader;
+import dev.longhaul.results.report.export.SummaryCsv;
+import dev.longhaul.results.report.page.Facts;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -48,10 +52,7 @@ class PublishedExampleTest {
     @Tag("extended")
     void theDecisionPageHasTheRecommendationAndFiguresOfTheStoredRun(Path example, @TempDir Path run)
             throws IOException, InterruptedException {
-        Process tar = new ProcessBuilder("tar", "-xf", example.resolve("run.tar.xz").toString(),
-                "--strip-components=1", "-C", run.toString()).redirectErrorStream(true).start();
-        String output = tar.inputReader().lines().collect(Collectors.joining("\n"));
-        assertEquals(0, tar.waitFor(), output);
+        unpack(example, run);
 
         Map<String, String> files = Report.files(Analysis.of(RunReader.read(run)));
         String current = files.get(Report.DECISION);
@@ -59,6 +60,28 @@ class PublishedExampleTest {
         assertEquals(List.of(), new SummaryCheck(run, files.get("summary.csv")).differences());
         assertEquals(claims(current), claims(Files.readString(example.resolve(Report.DECISION))),
                 "Regenerate the pages as described in results/example/README.md.");
+    }
+
+    @Test
+    @Tag("long")
+    void theExportsAndTheJavaApiHaveTheVerdictOfThePage(@TempDir Path run) throws IOException, InterruptedException {
+        unpack(EXAMPLE, run);
+        Analysis analysis = Analysis.of(RunReader.read(run));
+
+        String summary = SummaryCsv.of(new Facts(analysis));
+
+        assertEquals(List.of("stretched"), analysis.recommendations().stream()
+                .flatMap(recommendation -> recommendation.cell().stream()).map(Cell::system).toList());
+        assertFalse(List.of(summary.lines().findFirst().orElseThrow().split(",")).contains("verdict"));
+        String row = summary.lines().filter(line -> line.contains(",stretched,")).findFirst().orElseThrow();
+        assertTrue(row.contains(",all,true,no objective missed,") && row.contains(",provisional,"), row);
+    }
+
+    private static void unpack(Path example, Path run) throws IOException, InterruptedException {
+        Process tar = new ProcessBuilder("tar", "-xf", example.resolve("run.tar.xz").toString(),
+                "--strip-components=1", "-C", run.toString()).redirectErrorStream(true).start();
+        String output = tar.inputReader().lines().collect(Collectors.joining("\n"));
+        assertEquals(0, tar.waitFor(), output);
     }
 
     private static List<String> claims(String page) {

@@ -34,6 +34,9 @@ class ReleasedExportsTest {
     private static final String INPUTS = "record-inputs.json";
     private static final String CORRECTIONS = "corrections.txt";
     private static final String FINDINGS = "findings.json";
+    /** Format 3 had a second verdict beside {@code status}, and {@code deciding} explained that one. */
+    private static final Pattern SECOND_VERDICT = Pattern
+            .compile("^(metrics.json/format|metrics.json/cells/\\d+/verdict|summary.csv/\\d+/(verdict|deciding)) was ");
     /** Math functions may differ in their last digits between platforms. */
     private static final double ROUNDING = 1e-12;
 
@@ -64,6 +67,7 @@ class ReleasedExportsTest {
             findingIds(stored).stream().filter(id -> !ids.contains(id))
                     .forEach(id -> differences.add("finding " + id + " is missing"));
         }
+        differences.removeIf(SECOND_VERDICT.asPredicate());
         if (Files.exists(stored.resolve(CORRECTIONS))) {
             Files.readAllLines(stored.resolve(CORRECTIONS)).stream().filter(line -> !line.startsWith("#"))
                     .forEach(line -> assertTrue(differences.removeIf(Pattern.compile(line).asPredicate()), line));

@@ -10,10 +10,11 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.longhaul.results.check.CheckResult;
 import dev.longhaul.results.check.Safety;
 import dev.longhaul.results.check.Violation;
+import dev.longhaul.results.evaluation.Criterion;
+import dev.longhaul.results.evaluation.RunEvaluation;
 import dev.longhaul.results.measure.Analysis;
 import dev.longhaul.results.measure.Comparison;
-import dev.longhaul.results.measure.Verdict.Metric;
-import dev.longhaul.results.measure.Verdict.Status;
+import dev.longhaul.results.measure.RunFigures;
 import dev.longhaul.results.record.Run;
 import dev.longhaul.results.record.RunHeader;
 import dev.longhaul.results.record.RunHeader.LeftOut;
@@ -74,13 +75,12 @@ class ReportTest {
         Run real = Runs.ended("complete", 0, t -> t.cell().world().equals(h.worlds().get(0).name()));
         Run simulated = Runs.ended("complete", 0,
                 t -> t.cell().world().equals(h.worlds().get(0).name()) && t.kind() == TrialKind.QUIET);
-        assertTrue(Analysis.of(real.withHeader(h)).missed().size() > 0);
+        assertEquals(3, Analysis.of(real.withHeader(h)).exitCode());
         List<TwinRecord> twins = Runs.TWINS.twins().stream()
                 .filter(t -> t.cell().world().equals(h.worlds().get(0).name())).toList();
         Analysis analysis = Analysis.of(simulated.withHeader(h).withTwins(twins));
-        assertTrue(analysis.cells().stream().flatMap(c -> c.verdict().findings().stream())
-                .anyMatch(f -> f.metric() == Metric.TIME_TO_LEADER && f.simulated() && f.status() == Status.MISSED));
-        assertFalse(analysis.missed().isEmpty());
+        assertTrue(analysis.evaluation().unmet().stream().map(RunEvaluation.Entry::result)
+                .anyMatch(result -> result.criterion() == Criterion.TIME_TO_LEADER && result.simulated() && result.failsRun()));
         assertEquals(3, analysis.exitCode());
         assertTrue(Report.files(analysis).get("junit.xml").contains("<failure message=\"Objective missed"));
     }
@@ -134,7 +134,7 @@ class ReportTest {
         }
         assertTrue(lines.stream().skip(1).allMatch(line -> line.contains(",longhaul,false,")), lines::toString);
         String unfit = lines.stream().filter(l -> l.startsWith("us-eu-ap,50,100,25,all,")).findFirst().orElseThrow();
-        assertTrue(unfit.startsWith("us-eu-ap,50,100,25,all,unfit,false,"), unfit);
+        assertTrue(unfit.startsWith("us-eu-ap,50,100,25,all,false,"), unfit);
     }
 
     @Test
@@ -172,8 +172,7 @@ class ReportTest {
         Safety unsafe = new Safety(List.of(
                 new CheckResult("one leader per term", CheckResult.Answer.ILLEGAL, 3, 0, List.of(violation))),
                 List.of());
-        Map<String, String> files = Report.files(new Analysis(a.run(), a.objectives(), a.cells(), a.trials(), unsafe,
-                a.recommendations(), a.links(), a.clients()));
+        Map<String, String> files = Report.files(new Analysis(new RunFigures(a.run(), a.cells(), a.trials(), unsafe, a.figures().links(), a.figures().clients())));
         assertTrue(files.get("report.html").contains("<h1>Unsafe: two leaders in one term</h1>"));
         assertTrue(files.get("report.md").contains("nodes 0 and 1 led term 7"));
         Element suites = xml(files.get("junit.xml"));
@@ -185,9 +184,10 @@ class ReportTest {
     @Test
     void missedObjectiveOfTheUserIsAFailureAndADefaultOneIsNot() throws Exception {
         Analysis strict = Analysis.of(Runs.oneWorld("One zone", Map.of("timeToLeader", 1_000_000L)));
-        assertFalse(strict.missed().isEmpty());
+        long missed = strict.evaluation().unmet().stream().filter(entry -> entry.result().failsRun()).count();
+        assertTrue(missed > 0);
         String xml = Report.files(strict).get("junit.xml");
-        assertEquals(Integer.toString((int) strict.missed().stream().map(m -> m.cell()).distinct().count()),
+        assertEquals(Long.toString(missed),
                 xml(xml).getAttribute("failures"), xml);
         assertTrue(xml.contains("Objective missed: median time to leader ≤ 1 ms"), xml);
     }

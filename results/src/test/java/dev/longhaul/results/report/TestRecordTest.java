@@ -126,7 +126,7 @@ class TestRecordTest {
                         trial.cluster(), trial.trial(), "ap", kind, "p" + due, false, Probe.Result.OK, due + 1, 1)))
                 .toList();
 
-        return RegionAway.of(Analysis.of(run.withProbes(probes))).get(trial.cell());
+        return RegionAway.of(Analysis.of(run.withProbes(probes)).figures()).get(trial.cell());
     }
 
     @Test

@@ -3,11 +3,15 @@ package dev.longhaul.results.report;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import dev.longhaul.results.evaluation.Evaluation;
+import dev.longhaul.results.evaluation.Evaluations;
+import dev.longhaul.results.evaluation.Finding;
+import dev.longhaul.results.evaluation.Metric;
+import dev.longhaul.results.evaluation.Status;
 import dev.longhaul.results.measure.Analysis;
 import dev.longhaul.results.measure.CellResult;
 import dev.longhaul.results.measure.Interval;
 import dev.longhaul.results.measure.Pauses;
-import dev.longhaul.results.measure.Verdict;
+import dev.longhaul.results.measure.Targets;
 import dev.longhaul.results.record.Cell;
 import dev.longhaul.results.report.page.VerdictWords;
 import java.util.List;
@@ -18,28 +22,24 @@ class VerdictWordsTest {
             .filter(result -> Pauses.outlived(result.cell().timeouts())).findFirst().orElseThrow();
 
     /** The same measures, had they been taken so. */
-    private static Evaluation cell(String protection, Verdict.Kind verdict) {
+    private static Evaluation cell(String protection, Status verdict) {
         Cell cell = MEASURED.cell();
-        Verdict.Finding finding = new Verdict.Finding(
-                verdict == Verdict.Kind.UNSAFE ? Verdict.Metric.VIOLATIONS : Verdict.Metric.WRITE_FACTOR,
-                verdict.compareTo(Verdict.Kind.AT_A_COST) < 0 ? Verdict.Status.MET : Verdict.Status.MISSED, 1, false,
-                Interval.UNKNOWN, 0, 1, "");
-        return Evaluation.tuning(
+        return Evaluations.of(
                 new CellResult(new Cell(cell.world(), cell.system(), cell.timeouts(), protection), MEASURED.trials(),
                         MEASURED.quiet(), MEASURED.recoveries(), MEASURED.splitBrain(), MEASURED.writes(),
                         MEASURED.availability(), MEASURED.traffic(), MEASURED.lostRegions(), MEASURED.clockError(),
-                        MEASURED.twin(),
-                        new Verdict(verdict, finding, List.of(finding))));
+                        MEASURED.twin(), MEASURED.context(), false, MEASURED.timer(), Targets.NONE),
+                verdict);
     }
 
     @Test
     void whatRanWithoutProtectionsIsNeverToldAsFitToUse() {
-        assertEquals("✓ Pass", VerdictWords.signed(cell("all", Verdict.Kind.FITS)));
-        assertEquals("✓ Pass", VerdictWords.signed(cell("prevote", Verdict.Kind.FITS)));
-        for (Verdict.Kind kind : List.of(Verdict.Kind.FITS, Verdict.Kind.NOTHING_AGAINST, Verdict.Kind.AT_A_COST)) {
+        assertEquals("✓ Pass", VerdictWords.signed(cell("all", Status.PASS)));
+        assertEquals("✓ Pass", VerdictWords.signed(cell("prevote", Status.PASS)));
+        for (Status kind : List.of(Status.PASS, Status.PROVISIONAL, Status.MISSES_OBJECTIVE)) {
             assertEquals("◇ Control", VerdictWords.signed(cell("none", kind)));
         }
-        assertEquals("‼ Unsafe", VerdictWords.signed(cell("none", Verdict.Kind.UNSAFE)));
+        assertEquals("‼ Unsafe", VerdictWords.signed(cell("none", Status.UNSAFE)));
     }
 
     @Test
@@ -51,7 +51,7 @@ class VerdictWordsTest {
     }
 
     private static String servedAgain(String about) {
-        return VerdictWords.finding(new Verdict.Finding(Verdict.Metric.SERVED_AGAIN, Verdict.Status.MET, 0.75, false,
+        return VerdictWords.finding(new Finding(Metric.SERVED_AGAIN, Finding.Outcome.MET, 0.75, false,
                 Interval.UNKNOWN, 0.5, 4, about));
     }
 }

@@ -8,7 +8,6 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.longhaul.results.chart.Numbers;
 import dev.longhaul.results.evaluation.Criterion;
 import dev.longhaul.results.evaluation.CriterionResult.Outcome;
-import dev.longhaul.results.evaluation.RunEvaluation;
 import dev.longhaul.results.figure.FigureSet;
 import dev.longhaul.results.figure.Figures;
 import dev.longhaul.results.measure.Analysis;
@@ -58,7 +57,7 @@ class StoredForecastTest {
     }
 
     private static List<Outcome> outcomes(Run run) {
-        return new RunEvaluation(Analysis.of(run)).assessments().stream()
+        return Analysis.of(run).evaluation().assessments().stream()
                 .map(one -> one.evaluation().result(Criterion.SPURIOUS_ELECTIONS).orElseThrow().outcome()).toList();
     }
 
@@ -107,7 +106,7 @@ class StoredForecastTest {
                             "\"timers_of\":\"" + product + "\",$0"));
         }
 
-        assertThat(new RunEvaluation(Analysis.of(RunReader.read(folder))).assessments())
+        assertThat(Analysis.of(RunReader.read(folder)).evaluation().assessments())
                 .map(one -> one.baseline().timeout()).containsExactly(baseline, baseline);
     }
 
@@ -142,7 +141,7 @@ class StoredForecastTest {
     void aCountOfLongerTimeoutsGivesItsLowerConfidenceLimit() throws IOException {
         Run run = stored(topology -> observe(topology.without("disturbances"), 900, 1500, ""));
         // The count is 10 a day, with a CI from 9.36.
-        assertThat(VerdictWords.finding(new RunEvaluation(Analysis.of(run)).assessments().get(0).evaluation()
+        assertThat(VerdictWords.finding(Analysis.of(run).evaluation().assessments().get(0).evaluation()
                 .result(Criterion.SPURIOUS_ELECTIONS).orElseThrow().finding().orElseThrow())).contains("over 9.36");
     }
 }

@@ -1,7 +1,7 @@
 package dev.longhaul.results.measure.summary;
 
 import dev.longhaul.results.record.TrialKind;
-import dev.longhaul.results.measure.Analysis;
+import dev.longhaul.results.measure.RunFigures;
 import dev.longhaul.results.measure.Sample;
 import dev.longhaul.results.measure.Span;
 import dev.longhaul.results.measure.TrialResult;
@@ -52,7 +52,7 @@ public record DiskFigures(TrialRecord trial, FaultRecord fault, Optional<Integer
     private static final long SILENCE = 3_000_000_000L;
 
     /** Returns the disk faults of the valid trials, without tolerance searches, in the order of the run. */
-    public static List<DiskFigures> of(Analysis analysis) {
+    public static List<DiskFigures> of(RunFigures analysis) {
         Run run = analysis.run();
         Map<String, List<FaultRecord>> faults = run.faults().stream()
                 .filter(fault -> fault.nature().hits() == FaultNature.Hits.DISK && fault.healBegun() > fault.inEffect())

@@ -1,7 +1,7 @@
 package dev.longhaul.results.measure.summary;
 
 import dev.longhaul.results.check.CheckResult;
-import dev.longhaul.results.measure.Analysis;
+import dev.longhaul.results.measure.RunFigures;
 import dev.longhaul.results.measure.Difference;
 import dev.longhaul.results.measure.ExactTrials;
 import dev.longhaul.results.measure.Sample;
@@ -19,7 +19,7 @@ import org.apiguardian.api.API;
 
 /** Figures over all configurations of a run. */
 @API(status = API.Status.INTERNAL)
-public record RunTotals(Analysis analysis) {
+public record RunTotals(RunFigures analysis) {
     /** Returns how many trials are invalid because other programs starved their nodes of CPU time. */
     public long starvedTrials() {
         return analysis.trials().stream().map(TrialResult::trial)

@@ -1,7 +1,7 @@
 package dev.longhaul.results.measure.summary;
 
 import dev.longhaul.results.check.Violation;
-import dev.longhaul.results.measure.Analysis;
+import dev.longhaul.results.measure.RunFigures;
 import dev.longhaul.results.measure.Proportion;
 import dev.longhaul.results.measure.Sample;
 import dev.longhaul.results.measure.Span;
@@ -66,14 +66,14 @@ public record ScenarioFigures(TrialResult trial, List<Region> regions, long elec
     }
 
     /** Returns whether a run consists of schedules. A cold start only precedes them. */
-    public static boolean onlySchedules(Analysis analysis) {
+    public static boolean onlySchedules(RunFigures analysis) {
         List<TrialKind> kinds = analysis.trials().stream().map(trial -> trial.trial().kind()).toList();
         return kinds.contains(TrialKind.SCHEDULE)
                 && kinds.stream().allMatch(kind -> kind == TrialKind.SCHEDULE || kind == TrialKind.COLD_START);
     }
 
     /** Returns the figures of every trial that ran a schedule, in the order of the run. */
-    public static List<ScenarioFigures> of(Analysis analysis) {
+    public static List<ScenarioFigures> of(RunFigures analysis) {
         Timelines timelines = Timelines.of(analysis.run());
         Map<String, List<RunEvent.RoleChanged>> leaders = analysis.run().events().stream()
                 .flatMap(event -> event instanceof RunEvent.RoleChanged change && change.role() == Role.Leader
@@ -119,7 +119,7 @@ public record ScenarioFigures(TrialResult trial, List<Region> regions, long elec
     }
 
     /** Returns the first unsafe trial, or else the valid trial with the longest downtime. */
-    public static ScenarioFigures worst(Analysis analysis, List<ScenarioFigures> trials) {
+    public static ScenarioFigures worst(RunFigures analysis, List<ScenarioFigures> trials) {
         Set<String> unsafe = analysis.safety().violations().stream().map(Violation::trial).collect(Collectors.toSet());
         return trials.stream().filter(one -> unsafe.contains(one.trial().trial().trial())).findFirst()
                 .orElseGet(() -> Collections.max(trials,

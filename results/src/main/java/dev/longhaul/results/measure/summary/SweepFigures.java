@@ -13,7 +13,6 @@ import dev.longhaul.results.record.SimulatedCell;
 import dev.longhaul.results.record.TrialKind;
 import java.util.Comparator;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.function.ToIntFunction;
 import org.apiguardian.api.API;
@@ -35,7 +34,7 @@ public final class SweepFigures {
     /** @param timer the election timer of the simulated nodes */
     public SweepFigures(SimulatedCell stored, FollowerTimer timer) {
         this.stored = stored;
-        result = SimulatedCells.result(stored, Map.of()).timedBy(timer);
+        result = SimulatedCells.result(stored).timedBy(timer);
         disturbances = SimulatedCells.disturbances(stored);
     }
 

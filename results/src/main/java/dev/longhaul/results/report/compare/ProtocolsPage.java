@@ -48,7 +48,7 @@ public final class ProtocolsPage {
 
     /** @throws IllegalArgumentException if the runs have nothing in common, or use the wrong keys */
     public ProtocolsPage(Analysis shared, Analysis own) {
-        runs = new ProtocolComparison(shared, own);
+        runs = new ProtocolComparison(shared.figures(), own.figures());
         first = runs.run(Keys.SHARED);
         topologies = first.worlds().stream().filter(world -> !runs.cells(world.name()).isEmpty()).toList();
     }

@@ -59,7 +59,7 @@ record CandidateTable(Facts facts, List<Product> products) {
     }
 
     private Stream<Shown> columns() {
-        Shown downtime = ScenarioFigures.onlySchedules(facts.analysis)
+        Shown downtime = ScenarioFigures.onlySchedules(facts.analysis.figures())
                 ? new Shown(Value.of("Write downtime"), RecordPage.ID,
                         one -> withMissedRto(one, one.plain(Figures.SCHEDULE_DOWNTIME)))
                 : new Shown(Value.of("Write downtime").note("median, worst faults"), "downtime",

@@ -138,7 +138,7 @@ final class Caveats {
     }
 
     private String load() {
-        if (ScenarioFigures.onlySchedules(facts.analysis)) {
+        if (ScenarioFigures.onlySchedules(facts.analysis.figures())) {
             return "These results apply only to the faults in this run’s schedule.";
         }
         List<String> rates = favorites.stream()
@@ -173,7 +173,7 @@ final class Caveats {
     }
 
     private Prose certainty() {
-        if (ScenarioFigures.onlySchedules(facts.analysis)) {
+        if (ScenarioFigures.onlySchedules(facts.analysis.figures())) {
             return new Prose();
         }
         IntSummaryStatistics n = favorites.stream().flatMapToInt(one -> one.assessment().trials()).summaryStatistics();

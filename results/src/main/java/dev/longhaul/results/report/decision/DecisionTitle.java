@@ -52,7 +52,7 @@ public final class DecisionTitle {
 
     /** Returns which product to choose and why, in one line. */
     public static String of(Facts facts) {
-        if (ScenarioFigures.onlySchedules(facts.analysis)) {
+        if (ScenarioFigures.onlySchedules(facts.analysis.figures())) {
             DecisionTitle title = new DecisionTitle(facts);
             List<Assessment> all = facts.evaluation().assessments();
             List<Assessment> passing = all.stream().filter(Assessment::passes).toList();
@@ -255,7 +255,7 @@ public final class DecisionTitle {
             return "No " + (unknown(products) > 0 ? "measured " : "") + "product met all objectives";
         }
         return name(products.get(0)) + switch (products.get(0).status()) {
-            case UNSAFE -> " failed a safety check" + facts.analysis.clients(products.get(0).cell()).stream()
+            case UNSAFE -> " failed a safety check" + facts.analysis.figures().clients(products.get(0).cell()).stream()
                     .flatMap(clients -> clients.safety().violations().stream()).map(Violation::kind)
                     .min(ViolationText.BY_SEVERITY)
                     .map(kind -> ": " + ViolationText.name(kind).toLowerCase(Locale.ROOT)).orElse("");

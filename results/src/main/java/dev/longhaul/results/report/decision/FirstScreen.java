@@ -77,7 +77,7 @@ record FirstScreen(Facts facts, List<Product> products) {
         if (!product.assessment().passes()) {
             return Optional.of(Reasons.of(product).get(0));
         }
-        if (ScenarioFigures.onlySchedules(facts.analysis)) {
+        if (ScenarioFigures.onlySchedules(facts.analysis.figures())) {
             return product.assessment().evaluation().result(Criterion.RTO).filter(CriterionResult::met).map(
                     rto -> "Reads and writes: " + ObjectiveText.evidence(facts.header(), product.cell(), rto) + ".");
         }

@@ -82,7 +82,7 @@ final class Reasons {
 
     private static List<String> violations(Product product, boolean promoted) {
         Choice choice = product.choice();
-        Map<Violation.Kind, Long> found = product.facts().analysis.clients(product.cell()).stream()
+        Map<Violation.Kind, Long> found = product.facts().analysis.figures().clients(product.cell()).stream()
                 .flatMap(clients -> clients.safety().violations().stream())
                 .collect(Collectors.groupingBy(Violation::kind, Collectors.counting()));
         long unreadable = found.getOrDefault(Violation.Kind.UNREADABLE_VALUE, 0L);
@@ -133,7 +133,7 @@ final class Reasons {
             return "Every " + kill + " trial was discarded.";
         }
         Evaluation evaluation = product.assessment().evaluation();
-        if (ScenarioFigures.onlySchedules(product.facts().analysis)
+        if (ScenarioFigures.onlySchedules(product.facts().analysis.figures())
                 || evaluation.deciding().filter(one -> one.criterion() == Criterion.DOWNTIME_OBSERVED).isEmpty()) {
             return Words.sentence(VerdictWords.decided(evaluation)) + ".";
         }

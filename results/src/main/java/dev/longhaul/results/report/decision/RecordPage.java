@@ -52,7 +52,7 @@ public final class RecordPage {
         this.inputs = inputs;
         subjects = Subject.of(facts);
         findings = FindingList.of(facts, inputs.baseline());
-        away = RegionAway.of(facts.analysis);
+        away = RegionAway.of(facts.analysis.figures());
     }
 
     /** Returns the record as a page of its own. */
@@ -122,7 +122,7 @@ public final class RecordPage {
             }
             section.grid(grid);
         }
-        if (ScenarioFigures.onlySchedules(facts.analysis)) {
+        if (ScenarioFigures.onlySchedules(facts.analysis.figures())) {
             section.note("All faults of this run count under “schedule”. The other RTO rows need trials of a single "
                     + "fault, outside a schedule.");
         }

@@ -74,7 +74,7 @@ public final class DistancePage {
         simulated.cells().forEach(cell -> points.get(Setting.of(cell.cell()))
                 .add(RttFigures.simulated(cell, simulated.header().worlds())));
         for (Analysis run : runs.values()) {
-            FigureSet.of(run)
+            FigureSet.of(run.figures())
                     .forEach((cell, figures) -> points.computeIfAbsent(Setting.of(cell), any -> new ArrayList<>())
                             .add(RttFigures.real(figures, run.run().header().worlds())));
         }

@@ -12,6 +12,7 @@ import dev.longhaul.results.measure.CellResult;
 import dev.longhaul.results.measure.summary.Estimate;
 import dev.longhaul.results.report.page.Facts;
 import dev.longhaul.results.report.page.ObjectiveText;
+import dev.longhaul.results.report.page.VerdictWords;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -50,7 +51,9 @@ final class EvaluationExport {
     }
 
     static void addTo(ObjectNode node, Facts facts, CellResult configuration) {
-        ArrayNode criteria = node.put("status", facts.status(configuration).key()).putArray("criteria");
+        node.put("status", facts.status(configuration).key());
+        node.put("deciding", VerdictWords.decided(facts.evaluation(configuration)));
+        ArrayNode criteria = node.putArray("criteria");
         for (CriterionResult result : facts.evaluation(configuration).results()) {
             ObjectNode one = criteria.addObject().put("criterion", result.criterion().key())
                     .put("outcome", name(result.outcome()));
@@ -58,6 +61,7 @@ final class EvaluationExport {
             one.put("limit", result.limit().value()).put("n", result.n()).put("simulated", result.simulated())
                     .put("chosen", result.limit().chosen()).put("enforced", result.limit().enforced());
             ObjectiveText.condition(result).ifPresent(text -> one.put("condition", text));
+            result.finding().ifPresent(finding -> one.set("finding", MetricsJson.finding(finding)));
         }
         ObjectNode figures = node.putObject("figures");
         FigureSet values = facts.figures(configuration.cell());

@@ -140,7 +140,7 @@ public final class JunitXml {
         };
         if (!measured) {
             return "No trial was timed precisely enough to count"
-                    + (facts.analysis.machine().busy() ? ", because the host was busy" : "");
+                    + (facts.analysis.figures().machine().busy() ? ", because the host was busy" : "");
         }
         return messages(facts, cell, facts.evaluation(cell).objectives().stream().filter(one -> one.limit().chosen()
                 && one.outcome() == CriterionResult.Outcome.CONDITIONAL && suite.equals(suite(one.criterion()))));
@@ -188,7 +188,7 @@ public final class JunitXml {
 
     /** Returns the errors that concern the whole run, and its exit code if no other case explains that. */
     private static List<Case> runErrors(Facts facts, List<Case> others) {
-        List<Case> errors = UnmeasuredTopologies.of(facts.analysis).stream().map(name -> new Case(RUN, name, 0, "error",
+        List<Case> errors = UnmeasuredTopologies.of(facts.analysis.figures()).stream().map(name -> new Case(RUN, name, 0, "error",
                 "Not measured: " + name + ". Required trials were skipped or discarded.")).toList();
         boolean explained = !errors.isEmpty() || others.stream().anyMatch(one -> one.tag.equals("error"));
         Optional<String> reason = switch (facts.evaluation().ending().cause()) {

@@ -7,6 +7,9 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.longhaul.results.evaluation.Finding;
+import dev.longhaul.results.evaluation.Metric;
+import dev.longhaul.results.evaluation.Objectives;
 import dev.longhaul.results.measure.Availability;
 import dev.longhaul.results.measure.CellResult;
 import dev.longhaul.results.measure.Expectation;
@@ -19,7 +22,6 @@ import dev.longhaul.results.measure.Recovery;
 import dev.longhaul.results.measure.Sample;
 import dev.longhaul.results.measure.SplitBrain;
 import dev.longhaul.results.measure.TrafficRate;
-import dev.longhaul.results.measure.Verdict;
 import dev.longhaul.results.measure.WriteLatency;
 import dev.longhaul.results.record.LostRegion;
 import dev.longhaul.results.record.Timeouts;
@@ -37,7 +39,7 @@ import org.apiguardian.api.API;
  */
 @API(status = API.Status.INTERNAL)
 public final class MetricsJson {
-    public static final int FORMAT = 3;
+    public static final int FORMAT = 4;
     private static final JsonNodeFactory NODES = JsonNodeFactory.instance;
 
     private MetricsJson() {
@@ -54,19 +56,19 @@ public final class MetricsJson {
                 .put("invalid", facts.analysis.trials().stream().filter(t -> !t.trial().valid()).count());
         ObjectNode backend = run.putObject("backendFacts");
         facts.header().backendFacts().forEach(backend::put);
-        clock(run, facts.analysis.clockError());
+        clock(run, facts.analysis.figures().clockError());
         ArrayNode objectives = root.putArray("objectives");
-        facts.analysis.objectives().forEach(o -> objectives.addObject().put("metric", name(o.metric()))
+        Objectives.of(facts.header().objectives()).forEach(o -> objectives.addObject().put("metric", name(o.metric()))
                 .put("limit", o.limit()).put("chosen", o.chosen()));
         ArrayNode cells = root.putArray("cells");
         facts.analysis.cells().forEach(cell -> cells.add(cell(facts, cell)));
         ArrayNode safety = root.putArray("safety");
         facts.analysis.safety().checks().forEach(c -> safety.add(VerdictFiles.check(c)));
-        MachineLoad machine = facts.analysis.machine();
+        MachineLoad machine = facts.analysis.figures().machine();
         root.putObject("machine").put("busy", machine.busy()).put("trials", machine.trials())
                 .put("late", machine.late()).put("worst", machine.worst());
         ArrayNode links = root.putArray("links");
-        facts.analysis.links().forEach(l -> links.addObject().put("world", l.world()).put("a", l.a()).put("b", l.b())
+        facts.analysis.figures().links().forEach(l -> links.addObject().put("world", l.world()).put("a", l.a()).put("b", l.b())
                 .put("configured", l.configured()).put("error", l.error()).put("worst", l.worst())
                 .put("probes", l.probes()).put("failed", l.failed()));
         try {
@@ -98,7 +100,6 @@ public final class MetricsJson {
         node.put("leaderless", cell.leaderless());
         node.put("toleratedPause", cell.toleratedPause());
         clock(node, cell.clockError());
-        node.set("verdict", verdict(cell.verdict()));
         EvaluationExport.addTo(node, facts, cell);
         ObjectNode trials = node.putObject("trials");
         cell.trials().forEach((kind, c) -> trials.putObject(kind.name()).put("planned", c.planned()).put("run", c.run())
@@ -119,7 +120,7 @@ public final class MetricsJson {
             traffic.addObject().put("kind", t.kind().name()).put("from", t.fromRegion()).put("to", t.toRegion())
                     .put("messages", t.messages()).put("bytes", t.bytes()).put("observed", t.nanos());
         }
-        MetricsClients.add(node, facts.analysis.clients(cell.cell()));
+        MetricsClients.add(node, facts.analysis.figures().clients(cell.cell()));
         MetricsDecision.downtime(node, facts.figures(cell.cell()).interruptions());
         MetricsProject.add(node, cell.targets());
         RecoveryExport.addTo(node, facts, cell.cell());
@@ -137,16 +138,7 @@ public final class MetricsJson {
         return node;
     }
 
-    private static ObjectNode verdict(Verdict verdict) {
-        ObjectNode node = NODES.objectNode();
-        node.put("kind", verdict.kind().name());
-        node.set("deciding", finding(verdict.deciding()));
-        ArrayNode all = node.putArray("findings");
-        verdict.findings().forEach(f -> all.add(finding(f)));
-        return node;
-    }
-
-    private static ObjectNode finding(Verdict.Finding f) {
+    static ObjectNode finding(Finding f) {
         ObjectNode node = NODES.objectNode();
         node.put("metric", name(f.metric())).put("status", f.status().name());
         number(node, "value", f.value());
@@ -276,7 +268,7 @@ public final class MetricsJson {
         }
     }
 
-    private static String name(Verdict.Metric metric) {
+    private static String name(Metric metric) {
         return metric.name().toLowerCase(Locale.ROOT);
     }
 }

@@ -14,7 +14,6 @@ import java.math.MathContext;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
-import java.util.Locale;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.apiguardian.api.API;
@@ -27,7 +26,7 @@ import org.apiguardian.api.API;
 public final class SummaryCsv {
     private static final List<String> REAL = List.of("world", "timeout_min_ms", "timeout_max_ms", "heartbeat_ms",
             "protection",
-            "verdict", "recommended", "deciding", "quiet_s", "elections", "elections_per_hour",
+            "recommended", "deciding", "quiet_s", "elections", "elections_per_hour",
             "elections_per_hour_low",
             "elections_per_hour_high", "campaigns_per_hour", "spurious_elections", "leaderless_share", "kill_n",
             "kill_censored", "kill_median_ms", "kill_low_ms", "kill_high_ms", "kill_min_ms", "kill_max_ms", "cut_n",
@@ -57,7 +56,7 @@ public final class SummaryCsv {
             row.add(Integer.toString(cell.recoveries().stream().flatMap(r -> r.cutOffClients().values().stream())
                     .mapToInt(Integer::intValue).sum()));
             row.addAll(SummaryTwin.of(cell));
-            row.addAll(SummaryClients.of(facts.analysis.clients(cell.cell())));
+            row.addAll(SummaryClients.of(facts.analysis.figures().clients(cell.cell())));
             row.add(cell.cell().system());
             row.addAll(SummaryDowntime.of(facts, cell));
             row.addAll(RecoveryExport.row(facts, cell.cell()));
@@ -75,9 +74,8 @@ public final class SummaryCsv {
         row.add(timeouts.adaptive() ? "" : milliseconds(timeouts.max()));
         row.add(milliseconds(timeouts.heartbeat()));
         row.add(cell.cell().protection());
-        row.add(cell.verdict().kind().name().toLowerCase(Locale.ROOT));
         row.add(Boolean.toString(facts.evaluation().isRecommended(cell.cell())));
-        row.add(VerdictWords.finding(cell.verdict().deciding()));
+        row.add(VerdictWords.decided(facts.evaluation(cell)));
     }
 
     private static void quiet(List<String> row, CellResult cell) {

@@ -14,7 +14,6 @@ import dev.longhaul.results.measure.RecoveryTimes;
 import dev.longhaul.results.measure.Sample;
 import dev.longhaul.results.measure.SplitBrain;
 import dev.longhaul.results.measure.TrialResult;
-import dev.longhaul.results.measure.Verdict;
 import dev.longhaul.results.record.TrialCause;
 import dev.longhaul.results.record.TrialKind;
 import dev.longhaul.results.record.TrialRecord;
@@ -159,7 +158,7 @@ final class Checks {
     private void tuningObjective(CriterionResult result) {
         // Enough steady state without an election fixes an earlier miss, whatever the sites add.
         boolean met = result.met() || result.tolerated().isPresent()
-                && result.finding().orElseThrow().status() == Verdict.Status.MET;
+                && result.finding().orElseThrow().met();
         if (result.claims().isEmpty() && (met || result.missed())) {
             Check check = Check.of("objective-" + Facts.slug(ObjectiveText.name(result)),
                     trials.values().stream().filter(TrialRecord::valid).count());

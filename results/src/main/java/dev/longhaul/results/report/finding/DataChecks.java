@@ -32,7 +32,7 @@ final class DataChecks {
     /** @param trials those of the configuration, by name */
     static List<Check> of(Subject subject, Map<String, TrialRecord> trials) {
         DataChecks checks = new DataChecks(subject, trials);
-        subject.facts().analysis.clients(subject.cell())
+        subject.facts().analysis.figures().clients(subject.cell())
                 .ifPresent(clients -> Stream.of(TrialKind.values())
                         .forEach(kind -> {
                             checks.safety(clients.safety(), kind);

@@ -32,7 +32,7 @@ final class EvidenceGaps {
         String uncertain = Stream.concat(open.stream().map(subject::objective), tuning(objectives, Outcome.UNDECIDED))
                 .collect(Collectors.joining("; "));
         Optional<String> condition = VerdictWords.condition(subject.assessment().evaluation());
-        boolean scenario = ScenarioFigures.onlySchedules(subject.facts().analysis);
+        boolean scenario = ScenarioFigures.onlySchedules(subject.facts().analysis.figures());
         List<Check> all = new ArrayList<>();
         all.add(untested.isEmpty()
                 ? Check.of("untested", 1)

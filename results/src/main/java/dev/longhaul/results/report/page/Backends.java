@@ -13,7 +13,7 @@ public final class Backends {
 
     /** Returns a sentence on the accuracy of the nodes' timestamps. */
     public static String clocks(Analysis analysis) {
-        OptionalLong error = analysis.clockError();
+        OptionalLong error = analysis.figures().clockError();
         if (error.isEmpty()) {
             return "All timestamps come from one clock.";
         }

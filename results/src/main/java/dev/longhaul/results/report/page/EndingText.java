@@ -25,7 +25,7 @@ public final class EndingText {
             case MISSING_SHARD -> inconclusive("a part of the plan is missing");
 
             case UNMEASURED_TOPOLOGY ->
-                inconclusive(Words.list(UnmeasuredTopologies.of(facts.analysis)) + " could not be measured");
+                inconclusive(Words.list(UnmeasuredTopologies.of(facts.analysis.figures())) + " could not be measured");
             case OPEN_CRITERION -> inconclusive(criterion(facts, ending.entry().orElseThrow()));
             case OPEN_SCHEDULE -> ending.entry().orElseThrow().result().missed()
                     ? "the cluster did not recover from a schedule"

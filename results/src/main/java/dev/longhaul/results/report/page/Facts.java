@@ -95,7 +95,7 @@ public final class Facts {
     }
 
     public RunEvaluation evaluation() {
-        evaluation = evaluation == null ? new RunEvaluation(analysis) : evaluation;
+        evaluation = evaluation == null ? analysis.evaluation() : evaluation;
         return evaluation;
     }
 
@@ -173,7 +173,7 @@ public final class Facts {
 
     /** Returns the outcomes of the schedules of faults. */
     public List<Schedules> schedules() {
-        return Schedules.of(analysis);
+        return Schedules.of(analysis.figures());
     }
 
     public int colour(String world) {

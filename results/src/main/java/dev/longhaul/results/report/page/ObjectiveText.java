@@ -149,7 +149,7 @@ public final class ObjectiveText {
                 .forEach((result, n) -> parts.add(result + (all == 1 ? "" : " in " + share(n, all))));
         parts.addAll(TimelineText.title(facts));
         if (facts.evaluation().isSafetyInconclusive() && !facts.analysis.trials().isEmpty()
-                && !ScenarioFigures.onlySchedules(facts.analysis)) {
+                && !ScenarioFigures.onlySchedules(facts.analysis.figures())) {
             parts.add("a safety check was inconclusive");
         }
         return parts.isEmpty() ? title : title + ". " + Words.sentence(String.join("; ", parts));

@@ -107,13 +107,13 @@ public final class RunNotes {
                     .forEach(why -> top.warning(Prose.of("Longhaul skipped trials: " + why + ".")));
         }
         ofConfigurations.forEach(note -> top.warning(Prose.of(note)));
-        MachineLoad host = facts.analysis.machine();
+        MachineLoad host = facts.analysis.figures().machine();
         if (host.busy()) {
             top.warning(new Prose().strong("Other programs kept the host busy.").text(" ").add(symptoms(host))
                     .text(" The affected figures are excluded. Repeat the run on an idle host, or simulate it with ")
                     .code("-Dcluster=simulated").text("."));
         }
-        long starved = new RunTotals(facts.analysis).starvedTrials();
+        long starved = new RunTotals(facts.analysis.figures()).starvedTrials();
         if (starved > 0 && !host.busy()) {
             boolean remote = EngineFacts.isRemote(facts.header().backendFacts());
             top.warning(new Prose()

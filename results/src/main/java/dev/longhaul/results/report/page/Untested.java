@@ -33,7 +33,7 @@ public final class Untested {
     /** Lists what was not measured for at least one of these configurations. */
     public static String of(Facts facts, List<Assessment> all) {
         Map<String, Predicate<Assessment>> tested = new LinkedHashMap<>();
-        if (ScenarioFigures.onlySchedules(facts.analysis)) {
+        if (ScenarioFigures.onlySchedules(facts.analysis.figures())) {
             tested.put("faults outside the schedule", any -> false);
         } else {
             for (TrialKind fault : Assessment.FAULTS) {
@@ -44,7 +44,7 @@ public final class Untested {
             }
             tested.put("write latency", one -> facts.withLatency(one.figures()).get(Figures.WRITE_LATENCY).measured());
             tested.put("disk faults", ran(TrialKind.SCHEDULE)
-                    .and(any -> !DiskFigures.of(facts.analysis).isEmpty()));
+                    .and(any -> !DiskFigures.of(facts.analysis.figures()).isEmpty()));
             tested.put("upgrades", one -> !one.figures().procedures().isEmpty());
         }
         tested.put("lost writes", has(Figures.LOST_WRITES));

@@ -4,12 +4,13 @@ import dev.longhaul.results.chart.Numbers;
 import dev.longhaul.results.evaluation.Criterion;
 import dev.longhaul.results.evaluation.CriterionResult;
 import dev.longhaul.results.evaluation.Evaluation;
+import dev.longhaul.results.evaluation.Finding;
+import dev.longhaul.results.evaluation.Metric;
 import dev.longhaul.results.evaluation.Status;
 import dev.longhaul.results.measure.CellResult;
 import dev.longhaul.results.measure.Interval;
 import dev.longhaul.results.measure.Sample;
 import dev.longhaul.results.measure.Twin;
-import dev.longhaul.results.measure.Verdict;
 import dev.longhaul.results.record.TrialKind;
 import java.util.List;
 import java.util.Optional;
@@ -34,7 +35,7 @@ public final class VerdictWords {
     }
 
     /** Returns the name of a metric. */
-    public static String metric(Verdict.Metric metric) {
+    public static String metric(Metric metric) {
         return switch (metric) {
             case VIOLATIONS -> "safety violations";
             case LEADERLESS_SHARE -> "share of steady state without a leader";
@@ -52,7 +53,7 @@ public final class VerdictWords {
         };
     }
 
-    private static String value(Verdict.Metric metric, double value) {
+    private static String value(Metric metric, double value) {
         return switch (metric) {
             case VIOLATIONS, SINGLE_POINTS -> Numbers.count(Math.round(value));
             case LEADERLESS_SHARE, LEADER_FOUND, WRITES_GO_ON, SERVED_AGAIN -> Numbers.percent(value);
@@ -64,7 +65,7 @@ public final class VerdictWords {
     }
 
     /** Returns an objective: "time to first write ≤ 10 s". */
-    public static String limit(Verdict.Metric metric, double limit) {
+    public static String limit(Metric metric, double limit) {
         return switch (metric) {
             case VIOLATIONS -> "no safety violation";
             case SINGLE_POINTS -> "no single point of failure";
@@ -79,12 +80,12 @@ public final class VerdictWords {
     }
 
     /** Returns a finding with its value, confidence interval and n. */
-    public static String finding(Verdict.Finding finding) {
+    public static String finding(Finding finding) {
         if (Double.isNaN(finding.value())) {
             return metric(finding.metric()) + ": not measured" + details(finding.about());
         }
         String value = value(finding);
-        String source = finding.simulated() ? Verdict.Finding.SIMULATED : "";
+        String source = finding.simulated() ? Finding.SIMULATED : "";
         String subject = subject(finding);
         long hits = Math.round(finding.value() * finding.n());
         return switch (finding.metric()) {
@@ -106,23 +107,23 @@ public final class VerdictWords {
         };
     }
 
-    private static String value(Verdict.Finding finding) {
-        if (finding.beyond() && finding.metric() == Verdict.Metric.SPURIOUS_PER_DAY) {
+    private static String value(Finding finding) {
+        if (finding.beyond() && finding.metric() == Metric.SPURIOUS_PER_DAY) {
             return FigureText.minimum(finding.interval().low(), rate -> value(finding.metric(), rate));
         }
         return (finding.beyond() ? "over " : "") + value(finding.metric(), finding.value());
     }
 
     /** Returns what a finding is about, such as a region, without the mark of the simulation. */
-    private static String subject(Verdict.Finding finding) {
-        return finding.about().replaceFirst("(^|, )" + Verdict.Finding.SIMULATED + "$", "");
+    private static String subject(Finding finding) {
+        return finding.about().replaceFirst("(^|, )" + Finding.SIMULATED + "$", "");
     }
 
     private static String outOf(long hits, long n, String noun) {
         return Numbers.count(hits) + " of " + Words.count(n, noun, noun + "s");
     }
 
-    private static String interval(Verdict.Finding finding) {
+    private static String interval(Finding finding) {
         Interval interval = finding.interval();
         return finding.beyond() || !interval.bounded() || interval.high() <= 0
                 ? ""
@@ -151,13 +152,13 @@ public final class VerdictWords {
         if (!explains(deciding)) {
             return decided(evaluation);
         }
-        Verdict.Finding finding = deciding.finding().orElseThrow();
+        Finding finding = deciding.finding().orElseThrow();
         return switch (status) {
-            case UNKNOWN -> finding.metric() == Verdict.Metric.QUIET_TIME
-                    || finding.metric() == Verdict.Metric.LEADERLESS_SHARE
+            case UNKNOWN -> finding.metric() == Metric.QUIET_TIME
+                    || finding.metric() == Metric.LEADERLESS_SHARE
                             ? "steady state too short"
                             : "too few failure trials";
-            case MISSES_OBJECTIVE -> (finding.metric() == Verdict.Metric.WRITE_FACTOR
+            case MISSES_OBJECTIVE -> (finding.metric() == Metric.WRITE_FACTOR
                     ? "write latency over its minimum"
                     : metric(finding.metric())) + ": " + value(finding) + " (limit "
                     + value(finding.metric(), finding.limit()).replace(" per day", "") + ")";
@@ -165,7 +166,7 @@ public final class VerdictWords {
         };
     }
 
-    private static String failure(Facts facts, CellResult result, Verdict.Finding finding) {
+    private static String failure(Facts facts, CellResult result, Finding finding) {
         String topology = result.cell().world();
         return switch (finding.metric()) {
             case LEADERLESS_SHARE -> "no leader " + Numbers.percent(finding.value()) + " of the time";
@@ -188,7 +189,7 @@ public final class VerdictWords {
             List<String> open = evaluation.objectives().stream().filter(CriterionResult::open).map(ObjectiveText::name)
                     .toList();
             return (evaluation.result(Criterion.STEADY_STATE).isPresent()
-                    ? failover(result)
+                    ? failover(evaluation)
                     : evaluation.result(Criterion.REGIONS_SERVED).flatMap(CriterionResult::finding)
                             .map(VerdictWords::finding).orElse("no objective missed"))
                     + (open.isEmpty() ? "" : "; not confirmed: " + Words.list(open))
@@ -201,7 +202,7 @@ public final class VerdictWords {
     public static String evidence(Evaluation evaluation, CriterionResult deciding) {
         CellResult result = evaluation.configuration();
         if (explains(deciding)) {
-            Verdict.Finding finding = deciding.finding().orElseThrow();
+            Finding finding = deciding.finding().orElseThrow();
             return finding(finding) + (deciding.missed()
                     ? simulatedFailures(result, finding)
                     : Double.isNaN(finding.value()) ? "" : ": too little for a verdict");
@@ -234,14 +235,14 @@ public final class VerdictWords {
                 && !(result.open() && result.criterion().isObjective());
     }
 
-    private static String failover(CellResult result) {
-        Verdict.Finding finding = result.verdict().deciding();
+    private static String failover(Evaluation evaluation) {
+        CellResult result = evaluation.configuration();
         Sample failovers = result.timeToLeader();
         return (failovers.isEmpty()
                 ? "time to leader was not measured"
                 : "median time to leader " + Words.middle(failovers) + " (n = " + Words.n(failovers)
                         + Words.errors(result, failovers) + ")")
-                + "; " + finding(finding)
+                + "; " + finding(steadyState(evaluation))
                 + (result.twin().filter(Twin::disagrees).isPresent() ? "; the simulation disagrees" : "")
                 + (result.quiet().excused()
                         ? "; host stalls left the cluster without a leader for "
@@ -249,10 +250,19 @@ public final class VerdictWords {
                         : "");
     }
 
+    /** Returns the election rate if a long simulation bounds it, and otherwise how long the steady state was. */
+    private static Finding steadyState(Evaluation evaluation) {
+        Optional<Finding> rate = evaluation.result(Criterion.SPURIOUS_ELECTIONS).flatMap(CriterionResult::finding);
+        if (evaluation.thorough() && rate.isPresent() && rate.get().simulated()) {
+            return rate.get();
+        }
+        return evaluation.result(Criterion.STEADY_STATE).flatMap(CriterionResult::finding).orElseThrow();
+    }
+
     /** Adds the simulation's count where a few real failures decide the verdict. */
-    private static String simulatedFailures(CellResult result, Verdict.Finding finding) {
+    private static String simulatedFailures(CellResult result, Finding finding) {
         return result.twin().stream().flatMap(twin -> twin.lostRegions().stream())
-                .filter(lost -> finding.metric() == Verdict.Metric.WRITES_GO_ON
+                .filter(lost -> finding.metric() == Metric.WRITES_GO_ON
                         && lost.region().equals(finding.about()))
                 .findFirst().map(lost -> ", and after " + outOf(lost.unserved(), lost.losses(), "simulated failure"))
                 .orElse("");

@@ -125,7 +125,7 @@ public final class RecoveryText {
 
     /** Returns one run's side of a compared recovery time, with its lower-bound sign and its mark. */
     public static String compared(Analysis run, Cell cell, Difference difference) {
-        RecoveryTimes times = RecoveryTimes.of(run, cell).stream()
+        RecoveryTimes times = RecoveryTimes.of(run.figures(), cell).stream()
                 .filter(one -> one.fixedLength() && one.label().equals(difference.about())).findFirst().orElseThrow();
         return Words.middle(times.times(difference.figure().stage().orElseThrow()))
                 + (RecoveryTimes.optimistic(run.run().header()) ? " (optimistic)" : "");

@@ -63,7 +63,7 @@ public final class Headline {
         if (failure.isPresent()) {
             return failure.get();
         }
-        if (ScenarioFigures.onlySchedules(facts.analysis)) {
+        if (ScenarioFigures.onlySchedules(facts.analysis.figures())) {
             return new ProcedureText(facts).title().orElseGet(new ScenarioSummary(facts)::title);
         }
         if (facts.products()) {
@@ -83,7 +83,7 @@ public final class Headline {
 
     /** Returns whether no configuration got a verdict from real trials, because of other programs. */
     private static boolean tooBusy(Facts facts) {
-        return facts.analysis.machine().busy() && facts.analysis.cells().stream().allMatch(
+        return facts.analysis.figures().machine().busy() && facts.analysis.cells().stream().allMatch(
                 result -> facts.status(result) == Status.UNKNOWN || facts.evaluation(result).simulated());
     }
 

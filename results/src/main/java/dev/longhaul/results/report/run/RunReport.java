@@ -44,7 +44,7 @@ public final class RunReport {
             return page;
         }
         new KeyCharts(facts).addTo(page);
-        if (!ScenarioFigures.onlySchedules(facts.analysis)) {
+        if (!ScenarioFigures.onlySchedules(facts.analysis.figures())) {
             page.section("schedules", "Schedules").table("Schedules", ScenarioSummary.table(facts));
         }
         ReportSections.addTo(page, facts, test.isEmpty());
@@ -70,7 +70,7 @@ public final class RunReport {
         if (test.isPresent()) {
             return failedTest(test.get());
         }
-        boolean scenario = ScenarioFigures.onlySchedules(facts.analysis);
+        boolean scenario = ScenarioFigures.onlySchedules(facts.analysis.figures());
         Document page = new Document(
                 "Longhaul " + (scenario ? "scenario" : "latency-impact") + " report · " + subject(scenario)
                         + RunNotes.context(facts),

@@ -31,11 +31,11 @@ final class ScenarioSummary {
 
     ScenarioSummary(Facts facts) {
         this.facts = facts;
-        trials = ScenarioFigures.of(facts.analysis);
+        trials = ScenarioFigures.of(facts.analysis.figures());
     }
 
     String title() {
-        ScenarioFigures shown = ScenarioFigures.worst(facts.analysis, trials);
+        ScenarioFigures shown = ScenarioFigures.worst(facts.analysis.figures(), trials);
         TrialRecord trial = shown.trial().trial();
         if (!trial.valid()) {
             return trial.cause().starved()
@@ -94,7 +94,7 @@ final class ScenarioSummary {
     }
 
     void addTo(Section top) {
-        ScenarioFigures shown = ScenarioFigures.worst(facts.analysis, trials);
+        ScenarioFigures shown = ScenarioFigures.worst(facts.analysis.figures(), trials);
         TrialRecord trial = shown.trial().trial();
         // The warnings of every page already name a trial without a recovery.
         if (!trial.valid() || trial.outcome() != TrialRecord.Outcome.OK && !unrecovered().contains(trial)) {

@@ -29,7 +29,7 @@ public final class DiskSection {
 
     public DiskSection(Facts facts) {
         this.facts = facts;
-        faults = DiskFigures.of(facts.analysis);
+        faults = DiskFigures.of(facts.analysis.figures());
     }
 
     /** Returns a sentence for each of the first disk faults that hit only the leader of a working cluster. */
@@ -50,7 +50,7 @@ public final class DiskSection {
     }
 
     void write(Section section) {
-        if (!ScenarioFigures.onlySchedules(facts.analysis)) {
+        if (!ScenarioFigures.onlySchedules(facts.analysis.figures())) {
             summarize(section);
         }
         Table table = new Table("Trial", "Fault", "Reaction", "Longest write downtime", "Median write latency before",

@@ -170,7 +170,7 @@ record DowntimeSection(Configurations run) {
     private Table healing() {
         Table table = new Table("Configuration", "Fault", "Client region", "n", "Median", "p90", "Longest");
         for (CellResult one : run.all()) {
-            for (Healing healing : run.facts().analysis.clients(one.cell()).map(CellClients::healings)
+            for (Healing healing : run.facts().analysis.figures().clients(one.cell()).map(CellClients::healings)
                     .orElse(List.of())) {
                 if (run.figures(one).recoveries().stream().anyMatch(times -> times.kind() == healing.kind())) {
                     continue;

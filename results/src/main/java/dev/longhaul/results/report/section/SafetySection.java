@@ -47,7 +47,7 @@ record SafetySection(Configurations run, boolean service) {
     void write(Section section) {
         Analysis analysis = run.facts().analysis;
         Safety safety = analysis.safety();
-        if (analysis.clients().isEmpty() && safety.violations().isEmpty()) {
+        if (analysis.figures().clients().isEmpty() && safety.violations().isEmpty()) {
             return;
         }
         safety.illegal().stream().findFirst().ifPresent(history -> contradiction(section, history));
@@ -55,14 +55,14 @@ record SafetySection(Configurations run, boolean service) {
         Grid grid = new Grid(List.of(Value.of("Check"), Value.of("Result"))).compact();
         checks(safety).forEach(check -> grid.row(List.of(Value.of(name(check)), result(check))));
         section.grid(grid).text(grid.isEmpty() ? "The run recorded nothing that Longhaul could check." : "");
-        Sample stale = new RunTotals(analysis).staleLocalReads();
+        Sample stale = new RunTotals(analysis.figures()).staleLocalReads();
         if (!stale.isEmpty()) {
             section.text(Words.count(stale.n(), "local read was", "local reads were") + " stale, by up to "
                     + Words.longest(stale) + ". A stale local read is not a safety violation, because local reads do "
                     + "not guarantee freshness.");
         }
         examples(section.details("examples", "The operations behind the worst findings"));
-        if (!service && analysis.clients().size() > 1) {
+        if (!service && analysis.figures().clients().size() > 1) {
             section.details("client-checks", "Safety checks by configuration").table("Safety checks", table());
         }
         section.details("stale-reads", "Stale reads by client region").table("Stale reads", staleReads());
@@ -133,10 +133,10 @@ record SafetySection(Configurations run, boolean service) {
 
     private Table table() {
         List<CheckResult> columns = checks(run.facts().analysis.safety()).stream().filter(check -> run.facts().analysis
-                .clients().stream().anyMatch(clients -> find(clients, check).isPresent())).toList();
+                .figures().clients().stream().anyMatch(clients -> find(clients, check).isPresent())).toList();
         Table table = new Table(Stream.concat(Stream.of("Configuration"), columns.stream().map(SafetySection::name))
                 .toArray(String[]::new));
-        for (CellClients clients : run.facts().analysis.clients()) {
+        for (CellClients clients : run.facts().analysis.figures().clients()) {
             table.row(Stream.concat(Stream.of(run.name(clients.cell())),
                     columns.stream().map(column -> find(clients, column).map(SafetySection::mark).orElse("–")))
                     .toArray());
@@ -161,7 +161,7 @@ record SafetySection(Configurations run, boolean service) {
     /** Writes the worst violation of each configuration and check, then the oldest stale local read of the run. */
     private void examples(Section section) {
         record Found(Cell cell, Example example) {}
-        List<Found> all = run.facts().analysis.clients().stream()
+        List<Found> all = run.facts().analysis.figures().clients().stream()
                 .flatMap(clients -> clients.examples().stream().map(example -> new Found(clients.cell(), example)))
                 .filter(found -> !found.example().violation().evidence().isEmpty()).toList();
         Stream.concat(all.stream().filter(found -> !found.example().local()).limit(MOST_VIOLATIONS),
@@ -202,7 +202,7 @@ record SafetySection(Configurations run, boolean service) {
     private Table staleReads() {
         Table table = new Table(service ? "Topology" : "Configuration", "Client region", "Kind of read", "Reads",
                 "Stale", "Median age", "Greatest age");
-        for (CellClients clients : run.facts().analysis.clients()) {
+        for (CellClients clients : run.facts().analysis.figures().clients()) {
             clients.staleReads().stream().filter(reads -> !reads.ages().isEmpty())
                     .forEach(reads -> table.row(service ? clients.cell().world() : run.name(clients.cell()),
                             reads.client(), reads.local() ? "local" : "linearizable", Tables.count(reads.reads()),

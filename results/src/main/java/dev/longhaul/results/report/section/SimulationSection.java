@@ -64,7 +64,7 @@ record SimulationSection(Configurations run) {
     }
 
     private String comparisons() {
-        RunTotals totals = new RunTotals(run.facts().analysis);
+        RunTotals totals = new RunTotals(run.facts().analysis.figures());
         List<String> parts = Stream.of(Words.count(totals.comparisons(Difference.Answer.SAME), "matches", "match"),
                 Words.count(totals.comparisons(Difference.Answer.DIFFERENT), "differs", "differ"),
                 Words.count(totals.comparisons(Difference.Answer.NOT_ENOUGH), "has", "have")

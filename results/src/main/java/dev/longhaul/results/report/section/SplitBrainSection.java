@@ -25,7 +25,7 @@ record SplitBrainSection(Configurations run) {
     private static final int MOST_PERIODS = 50;
 
     void write(Section section) {
-        int partitions = new RunTotals(run.facts().analysis).partitionTrials();
+        int partitions = new RunTotals(run.facts().analysis.figures()).partitionTrials();
         Grid grid = grid();
         RolesChart.worst(run).ifPresent(section::chart);
         if (!grid.isEmpty()) {
@@ -40,7 +40,7 @@ record SplitBrainSection(Configurations run) {
                 + "operations by outcome. The counts include every request that was sent during a split-brain, "
                 + "whichever node received it.",
                 byFault());
-        OptionalLong clocks = run.facts().analysis.clockError();
+        OptionalLong clocks = run.facts().analysis.figures().clockError();
         Tables.collapsed(section, "split-brain-windows", "The longest periods with two leaders",
                 "Each row is one period with two leaders. The last five columns count the requests sent to the stale "
                         + "leader, by outcome."
@@ -120,7 +120,7 @@ record SplitBrainSection(Configurations run) {
         record Period(Cell cell, SplitWindow split) {}
         Table table = new Table("Configuration", "Trial", "Stale leader", "Duration", "Writes", "Linearizable reads",
                 "Local reads", "Refused", "Never answered");
-        run.facts().analysis.clients().stream()
+        run.facts().analysis.figures().clients().stream()
                 .flatMap(clients -> clients.windows().stream().map(split -> new Period(clients.cell(), split)))
                 .sorted(Comparator.comparing(period -> period.split().window(), RolesChart.SEVERITY.reversed()))
                 .limit(MOST_PERIODS).forEach(period -> {

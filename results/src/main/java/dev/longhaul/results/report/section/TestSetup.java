@@ -119,7 +119,7 @@ record TestSetup(Facts facts, boolean service) {
     private void calibration(Section method) {
         Table table = new Table("Topology", "Nodes", "Target RTT", "Median error", "Worst error", "Probes",
                 "Out of tolerance");
-        for (LinkCheck link : facts.analysis.links()) {
+        for (LinkCheck link : facts.analysis.figures().links()) {
             table.row(link.world(), link.a() + "–" + link.b(), Tables.time(link.configured()), signed(link.error()),
                     signed(link.worst()), Tables.count(link.probes()), Tables.count(link.failed()));
         }

@@ -68,10 +68,10 @@ final class TimelineChart {
     /** Returns the chart of a scenario's whole schedule: the one that the first screen describes. */
     static Optional<Picture> schedule(Configurations run) {
         Analysis analysis = run.facts().analysis;
-        if (!ScenarioFigures.onlySchedules(analysis)) {
+        if (!ScenarioFigures.onlySchedules(analysis.figures())) {
             return Optional.empty();
         }
-        TrialResult trial = ScenarioFigures.worst(analysis, ScenarioFigures.of(analysis)).trial();
+        TrialResult trial = ScenarioFigures.worst(analysis.figures(), ScenarioFigures.of(analysis.figures())).trial();
         return WriteTimeline.of(analysis.run(), trial)
                 .filter(timeline -> timeline.clients().stream().mapToInt(one -> one.writes().size()).sum() <= MOST_DOTS)
                 .map(timeline -> drawSchedule(analysis, trial.trial().trial(), timeline));

@@ -4,7 +4,6 @@ import dev.longhaul.results.chart.Numbers;
 import dev.longhaul.results.chart.Table;
 import dev.longhaul.results.evaluation.Criterion;
 import dev.longhaul.results.evaluation.CriterionResult;
-import dev.longhaul.results.evaluation.Evaluation;
 import dev.longhaul.results.evaluation.Status;
 import dev.longhaul.results.measure.CellResult;
 import dev.longhaul.results.measure.Pauses;
@@ -74,7 +73,7 @@ record VerdictsAndTrials(Configurations run) {
     }
 
     private boolean judgedBy(Criterion criterion) {
-        return run.all().stream().anyMatch(one -> Evaluation.tuning(one).result(criterion).isPresent());
+        return run.all().stream().anyMatch(one -> run.facts().evaluation(one).result(criterion).isPresent());
     }
 
     private void objectives(Section section) {
@@ -119,7 +118,7 @@ record VerdictsAndTrials(Configurations run) {
     }
 
     private void excluded(Section method) {
-        RunTotals totals = new RunTotals(run.facts().analysis);
+        RunTotals totals = new RunTotals(run.facts().analysis.figures());
         Table table = new Table("Trial", "Configuration", "Kind of trial", "Outcome", "Excluded from", "Reason");
         run.facts().analysis.trials().stream().map(TrialResult::trial).filter(trial -> !trial.valid()).forEach(
                 trial -> row(table, trial, "all figures", trial.reason().isEmpty() ? "not recorded" : trial.reason()));

@@ -54,7 +54,7 @@ final class HeatMaps {
             for (Timeouts timeouts : sweep.timeouts()) {
                 Optional<SweepFigures> figures = sweep.at(row.topology(), timeouts, protection);
                 Estimate estimate = figures.map(row.column().estimate()).orElse(Estimate.NONE);
-                String symbol = figures.map(SweepFigures::result).map(Evaluation::tuning).map(Evaluation::status)
+                String symbol = figures.map(SweepFigures::result).map(Evaluation::ofTotals).map(Evaluation::status)
                         .filter(status -> status.rejects() && estimate.measured()).map(status -> status.symbol() + " ")
                         .orElse("");
                 line.add(new HeatMap.Field(estimate.value(), symbol + metric.value(estimate),

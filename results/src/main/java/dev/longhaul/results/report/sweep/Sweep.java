@@ -2,7 +2,7 @@ package dev.longhaul.results.report.sweep;
 
 import dev.longhaul.results.evaluation.Evaluation;
 import dev.longhaul.results.evaluation.Status;
-import dev.longhaul.results.measure.SimulatedCells;
+import dev.longhaul.results.evaluation.TimeoutOrder;
 import dev.longhaul.results.measure.summary.SweepFigures;
 import dev.longhaul.results.record.Cell;
 import dev.longhaul.results.record.SimulatedCell;
@@ -73,12 +73,12 @@ final class Sweep {
 
     /** Returns whether any configuration has a verdict. A sweep that measures only failovers often has none. */
     boolean judged() {
-        return figures.values().stream().anyMatch(one -> Evaluation.tuning(one.result()).status() != Status.UNKNOWN);
+        return figures.values().stream().anyMatch(one -> Evaluation.ofTotals(one.result()).status() != Status.UNKNOWN);
     }
 
     /** Returns the best usable setting of a topology, by the same rule as the report of a run. */
     Optional<SweepFigures> recommended(String topology) {
-        return SimulatedCells.recommended(topology, tested(topology).stream().map(SweepFigures::result).toList())
-                .map(figures::get);
+        return TimeoutOrder.best(tested(topology).stream().map(one -> Evaluation.ofTotals(one.result())).toList())
+                .map(best -> figures.get(best.cell()));
     }
 }

@@ -11,7 +11,6 @@ import java.math.BigDecimal;
 import java.math.MathContext;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Locale;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -25,7 +24,7 @@ final class SweepCsv {
 
     static String of(Sweep sweep) {
         List<String> head = new ArrayList<>(List.of("world", "timeout_min_ms", "timeout_max_ms", "heartbeat_ms",
-                "protection", "verdict", "trials", "failed_to_start", "no_leader_within_cap", "quiet_s",
+                "protection", "trials", "failed_to_start", "no_leader_within_cap", "quiet_s",
                 "two_leaders_longest_ms"));
         sweep.columns().forEach(column -> Stream.of("", "_low", "_high", "_beyond", "_n")
                 .forEach(suffix -> head.add(column.id() + suffix)));
@@ -41,7 +40,6 @@ final class SweepCsv {
                 timeouts.adaptive() ? "" : number(timeouts.min() / MILLISECOND),
                 timeouts.adaptive() ? "" : number(timeouts.max() / MILLISECOND),
                 number(timeouts.heartbeat() / MILLISECOND), result.cell().protection(),
-                result.verdict().kind().name().toLowerCase(Locale.ROOT),
                 Long.toString(figures.trials(TrialCount::run)),
                 Long.toString(figures.trials(TrialCount::failedToStart)),
                 Long.toString(figures.trials(TrialCount::censored)), number(result.quiet().nanos() / 1e9),
@@ -53,7 +51,7 @@ final class SweepCsv {
                     number(scale * estimate.high()), estimate.measured() ? Boolean.toString(estimate.beyond()) : "",
                     Long.toString(estimate.n())));
         }
-        row.add(Evaluation.tuning(result).status().key());
+        row.add(Evaluation.ofTotals(result).status().key());
         return row;
     }
 

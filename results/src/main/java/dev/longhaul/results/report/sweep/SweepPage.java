@@ -88,7 +88,7 @@ public final class SweepPage {
                 + (sweep.timeouts().size() > 1 ? " An outline marks the best setting of a topology." : ""));
         protections.stream().skip(1).forEach(name -> section.details("", "Protection " + name).grid(tiles(name)));
         Map<String, String> legend = new LinkedHashMap<>();
-        sweep.finished().stream().map(figures -> Evaluation.tuning(figures.result()).status()).sorted()
+        sweep.finished().stream().map(figures -> Evaluation.ofTotals(figures.result()).status()).sorted()
                 .forEach(status -> legend.put(status.text(), status.meaning()));
         section.details("", "What the verdicts mean").facts(legend);
     }
@@ -100,7 +100,7 @@ public final class SweepPage {
             Optional<SweepFigures> best = sweep.recommended(topology).filter(any -> sweep.timeouts().size() > 1);
             grid.row(Stream.concat(Stream.of(Value.of(topology)), sweep.timeouts().stream()
                     .map(timeouts -> sweep.at(topology, timeouts, protection).map(figures -> {
-                        Status status = Evaluation.tuning(figures.result()).status();
+                        Status status = Evaluation.ofTotals(figures.result()).status();
                         return Value.of(status.label()).status(status).highlight(best.equals(Optional.of(figures)));
                     }).orElseGet(() -> Value.missing("Not finished")))).toList());
         }
@@ -124,8 +124,8 @@ public final class SweepPage {
                 figures -> {
                     CellResult result = figures.result();
                     List<Object> cells = new ArrayList<>(
-                            List.of(Evaluation.tuning(result).status().text(),
-                                    VerdictWords.decided(Evaluation.tuning(result))));
+                            List.of(Evaluation.ofTotals(result).status().text(),
+                                    VerdictWords.decided(Evaluation.ofTotals(result))));
                     Stream.of(figures.trials(TrialCount::run), figures.trials(TrialCount::censored))
                             .forEach(count -> cells.add(Table.Cell.of(Numbers.count(count), count)));
                     Stream.of(figures.longestStaleLeader(), result.quiet().nanos())

@@ -68,14 +68,14 @@ final class SweepSummary {
 
     private String noRecommendation() {
         return sweep.topologies().stream().flatMap(topology -> sweep.tested(topology).stream())
-                .allMatch(figures -> Evaluation.tuning(figures.result()).status().rejects())
+                .allMatch(figures -> Evaluation.ofTotals(figures.result()).status().rejects())
                         ? "Every election timeout tested fails"
                         : "Not enough data to recommend an election timeout";
     }
 
     private boolean passesEverywhere(Timeouts timeouts) {
         return sweep.topologies().stream().allMatch(topology -> sweep.at(topology, timeouts, sweep.protections().get(0))
-                .map(figures -> Evaluation.tuning(figures.result()).status())
+                .map(figures -> Evaluation.ofTotals(figures.result()).status())
                 .filter(status -> status == Status.PASS || status == Status.PROVISIONAL).isPresent());
     }
 
@@ -140,7 +140,7 @@ final class SweepSummary {
                 figures.stream().map(figure -> Value.of(figure.label()).note(figure.scope().text()))).toList()).bars();
         for (SweepFigures row : rows) {
             Cell cell = row.result().cell();
-            Status status = Evaluation.tuning(row.result()).status();
+            Status status = Evaluation.ofTotals(row.result()).status();
             grid.row(Stream.concat(
                     Stream.of(Value.of(cell.world()),
                             Value.of(cell.timeouts().text()).status(status).note(status.label())),
@@ -155,7 +155,7 @@ final class SweepSummary {
     private SweepFigures described(String topology) {
         return sweep.recommended(topology).orElseGet(() -> sweep.tested(topology).stream()
                 .max(Comparator
-                        .comparing((SweepFigures figures) -> !Evaluation.tuning(figures.result()).status().rejects())
+                        .comparing((SweepFigures figures) -> !Evaluation.ofTotals(figures.result()).status().rejects())
                         .thenComparingLong(figures -> figures.result().cell().timeouts().min()))
                 .orElseThrow());
     }

@@ -36,7 +36,7 @@ class SweepPageTest {
         String screen = firstScreen(sweep, sweep.cells());
         SweepFigures best = new SweepFigures(sweep.cells().stream()
                 .filter(cell -> cell.cell().timeouts().label().equals("800-1200")).findFirst().orElseThrow());
-        assertTrue(screen.contains("us-eu-ap " + Evaluation.tuning(best.result()).status().symbol() + " 800-1200 ms"),
+        assertTrue(screen.contains("us-eu-ap " + Evaluation.ofTotals(best.result()).status().symbol() + " 800-1200 ms"),
                 screen);
         assertTrue(screen.contains(Words.middle(best.figures().timeToLeader(TrialKind.KILL)) + " n = 12"), screen);
         assertFalse(screen.contains("incomplete"), screen);

@@ -1,7 +1,6 @@
 package dev.longhaul.chaos.experiment;
 
 import dev.longhaul.results.evaluation.Ending;
-import dev.longhaul.results.evaluation.RunEvaluation;
 import dev.longhaul.results.measure.Analysis;
 import java.util.stream.Stream;
 import org.apiguardian.api.API;
@@ -27,13 +26,13 @@ public enum ExitCode {
 
     /** The worst that is true of a run: a violation outweighs all else; a slow world is nothing to fail for unless an objective says so. */
     public static ExitCode of(Analysis analysis, boolean harnessFailed) {
-        return of(new RunEvaluation(analysis).ending(harnessFailed));
+        return of(analysis.evaluation().ending(harnessFailed));
     }
 
     /** Judges a run directory. One that lacks planned trials because it stopped early is at best unknown. */
     @API(status = API.Status.INTERNAL)
     public static ExitCode ofStored(Analysis analysis) {
-        return of(new RunEvaluation(analysis).ending());
+        return of(analysis.evaluation().ending());
     }
 
     private static ExitCode of(Ending ending) {

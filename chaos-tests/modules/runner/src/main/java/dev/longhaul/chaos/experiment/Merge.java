@@ -3,7 +3,6 @@ package dev.longhaul.chaos.experiment;
 import dev.longhaul.chaos.scenario.TrialSettings;
 import dev.longhaul.results.check.CheckResult;
 import dev.longhaul.results.evaluation.CriterionResult;
-import dev.longhaul.results.evaluation.RunEvaluation;
 import dev.longhaul.results.measure.Analysis;
 import dev.longhaul.results.record.Cell;
 import dev.longhaul.results.record.EngineFacts;
@@ -118,7 +117,7 @@ public final class Merge {
         if (attempt.safety().answer() == CheckResult.Answer.ILLEGAL) {
             return 2;
         }
-        return new RunEvaluation(attempt).assessments().stream().anyMatch(one -> one.status().rejects()
+        return attempt.evaluation().assessments().stream().anyMatch(one -> one.status().rejects()
                 || one.evaluation().objectives().stream().anyMatch(CriterionResult::missed)) ? 1 : 0;
     }
 

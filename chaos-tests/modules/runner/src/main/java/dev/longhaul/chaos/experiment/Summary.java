@@ -69,13 +69,13 @@ public final class Summary {
                     .filter(part -> !part.isEmpty()).collect(Collectors.joining(NEWLINE));
         }
         FigureTables figures = new FigureTables(facts, verbose);
-        String main = ScenarioFigures.onlySchedules(analysis)
+        String main = ScenarioFigures.onlySchedules(analysis.figures())
                 ? ""
                 : figures.main() + leaderRegions(facts) + failedWrites(analysis);
-        List<ScenarioFigures> scenarios = ScenarioFigures.of(analysis);
+        List<ScenarioFigures> scenarios = ScenarioFigures.of(analysis.figures());
         return Stream.of(main, figures.downtime(), figures.tolerance(), figures.recovery(), figures.dataSize(),
-                ScenarioFigures.onlySchedules(analysis) ? "" : figures.projects(),
-                schedules(analysis.run().header(), Schedules.of(analysis), scenarios),
+                ScenarioFigures.onlySchedules(analysis.figures()) ? "" : figures.projects(),
+                schedules(analysis.run().header(), Schedules.of(analysis.figures()), scenarios),
                 table(ScenarioTables.faults(analysis.run(), scenarios)), ServedTable.restarts(analysis.run()),
                 table(ServedTable.of(analysis.run())),
                 table(ScenarioTables.clientRegions(analysis.run(), scenarios)), procedures(procedures),
@@ -93,7 +93,7 @@ public final class Summary {
                 List.of(List.of("Configuration", "Median time to leader", "Verdict")));
         cells.forEach(cell -> rows
                 .add(List.of(cell.cell().label(), FigureTables.median(cell.timeToLeader()),
-                        FigureTables.verdict(Evaluation.tuning(cell).status()))));
+                        FigureTables.verdict(Evaluation.ofTotals(cell).status()))));
         return table(rows);
     }
 
@@ -184,7 +184,7 @@ public final class Summary {
             lines.set(0, lines.get(0) + results.stream().map(line -> ". " + line.strip())
                     .collect(Collectors.joining("", "", ".")).replaceFirst("^\\. ", ": "));
         }
-        if (ScenarioFigures.onlySchedules(facts.analysis)) {
+        if (ScenarioFigures.onlySchedules(facts.analysis.figures())) {
             facts.analysis.cells().forEach(one -> lines
                     .add(facts.header().label(one.cell()) + ": " + FigureTables.verdict(facts.status(one))));
         }

@@ -15,7 +15,7 @@ public final class Unmeasured {
 
     /** Their names, in the order of the run. */
     public static List<String> worlds(Analysis analysis) {
-        return UnmeasuredTopologies.of(analysis);
+        return UnmeasuredTopologies.of(analysis.figures());
     }
 
     /** Which they are and what helps; empty if there are none. */

@@ -10,7 +10,6 @@ import dev.longhaul.results.evaluation.Assessment;
 import dev.longhaul.results.evaluation.Confidence;
 import dev.longhaul.results.evaluation.Confidence.Claim;
 import dev.longhaul.results.evaluation.Criterion;
-import dev.longhaul.results.evaluation.RunEvaluation;
 import dev.longhaul.results.measure.Analysis;
 import dev.longhaul.results.measure.Sample;
 import dev.longhaul.results.record.Cell;
@@ -90,7 +89,7 @@ final class UntilConfident {
     /** Reads the trials so far. */
     private void look() throws IOException {
         writer.flush();
-        results = new RunEvaluation(Analysis.of(RunReader.readOwn(writer.directory()))).assessments().stream()
+        results = Analysis.of(RunReader.readOwn(writer.directory())).evaluation().assessments().stream()
                 .collect(Collectors.toMap(Assessment::cell, Assessment::confidence));
     }
 

@@ -8,8 +8,9 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import dev.longhaul.chaos.experiment.Experiment.Finished;
 import dev.longhaul.chaos.scenario.RunProperties;
 import dev.longhaul.results.chart.Numbers;
+import dev.longhaul.results.evaluation.Evaluation;
+import dev.longhaul.results.evaluation.Status;
 import dev.longhaul.results.measure.CellResult;
-import dev.longhaul.results.measure.Verdict;
 import dev.longhaul.results.record.TrialKind;
 import java.io.IOException;
 import java.io.OutputStream;
@@ -35,8 +36,8 @@ class FirstToyTest {
         CellResult toy = finished.analysis().cells().get(0);
         assertEquals(1, toy.recovery(TrialKind.DEAF).orElseThrow().timeToLeader().censoredCount());
         assertTrue(longestWithTwoLeaders(toy) > LONGEST_TIMEOUT, () -> "two leaders for " + longestWithTwoLeaders(toy));
-        assertEquals(Verdict.Kind.UNFIT, toy.verdict().kind());
-        assertEquals("leader deaf", toy.verdict().deciding().about());
+        assertEquals(Status.FAIL, Evaluation.ofTotals(toy).status());
+        assertEquals("leader deaf", Evaluation.ofTotals(toy).deciding().orElseThrow().finding().orElseThrow().about());
         String report = report(finished);
         says(report, "# Longhaul: No tested setting works in us-eu-ap");
         says(report, "leader was elected in 0 of 1 trial (inbound partition)");
@@ -47,7 +48,7 @@ class FirstToyTest {
     void withItsProtectionsItReplacesThatLeader() throws IOException {
         Finished finished = run("all");
         CellResult cured = finished.analysis().cells().get(0);
-        assertNotEquals(Verdict.Kind.UNFIT, cured.verdict().kind());
+        assertNotEquals(Status.FAIL, Evaluation.ofTotals(cured).status());
         assertEquals(0, cured.recovery(TrialKind.DEAF).orElseThrow().timeToLeader().censoredCount());
         assertTrue(longestWithTwoLeaders(cured) < LONGEST_TIMEOUT, () -> "two leaders for "
                 + longestWithTwoLeaders(cured));

@@ -114,7 +114,7 @@ class InstallationRunTest {
         assertEquals(List.of(By.COMMAND, By.COMMAND, By.HAND, By.COMMAND, By.HAND),
                 run.steps().stream().map(ManualStep::by).toList());
         assertEquals(1, run.steps().stream().filter(step -> step.purpose() == Purpose.RECOVERY).count());
-        Choice choice = Decision.of(finished.analysis()).choices().get(0);
+        Choice choice = Decision.of(finished.analysis().figures()).choices().get(0);
         assertEquals(0, choice.worst(TrialKind.KILL, true).orElseThrow().writes().censoredCount());
         assertEquals(0, choice.lost().writes());
         assertEquals(0, choice.contradictions());
@@ -200,7 +200,7 @@ class InstallationRunTest {
         List<List<Operation>> runs = new ArrayList<>();
         for (int run = 0; run < 2; run++) {
             Finished finished = new Experiment(properties.run(1), NOWHERE).run(folder.resolve("runs"));
-            assertEquals(0, Decision.of(finished.analysis()).choices().get(0).contradictions());
+            assertEquals(0, Decision.of(finished.analysis().figures()).choices().get(0).contradictions());
             runs.add(RunReader.read(finished.directory()).operations());
         }
         for (Function<Operation, String> what : List.<Function<Operation, String>>of(Operation::key,

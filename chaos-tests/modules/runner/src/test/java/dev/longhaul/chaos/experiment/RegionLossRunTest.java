@@ -64,7 +64,7 @@ class RegionLossRunTest {
                 "800-1200", "suites", "TimeToLeader", "faults", "region", "trials", "3"));
         Finished finished = new Experiment(properties.run(3), new PrintStream(OutputStream.nullOutputStream()))
                 .run(folder.resolve("runs"));
-        Choice choice = Decision.of(finished.analysis()).choices().get(0);
+        Choice choice = Decision.of(finished.analysis().figures()).choices().get(0);
         assertEquals(3, choice.worst(TrialKind.REGION_LOSS, true).orElseThrow().writes().n());
         Sample back = choice.returned(true).orElseThrow().writes();
         assertTrue(back.n() > 0 && back.censoredCount() == 0, back::toString);

@@ -48,7 +48,7 @@ class RunOutputTest {
         assertThat(lines).filteredOn(line -> line.startsWith("[")).satisfiesExactly(
                 line -> assertThat(line).contains("1/2 three-az 150-300: 2 trials"),
                 line -> assertThat(line).contains("2/2 three-az 800-1200: 2 trials"));
-        FigureSet.of(run.analysis()).forEach((cell, figures) -> assertThat(lines)
+        FigureSet.of(run.analysis().figures()).forEach((cell, figures) -> assertThat(lines)
                 .filteredOn(line -> line.startsWith("  " + cell.timeouts().label())).singleElement().asString()
                 .contains(Words.middle(figures.timeToLeader()) + " n=2",
                         new Facts(run.analysis()).status(figures.result()).label()));

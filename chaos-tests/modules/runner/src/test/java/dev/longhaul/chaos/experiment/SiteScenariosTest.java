@@ -41,7 +41,7 @@ class SiteScenariosTest {
     }
 
     private static List<Long> downtimeSeconds(Analysis analysis) {
-        return ScenarioFigures.of(analysis).get(0).regions().stream()
+        return ScenarioFigures.of(analysis.figures()).get(0).regions().stream()
                 .map(region -> Math.round(region.writes().downtime().longest() / 1e9)).toList();
     }
 

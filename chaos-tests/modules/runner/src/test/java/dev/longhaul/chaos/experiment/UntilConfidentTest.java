@@ -7,7 +7,6 @@ import dev.longhaul.chaos.scenario.RunProperties;
 import dev.longhaul.results.evaluation.Confidence;
 import dev.longhaul.results.evaluation.Confidence.Status;
 import dev.longhaul.results.evaluation.Criterion;
-import dev.longhaul.results.evaluation.RunEvaluation;
 import dev.longhaul.results.record.TrialKind;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -44,7 +43,7 @@ class UntilConfidentTest {
     }
 
     private static Confidence.Claim rto(Finished run) {
-        return new RunEvaluation(run.analysis()).assessments().get(0).confidence().claim(Criterion.RTO, TrialKind.KILL)
+        return run.analysis().evaluation().assessments().get(0).confidence().claim(Criterion.RTO, TrialKind.KILL)
                 .orElseThrow();
     }
 

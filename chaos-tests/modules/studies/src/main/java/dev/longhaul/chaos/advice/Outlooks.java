@@ -138,7 +138,7 @@ final class Outlooks {
                 Measured.NOTHING, cell, choice.timer(), Clients.WORKING, kind, seed)).map(Outlooks::evened).toList();
         CellResult failed = SimulatedCells.result(Twin.measure(world, cell,
                 new Extent(failures, List.of(), failovers, failovers, 0, 0.5, Clients.NONE, 0, 1, 0, choice.timer()),
-                seed), Map.of());
+                seed));
         return new Trials(tolerances, failed);
     }
 

@@ -192,7 +192,7 @@ public final class Screening {
 
     private Result simulate(Choice choice, boolean confirmation) {
         SimulatedCell cell = confirmation ? measured(choice, check, seed + 1) : measured(choice, search, seed);
-        Checked figures = new Checked(lost(cell), SimulatedCells.result(cell, Map.of()).quiet().spurious(),
+        Checked figures = new Checked(lost(cell), SimulatedCells.result(cell).quiet().spurious(),
                 paused(cell));
         return new Result(choice, figures, confirmation,
                 failure(figures).or(() -> confirmation ? Optional.empty() : unserved(choice)));
@@ -255,7 +255,7 @@ public final class Screening {
     }
 
     private static Sample lost(SimulatedCell cell) {
-        return SimulatedCells.result(cell, Map.of()).recovery(TrialKind.KILL).map(recovery -> recovery.timeToLeader())
+        return SimulatedCells.result(cell).recovery(TrialKind.KILL).map(recovery -> recovery.timeToLeader())
                 .orElse(Sample.EMPTY);
     }
 

@@ -10,14 +10,13 @@ import dev.longhaul.results.measure.Disturbance;
 import dev.longhaul.results.measure.Recovery;
 import dev.longhaul.results.measure.SimulatedCells;
 import dev.longhaul.results.record.Cell;
-import dev.longhaul.results.record.Timeouts;
 import dev.longhaul.results.record.SimulatedCell;
+import dev.longhaul.results.record.Timeouts;
 import dev.longhaul.results.report.page.Words;
 import java.io.PrintStream;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
-import java.util.Map;
 
 /** A line for each finished cell, with how far the sweep is and how long the rest is likely to take. Used by all threads. */
 final class SweepProgress {
@@ -86,7 +85,7 @@ final class SweepProgress {
     }
 
     private static String told(SimulatedCell twin) {
-        CellResult cell = SimulatedCells.result(twin, Map.of());
+        CellResult cell = SimulatedCells.result(twin);
         List<String> faults = new ArrayList<>();
         for (Recovery recovery : cell.recoveries()) {
             recovery.timeToLeader().median().ifPresent(median -> faults.add(

@@ -13,7 +13,6 @@ import dev.longhaul.results.record.SimulatedCell;
 import dev.longhaul.results.record.Timeouts;
 import dev.longhaul.results.record.TrialKind;
 import java.util.List;
-import java.util.Map;
 import org.junit.jupiter.api.Test;
 
 /** Timeouts that follow the links, in virtual time. */
@@ -24,7 +23,7 @@ class AdaptiveTwinTest {
         Extent extent = new Extent(List.of(TrialKind.KILL), 300, 300, 0, 0.5, Clients.NONE, 0, 1, 0);
         SimulatedCell twin = Twin.measure(World.load(world), new Cell(world, timeouts, "all"), extent, 1);
         assertEquals(List.of(), twin.violations());
-        return SimulatedCells.result(twin, Map.of()).recovery(TrialKind.KILL).orElseThrow().timeToLeader().median()
+        return SimulatedCells.result(twin).recovery(TrialKind.KILL).orElseThrow().timeToLeader().median()
                 .map(Quantile::value).orElseThrow() / SECOND;
     }
 

@@ -12,7 +12,6 @@ import dev.longhaul.results.record.SimulatedCell;
 import dev.longhaul.results.record.Timeouts;
 import dev.longhaul.results.record.TrialKind;
 import java.util.List;
-import java.util.Map;
 import java.util.Random;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Tag;
@@ -37,7 +36,7 @@ class LastContactTwinTest {
         SimulatedCell twin = Twin.measure(World.load("single-zone"), cell, extent, 1);
 
         assertEquals(List.of(), twin.violations());
-        double median = SimulatedCells.result(twin, Map.of()).recovery(TrialKind.KILL).orElseThrow().timeToLeader()
+        double median = SimulatedCells.result(twin).recovery(TrialKind.KILL).orElseThrow().timeToLeader()
                 .median().map(Quantile::value).orElseThrow() / SECOND;
         assertEquals(multiplier * drawn(), median, 0.07 * multiplier);
     }

@@ -19,7 +19,6 @@ import dev.longhaul.results.record.SimulatedCell;
 import dev.longhaul.results.record.Timeouts;
 import dev.longhaul.results.record.TrialKind;
 import java.util.List;
-import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -37,7 +36,7 @@ class TwinTest {
     }
 
     private static CellResult result(SimulatedCell twin) {
-        return SimulatedCells.result(twin, Map.of());
+        return SimulatedCells.result(twin);
     }
 
     @Tag("long")

@@ -1,25 +1,24 @@
-package dev.longhaul.results.measure;
+package dev.longhaul.results.evaluation;
 
-import java.util.ArrayList;
+import dev.longhaul.results.evaluation.Finding.Outcome;
+import dev.longhaul.results.measure.CellResult;
+import dev.longhaul.results.measure.Interval;
+import dev.longhaul.results.measure.Quantile;
+import dev.longhaul.results.measure.Rate;
+import dev.longhaul.results.measure.Sample;
+import dev.longhaul.results.measure.Statistics;
+import dev.longhaul.results.measure.Twin;
+import dev.longhaul.results.measure.WorldWrites;
+import dev.longhaul.results.measure.WriteLatency;
+import dev.longhaul.results.record.TrialKind;
 import java.util.Comparator;
-import java.util.EnumSet;
 import java.util.List;
-import java.util.Locale;
 import java.util.Optional;
-import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.LongStream;
 
-import dev.longhaul.results.measure.Verdict.Finding;
-import dev.longhaul.results.measure.Verdict.Metric;
-import dev.longhaul.results.measure.Verdict.Status;
-import dev.longhaul.results.record.LostRegion;
-import dev.longhaul.results.record.TrialKind;
-
 /** The trials of a cell, held against each objective; missed or met only where that is more than chance, and missed by no single accident. */
 final class RealFindings {
-    /** What a write may take beyond its multiple of links and disk, ns: the processes' turns are no matter of distance. */
-    static final double PROCESSING = 2e6;
     /** The run's other clusters can slow a write by this many nanoseconds, so a smaller excess proves nothing. */
     private static final double SHARED_HOST = 3e6;
     private static final List<TrialKind> LOSSES = List.of(TrialKind.KILL, TrialKind.CUT_OFF);
@@ -45,15 +44,9 @@ final class RealFindings {
             return writeFactor(limit);
         }
         if (objective.metric() == Metric.TIME_TO_LEADER) {
-            return median(Metric.TIME_TO_LEADER, timeToLeader(cell), limit, "");
+            return median(Metric.TIME_TO_LEADER, cell.timeToLeader(), limit, "");
         }
         throw new AssertionError(objective.metric());
-    }
-
-    /** Over kills and cut-offs. */
-    static Sample timeToLeader(CellResult cell) {
-        return LOSSES.stream().flatMap(kind -> cell.recovery(kind).stream()).map(Recovery::timeToLeader)
-                .reduce(Sample.EMPTY, Sample::plus);
     }
 
     /** Whether more first writes came later than 99 of 100 simulated ones than chance explains: the twin of such a cell decides nothing. */
@@ -77,9 +70,9 @@ final class RealFindings {
             return unmeasured(Metric.SPURIOUS_PER_DAY, limit);
         }
         Interval day = rate.dailyInterval();
-        Status status = day.low() > limit && rate.events() >= Evidence.LEAST
-                ? Status.MISSED
-                : day.high() <= limit ? Status.MET : Status.NOT_MEASURED;
+        Outcome status = day.low() > limit && rate.events() >= Evidence.LEAST
+                ? Outcome.MISSED
+                : day.high() <= limit ? Outcome.MET : Outcome.NOT_MEASURED;
         return new Finding(Metric.SPURIOUS_PER_DAY, status, rate.perDay(), false, day, limit, rate.events(), about);
     }
 
@@ -90,7 +83,7 @@ final class RealFindings {
                     r -> r.firstWrite().forEach((client, sample) -> clients.merge(client, sample, Sample::plus)));
         }
         return clients.entrySet().stream().map(e -> firstWrite(e.getValue(), limit, e.getKey()))
-                .max(Comparator.comparing((Finding f) -> f.status() == Status.MISSED)
+                .max(Comparator.comparing((Finding f) -> f.status() == Outcome.MISSED)
                         .thenComparingDouble(Finding::value))
                 .orElseGet(() -> unmeasured(Metric.TIME_TO_FIRST_WRITE, limit));
     }
@@ -107,9 +100,9 @@ final class RealFindings {
         long beyond = LongStream.concat(sample.observed().filter(v -> v > limit),
                 sample.censored().filter(v -> v >= limit)).count();
         boolean open = beyond > 0 || sample.censoredCount() > 0;
-        Status status = beyond >= Evidence.LEAST && Statistics.moreThan(0.01, beyond, sample.n())
-                ? Status.MISSED
-                : open ? Status.NOT_MEASURED : Status.MET;
+        Outcome status = beyond >= Evidence.LEAST && Statistics.moreThan(0.01, beyond, sample.n())
+                ? Outcome.MISSED
+                : open ? Outcome.NOT_MEASURED : Outcome.MET;
         return new Finding(Metric.TIME_TO_FIRST_WRITE, status, tail.value(), tail.beyond(), Interval.UNKNOWN, limit,
                 sample.n(), client);
     }
@@ -119,10 +112,10 @@ final class RealFindings {
         Finding seen = time(metric, sample.median(), limit, about);
         long beyond = LongStream.concat(sample.observed().filter(v -> v > limit),
                 sample.censored().filter(v -> v >= limit)).count();
-        boolean doubtful = seen.status() == Status.MISSED
+        boolean doubtful = seen.status() == Outcome.MISSED
                 && (beyond < Evidence.LEAST || sample.median().orElseThrow().error() >= seen.value() - limit);
         return sample.n() < Evidence.LEAST || doubtful
-                ? new Finding(metric, Status.NOT_MEASURED, seen.value(), seen.beyond(), seen.interval(), limit,
+                ? new Finding(metric, Outcome.NOT_MEASURED, seen.value(), seen.beyond(), seen.interval(), limit,
                         sample.n(), about)
                 : seen;
     }
@@ -133,9 +126,9 @@ final class RealFindings {
             return unmeasured(metric, limit);
         }
         Quantile q = quantile.get();
-        Status status = q.value() > limit || q.beyond() && q.value() >= limit
-                ? Status.MISSED
-                : q.beyond() ? Status.NOT_MEASURED : Status.MET;
+        Outcome status = q.value() > limit || q.beyond() && q.value() >= limit
+                ? Outcome.MISSED
+                : q.beyond() ? Outcome.NOT_MEASURED : Outcome.MET;
         return new Finding(metric, status, q.value(), q.beyond(), q.interval(), limit, q.n(), about);
     }
 
@@ -148,16 +141,16 @@ final class RealFindings {
                 double bound = pair.bound().getAsLong() + Math.max(0, world.sync());
                 double value = median.get().value() / bound;
                 Interval at = median.get().interval();
-                double most = limit * bound + PROCESSING;
-                Status status = at.low() > most + SHARED_HOST
-                        ? Status.MISSED
-                        : at.high() <= most ? Status.MET : Status.NOT_MEASURED;
-                boolean missed = status == Status.MISSED;
+                double most = limit * bound + WriteLatency.PROCESSING;
+                Outcome status = at.low() > most + SHARED_HOST
+                        ? Outcome.MISSED
+                        : at.high() <= most ? Outcome.MET : Outcome.NOT_MEASURED;
+                boolean missed = status == Outcome.MISSED;
                 if (missed && world.sync() == WorldWrites.UNMEASURED) {
                     return unmeasured(Metric.WRITE_FACTOR, limit);
                 }
-                boolean worse = Double.isNaN(worst.value()) || missed && worst.status() != Status.MISSED
-                        || missed == (worst.status() == Status.MISSED) && value > worst.value();
+                boolean worse = Double.isNaN(worst.value()) || missed && worst.status() != Outcome.MISSED
+                        || missed == (worst.status() == Outcome.MISSED) && value > worst.value();
                 worst = !worse
                         ? worst
                         : new Finding(Metric.WRITE_FACTOR, status, value, false,
@@ -169,6 +162,6 @@ final class RealFindings {
     }
 
     static Finding unmeasured(Metric metric, double limit) {
-        return new Finding(metric, Status.NOT_MEASURED, Double.NaN, false, Interval.UNKNOWN, limit, 0, "");
+        return new Finding(metric, Outcome.NOT_MEASURED, Double.NaN, false, Interval.UNKNOWN, limit, 0, "");
     }
 }

@@ -1,8 +1,10 @@
-package dev.longhaul.results.measure;
+package dev.longhaul.results.evaluation;
 
-import dev.longhaul.results.measure.Verdict.Finding;
-import dev.longhaul.results.measure.Verdict.Metric;
-import dev.longhaul.results.measure.Verdict.Status;
+import dev.longhaul.results.evaluation.Finding.Outcome;
+import dev.longhaul.results.measure.Interval;
+import dev.longhaul.results.measure.Quiet;
+import dev.longhaul.results.measure.Sample;
+import dev.longhaul.results.measure.Twin;
 import dev.longhaul.results.record.TrialKind;
 import java.util.Comparator;
 import java.util.List;
@@ -20,7 +22,7 @@ final class TwinFindings {
     /** The real trials' finding where that is decided, else the twin's if it has one. Few trials have no tail: they can miss a p99, not meet it. */
     Finding decided(Finding real) {
         boolean tail = real.metric() == Metric.TIME_TO_FIRST_WRITE && real.n() < Sample.MIN_FOR_P99;
-        if (real.status() == Status.MISSED || real.status() == Status.MET && !tail) {
+        if (real.status() == Outcome.MISSED || real.status() == Outcome.MET && !tail) {
             return real;
         }
         Finding simulated = switch (real.metric()) {
@@ -42,18 +44,18 @@ final class TwinFindings {
         return worst == null
                 ? real
                 : new Finding(Metric.TIME_TO_FIRST_WRITE,
-                        worst.firstWriteP99() < real.limit() ? Status.MET : Status.MISSED, worst.firstWriteP99(), false,
+                        worst.firstWriteP99() < real.limit() ? Outcome.MET : Outcome.MISSED, worst.firstWriteP99(), false,
                         Interval.UNKNOWN, real.limit(), Math.max(worst.timeToLeader().n(), twin.lostNodes()),
                         Finding.SIMULATED);
     }
 
     /** The real trials' share of time without a leader where that is decided, unless the twin's is beyond the limit. */
     Finding leaderless(Finding real) {
-        if (twin.quiet() < Fitness.LEAST_QUIET) {
+        if (twin.quiet() < Quiet.MIN_NANOS) {
             return real;
         }
         boolean beyond = twin.leaderlessShare() > Quiet.LEADERLESS_LIMIT;
-        return outvoted(real, new Finding(Metric.LEADERLESS_SHARE, beyond ? Status.MISSED : Status.MET,
+        return outvoted(real, new Finding(Metric.LEADERLESS_SHARE, beyond ? Outcome.MISSED : Outcome.MET,
                 twin.leaderlessShare(), false, Interval.UNKNOWN, Quiet.LEADERLESS_LIMIT, 1, Finding.SIMULATED));
     }
 
@@ -77,8 +79,8 @@ final class TwinFindings {
     /** The twin speaks where the real trials do not decide, and against the setting where they do not. */
     private static Finding outvoted(Finding real, Finding simulated) {
         boolean speaks = switch (simulated.status()) {
-            case MISSED -> real.status() != Status.MISSED;
-            case MET -> real.status() == Status.NOT_MEASURED;
+            case MISSED -> real.status() != Outcome.MISSED;
+            case MET -> real.status() == Outcome.NOT_MEASURED;
             case NOT_MEASURED -> false;
         };
         return speaks ? simulated : real;

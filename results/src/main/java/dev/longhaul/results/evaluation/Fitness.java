@@ -1,5 +1,15 @@
-package dev.longhaul.results.measure;
+package dev.longhaul.results.evaluation;
 
+import dev.longhaul.results.evaluation.Finding.Outcome;
+import dev.longhaul.results.measure.CellResult;
+import dev.longhaul.results.measure.Interval;
+import dev.longhaul.results.measure.Proportion;
+import dev.longhaul.results.measure.Quiet;
+import dev.longhaul.results.measure.Recovery;
+import dev.longhaul.results.measure.TrialCount;
+import dev.longhaul.results.record.FaultNature;
+import dev.longhaul.results.record.LostRegion;
+import dev.longhaul.results.record.TrialKind;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.EnumSet;
@@ -9,20 +19,11 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 
-import dev.longhaul.results.measure.Verdict.Finding;
-import dev.longhaul.results.measure.Verdict.Metric;
-import dev.longhaul.results.measure.Verdict.Status;
-import dev.longhaul.results.record.FaultNature;
-import dev.longhaul.results.record.LostRegion;
-import dev.longhaul.results.record.TrialKind;
-
 /**
  * Whether a setting can be used at all, by its real trials: it keeps a leader, replaces a lost one, and takes writes meanwhile. Each is missed or met
  * as far as {@link Evidence} allows.
  */
 final class Fitness {
-    /** Least fault-free time for a verdict, ns. */
-    static final double LEAST_QUIET = 5e9;
     private static final double HALF = 0.5;
     private static final List<TrialKind> ONE_WAY = Stream.of(TrialKind.values())
             .filter(kind -> kind.nature().leader() == FaultNature.Leader.CUT_OFF_ONE_WAY).toList();
@@ -51,10 +52,10 @@ final class Fitness {
         double leaderless = quiet.leaderless() - quiet.paused();
         double share = leaderless / watched;
         Interval interval = Evidence.leaderlessShare(watched, leaderless, replacement);
-        Status seen = share > Quiet.LEADERLESS_LIMIT ? Status.NOT_MEASURED : Status.MET;
-        Status status = watched < LEAST_QUIET
-                ? Status.NOT_MEASURED
-                : interval.low() > Quiet.LEADERLESS_LIMIT ? Status.MISSED : seen;
+        Outcome seen = share > Quiet.LEADERLESS_LIMIT ? Outcome.NOT_MEASURED : Outcome.MET;
+        Outcome status = watched < Quiet.MIN_NANOS
+                ? Outcome.NOT_MEASURED
+                : interval.low() > Quiet.LEADERLESS_LIMIT ? Outcome.MISSED : seen;
         return new Finding(Metric.LEADERLESS_SHARE, status, share, false, interval, Quiet.LEADERLESS_LIMIT,
                 quiet.windows(), "");
     }
@@ -64,7 +65,7 @@ final class Fitness {
         Finding worst = leaderFound(EnumSet.allOf(TrialKind.class), "");
         for (TrialKind kind : ONE_WAY) {
             Finding alone = leaderFound(EnumSet.of(kind), "leader " + kind.name().toLowerCase(Locale.ROOT));
-            worst = alone.status() == Status.MISSED && worst.status() != Status.MISSED ? alone : worst;
+            worst = alone.status() == Outcome.MISSED && worst.status() != Outcome.MISSED ? alone : worst;
         }
         return worst;
     }
@@ -109,7 +110,7 @@ final class Fitness {
             }
         }
         simulated.forEach(region -> regions.add(writesGoOn(region, true, region.region() + ", " + Finding.SIMULATED)));
-        return regions.stream().min(Comparator.comparing((Finding f) -> f.status() != Status.MISSED)
+        return regions.stream().min(Comparator.comparing((Finding f) -> f.status() != Outcome.MISSED)
                 .thenComparing(Finding::simulated).thenComparingDouble(Finding::value))
                 .orElseGet(() -> RealFindings.unmeasured(Metric.WRITES_GO_ON, HALF));
     }
@@ -131,12 +132,12 @@ final class Fitness {
         long losses = regions.stream().mapToLong(LostRegion::losses).sum();
         long unserved = regions.stream().mapToLong(LostRegion::unserved).sum();
         Finding all = share(Metric.SERVED_AGAIN, losses - unserved, losses + never, virtual, about);
-        return all.status() == Status.MISSED
+        return all.status() == Outcome.MISSED
                 ? all
                 : regions.stream()
                         .map(one -> share(Metric.SERVED_AGAIN, one.losses() - one.unserved(), one.losses(), virtual,
                                 one.region() + (about.isEmpty() ? "" : ", " + about)))
-                        .filter(one -> one.status() == Status.MISSED).findFirst().orElse(all);
+                        .filter(one -> one.status() == Outcome.MISSED).findFirst().orElse(all);
     }
 
     private static Finding writesGoOn(LostRegion region, boolean virtual, String about) {
@@ -148,7 +149,7 @@ final class Fitness {
     }
 
     static Finding quietTime(long nanos, long windows, String about) {
-        return new Finding(Metric.QUIET_TIME, nanos < LEAST_QUIET ? Status.NOT_MEASURED : Status.MET, nanos, false,
-                Interval.UNKNOWN, LEAST_QUIET, windows, about);
+        return new Finding(Metric.QUIET_TIME, nanos < Quiet.MIN_NANOS ? Outcome.NOT_MEASURED : Outcome.MET, nanos, false,
+                Interval.UNKNOWN, Quiet.MIN_NANOS, windows, about);
     }
 }

@@ -1,35 +1,35 @@
-package dev.longhaul.results.measure;
+package dev.longhaul.results.evaluation;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.longhaul.results.evaluation.Finding.Outcome;
+import dev.longhaul.results.measure.Interval;
 import org.junit.jupiter.api.Test;
-
-import dev.longhaul.results.measure.Verdict.Status;
 
 class EvidenceTest {
     private static final double SECOND = 1e9;
 
     @Test
     void oneFailureIsAnAccidentAndTwoOfThreeSpeakAgainstASetting() {
-        assertEquals(Status.NOT_MEASURED, Evidence.ofTrials(0, 1, false));
-        assertEquals(Status.MISSED, Evidence.ofTrials(0, 2, false));
-        assertEquals(Status.MISSED, Evidence.ofTrials(1, 3, false));
-        assertEquals(Status.NOT_MEASURED, Evidence.ofTrials(2, 4, false));
+        assertEquals(Outcome.NOT_MEASURED, Evidence.ofTrials(0, 1, false));
+        assertEquals(Outcome.MISSED, Evidence.ofTrials(0, 2, false));
+        assertEquals(Outcome.MISSED, Evidence.ofTrials(1, 3, false));
+        assertEquals(Outcome.NOT_MEASURED, Evidence.ofTrials(2, 4, false));
     }
 
     @Test
     void inVirtualTimeOneThatWaitedInVainIsNoAccident() {
-        assertEquals(Status.MISSED, Evidence.ofTrials(0, 1, true));
-        assertEquals(Status.NOT_MEASURED, Evidence.ofTrials(1, 1, true));
+        assertEquals(Outcome.MISSED, Evidence.ofTrials(0, 1, true));
+        assertEquals(Outcome.NOT_MEASURED, Evidence.ofTrials(1, 1, true));
     }
 
     @Test
     void fiveTrialsThatDidWhatTheyShouldSpeakForASettingAndFourDoNot() {
-        assertEquals(Status.NOT_MEASURED, Evidence.ofTrials(4, 4, false));
-        assertEquals(Status.MET, Evidence.ofTrials(5, 5, false));
-        assertEquals(Status.NOT_MEASURED, Evidence.ofTrials(6, 8, false));
-        assertEquals(Status.MET, Evidence.ofTrials(7, 8, false));
+        assertEquals(Outcome.NOT_MEASURED, Evidence.ofTrials(4, 4, false));
+        assertEquals(Outcome.MET, Evidence.ofTrials(5, 5, false));
+        assertEquals(Outcome.NOT_MEASURED, Evidence.ofTrials(6, 8, false));
+        assertEquals(Outcome.MET, Evidence.ofTrials(7, 8, false));
     }
 
     @Test

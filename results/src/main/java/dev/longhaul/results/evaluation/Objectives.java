@@ -1,7 +1,5 @@
-package dev.longhaul.results.measure;
+package dev.longhaul.results.evaluation;
 
-import dev.longhaul.results.evaluation.Criterion;
-import dev.longhaul.results.measure.Verdict.Metric;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;

@@ -1,4 +1,4 @@
-package dev.longhaul.results.measure;
+package dev.longhaul.results.evaluation;
 
 /**
  * A limit that the reader may change.
@@ -7,4 +7,4 @@ package dev.longhaul.results.measure;
  * @param limit in the metric's unit
  * @param chosen the user set it: missing it fails the run; the defaults only shape the verdicts
  */
-public record Objective(Verdict.Metric metric, double limit, boolean chosen) {}
+public record Objective(Metric metric, double limit, boolean chosen) {}

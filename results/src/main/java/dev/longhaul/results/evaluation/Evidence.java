@@ -1,6 +1,8 @@
-package dev.longhaul.results.measure;
+package dev.longhaul.results.evaluation;
 
-import dev.longhaul.results.measure.Verdict.Status;
+import dev.longhaul.results.evaluation.Finding.Outcome;
+import dev.longhaul.results.measure.Interval;
+import dev.longhaul.results.measure.Statistics;
 
 /**
  * When a few trials are evidence. What speaks against a setting has to be more than chance, at 95 %, and more than one accident: a single one may be a
@@ -23,14 +25,14 @@ final class Evidence {
      *
      * @param virtual time, in which no machine can pause: then one that waited in vain through many attempts is no accident
      */
-    static Status ofTrials(long succeeded, long n, boolean virtual) {
+    static Outcome ofTrials(long succeeded, long n, boolean virtual) {
         long failed = n - succeeded;
         if (failed > UNFIT * n) {
             return virtual || failed >= LEAST && Statistics.moreThan(ACCIDENTS, failed, n)
-                    ? Status.MISSED
-                    : Status.NOT_MEASURED;
+                    ? Outcome.MISSED
+                    : Outcome.NOT_MEASURED;
         }
-        return Statistics.moreThan(UNFIT, succeeded, n) ? Status.MET : Status.NOT_MEASURED;
+        return Statistics.moreThan(UNFIT, succeeded, n) ? Outcome.MET : Outcome.NOT_MEASURED;
     }
 
     /**
