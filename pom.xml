@@ -55,7 +55,6 @@
     <xmlgraphics.version>2.12</xmlgraphics.version>
     <commons-statistics.version>1.3</commons-statistics.version>
     <jna.version>5.18.1</jna.version>
-    <apiguardian.version>1.1.2</apiguardian.version>
     <junit.version>5.14.4</junit.version>
     <assertj.version>3.27.7</assertj.version>
     <jqwik.version>1.9.3</jqwik.version>
@@ -275,13 +274,6 @@
   </dependencyManagement>
 
   <dependencies>
-    <!-- @API(status = INTERNAL) marks public types that carry no compatibility promise. Nothing needs it at run time. -->
-    <dependency>
-      <groupId>org.apiguardian</groupId>
-      <artifactId>apiguardian-api</artifactId>
-      <version>${apiguardian.version}</version>
-      <scope>provided</scope>
-    </dependency>
     <!-- Every module is tested with JUnit 5; properties with jqwik. -->
     <dependency>
       <groupId>org.junit.jupiter</groupId>
@@ -325,11 +317,6 @@
           <groupId>org.apache.maven.plugins</groupId>
           <artifactId>maven-dependency-plugin</artifactId>
           <version>3.11.0</version>
-        </plugin>
-        <plugin>
-          <groupId>org.codehaus.mojo</groupId>
-          <artifactId>build-helper-maven-plugin</artifactId>
-          <version>3.6.1</version>
         </plugin>
         <plugin>
           <groupId>org.codehaus.mojo</groupId>

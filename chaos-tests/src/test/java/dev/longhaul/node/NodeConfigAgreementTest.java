@@ -38,14 +38,6 @@ class NodeConfigAgreementTest {
         assertEquals(harness.least(), node.leastElectionTimeout());
     }
 
-    @ParameterizedTest
-    @ValueSource(strings = {"150-300", "150-300/50", "0.5-2", "adaptive"})
-    @SuppressWarnings("deprecation")
-    void theDeprecatedLabelParserAgrees(String label) {
-        assertEquals(label, TimeoutText.parse(label).label());
-        assertEquals(TimeoutText.parse(label), Timeouts.of(label));
-    }
-
     @Test
     void everyCombinationOfProtectionsReachesTheNode() {
         for (int bits = 0; bits < 8; bits++) {

@@ -91,11 +91,6 @@ final class EventLoop implements Runnable {
         return currentTerm;
     }
 
-    /** As this node knows it now. */
-    Optional<ServerId> leader() {
-        return leader;
-    }
-
     @Override
     public void run() {
         try {

@@ -2,10 +2,8 @@ package dev.longhaul.paxos;
 
 import dev.longhaul.raft.Bytes;
 import dev.longhaul.raft.ServerId;
-import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.SortedMap;
-import java.util.TreeMap;
 
 /**
  * What storage found at start.
@@ -15,8 +13,4 @@ import java.util.TreeMap;
  * @param founders with whom the cluster began; empty: it had not, when this server was last there
  */
 public record Recovered(long life, long birth, SortedMap<ServerId, Long> founders, Map<Bytes, Held> held) {
-    /** Of a server that finds nothing: it may be new, or have lost all. */
-    public static Recovered blank(long birth) {
-        return new Recovered(1, birth, new TreeMap<>(), new LinkedHashMap<>());
-    }
 }

@@ -34,10 +34,6 @@ public sealed interface Input {
 
     /** A client wants a linearizable read. */
     record Read(RequestId request, ReadKind kind) implements Input {
-        /** Through the log. */
-        public Read(RequestId request) {
-            this(request, ReadKind.LOG);
-        }
     }
 
     /**

@@ -25,27 +25,12 @@ public record Options(long electionTimeoutMin, long electionTimeoutMax, long hea
         boolean checkQuorum,
         boolean stickiness, int maxAppendBytes, int maxInFlight, List<ServerId> preferredLeaders, long lease,
         ElectionTimer electionTimer, boolean adaptive) {
-    /** Timeouts stay as they are. */
-    public Options(long electionTimeoutMin, long electionTimeoutMax, long heartbeat, boolean preVote,
-            boolean checkQuorum, boolean stickiness, int maxAppendBytes, int maxInFlight,
-            List<ServerId> preferredLeaders, long lease, ElectionTimer electionTimer) {
-        this(electionTimeoutMin, electionTimeoutMax, heartbeat, preVote, checkQuorum, stickiness, maxAppendBytes,
-                maxInFlight, preferredLeaders, lease, electionTimer, false);
-    }
-
-    /** The timer is that of the paper. */
-    public Options(long electionTimeoutMin, long electionTimeoutMax, long heartbeat, boolean preVote,
-            boolean checkQuorum, boolean stickiness, int maxAppendBytes, int maxInFlight,
-            List<ServerId> preferredLeaders, long lease) {
-        this(electionTimeoutMin, electionTimeoutMax, heartbeat, preVote, checkQuorum, stickiness, maxAppendBytes,
-                maxInFlight, preferredLeaders, lease, ElectionTimer.RESET);
-    }
 
     /** Whoever is elected leads on, and has no lease. */
     public Options(long electionTimeoutMin, long electionTimeoutMax, long heartbeat, boolean preVote,
             boolean checkQuorum, boolean stickiness, int maxAppendBytes, int maxInFlight) {
         this(electionTimeoutMin, electionTimeoutMax, heartbeat, preVote, checkQuorum, stickiness, maxAppendBytes,
-                maxInFlight, List.of(), 0);
+                maxInFlight, List.of(), 0, ElectionTimer.RESET, false);
     }
 
     public Options {

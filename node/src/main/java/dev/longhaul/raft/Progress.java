@@ -58,10 +58,6 @@ final class Progress {
         return nextIndex;
     }
 
-    boolean isProbing() {
-        return probing;
-    }
-
     /** When the latest answer of this term arrived, whatever it said; the election counts as the first. */
     long acknowledgedAt() {
         return acknowledgedAt;

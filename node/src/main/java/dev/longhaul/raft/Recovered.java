@@ -19,13 +19,9 @@ public record Recovered(HardState hardState, Snapshot snapshot, List<Entry> log,
     /** Of a server of a cluster that is known to be new. */
     public static final Recovered EMPTY = new Recovered(HardState.INITIAL, List.of());
 
-    public Recovered(HardState hardState, Snapshot snapshot, List<Entry> log) {
-        this(hardState, snapshot, log, 0);
-    }
-
     /** Without a snapshot; the log begins with index 1. */
     public Recovered(HardState hardState, List<Entry> log) {
-        this(hardState, Snapshot.NONE, log);
+        this(hardState, Snapshot.NONE, log, 0);
     }
 
     /**

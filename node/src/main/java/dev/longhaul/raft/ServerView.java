@@ -2,7 +2,6 @@ package dev.longhaul.raft;
 
 import java.util.Optional;
 import java.util.SortedMap;
-import java.util.TreeMap;
 
 /**
  * An immutable copy of a server's state, for invariants and status pages.
@@ -20,34 +19,6 @@ public record ServerView(ServerId id, RoleName role, long currentTerm, Optional<
         long commitIndex, long lastApplied, long lastLogIndex, long lastLogTerm,
         SortedMap<ServerId, Long> matchIndex, Configuration configuration, long configurationIndex,
         long snapshotIndex, Optional<Abstention> abstention, long electionTimeoutMin, long electionTimeoutMax) {
-    /** @deprecated say which election timeout it goes by */
-    @Deprecated
-    public ServerView(ServerId id, RoleName role, long currentTerm, Optional<ServerId> votedFor,
-            Optional<ServerId> leader, long commitIndex, long lastApplied, long lastLogIndex, long lastLogTerm,
-            SortedMap<ServerId, Long> matchIndex, Configuration configuration, long configurationIndex,
-            long snapshotIndex, Optional<Abstention> abstention) {
-        this(id, role, currentTerm, votedFor, leader, commitIndex, lastApplied, lastLogIndex, lastLogTerm, matchIndex,
-                configuration, configurationIndex, snapshotIndex, abstention, 0, 0);
-    }
-
-    /** @deprecated say whether it votes */
-    @Deprecated
-    public ServerView(ServerId id, RoleName role, long currentTerm, Optional<ServerId> votedFor,
-            Optional<ServerId> leader, long commitIndex, long lastApplied, long lastLogIndex, long lastLogTerm,
-            SortedMap<ServerId, Long> matchIndex, Configuration configuration, long configurationIndex,
-            long snapshotIndex) {
-        this(id, role, currentTerm, votedFor, leader, commitIndex, lastApplied, lastLogIndex, lastLogTerm, matchIndex,
-                configuration, configurationIndex, snapshotIndex, Optional.empty(), 0, 0);
-    }
-
-    /** @deprecated say who the members are, and whether it votes */
-    @Deprecated
-    public ServerView(ServerId id, RoleName role, long currentTerm, Optional<ServerId> votedFor,
-            Optional<ServerId> leader, long commitIndex, long lastApplied, long lastLogIndex, long lastLogTerm,
-            SortedMap<ServerId, Long> matchIndex) {
-        this(id, role, currentTerm, votedFor, leader, commitIndex, lastApplied, lastLogIndex, lastLogTerm, matchIndex,
-                new Configuration(new TreeMap<>()), 0, 0, Optional.empty(), 0, 0);
-    }
 
     /** Whether nobody can take back the latest change of members. */
     public boolean isSettled() {

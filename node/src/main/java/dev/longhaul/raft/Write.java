@@ -18,14 +18,8 @@ import java.util.OptionalLong;
  */
 public record Write(long sequence, Optional<HardState> hardState, OptionalLong truncateFrom, List<Entry> append,
         Optional<SnapshotChunk> snapshot, OptionalLong votesFrom) {
-    /** One of a server that has lost nothing. */
-    public Write(long sequence, Optional<HardState> hardState, OptionalLong truncateFrom, List<Entry> append,
-            Optional<SnapshotChunk> snapshot) {
-        this(sequence, hardState, truncateFrom, append, snapshot, OptionalLong.empty());
-    }
-
     /** One that has nothing to do with snapshots. */
     public Write(long sequence, Optional<HardState> hardState, OptionalLong truncateFrom, List<Entry> append) {
-        this(sequence, hardState, truncateFrom, append, Optional.empty());
+        this(sequence, hardState, truncateFrom, append, Optional.empty(), OptionalLong.empty());
     }
 }

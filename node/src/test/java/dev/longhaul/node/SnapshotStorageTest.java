@@ -6,6 +6,15 @@ import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.longhaul.raft.Bytes;
+import dev.longhaul.raft.Entry;
+import dev.longhaul.raft.HardState;
+import dev.longhaul.raft.Input;
+import dev.longhaul.raft.Recovered;
+import dev.longhaul.raft.ServerId;
+import dev.longhaul.raft.Snapshot;
+import dev.longhaul.raft.SnapshotChunk;
+import dev.longhaul.raft.Write;
 import java.io.DataInputStream;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -19,21 +28,10 @@ import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Random;
-
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-
-import dev.longhaul.raft.Bytes;
-import dev.longhaul.raft.Entry;
-import dev.longhaul.raft.HardState;
-import dev.longhaul.raft.Input;
-import dev.longhaul.raft.Recovered;
-import dev.longhaul.raft.ServerId;
-import dev.longhaul.raft.Snapshot;
-import dev.longhaul.raft.SnapshotChunk;
-import dev.longhaul.raft.Write;
 
 /** Snapshots beside the log, own ones and a leader's, over crashes at every effect on the disk. */
 class SnapshotStorageTest {
@@ -192,7 +190,7 @@ class SnapshotStorageTest {
             for (long at = 0; at < snapshot.size(); at += SnapshotWriter.BLOCK) {
                 SnapshotChunk part = new SnapshotChunk(snapshot, at,
                         storage.snapshots().read(at, SnapshotWriter.BLOCK));
-                parts.add(new Write(1, Optional.empty(), OptionalLong.empty(), List.of(), Optional.of(part)));
+                parts.add(new Write(1, Optional.empty(), OptionalLong.empty(), List.of(), Optional.of(part), OptionalLong.empty()));
             }
         }
         return parts;

@@ -10,9 +10,9 @@ import java.util.TreeSet;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
-import org.junit.jupiter.api.Test;
 
 /** Java 17 has no exhaustive switch over sealed types: here is what it would have checked. */
 class EveryKindIsHandledTest {
@@ -26,7 +26,7 @@ class EveryKindIsHandledTest {
 
     private static final List<Input> INPUTS = List.of(received(MESSAGES.get(0)), new Input.DeadlineReached(),
             new Input.Persisted(1), new Input.Applied(0), new Input.Propose(new RequestId(1), Bytes.EMPTY),
-            new Input.Read(new RequestId(2)), new Input.SnapshotTaken(Snapshot.NONE, 1),
+            new Input.Read(new RequestId(2), ReadKind.LOG), new Input.SnapshotTaken(Snapshot.NONE, 1),
             new Input.TransferLeadership(new RequestId(3), Optional.empty()),
             new Input.ChangeMembership(new RequestId(4), new ServerId(1), Optional.empty()));
 

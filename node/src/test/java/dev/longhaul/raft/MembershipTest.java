@@ -413,6 +413,6 @@ class MembershipTest {
         assertEquals(servers(0, 4), Scripted.changing(servers(0, 3), Scripted.PLAIN,
                 new Recovered(state, List.of(entry))).view().configuration());
         assertEquals(servers(0, 4), Scripted.changing(servers(0, 3), Scripted.PLAIN,
-                new Recovered(state, new Snapshot(1, 1, 10, entry.command()), List.of())).view().configuration());
+                new Recovered(state, new Snapshot(1, 1, 10, entry.command()), List.of(), 0)).view().configuration());
     }
 }

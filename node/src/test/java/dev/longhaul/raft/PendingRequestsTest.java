@@ -51,7 +51,7 @@ class PendingRequestsTest {
     void candidateRefuses() {
         Scripted script = new Scripted(3, PLAIN).candidate(3);
         assertEquals(List.of(new Reply.NotLeader(FIRST, Optional.empty())),
-                script.step(new Input.Read(FIRST)).replies());
+                script.step(new Input.Read(FIRST, ReadKind.LOG)).replies());
     }
 
     @Test
@@ -92,7 +92,7 @@ class PendingRequestsTest {
     void readGoesThroughTheLog() {
         Scripted script = new Scripted(3, PLAIN).leader(3);
         script.persist();
-        Output output = script.step(new Input.Read(FIRST));
+        Output output = script.step(new Input.Read(FIRST, ReadKind.LOG));
         assertEquals(List.of(noOp(2, 1)), output.write().orElseThrow().append());
         assertEquals(List.of(), output.replies());
         script.persist();

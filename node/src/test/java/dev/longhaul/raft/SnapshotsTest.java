@@ -57,7 +57,7 @@ class SnapshotsTest {
     @Test
     void aServerBeginsWithItsSnapshotAsCommittedAndApplied() {
         Scripted script = new Scripted(3, PLAIN,
-                new Recovered(new HardState(2, Optional.empty()), SNAPSHOT, List.of(entry(5, 2), entry(6, 2))));
+                new Recovered(new HardState(2, Optional.empty()), SNAPSHOT, List.of(entry(5, 2), entry(6, 2)), 0));
         assertEquals(4, script.view().commitIndex());
         assertEquals(4, script.view().lastApplied());
         assertEquals(6, script.view().lastLogIndex());

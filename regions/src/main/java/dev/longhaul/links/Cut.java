@@ -11,14 +11,4 @@ import java.util.List;
  * @param lastReturn at the return of the last one: from here on the whole cut is in effect
  * @param links what is cut; of a client its way to the node, which stands for both
  */
-public record Cut(long firstCall, long betweenNodes, long lastReturn, List<LinkId> links) {
-    /**
-     * Tells cuts of one {@link Links} apart: no two of them return at once.
-     *
-     * @deprecated heal its {@link #links()}
-     */
-    @Deprecated
-    public long number() {
-        return lastReturn;
-    }
-}
+public record Cut(long firstCall, long betweenNodes, long lastReturn, List<LinkId> links) {}

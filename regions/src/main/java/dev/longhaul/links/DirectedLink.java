@@ -5,8 +5,6 @@ import eu.rekawek.toxiproxy.Proxy;
 import eu.rekawek.toxiproxy.ToxiproxyClient;
 import java.io.IOException;
 import java.util.List;
-import java.util.Set;
-import java.util.concurrent.ConcurrentSkipListSet;
 import java.util.concurrent.CopyOnWriteArrayList;
 
 /**
@@ -20,7 +18,6 @@ final class DirectedLink {
     private volatile long baseMillis;
     private volatile long extraMillis;
     private volatile boolean cut;
-    private final Set<Long> cuts = new ConcurrentSkipListSet<>();
 
     DirectedLink(LinkId link) {
         this.link = link;
@@ -102,24 +99,9 @@ final class DirectedLink {
         return streams.stream().<ParallelCalls.Call>map(stream -> () -> stream.delay(Links.CUT_MILLIS)).toList();
     }
 
-    /** One more cut, by its number, that may be healed by itself. */
-    void hold(long number) {
-        cuts.add(number);
-    }
-
-    /** Takes one cut off. */
-    void release(long number) {
-        cuts.remove(number);
-    }
-
-    boolean isHeld() {
-        return !cuts.isEmpty();
-    }
-
     /** Sets the delay now due, whatever has cut it. */
     void heal() throws IOException {
         cut = false;
-        cuts.clear();
         settle();
     }
 

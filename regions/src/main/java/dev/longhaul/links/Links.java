@@ -16,7 +16,6 @@ import java.util.Map;
 import java.util.concurrent.Callable;
 import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.regex.Pattern;
-import java.util.stream.Collectors;
 
 /**
  * The directed links of one cluster on one link server, real Toxiproxy or embedded. A link is a direction, not a proxy: {@code i-j} is the
@@ -254,7 +253,6 @@ public final class Links implements AutoCloseable {
                 long betweenNodes = System.nanoTime();
                 long clients = hands.together(client::version, ofClients);
                 long lastReturn = System.nanoTime();
-                ways(wanted).forEach(way -> way.hold(lastReturn));
                 return ofNodes.isEmpty()
                         ? new Cut(clients, clients, lastReturn, wanted)
                         : new Cut(nodes, betweenNodes, lastReturn, wanted);
@@ -299,22 +297,6 @@ public final class Links implements AutoCloseable {
             target.verify();
         }
         return lastReturn;
-    }
-
-    /**
-     * Heals what one call has cut, but for the links that another one has cut as well.
-     *
-     * @deprecated {@link #heal(Collection)} heals the {@link Cut#links()}, whoever has cut them
-     */
-    @Deprecated
-    public Healed heal(Cut cut) {
-        return call("healing " + cut.links(), () -> {
-            ways(cut.links()).forEach(way -> way.release(cut.number()));
-            Map<Boolean, List<LinkId>> held = cut.links().stream()
-                    .collect(Collectors.partitioningBy(link -> at(link).isHeld()));
-            long firstCall = System.nanoTime();
-            return new Healed(firstCall, heal(ways(held.get(false))), held.get(false), held.get(true));
-        });
     }
 
     /** Of a client's link both. */

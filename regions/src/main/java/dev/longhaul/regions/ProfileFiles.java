@@ -74,10 +74,6 @@ final class ProfileFiles {
         return List.copyOf(names);
     }
 
-    static Found profile(String nameOrPath) {
-        return profile(nameOrPath, Optional.empty());
-    }
-
     /** @param beside folder of the file that names it; empty if it has none */
     static Found profile(String nameOrPath, Optional<Path> beside) {
         if (UserPaths.isPath(nameOrPath)) {

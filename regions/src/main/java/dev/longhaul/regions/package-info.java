@@ -3,7 +3,5 @@
  * the other, now and over time. Start reading at {@link dev.longhaul.regions.World}; what changes with time is
  * {@link dev.longhaul.regions.DelaySchedule}. Nothing here opens a socket, reads a clock or starts a thread; randomness
  * comes from the seed handed in. Putting the delays on real links is the work of {@code dev.longhaul.links}.
- *
- * <p>The folder {@code src/released} has names that classes of a release had here, for programs that were compiled against them.
  */
 package dev.longhaul.regions;

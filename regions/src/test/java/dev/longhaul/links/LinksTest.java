@@ -148,23 +148,6 @@ class LinksTest {
     }
 
     @Test
-    @SuppressWarnings("deprecation")
-    void aCutThatIsHealedByItselfLeavesWhatAnotherOneHolds() {
-        links.open(CLIENT, "127.0.0.1:0", "127.0.0.1:9");
-        links.open(THERE, "127.0.0.1:0", "127.0.0.1:9");
-        Cut one = links.cut(List.of(CLIENT));
-        Cut both = links.cut(List.of(CLIENT, THERE));
-        assertEquals(List.of(CLIENT), links.heal(one).stillCut());
-        assertTrue(links.isCut(CLIENT) && links.isCut(CLIENT.reversed()) && links.isCut(THERE));
-        assertEquals(List.of(CLIENT, THERE), links.heal(both).released());
-        assertFalse(links.isCut(CLIENT) || links.isCut(CLIENT.reversed()) || links.isCut(THERE));
-
-        links.heal(links.cut(List.of(THERE)).links());
-        assertEquals(List.of(THERE), links.heal(links.cut(List.of(THERE))).released(),
-                "nothing is left of healed cuts");
-    }
-
-    @Test
     void linksBetweenNodesAreCutBeforeThoseOfClients() {
         links.open(CLIENT, "127.0.0.1:0", "127.0.0.1:9");
         links.open(THERE, "127.0.0.1:0", "127.0.0.1:9");

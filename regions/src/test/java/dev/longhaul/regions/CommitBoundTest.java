@@ -9,6 +9,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
 /** The commit bounds against figures derived from the same matrices by other code. */
@@ -50,7 +51,7 @@ class CommitBoundTest {
 
     private static Matrix matrix(String region) {
         String file = region.contains(" ") ? "azure_p50_2026-07.csv" : "aws_cloudping_p50_1y.csv";
-        return MatrixReader.read(ProfileFiles.matrix(ProfileFiles.profile("us-eu-ap"), file).orElseThrow());
+        return MatrixReader.read(ProfileFiles.matrix(ProfileFiles.profile("us-eu-ap", Optional.empty()), file).orElseThrow());
     }
 
     private static Map<String, Map<String, Double>> targets() throws IOException {

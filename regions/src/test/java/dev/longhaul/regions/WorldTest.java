@@ -117,14 +117,4 @@ class WorldTest {
         assertThrows(IllegalArgumentException.class, () -> LinkId.parse("n1"));
         assertThrows(IllegalArgumentException.class, () -> LinkId.nodes(1, 1));
     }
-
-    @Test
-    void helpHasALineForEachWorld() {
-        List<String> lines = WorldHelp.text().lines().toList();
-        for (String name : World.names()) {
-            assertEquals(1, lines.stream().filter(line -> line.startsWith(name + " ")).count(), name);
-        }
-        assertTrue(lines.get(0).matches("single-zone +3 nodes +0.1 ms +One zone.*"), lines.get(0));
-        assertTrue(lines.get(4).matches("us-eu-ap +3 nodes +70-202 ms +America.*"), lines.get(4));
-    }
 }

@@ -19,6 +19,7 @@ import java.util.Base64;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.jar.JarEntry;
 import java.util.jar.JarOutputStream;
 import java.util.stream.Stream;
@@ -146,9 +147,8 @@ record RealCase(Path folder, Plant plant, boolean resyncs) {
     }
 
     private static TrialRecord asValid(TrialRecord trial) {
-        return new TrialRecord(trial.t(), trial.cluster(), trial.trial(), trial.cell(), trial.backend(), trial.kind(),
-                trial.suites(), trial.seed(), trial.cap(), trial.phases(), trial.outcome(), true, "", trial.leader(),
-                trial.before(), trial.after(), trial.traffic(), trial.recovery());
+        return new TrialRecord(trial.t(), trial.cluster(), trial.trial(), trial.cell(), trial.backend(), trial.kind(), trial.suites(), trial.seed(), trial.cap(), trial.phases(), trial.outcome(), true, "", trial.leader(), trial.before(),
+                trial.after(), trial.traffic(), trial.recovery(), Optional.empty());
     }
 
     void check(Run run, TrialKind kind, Truth truth) {

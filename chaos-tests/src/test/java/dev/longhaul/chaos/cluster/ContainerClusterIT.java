@@ -208,21 +208,6 @@ class ContainerClusterIT extends ClusterContract {
         }
     }
 
-    @Tag("long")
-    @Test
-    @SuppressWarnings("deprecation")
-    void aNodeStartedAsByAReleasedProgramAnswers() {
-        Images images = Images.of(Engine.find(), ImageNames.DEFAULTS);
-        try (PodSet pods = new PodSet(Engine.find(), images, UUID.randomUUID().toString(), "released", 1, 0)) {
-            pods.open();
-            String peers = "127.0.0.1:" + PodSet.peerPort(0);
-            pods.start(0, List.of("0", "--peers", "0=" + peers, "--listen", peers, "--rest", "0.0.0.0:" + PodSet.REST,
-                    "--data-dir", "/data"));
-            await().atMost(Duration.ofSeconds(30))
-                    .until(() -> new NodeRest().status(pods.rest(0), Duration.ofSeconds(1)).isPresent());
-        }
-    }
-
     private static Launch launch() {
         return Lonely.launch(Images.of(Engine.find(), ImageNames.DEFAULTS));
     }

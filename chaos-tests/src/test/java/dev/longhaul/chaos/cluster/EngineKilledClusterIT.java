@@ -7,19 +7,22 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.github.dockerjava.api.DockerClient;
 import com.github.dockerjava.api.exception.NotFoundException;
-import dev.longhaul.chaos.cluster.place.ContainerClusterPlace;
+import dev.longhaul.chaos.cluster.place.Layout;
 import dev.longhaul.chaos.cluster.place.NodeProcess;
-import dev.longhaul.chaos.cluster.place.RunPlace;
-import dev.longhaul.chaos.cluster.real.ClusterLinks;
 import dev.longhaul.chaos.cluster.real.RealBackend;
 import dev.longhaul.chaos.cluster.real.RealCluster;
+import dev.longhaul.chaos.cluster.real.RealLinks;
 import dev.longhaul.chaos.engine.Images;
 import dev.longhaul.chaos.engine.Launch;
 import dev.longhaul.chaos.fault.Effect;
 import dev.longhaul.chaos.fault.Fault;
 import dev.longhaul.chaos.fault.Target;
 import dev.longhaul.chaos.random.Streams;
+import dev.longhaul.chaos.runtime.ClusterSpec;
+import dev.longhaul.chaos.runtime.ContainerRuntime;
 import dev.longhaul.chaos.runtime.ContainerSetup;
+import dev.longhaul.chaos.runtime.NodeRuntimes;
+import dev.longhaul.links.embedded.Settings;
 import dev.longhaul.regions.World;
 import dev.longhaul.results.record.RunEvent.Down;
 import dev.longhaul.results.record.RunLine;
@@ -115,38 +118,30 @@ class EngineKilledClusterIT extends ClusterContract {
     }
 
     @Test
-    @SuppressWarnings("deprecation")
     void aGatewayThatRefusesFailsItsClusterAndASilentOneIsRemovedWithIt() {
         RealBackend backend = (RealBackend) cluster().backend();
-        World world = World.load("single-zone");
-        ContainerClusterPlace place = (ContainerClusterPlace) backend.place().clusterPlace(world, backend.own(),
-                "silent",
-                new RunPlace.LinkSettings(1, SECOND, (start, length) -> {}));
-        place.prepare();
+        Layout layout = new Layout(World.load("single-zone"), backend.own());
+        ContainerRuntime runtime = (ContainerRuntime) NodeRuntimes.create(backend.provider(),
+                new ClusterSpec("silent", layout, backend.own(), Settings.defaults(), false));
+        runtime.prepare();
         DockerClient client = DockerClientFactory.instance().client();
-        String gateway = gateway(client, backend, place);
-        try (ClusterLinks links = links(backend, world, place)) {
-            links.open();
-            ClusterFailure seen = assertThrows(ClusterFailure.class, () -> links(backend, world, place).open());
+        String gateway = gateway(client, backend, runtime);
+        try {
+            Runnable close = RealLinks.open(backend, layout, runtime, "silent");
+            ClusterFailure seen = assertThrows(ClusterFailure.class, () -> RealLinks.open(backend, layout, runtime, "silent"));
+            close.run();
             assertTrue(seen.getMessage().startsWith("cannot open the links of cluster silent: "), seen.getMessage());
         } finally {
             client.pauseContainerCmd(gateway).exec();
-            place.close();
+            runtime.close();
         }
         assertThrows(NotFoundException.class, () -> client.inspectContainerCmd(gateway).exec());
     }
 
-    @SuppressWarnings("deprecation")
-    private static ClusterLinks links(RealBackend backend, World world, ContainerClusterPlace place) {
-        return new ClusterLinks(world, backend.own(), "silent", backend.origin(),
-                new Journal(ClusterView.allDown(3), line -> {}, backend::now, view -> {}), new Streams(1), place);
-    }
-
-    @SuppressWarnings("deprecation")
-    private static String gateway(DockerClient client, RealBackend backend, ContainerClusterPlace place) {
+    private static String gateway(DockerClient client, RealBackend backend, ContainerRuntime runtime) {
         return client.listContainersCmd().withLabelFilter(Map.of("dev.longhaul.run", backend.label())).exec().stream()
                 .filter(container -> Arrays.stream(container.getPorts())
-                        .anyMatch(port -> Objects.equals(port.getPublicPort(), place.pods().control().getPort())))
+                        .anyMatch(port -> Objects.equals(port.getPublicPort(), runtime.pods().control().getPort())))
                 .findFirst().orElseThrow().getId();
     }
 

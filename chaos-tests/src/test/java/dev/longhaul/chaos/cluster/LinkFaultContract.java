@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.longhaul.chaos.cluster.real.RealBackend;
 import dev.longhaul.chaos.cluster.real.RealCluster;
+import dev.longhaul.chaos.cluster.real.RealLinks;
 import dev.longhaul.chaos.fault.Effect;
 import dev.longhaul.chaos.fault.Fault;
 import dev.longhaul.chaos.fault.Target;
@@ -116,17 +117,16 @@ abstract class LinkFaultContract {
 
     @Tag("long")
     @Test
-    @SuppressWarnings("deprecation")
     void aGrowingDelayGrowsWhileTheTrialGoesOn() {
         int leader = awaitLeader();
         Effect effect = inEffect(Which.PAIR, Target.node(leader), new Trouble.Growing(80 * MILLI, SECOND));
         int other = effect.nodes().get(1);
-        long early = cluster.links().roundTrip(leader, other);
+        long early = RealLinks.roundTrip(cluster, leader, other);
         cluster.advanceTo(cluster.now() + SECOND + SECOND / 5);
-        assertTrue(early < 100 * MILLI && cluster.links().roundTrip(leader, other) >= 160 * MILLI);
+        assertTrue(early < 100 * MILLI && RealLinks.roundTrip(cluster, leader, other) >= 160 * MILLI);
         assertTrue(quickest(leader, other) >= 160 * MILLI);
         heal(effect);
-        assertTrue(cluster.links().roundTrip(leader, other) < 20 * MILLI);
+        assertTrue(RealLinks.roundTrip(cluster, leader, other) < 20 * MILLI);
     }
 
     @Tag("long")

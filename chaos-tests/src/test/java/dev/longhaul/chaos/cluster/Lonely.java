@@ -15,7 +15,7 @@ final class Lonely {
     }
 
     static PodShape shape(Images images) {
-        return new PodShape(List.of(List.of(0)), 0, images.toxiproxy().name());
+        return new PodShape(List.of(List.of(0)), 0, images.toxiproxy().name(), false);
     }
 
     static Launch launch(Images images) {

@@ -18,6 +18,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -94,7 +95,7 @@ class ComposeFileIT {
         Path example = Path.of("compose/barbican/longhaul.yaml").toAbsolutePath();
         ComposeProject project = ComposeProject
                 .load(new ComposeProject.Source(List.of(example.resolveSibling("compose.yaml")), Map.of(), List.of()));
-        Draft draft = new Draft(project, "us-eu-ap", Drafts.REGIONS, example, List.of());
+        Draft draft = new Draft(project, "us-eu-ap", Drafts.REGIONS, example, List.of(), Optional.empty());
 
         assertThat(draft.gaps()).isEmpty();
         assertThat(Drafts.parse(draft.text()))

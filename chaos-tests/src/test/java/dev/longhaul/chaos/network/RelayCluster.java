@@ -77,7 +77,7 @@ final class RelayCluster implements AutoCloseable {
     RelayCluster(RealBackend backend) {
         Layout layout = new Layout(World.load("single-zone"), new Relays());
         runtime = backend.provider()
-                .create(new ClusterSpec(backend.nextCluster(), layout, new Relays(), Settings.defaults()));
+                .create(new ClusterSpec(backend.nextCluster(), layout, new Relays(), Settings.defaults(), false));
         image = backend.provider().builtInNode().image();
     }
 

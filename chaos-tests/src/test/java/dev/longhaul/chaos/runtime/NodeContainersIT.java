@@ -43,7 +43,7 @@ class NodeContainersIT {
         ContainerSetup here = Containers.setup();
         images = here.images();
         pods = new PodSet(here.engine(), images, UUID.randomUUID().toString(), "helper",
-                new PodShape(List.of(List.of(0)), 0, images.toxiproxy().name()));
+                new PodShape(List.of(List.of(0)), 0, images.toxiproxy().name(), false));
         pods.open();
     }
 

@@ -51,7 +51,7 @@ class SysctlsIT {
     }
 
     private ClusterSpec cluster(String name, DescribedSystem system) {
-        return new ClusterSpec(name, new Layout(world, system), system, Settings.defaults());
+        return new ClusterSpec(name, new Layout(world, system), system, Settings.defaults(), false);
     }
 
     @Test

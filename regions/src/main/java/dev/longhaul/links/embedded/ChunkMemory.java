@@ -25,8 +25,4 @@ final class ChunkMemory {
     boolean spent() {
         return held > most;
     }
-
-    long held() {
-        return held;
-    }
 }

@@ -46,14 +46,9 @@ public record Safety(List<CheckResult> checks, List<Violation> staleLocalReads, 
         illegal = List.copyOf(illegal);
     }
 
-    /** Checks that found each history to have an order, or did not look for one. */
-    public Safety(List<CheckResult> checks, List<Violation> staleLocalReads) {
-        this(checks, staleLocalReads, List.of());
-    }
-
     /** Checks of histories with no reads of local state. */
     public Safety(List<CheckResult> checks) {
-        this(checks, List.of());
+        this(checks, List.of(), List.of());
     }
 
     /** Checks every cluster of the run, trials that are not valid included: safety has no invalid trials; and the twins, where there are. */

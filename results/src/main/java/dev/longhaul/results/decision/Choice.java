@@ -3,7 +3,6 @@ package dev.longhaul.results.decision;
 import dev.longhaul.results.measure.CellResult;
 import dev.longhaul.results.measure.Sample;
 import dev.longhaul.results.measure.Targets;
-import dev.longhaul.results.measure.SplitBrain;
 import dev.longhaul.results.record.TrialKind;
 import java.util.Comparator;
 import java.util.List;
@@ -42,14 +41,6 @@ public record Choice(CellResult cell, Effort effort, Interruptions interruptions
         gaps = List.copyOf(gaps);
         returns = List.copyOf(returns);
         withdrawn = List.copyOf(withdrawn);
-    }
-
-    /** @deprecated say how long each trial kept clients waiting */
-    @Deprecated
-    public Choice(CellResult cell, Effort effort, List<Gap> gaps, List<Gap> returns, Lost lost,
-            List<Withdrawn> withdrawn, long contradictions, boolean seenToLead) {
-        this(cell, effort, new Interruptions(List.of()), List.of(), gaps, returns, lost, withdrawn, contradictions,
-                seenToLead);
     }
 
     /**
@@ -150,11 +141,6 @@ public record Choice(CellResult cell, Effort effort, Interruptions interruptions
             return Status.MISSED;
         }
         return sample.isEmpty() || sample.censoredCount() > 0 ? Status.OPEN : Status.KEPT;
-    }
-
-    /** Times with two active nodes, over all faults. */
-    public Sample twoActive() {
-        return cell.splitBrain().stream().map(SplitBrain::windows).reduce(Sample.EMPTY, Sample::plus);
     }
 
     /** Whether a limit was not kept in some trial. */

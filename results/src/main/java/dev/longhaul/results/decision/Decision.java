@@ -95,10 +95,4 @@ public record Decision(Goals goals, List<Choice> choices) {
     public boolean fails() {
         return goals.enforced() && choices.stream().anyMatch(choice -> choice.misses(goals));
     }
-
-    /** Those of one world, and of its variants {@code WORLD/NAME} with nodes elsewhere. */
-    public List<Choice> in(String world) {
-        return choices.stream().filter(choice -> (choice.cell().cell().world() + "/").startsWith(world + "/"))
-                .toList();
-    }
 }

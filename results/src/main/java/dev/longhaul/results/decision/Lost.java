@@ -49,24 +49,9 @@ public record Lost(long writes, long examined, long reach, int failures, Map<Tri
         reaches = List.copyOf(reaches);
     }
 
-    /** The figures of a run without probes. */
-    public Lost(long writes, long examined, long reach, int failures, Map<TrialKind, Long> after, List<Long> reaches) {
-        this(writes, examined, reach, failures, after, reaches, Coverage.NONE);
-    }
-
     /** Takes all lost writes to belong to one trial. */
     public Lost(long writes, long examined, long reach, int failures, Map<TrialKind, Long> after) {
-        this(writes, examined, reach, failures, after, writes == 0 ? List.of() : List.of(reach));
-    }
-
-    /**
-     * Where something was examined, a trial is taken to have put it to the test.
-     *
-     * @deprecated say how many did
-     */
-    @Deprecated
-    public Lost(long writes, long examined, long reach, Map<TrialKind, Long> after) {
-        this(writes, examined, reach, examined > 0 ? 1 : 0, after);
+        this(writes, examined, reach, failures, after, writes == 0 ? List.of() : List.of(reach), Coverage.NONE);
     }
 
     /** @param tested the probe writes of each valid trial that would have shown a loss, by trial */

@@ -19,11 +19,6 @@ public final class Objectives {
     private Objectives() {
     }
 
-    /** Names of the objectives that can be set. */
-    public static List<String> settable() {
-        return List.copyOf(NAMES.keySet());
-    }
-
     /**
      * The defaults with what the user chose.
      *

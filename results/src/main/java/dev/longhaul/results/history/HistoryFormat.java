@@ -81,18 +81,4 @@ public enum HistoryFormat {
     public History read(Path path) throws IOException {
         return Recording.of(path, this).read(this, Map.of());
     }
-
-    /**
-     * The same of a file whose lines may have been sorted by time: nobody knows which of those with one time was first.
-     *
-     * @throws IOException as {@link #read}
-     */
-    public History readSorted(Path path) throws IOException {
-        Recording recording = Recording.of(path, this);
-        try {
-            return recording.read(this, Map.of(Assumption.ORDER, "times"));
-        } catch (HistoryFormatException withoutTimes) {
-            return recording.read(this, Map.of());
-        }
-    }
 }

@@ -12,9 +12,4 @@ package dev.longhaul.results.measure;
  * @param error what the errors of the values can make of {@code value}, ns, either way; 0 where it is beyond
  */
 public record Quantile(double q, int n, long value, boolean beyond, Interval interval, long error) {
-    /** @deprecated say what its error is */
-    @Deprecated
-    public Quantile(double q, int n, long value, boolean beyond, Interval interval) {
-        this(q, n, value, beyond, interval, 0);
-    }
 }

@@ -31,14 +31,6 @@ public final class ServedWindows {
         acknowledged = new boolean[out.length];
     }
 
-    /**
-     * @param operations of one client; those that are no writes, or lie outside of the span, do not count
-     * @param usual {@link #usual} of that client
-     */
-    public static ServedWindows of(Collection<Operation> operations, Span span, long usual) {
-        return of(operations, span, usual, Lateness.NONE);
-    }
-
     /** The same for a client that may have been behind its schedule. Pass the writes before the span, too. */
     public static ServedWindows of(Collection<Operation> operations, Span span, long usual, Lateness lateness) {
         ServedWindows service = new ServedWindows(

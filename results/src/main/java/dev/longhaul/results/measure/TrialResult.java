@@ -2,7 +2,6 @@ package dev.longhaul.results.measure;
 
 import dev.longhaul.results.record.FaultRecord;
 import dev.longhaul.results.record.TrialRecord;
-import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
@@ -42,14 +41,6 @@ public record TrialResult(TrialRecord trial, Optional<FaultRecord> fault, Option
                 failedRounds, seen, stalled, stalled);
     }
 
-    /** One whose clients kept their schedule, on a machine that never stood still. */
-    public TrialResult(TrialRecord trial, Optional<FaultRecord> fault, Optional<Takeover> takeover,
-            SortedMap<String, Sample> firstWrite, SortedSet<String> cutOffClients, List<DualLeader> dualLeaders,
-            List<Span> leaderless, List<Election> elections, int rounds, int failedRounds, ClientView seen) {
-        this(trial, fault, takeover, firstWrite, Collections.emptySortedMap(), cutOffClients, dualLeaders, leaderless,
-                elections, rounds, failedRounds, seen, 0);
-    }
-
     /** Whether it counts, and was exact enough for a time to a leader by itself; {@link ExactTrials} looks at all of them together. */
     public boolean exact() {
         return trial.valid()
@@ -75,16 +66,6 @@ public record TrialResult(TrialRecord trial, Optional<FaultRecord> fault, Option
     /** Whether it lost a node of a system in which nobody leads: each other such fault has a time to the next leader, if only a censored one. */
     private boolean hasNoLeaders() {
         return fault.isPresent() && takeover.isEmpty() && trial.kind().takesTheLeader();
-    }
-
-    /** How much earlier than {@code inEffect} the fault may have struck, ns; 0 without a fault. */
-    public long momentError() {
-        return error().moment();
-    }
-
-    /** Whether a fault struck in it that leaves no time to a leader, for its error is too large; all else of it counts. */
-    public boolean late() {
-        return fault.isPresent() && trial.valid() && !exact();
     }
 
     /** Returns the error that decides whether its times are used. It does not grow with the length of a failover. */

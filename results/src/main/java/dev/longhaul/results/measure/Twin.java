@@ -55,15 +55,6 @@ public record Twin(long seed, List<Loss> losses, List<LostRegion> lostRegions, R
         agreement = List.copyOf(agreement);
     }
 
-    /** @deprecated say what became of lost regions */
-    @Deprecated
-    public Twin(long seed, List<Loss> losses, Rate elections, Rate campaigns, Rate spurious, long failedRounds,
-            long leaderless, double leaderlessShare, int open, long episodes, long events, long wall, int broken,
-            List<Difference> agreement) {
-        this(seed, losses, List.of(), elections, campaigns, spurious, failedRounds, leaderless, leaderlessShare, open,
-                episodes, events, wall, broken, agreement);
-    }
-
     /** Quiet time, ns. */
     public long quiet() {
         return elections.nanos();

@@ -23,11 +23,6 @@ final class Names {
     private final List<String> regions;
     private final List<String> services;
 
-    /** @param regions of node 0, 1, ... */
-    Names(List<String> regions) {
-        this(regions, List.of());
-    }
-
     /** @param services the name of each node of a Compose project; otherwise empty */
     Names(List<String> regions, List<String> services) {
         this.regions = regions;

@@ -149,15 +149,6 @@ public enum FaultNature {
         return leader != Leader.MAY_STAY && leader != Leader.ENDS_WHEN_IT_WRITES;
     }
 
-    /**
-     * Whether it takes a leader away that is one of several nodes hit at once: those that are cut off together go on if they are a majority.
-     *
-     * @param hit how many nodes, of so many {@code members}
-     */
-    public boolean takesTheLeader(int hit, int members) {
-        return takesTheLeader(hit, hit, members);
-    }
-
     /** The same in a cluster where only the nodes in {@code voting} count toward a quorum. */
     public boolean takesTheLeader(List<Integer> hit, List<Integer> voting) {
         return takesTheLeader(hit.size(), hit.stream().filter(voting::contains).count(), voting.size());

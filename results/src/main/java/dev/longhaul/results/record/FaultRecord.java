@@ -34,26 +34,11 @@ public record FaultRecord(long t, String cluster, String trial, String kind, Str
         }
     }
 
-    /** A fault that hit no named service. */
-    public FaultRecord(long t, String cluster, String trial, String kind, String target, List<Integer> nodes,
-            long planned, long inEffect, long healBegun, long healed, String proof, List<List<String>> between,
-            boolean oneWay, double loss, boolean provisional) {
-        this(t, cluster, trial, kind, target, nodes, planned, inEffect, healBegun, healed, proof, between, oneWay, loss,
-                provisional, List.of());
-    }
-
-    /** The final record of a fault. */
-    public FaultRecord(long t, String cluster, String trial, String kind, String target, List<Integer> nodes,
-            long planned, long inEffect, long healBegun, long healed, String proof, List<List<String>> between,
-            boolean oneWay, double loss) {
-        this(t, cluster, trial, kind, target, nodes, planned, inEffect, healBegun, healed, proof, between, oneWay, loss,
-                false);
-    }
-
     /** A fault that did not act on whole sites, and lost no percentage of packets. */
     public FaultRecord(long t, String cluster, String trial, String kind, String target, List<Integer> nodes,
             long planned, long inEffect, long healBegun, long healed, String proof) {
-        this(t, cluster, trial, kind, target, nodes, planned, inEffect, healBegun, healed, proof, List.of(), false, 0);
+        this(t, cluster, trial, kind, target, nodes, planned, inEffect, healBegun, healed, proof, List.of(), false, 0,
+                false, List.of());
     }
 
     /**

@@ -183,10 +183,6 @@ public sealed interface Measurement extends RunLine {
                 @JsonInclude(JsonInclude.Include.NON_EMPTY) List<String> lagging) {
             private static final double MIN_SERVED = 0.85;
 
-            public Attempt(double rate, long sent, long served, boolean hostBusy) {
-                this(rate, sent, served, hostBusy, List.of());
-            }
-
             public static boolean keepsUp(long sent, long served) {
                 return served >= MIN_SERVED * sent;
             }

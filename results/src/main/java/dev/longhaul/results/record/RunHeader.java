@@ -94,17 +94,6 @@ public record RunHeader(int format, String id, String startedAt, String command,
                 backendDescription, settings, Map.of());
     }
 
-    /** Creates the header of a run whose backend supplied no description. */
-    public RunHeader(int format, String id, String startedAt, String command, long seed, String backend,
-            String backendReason, Map<String, String> backendFacts, List<WorldRecord> worlds,
-            List<SystemRecord> systems, List<PlannedCell> cells, Map<String, Long> objectives,
-            Map<String, String> machine, Map<String, String> versions, String status, int exitCode, long wall,
-            double insideTrials, List<EarlierRun> earlierRuns, List<HarnessFailure> harnessFailures) {
-        this(format, id, startedAt, command, seed, backend, backendReason, backendFacts, worlds, systems, cells,
-                objectives, machine, versions, status, exitCode, wall, insideTrials, earlierRuns, harnessFailures,
-                BackendDescription.implied(backend, backendFacts), Map.of());
-    }
-
     /** Of a run without failures of the harness. */
     public RunHeader(int format, String id, String startedAt, String command, long seed, String backend,
             String backendReason, Map<String, String> backendFacts, List<WorldRecord> worlds,
@@ -112,7 +101,8 @@ public record RunHeader(int format, String id, String startedAt, String command,
             Map<String, String> machine, Map<String, String> versions, String status, int exitCode, long wall,
             double insideTrials, List<EarlierRun> earlierRuns) {
         this(format, id, startedAt, command, seed, backend, backendReason, backendFacts, worlds, systems, cells,
-                objectives, machine, versions, status, exitCode, wall, insideTrials, earlierRuns, List.of());
+                objectives, machine, versions, status, exitCode, wall, insideTrials, earlierRuns, List.of(),
+                BackendDescription.implied(backend, backendFacts), Map.of());
     }
 
     /** Of a run that has no trials but its own. */
@@ -123,15 +113,6 @@ public record RunHeader(int format, String id, String startedAt, String command,
             double insideTrials) {
         this(format, id, startedAt, command, seed, backend, backendReason, backendFacts, worlds, systems, cells,
                 objectives, machine, versions, status, exitCode, wall, insideTrials, List.of());
-    }
-
-    /** Of Longhaul's own nodes. */
-    public RunHeader(int format, String id, String startedAt, String command, long seed, String backend,
-            String backendReason, Map<String, String> backendFacts, List<WorldRecord> worlds, List<PlannedCell> cells,
-            Map<String, Long> objectives, Map<String, String> machine, Map<String, String> versions, String status,
-            int exitCode, long wall, double insideTrials) {
-        this(format, id, startedAt, command, seed, backend, backendReason, backendFacts, worlds, List.of(), cells,
-                objectives, machine, versions, status, exitCode, wall, insideTrials);
     }
 
     /** Returns this header with another plan. */
@@ -234,11 +215,6 @@ public record RunHeader(int format, String id, String startedAt, String command,
         return SystemTrait.of(services(cell)).contains(trait);
     }
 
-    /** Returns whether the configuration is a Compose project. Longhaul's own code asks {@link #has} instead. */
-    public boolean compose(Cell cell) {
-        return !services(cell).isEmpty();
-    }
-
     /** Returns the configuration's label for people. A Compose project has no timeouts to show. */
     public String label(Cell cell) {
         return has(cell, SystemTrait.OWN_TIMEOUTS) ? cell.world() + EarlierVariant.note(cell.system()) : cell.label();
@@ -316,34 +292,13 @@ public record RunHeader(int format, String id, String startedAt, String command,
             @JsonInclude(JsonInclude.Include.NON_EMPTY) List<ExposureRecord.Series> disturbances,
             @JsonInclude(JsonInclude.Include.NON_EMPTY) List<ExposureRecord.FailureRate> failures,
             @JsonInclude(JsonInclude.Include.NON_EMPTY) List<ExposureRecord.Observed> observed) {
-        /** A topology without a count of elections. */
-        public WorldRecord(String name, String title, List<String> nodes, List<String> clients, List<LinkRecord> links,
-                List<ClientLinkRecord> clientLinks, Map<String, String> sources, List<Integer> nonVoters,
-                List<Integer> witnesses, List<PacketRecord> packets, List<ExposureRecord.Series> disturbances,
-                List<ExposureRecord.FailureRate> failures) {
-            this(name, title, nodes, clients, links, clientLinks, sources, nonVoters, witnesses, packets, disturbances,
-                    failures, List.of());
-        }
-
-        /** A topology without exposure. */
-        public WorldRecord(String name, String title, List<String> nodes, List<String> clients, List<LinkRecord> links,
-                List<ClientLinkRecord> clientLinks, Map<String, String> sources, List<Integer> nonVoters,
-                List<Integer> witnesses, List<PacketRecord> packets) {
-            this(name, title, nodes, clients, links, clientLinks, sources, nonVoters, witnesses, packets, List.of(),
-                    List.of());
-        }
 
         /** A topology that does not need packet links. */
         public WorldRecord(String name, String title, List<String> nodes, List<String> clients, List<LinkRecord> links,
                 List<ClientLinkRecord> clientLinks, Map<String, String> sources, List<Integer> nonVoters,
                 List<Integer> witnesses) {
-            this(name, title, nodes, clients, links, clientLinks, sources, nonVoters, witnesses, List.of());
-        }
-
-        /** A topology in which every node is a voter. */
-        public WorldRecord(String name, String title, List<String> nodes, List<String> clients, List<LinkRecord> links,
-                List<ClientLinkRecord> clientLinks, Map<String, String> sources) {
-            this(name, title, nodes, clients, links, clientLinks, sources, List.of(), List.of());
+            this(name, title, nodes, clients, links, clientLinks, sources, nonVoters, witnesses, List.of(), List.of(),
+                    List.of(), List.of());
         }
 
         /** Returns the name without that of a deployment that places its own nodes. */
@@ -355,8 +310,8 @@ public record RunHeader(int format, String id, String startedAt, String command,
         /** Returns this topology with another exposure. */
         @API(status = API.Status.INTERNAL)
         public WorldRecord exposedTo(List<ExposureRecord.Series> series, List<ExposureRecord.FailureRate> rates) {
-            return new WorldRecord(name, title, nodes, clients, links, clientLinks, sources, nonVoters, witnesses,
-                    packets, series, rates);
+            return new WorldRecord(name, title, nodes, clients, links, clientLinks, sources, nonVoters, witnesses, packets, series,
+                    rates, List.of());
         }
 
         /** Returns this topology with the whole exposure of another. */
@@ -405,26 +360,11 @@ public record RunHeader(int format, String id, String startedAt, String command,
     public record LinkRecord(int from, int to, long delay, long jitter, double episodesPerHour, long episodeLength,
             double episodeFactor, @JsonInclude(JsonInclude.Include.NON_DEFAULT) double loss,
             @JsonInclude(JsonInclude.Include.NON_DEFAULT) long episodeAdded) {
-        /** A link whose spikes multiply its delay. */
-        public LinkRecord(int from, int to, long delay, long jitter, double episodesPerHour, long episodeLength,
-                double episodeFactor, double loss) {
-            this(from, to, delay, jitter, episodesPerHour, episodeLength, episodeFactor, loss, 0);
-        }
-
-        /** A link without packet loss. */
-        public LinkRecord(int from, int to, long delay, long jitter, double episodesPerHour, long episodeLength,
-                double episodeFactor) {
-            this(from, to, delay, jitter, episodesPerHour, episodeLength, episodeFactor, 0);
-        }
     }
 
     /** A client's way to a node, there and back: delays in ns, and shares of packets lost. */
     public record ClientLinkRecord(String client, int node, long there, long back,
             @JsonInclude(JsonInclude.Include.NON_DEFAULT) double lossThere,
             @JsonInclude(JsonInclude.Include.NON_DEFAULT) double lossBack) {
-        /** A link without packet loss. */
-        public ClientLinkRecord(String client, int node, long there, long back) {
-            this(client, node, there, back, 0, 0);
-        }
     }
 }

@@ -27,13 +27,6 @@ public record SimulatedCell(Cell cell, long seed, long span, long events, List<K
         violations = List.copyOf(violations);
     }
 
-    /** @deprecated say what became of lost regions */
-    @Deprecated
-    public SimulatedCell(Cell cell, long seed, long span, long events, List<KindTotals> kinds,
-            List<DisturbanceTotals> disturbances, QuietTotals quiet, List<WriteTimes> writes, List<String> violations) {
-        this(cell, seed, span, events, kinds, List.of(), disturbances, quiet, writes, violations);
-    }
-
     /**
      * Times, some of them right-censored.
      *

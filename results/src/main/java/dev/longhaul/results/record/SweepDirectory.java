@@ -134,11 +134,6 @@ public final class SweepDirectory implements AutoCloseable {
         return Files.isRegularFile(directory.resolve(HEADER));
     }
 
-    /** Where it is. */
-    public Path directory() {
-        return directory;
-    }
-
     /** Cells that were there when it was opened, in the order of the header. */
     public List<SimulatedCell> finished() {
         return finished;

@@ -55,74 +55,17 @@ public record SystemRecord(String name, String title, String version, String lic
         trialSettings = Collections.unmodifiableSortedMap(new TreeMap<>(trialSettings));
     }
 
-    /** Creates the record of a system without roles. */
-    public SystemRecord(String name, String title, String version, String licence, String image, String links,
-            Timeouts shipped, boolean alone, FollowerTimer timer, Map<String, String> settings, boolean leaderless,
-            String descriptor, Map<String, String> sysctls, Map<String, String> kernel, List<String> services,
-            Optional<FillRecord> fill, String category, Map<String, String> trialSettings, Optional<Routing> routing,
-            List<CompanionRecord> companions) {
-        this(name, title, version, licence, image, links, shipped, alone, timer, settings, leaderless, descriptor,
-                sysctls, kernel, services, fill, category, trialSettings, routing, companions, List.of());
-    }
-
-    /** Creates the record of a system whose routing is unknown. */
-    public SystemRecord(String name, String title, String version, String licence, String image, String links,
-            Timeouts shipped, boolean alone, FollowerTimer timer, Map<String, String> settings, boolean leaderless,
-            String descriptor, Map<String, String> sysctls, Map<String, String> kernel, List<String> services,
-            Optional<FillRecord> fill, String category, Map<String, String> trialSettings) {
-        this(name, title, version, licence, image, links, shipped, alone, timer, settings, leaderless, descriptor,
-                sysctls, kernel, services, fill, category, trialSettings, Optional.empty(), List.of());
-    }
-
-    /** Creates the record of a system whose category is unknown. */
-    public SystemRecord(String name, String title, String version, String licence, String image, String links,
-            Timeouts shipped, boolean alone, FollowerTimer timer, Map<String, String> settings, boolean leaderless,
-            String descriptor, Map<String, String> sysctls, Map<String, String> kernel, List<String> services,
-            Optional<FillRecord> fill) {
-        this(name, title, version, licence, image, links, shipped, alone, timer, settings, leaderless, descriptor,
-                sysctls, kernel, services, fill, "", Map.of());
-    }
-
-    /** Creates the record of a system without a fill. */
-    public SystemRecord(String name, String title, String version, String licence, String image, String links,
-            Timeouts shipped, boolean alone, FollowerTimer timer, Map<String, String> settings, boolean leaderless,
-            String descriptor, Map<String, String> sysctls, Map<String, String> kernel, List<String> services) {
-        this(name, title, version, licence, image, links, shipped, alone, timer, settings, leaderless, descriptor,
-                sysctls, kernel, services, Optional.empty());
-    }
-
-    /** Creates the record of a system that is not a Compose project. */
-    public SystemRecord(String name, String title, String version, String licence, String image, String links,
-            Timeouts shipped, boolean alone, FollowerTimer timer, Map<String, String> settings, boolean leaderless,
-            String descriptor, Map<String, String> sysctls, Map<String, String> kernel) {
-        this(name, title, version, licence, image, links, shipped, alone, timer, settings, leaderless, descriptor,
-                sysctls, kernel, List.of());
-    }
-
     /** Creates the record of a system without sysctls. */
     public SystemRecord(String name, String title, String version, String licence, String image, String links,
             Timeouts shipped, boolean alone, FollowerTimer timer, Map<String, String> settings, boolean leaderless) {
-        this(name, title, version, licence, image, links, shipped, alone, timer, settings, leaderless, "", Map.of(),
-                Map.of());
+        this(name, title, version, licence, image, links, shipped, alone, timer, settings, leaderless, "",
+                Map.of(), Map.of(), List.of(), Optional.empty(), "", Map.of(), Optional.empty(), List.of(), List.of());
     }
 
     /** One that has leaders. */
     public SystemRecord(String name, String title, String version, String licence, String image, String links,
             Timeouts shipped, boolean alone, FollowerTimer timer) {
         this(name, title, version, licence, image, links, shipped, alone, timer, Map.of(), false);
-    }
-
-    /** @deprecated say how its followers wait for a leader */
-    @Deprecated
-    public SystemRecord(String name, String title, String version, String licence, String image, String links,
-            Timeouts shipped, boolean alone) {
-        this(name, title, version, licence, image, links, shipped, alone, FollowerTimer.RESET);
-    }
-
-    /** One whose leader a majority has to recognise. */
-    public SystemRecord(String name, String title, String version, String licence, String image, String links,
-            Timeouts shipped) {
-        this(name, title, version, licence, image, links, shipped, false, FollowerTimer.RESET);
     }
 
     /** Returns this record with the given descriptor file and sysctls. */

@@ -83,30 +83,6 @@ public record Timeouts(long min, long max, long heartbeat, boolean adaptive, Str
         return least() - heartbeat;
     }
 
-    /**
-     * The setting that has a label.
-     *
-     * @throws IllegalArgumentException if none has it
-     * @deprecated use {@code chaos.scenario.TimeoutText.parse}, which reads every label and also accepts units
-     */
-    @Deprecated
-    public static Timeouts of(String label) {
-        if (label.equals(ADAPTIVE_TEXT)) {
-            return ADAPTIVE;
-        }
-        String[] parts = label.split("[-/]", -1);
-        if (parts.length < 2 || parts.length > 3) {
-            throw new IllegalArgumentException(
-                    "invalid election timeout '" + label + "': expected MIN-MAX or MIN-MAX/HEARTBEAT");
-        }
-        long min = nanos(parts[0]);
-        return new Timeouts(min, nanos(parts[1]), parts.length == 2 ? min / 2 : nanos(parts[2]));
-    }
-
-    private static long nanos(String milliseconds) {
-        return new java.math.BigDecimal(milliseconds).movePointRight(6).longValueExact();
-    }
-
     private static String milliseconds(long nanos) {
         return nanos % 1_000_000 == 0
                 ? Long.toString(nanos / 1_000_000)

@@ -44,21 +44,12 @@ public record TrialRecord(long t, String cluster, String trial, Cell cell, Strin
                 after, traffic, recovery, transfer, OlderReasons.ofTrial(valid, reason));
     }
 
-    /** A trial that moved no data. */
-    public TrialRecord(long t, String cluster, String trial, Cell cell, String backend, TrialKind kind,
-            List<String> suites, long seed, long cap, Phases phases, Outcome outcome, boolean valid, String reason,
-            int leader, List<PairProbe> before, List<PairProbe> after, List<Traffic> traffic,
-            Optional<RecoveryRecord> recovery) {
-        this(t, cluster, trial, cell, backend, kind, suites, seed, cap, phases, outcome, valid, reason, leader, before,
-                after, traffic, recovery, Optional.empty());
-    }
-
     /** A trial that measured no recovery. */
     public TrialRecord(long t, String cluster, String trial, Cell cell, String backend, TrialKind kind,
             List<String> suites, long seed, long cap, Phases phases, Outcome outcome, boolean valid, String reason,
             int leader, List<PairProbe> before, List<PairProbe> after, List<Traffic> traffic) {
         this(t, cluster, trial, cell, backend, kind, suites, seed, cap, phases, outcome, valid, reason, leader, before,
-                after, traffic, Optional.empty());
+                after, traffic, Optional.empty(), Optional.empty());
     }
 
     /** Returns this trial with a measured recovery. */
@@ -89,12 +80,6 @@ public record TrialRecord(long t, String cluster, String trial, Cell cell, Strin
     TrialRecord withReason(String why) {
         return new TrialRecord(t, cluster, trial, cell, backend, kind, suites, seed, cap, phases, outcome, valid, why,
                 leader, before, after, traffic, recovery, transfer, cause);
-    }
-
-    /** Returns this trial as one of another configuration. */
-    public TrialRecord withCell(Cell other) {
-        return new TrialRecord(t, cluster, trial, other, backend, kind, suites, seed, cap, phases, outcome, valid,
-                reason, leader, before, after, traffic, recovery, transfer, cause);
     }
 
     /** The same with no more of its links than those that were not as configured. */

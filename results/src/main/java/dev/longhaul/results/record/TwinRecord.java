@@ -102,14 +102,6 @@ public record TwinRecord(long t, String cluster, String trial, Cell cell, long s
         }
     }
 
-    /** Of losses of which is not known whose region they struck. */
-    public TwinRecord(long t, String cluster, String trial, Cell cell, long seed, List<Long> syncs, List<Loss> losses,
-            long quiet, long elections, long campaigns, long spurious, long failedRounds, long leaderless, int open,
-            long episodes, List<String> violations, long events, long wall) {
-        this(t, cluster, trial, cell, seed, syncs, losses, List.of(), quiet, elections, campaigns, spurious,
-                failedRounds, leaderless, open, episodes, violations, events, wall);
-    }
-
     private static void notNegative(String name, long value) {
         if (value < 0) {
             throw new IllegalArgumentException(name + " is " + value + "; it must be 0 or more");
@@ -121,12 +113,6 @@ public record TwinRecord(long t, String cluster, String trial, Cell cell, long s
             throw new IllegalArgumentException(
                     name + " is " + value + "; it must be from 0 to " + bound + ", which is " + most);
         }
-    }
-
-    /** Returns this simulation as that of another configuration. */
-    public TwinRecord withCell(Cell other) {
-        return new TwinRecord(t, cluster, trial, other, seed, syncs, losses, lostRegions, quiet, elections, campaigns,
-                spurious, failedRounds, leaderless, open, episodes, violations, events, wall);
     }
 
     /** Of two simulations of a configuration, returns the one to report: the later, unless it has fewer faults. */

@@ -69,11 +69,7 @@ public final class Report {
 
     /** All files by name. */
     static Map<String, String> files(Analysis analysis) {
-        return files(analysis, List.of());
-    }
-
-    static Map<String, String> files(Analysis analysis, List<Documented> documented) {
-        return files(analysis, documented, Optional.empty(), RecordInputs.NONE);
+        return files(analysis, List.of(), Optional.empty(), RecordInputs.NONE);
     }
 
     /**

@@ -3,14 +3,6 @@ package dev.longhaul.results.check;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import java.nio.file.Path;
-import java.util.ArrayList;
-import java.util.HashMap;
-import java.util.List;
-import java.util.Map;
-
-import org.junit.jupiter.api.Test;
-
 import dev.longhaul.results.check.CheckResult.Answer;
 import dev.longhaul.results.record.Cell;
 import dev.longhaul.results.record.Operation;
@@ -22,6 +14,12 @@ import dev.longhaul.results.record.RunEvent.RoleChanged;
 import dev.longhaul.results.record.Timeouts;
 import dev.longhaul.results.record.TrialKind;
 import dev.longhaul.results.record.TwinRecord;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.Test;
 
 class SafetyTest {
     private final List<RunEvent> events = new ArrayList<>();
@@ -172,10 +170,8 @@ class SafetyTest {
 
     private static TwinRecord twin(int sameTerm, String... violations) {
         Cell cell = new Cell("w", new Timeouts(100_000_000, 200_000_000, 50_000_000), "all");
-        return new TwinRecord(7, "twin1", "", cell, 42, List.of(),
-                List.of(new TwinRecord.Loss(TrialKind.KILL, List.of(1L, 2L), 1, 10, 0, 0, 0, sameTerm)), 0, 0, 0, 0, 0,
-                0,
-                0, 0, List.of(violations), 0, 0);
+        return new TwinRecord(7, "twin1", "", cell, 42, List.of(), List.of(new TwinRecord.Loss(TrialKind.KILL, List.of(1L, 2L), 1, 10, 0, 0, 0, sameTerm)), List.of(), 0, 0, 0, 0,
+                0, 0, 0, 0, List.of(violations), 0, 0);
     }
 
     private List<Violation.Kind> kinds() {

@@ -6,6 +6,7 @@ import dev.longhaul.results.record.Access.Answer;
 import dev.longhaul.results.record.Cell;
 import dev.longhaul.results.record.FaultRecord;
 import dev.longhaul.results.record.FillRecord;
+import dev.longhaul.results.record.FollowerTimer;
 import dev.longhaul.results.record.LateStretch;
 import dev.longhaul.results.record.ManualStep;
 import dev.longhaul.results.record.Operation;
@@ -91,7 +92,7 @@ public final class Drill {
         }
         cell = new Cell(world, name, defaults, "all");
         cells.add(cell);
-        systems.add(new SystemRecord(name, title, "1.2", "MIT", name + ":1.2", "longhaul-links", defaults)
+        systems.add(new SystemRecord(name, title, "1.2", "MIT", name + ":1.2", "longhaul-links", defaults, false, FollowerTimer.RESET)
                 .withCategory("store"));
         return this;
     }
@@ -136,7 +137,7 @@ public final class Drill {
         FillRecord fill = new FillRecord(name, label, keys, 1000, extras, "snapshot-count=100");
         system(fill.variant(), name);
         systems.set(systems.size() - 1,
-                new SystemRecord(name, name, "1.2", "MIT", "", "longhaul-links", SHIPPED).withCategory("store")
+                new SystemRecord(name, name, "1.2", "MIT", "", "longhaul-links", SHIPPED, false, FollowerTimer.RESET).withCategory("store")
                         .withFill(fill));
         return this;
     }
@@ -319,8 +320,7 @@ public final class Drill {
 
     public Run run() {
         List<String> regions = List.of("us", "eu", "ap");
-        WorldRecord world = new WorldRecord(this.world, "Three <regions>", regions, regions, List.of(), List.of(),
-                new TreeMap<>(Map.of("links", "assumed")));
+        WorldRecord world = new WorldRecord(this.world, "Three <regions>", regions, regions, List.of(), List.of(), new TreeMap<>(Map.of("links", "assumed")), List.of(), List.of());
         RunHeader header = new RunHeader(RunHeader.FORMAT, "drill", "2026-01-01T00:00:00Z", "longhaul run", 1,
                 backend, "", Map.of(), List.of(world),
                 systems, cells.stream().map(one -> new PlannedCell(one, planned, leftOut)).toList(), objectives,

@@ -3,13 +3,12 @@ package dev.longhaul.results.measure;
 import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import dev.longhaul.results.record.Operation;
+import dev.longhaul.results.record.Operation.Outcome;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
 import java.util.stream.LongStream;
-
-import dev.longhaul.results.record.Operation;
-import dev.longhaul.results.record.Operation.Outcome;
 import org.junit.jupiter.api.Test;
 
 class ServedWindowsTest {
@@ -44,9 +43,7 @@ class ServedWindowsTest {
 
     @Test
     void anOutageThatNoAcknowledgedWriteEndsIsCensored() {
-        ServedWindows service = ServedWindows.of(
-                List.of(write(0, MS, Outcome.OK), write(250 * MS, 5000 * MS, Outcome.UNKNOWN)),
-                new Span(0, 500 * MS), MS);
+        ServedWindows service = ServedWindows.of(List.of(write(0, MS, Outcome.OK), write(250 * MS, 5000 * MS, Outcome.UNKNOWN)), new Span(0, 500 * MS), MS, Lateness.NONE);
         assertEquals(Sample.of(LongStream.empty(), LongStream.of(499 * MS)), service.outages());
         assertArrayEquals(new boolean[]{true, true, false, false, false}, service.served());
     }
@@ -66,7 +63,7 @@ class ServedWindowsTest {
     }
 
     private static ServedWindows service(List<Operation> operations) {
-        return ServedWindows.of(operations, MINUTE, ServedWindows.usual(operations));
+        return ServedWindows.of(operations, MINUTE, ServedWindows.usual(operations), Lateness.NONE);
     }
 
     /** At random moments of a minute, so many a second in the mean. */

@@ -19,10 +19,10 @@ class MapLayoutTest {
         for (int a = 0; a < places.length; a++) {
             names.add("region " + places[a]);
             for (int b = 0; b < places.length; b++) {
-                links.add(new LinkRecord(a, b, 1_000_000L * Math.abs(places[a] - places[b]), 0, 0, 0, 1));
+                links.add(new LinkRecord(a, b, 1_000_000L * Math.abs(places[a] - places[b]), 0, 0, 0, 1, 0, 0));
             }
         }
-        WorldRecord world = new WorldRecord("w", "", names, List.of(), links, List.of(), Map.of());
+        WorldRecord world = new WorldRecord("w", "", names, List.of(), links, List.of(), Map.of(), List.of(), List.of());
         return new MapLayout(world, new Ways(world, List.of(), List.of(), 1), 0);
     }
 

@@ -17,12 +17,14 @@ import dev.longhaul.results.record.Run;
 import dev.longhaul.results.record.Timeouts;
 import dev.longhaul.results.record.TrialKind;
 import dev.longhaul.results.report.decision.DecisionPage;
+import dev.longhaul.results.report.finding.RecordInputs;
 import dev.longhaul.results.report.page.Facts;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -220,7 +222,7 @@ class DecisionPageTest {
     void aDocumentedProductIsQuotedWithItsSourceAndNotJudged(@TempDir Path run) throws IOException {
         Documented.write(run, List.of(new Documented("Store <Enterprise>", "its manual, 2026",
                 Map.of("dies", "no figure published", "cost", "A license."))));
-        String page = Report.files(Analysis.of(quick().run()), Documented.read(run)).get("decision.html");
+        String page = Report.files(Analysis.of(quick().run()), Documented.read(run), Optional.empty(), RecordInputs.NONE).get("decision.html");
         assertHas(page, "Store &lt;Enterprise&gt;", "Documented, not measured");
         assertEquals("Not measured A license. Source: its manual, 2026", column(page, "Verdict").get(1));
         assertEquals("no figure published", column(page, KILL).get(1));

@@ -12,6 +12,7 @@ import dev.longhaul.results.measure.Analysis;
 import dev.longhaul.results.record.CompanionRecord;
 import dev.longhaul.results.record.DisturbanceKind;
 import dev.longhaul.results.record.ExposureRecord;
+import dev.longhaul.results.record.FollowerTimer;
 import dev.longhaul.results.record.ManualStep;
 import dev.longhaul.results.record.Measurement;
 import dev.longhaul.results.record.Measurement.SustainedLoad;
@@ -76,7 +77,7 @@ class DecisionScreenTest {
                 .withCompanions(List.of(new CompanionRecord("wide", "postgres", "eu"),
                         new CompanionRecord("other", "postgres", "us"))));
         SystemRecord second = systems.get(1);
-        systems.set(1, new SystemRecord(second.name(), second.title(), "", "", "bao", "", SLOW)
+        systems.set(1, new SystemRecord(second.name(), second.title(), "", "", "bao", "", SLOW, false, FollowerTimer.RESET)
                 .withCategory(second.category()));
         return run.withHeader(new RunHeader(h.format(), h.id(), h.startedAt(), "longhaul decision -Doptions=stretched",
                 1, h.backend(), "", Map.of(), List.of(h.worlds().get(0).exposedTo(silences, failures)), systems,
@@ -110,8 +111,8 @@ class DecisionScreenTest {
         Run run = deployments().run();
         List<Measurement> search = run.trials().stream().filter(trial -> trial.cell().system().equals("database"))
                 .limit(1).<Measurement>map(trial -> new SustainedLoad(0, trial.cluster(), "", trial.cell(), "ap", 0.5,
-                        0.1, List.of(new Attempt(67, 200, 3, false), new Attempt(5, 60, 60, false),
-                                new Attempt(10, 60, 30, false))))
+                        0.1, List.of(new Attempt(67, 200, 3, false, List.of()), new Attempt(5, 60, 60, false, List.of()),
+                                new Attempt(10, 60, 30, false, List.of()))))
                 .toList();
 
         assertHas(firstScreen(page(run.withMeasurements(search))), "had to lower the load to about ",

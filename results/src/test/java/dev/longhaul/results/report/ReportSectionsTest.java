@@ -10,6 +10,7 @@ import dev.longhaul.results.measure.Analysis;
 import dev.longhaul.results.measure.CellResult;
 import dev.longhaul.results.measure.Sample;
 import dev.longhaul.results.record.FaultRecord;
+import dev.longhaul.results.record.FollowerTimer;
 import dev.longhaul.results.record.Operation.Outcome;
 import dev.longhaul.results.record.Run;
 import dev.longhaul.results.record.RunHeader;
@@ -105,8 +106,7 @@ class ReportSectionsTest {
         SystemRecord store = h.systems().get(0);
         RunHeader header = new RunHeader(h.format(), h.id(), h.startedAt(), h.command(), h.seed(), h.backend(),
                 h.backendReason(), Map.of("node_image", "unused/node:1"), h.worlds(),
-                List.of(new SystemRecord(store.name(), store.title(), "7.1", "MIT", "example/store:7.1", "",
-                        store.shipped())),
+                List.of(new SystemRecord(store.name(), store.title(), "7.1", "MIT", "example/store:7.1", "", store.shipped(), false, FollowerTimer.RESET)),
                 h.cells(), h.objectives(), h.machine(), h.versions(), h.status(), h.exitCode(), h.wall(),
                 h.insideTrials(), List.of());
         String backend = ReportParts.of(run.withHeader(header)).part("backend").text();

@@ -110,9 +110,8 @@ class ReportTest {
         List<PlannedCell> cells = new ArrayList<>(h.cells());
         cells.set(0, new PlannedCell(first.cell(), first.trials(),
                 List.of(new LeftOut(TrialKind.KILL, 3, "no time left"))));
-        RunHeader header = new RunHeader(h.format(), h.id(), h.startedAt(), h.command(), h.seed(), h.backend(),
-                h.backendReason(), h.backendFacts(), h.worlds(), cells, h.objectives(), h.machine(), h.versions(),
-                h.status(), h.exitCode(), h.wall(), h.insideTrials());
+        RunHeader header = new RunHeader(h.format(), h.id(), h.startedAt(), h.command(), h.seed(), h.backend(), h.backendReason(), h.backendFacts(), h.worlds(), List.of(), cells,
+                h.objectives(), h.machine(), h.versions(), h.status(), h.exitCode(), h.wall(), h.insideTrials());
         assertFalse(FILES.get("report.html").contains("3: no time left"));
         assertTrue(Report.files(Analysis.of(Runs.WHOLE.withHeader(header))).get("report.html")
                 .contains("3: no time left"));
@@ -170,8 +169,7 @@ class ReportTest {
         Violation violation = new Violation(trial.t(), trial.t(), trial.cluster(), trial.trial(),
                 Violation.Kind.SAME_TERM_LEADERS, "nodes 0 and 1 led term 7");
         Safety unsafe = new Safety(List.of(
-                new CheckResult("one leader per term", CheckResult.Answer.ILLEGAL, 3, 0, List.of(violation))),
-                List.of());
+                new CheckResult("one leader per term", CheckResult.Answer.ILLEGAL, 3, 0, List.of(violation))), List.of(), List.of());
         Map<String, String> files = Report.files(new Analysis(new RunFigures(a.run(), a.cells(), a.trials(), unsafe, a.figures().links(), a.figures().clients())));
         assertTrue(files.get("report.html").contains("<h1>Unsafe: two leaders in one term</h1>"));
         assertTrue(files.get("report.md").contains("nodes 0 and 1 led term 7"));

@@ -1,12 +1,5 @@
 package dev.longhaul.results.testdata;
 
-import java.nio.file.Path;
-import java.util.ArrayList;
-import java.util.EnumMap;
-import java.util.List;
-import java.util.Map;
-import java.util.Random;
-
 import dev.longhaul.results.record.Cell;
 import dev.longhaul.results.record.DelayChange;
 import dev.longhaul.results.record.FaultRecord;
@@ -19,6 +12,12 @@ import dev.longhaul.results.record.RunLine;
 import dev.longhaul.results.record.Timeouts;
 import dev.longhaul.results.record.TrialKind;
 import dev.longhaul.results.record.TrialRecord;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.EnumMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Random;
 
 /**
  * A made-up run of three worlds by three timeouts, the same for the same seed. It has what a report must cope with: cells that elect
@@ -66,12 +65,8 @@ public final class SyntheticRun {
     }
 
     private Run assemble(long seed, long wall) {
-        RunHeader header = new RunHeader(RunHeader.FORMAT, "20260101-000000", "2026-01-01T00:00:00Z",
-                "mvn verify -Pcross-region -Dseed=" + seed, seed, "processes", "no Docker engine answered",
-                Map.of("kernel", "6.1", "engine", "none"),
-                java.util.Arrays.stream(SyntheticWorld.values()).map(SyntheticWorld::world).toList(), cells, Map.of(),
-                Map.of("os", "Linux", "cores", "2", "memory", "8 GB", "java", "17.0.1", "kernel", "6.1"),
-                Map.of("longhaul", "0.1.0"), "complete", 0, wall, 0.87);
+        RunHeader header = new RunHeader(RunHeader.FORMAT, "20260101-000000", "2026-01-01T00:00:00Z", "mvn verify -Pcross-region -Dseed=" + seed, seed, "processes", "no Docker engine answered", Map.of("kernel", "6.1", "engine", "none"), java.util.Arrays.stream(SyntheticWorld.values()).map(SyntheticWorld::world).toList(), List.of(), cells,
+                Map.of(), Map.of("os", "Linux", "cores", "2", "memory", "8 GB", "java", "17.0.1", "kernel", "6.1"), Map.of("longhaul", "0.1.0"), "complete", 0, wall, 0.87);
         return Run.of(Path.of("synthetic"), header).withTrials(of(TrialRecord.class)).withEvents(of(RunEvent.class))
                 .withFaults(of(FaultRecord.class)).withLinks(of(DelayChange.class)).withOperations(of(Operation.class));
     }

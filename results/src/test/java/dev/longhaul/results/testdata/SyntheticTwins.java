@@ -1,16 +1,15 @@
 package dev.longhaul.results.testdata;
 
-import java.util.ArrayList;
-import java.util.Arrays;
-import java.util.List;
-import java.util.Random;
-
 import dev.longhaul.results.record.Cell;
 import dev.longhaul.results.record.Run;
 import dev.longhaul.results.record.RunLine;
 import dev.longhaul.results.record.TrialKind;
 import dev.longhaul.results.record.TwinRecord;
 import dev.longhaul.results.record.TwinRecord.Loss;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Random;
 
 /**
  * Made-up twins of the synthetic run's cells: their times are drawn as those of its trials are, so that most agree with it. One does not,
@@ -67,11 +66,8 @@ public final class SyntheticTwins {
         };
         long quiet = restless ? 1800_000 * MS : DAYS;
         long leaderless = never ? quiet - 1000 * MS : restless ? quiet / 5 : elections * cell.timeouts().max();
-        return new TwinRecord(t, "twin" + number, "", cell, seed, List.of(), losses, quiet, elections,
-                elections * 5 / 4,
-                elections, elections / 4, leaderless, never ? 1 : 0, 12 * quiet / (3_600_000 * MS), List.of(),
-                40_000_000,
-                2_500 * MS);
+        return new TwinRecord(t, "twin" + number, "", cell, seed, List.of(), losses, List.of(), quiet, elections, elections * 5 / 4, elections,
+                elections / 4, leaderless, never ? 1 : 0, 12 * quiet / (3_600_000 * MS), List.of(), 40_000_000, 2_500 * MS);
     }
 
     private Loss loss(TrialKind kind) {

@@ -1,12 +1,11 @@
 package dev.longhaul.results.testdata;
 
-import java.util.ArrayList;
-import java.util.List;
-import java.util.Map;
-
 import dev.longhaul.results.record.RunHeader.ClientLinkRecord;
 import dev.longhaul.results.record.RunHeader.LinkRecord;
 import dev.longhaul.results.record.RunHeader.WorldRecord;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
 
 /** Three invented worlds of three nodes; one-way delays in microseconds between the pairs 0-1, 0-2, 1-2. */
 enum SyntheticWorld {
@@ -32,18 +31,17 @@ enum SyntheticWorld {
         for (int from = 0; from < 3; from++) {
             for (int to = 0; to < 3; to++) {
                 if (from != to) {
-                    links.add(new LinkRecord(from, to, oneWay[from][to], 0, 12, 2000 * MS, 1.8));
+                    links.add(new LinkRecord(from, to, oneWay[from][to], 0, 12, 2000 * MS, 1.8, 0, 0));
                 }
             }
         }
         for (String client : clients) {
             for (int node = 0; node < 3; node++) {
                 long there = clientDelay(regions.indexOf(client), node);
-                clientLinks.add(new ClientLinkRecord(client, node, there, there));
+                clientLinks.add(new ClientLinkRecord(client, node, there, there, 0, 0));
             }
         }
-        world = new WorldRecord(name, title, regions, clients, links, clientLinks,
-                Map.of("rtt", "invented for tests", "episodes", "assumed"));
+        world = new WorldRecord(name, title, regions, clients, links, clientLinks, Map.of("rtt", "invented for tests", "episodes", "assumed"), List.of(), List.of());
     }
 
     WorldRecord world() {

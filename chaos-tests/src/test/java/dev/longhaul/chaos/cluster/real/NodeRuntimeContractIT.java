@@ -210,7 +210,7 @@ class NodeRuntimeContractIT {
             world = described.descriptor().packaging().place(system.name(), world);
         }
         NodeRuntime plain = NodeRuntimes.create(provider,
-                new ClusterSpec("c1", new Layout(world, system), system, Settings.defaults()));
+                new ClusterSpec("c1", new Layout(world, system), system, Settings.defaults(), false));
         Optional<WarmPool> pool = starter.map(present -> new WarmPool(countingStarts(plain), "c1", () -> starter));
         runtime = pool.isPresent() ? pool.get() : plain;
         List<NodeProcess> leftRunning;

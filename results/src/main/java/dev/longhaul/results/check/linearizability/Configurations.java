@@ -40,11 +40,6 @@ final class Configurations {
         return full;
     }
 
-    /** How many are remembered. */
-    int size() {
-        return entries;
-    }
-
     /** Gives its memory back. */
     void release() {
         budget.release(reserved);

@@ -62,10 +62,6 @@ final class StateSpace {
         number(model.initial());
     }
 
-    Model model() {
-        return model;
-    }
-
     /** The state before the first operation. */
     int initial() {
         return 0;

@@ -7,7 +7,6 @@ import dev.longhaul.results.record.RunHeader;
 import dev.longhaul.results.record.SystemRecord;
 import java.util.Arrays;
 import java.util.Map;
-import java.util.Optional;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import org.apiguardian.api.API;
@@ -84,15 +83,5 @@ public final class ChoiceNames {
         String word = part.replaceAll("-$", "");
         return Arrays.stream(title.split("[^\\p{L}\\p{N}]+")).filter(word::equalsIgnoreCase).findFirst()
                 .map(same -> same + part.substring(word.length())).orElse(part);
-    }
-
-    /** Returns a short description of a configuration's system. */
-    public Optional<String> title(Cell cell) {
-        if (run.existingCluster(cell)) {
-            return Optional.of("existing cluster");
-        }
-        return cell.yardstick()
-                ? Optional.of("a reference for comparison, not a product")
-                : run.system(cell).map(SystemRecord::title);
     }
 }

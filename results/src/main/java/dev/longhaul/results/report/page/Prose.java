@@ -58,10 +58,6 @@ public final class Prose {
         return this;
     }
 
-    public boolean isEmpty() {
-        return parts.isEmpty();
-    }
-
     public String plain() {
         return parts.stream().map(Part::text).collect(Collectors.joining());
     }

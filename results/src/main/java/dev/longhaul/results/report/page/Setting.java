@@ -12,11 +12,6 @@ public record Setting(String system, Timeouts timeouts) {
         return new Setting(cell.system(), cell.timeouts());
     }
 
-    /** Returns "150-300" for the built-in node and "etcd 1000-2000/100" for a product, in milliseconds. */
-    public String label() {
-        return label(timeouts.label());
-    }
-
     /** Returns the label with its unit. */
     public String text() {
         return label(timeouts.text());

@@ -58,14 +58,9 @@ public record ClusterView(List<NodeView> nodes, int enough, List<NodeRole> roles
         roles = List.copyOf(roles);
     }
 
-    /** A cluster in which every node is a voter. */
-    public ClusterView(List<NodeView> nodes, int enough) {
-        this(nodes, enough, Collections.nCopies(nodes.size(), NodeRole.VOTER));
-    }
-
     /** A leader is one that a majority recognises. */
     public ClusterView(List<NodeView> nodes) {
-        this(nodes, nodes.size() / 2 + 1);
+        this(nodes, nodes.size() / 2 + 1, Collections.nCopies(nodes.size(), NodeRole.VOTER));
     }
 
     /** A cluster of {@code size} nodes none of which has started. */

@@ -30,29 +30,6 @@ public record NodeOptions(Timeouts timeouts, Protections protections, NodeTuning
         this(timeouts, Protections.parse(protection), NodeTuning.NONE);
     }
 
-    /** @deprecated pass a {@link NodeTuning} in place of the built-in node's command-line arguments */
-    @Deprecated
-    public NodeOptions(Timeouts timeouts, String protection, List<String> flags) {
-        this(timeouts, Protections.parse(protection), NodeFlags.parse(flags));
-    }
-
-    /** @deprecated use {@link NodeTuning#timer()} */
-    @Deprecated
-    public static ElectionTimer timer(List<String> flags) {
-        return NodeFlags.parse(flags).timer();
-    }
-
-    /** Returns {@code all}, {@code none}, or a list of prevote, checkquorum and stickiness. */
-    public String protection() {
-        return protections.text();
-    }
-
-    /** @deprecated use {@link #tuning()} */
-    @Deprecated
-    public List<String> flags() {
-        return tuning.arguments();
-    }
-
     /** Returns the configuration of one node, with that node's own timeouts. */
     public NodeOptions of(int node) {
         return new NodeOptions(tuning.nodeTimeouts().getOrDefault(node, timeouts), protections,

@@ -19,10 +19,6 @@ import org.apiguardian.api.API;
  */
 @API(status = API.Status.INTERNAL)
 public record ClusterSpec(String name, Layout layout, SystemUnderTest system, Settings proxySettings, boolean filled) {
-    public ClusterSpec(String name, Layout layout, SystemUnderTest system, Settings proxySettings) {
-        this(name, layout, system, proxySettings, false);
-    }
-
     boolean hasBuiltInNodes() {
         return system.rest().isPresent();
     }

@@ -239,11 +239,6 @@ public record Images(Image node, Image toxiproxy) {
         }
     }
 
-    /** One try, of which people are told beforehand; what went wrong, if anything did. */
-    static String pull(DockerClient client, String name) {
-        return pull(client, name, null);
-    }
-
     /** @param platform null for the engine's own */
     static String pull(DockerClient client, String name, String platform) {
         System.err.println("pulling image " + name + ", which may take minutes");

@@ -1,11 +1,9 @@
 package dev.longhaul.chaos.engine;
 
-import org.apiguardian.api.API;
 import com.github.dockerjava.api.model.ContainerNetwork;
 import dev.longhaul.links.packet.RouterClient;
 import dev.longhaul.regions.Site;
 import java.net.InetSocketAddress;
-import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -13,6 +11,7 @@ import java.util.OptionalInt;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.IntStream;
+import org.apiguardian.api.API;
 
 /**
  * The containers and networks of one cluster. Each node has a {@link Pod}, and one gateway is the only route between
@@ -27,9 +26,6 @@ import java.util.stream.IntStream;
  * client region has a pod too. {@link PacketPods} routes each pod's traffic through the gateway.
  */
 public final class PodSet implements PacketEnds, AutoCloseable {
-    /** @deprecated each node has ports of its own, see {@link #port} */
-    @Deprecated
-    public static final int REST = 8080;
     /** The port of the proxy's API in the gateway. */
     public static final int CONTROL = 8474;
     private static final int FIRST_PORT = 7000;
@@ -123,7 +119,7 @@ public final class PodSet implements PacketEnds, AutoCloseable {
     }
 
     private List<Integer> published(int node) {
-        return shape.published().get(node).stream().map(port -> port == REST ? REST : port(port, node)).toList();
+        return shape.published().get(node).stream().map(port -> port(port, node)).toList();
     }
 
     private UnreapedContainer startClientPod(int region) {
@@ -282,66 +278,5 @@ public final class PodSet implements PacketEnds, AutoCloseable {
     @Override
     public void close() {
         Sweep.partly(owner.client(), owner.cluster());
-    }
-
-    /** @deprecated use a {@link PodShape}, which can publish other ports than {@link #REST} */
-    @Deprecated
-    public PodSet(Engine engine, Images images, String label, String name, int size, int clientLinks) {
-        this(engine, images, label, name,
-                new PodShape(Collections.nCopies(size, List.of(REST)), clientLinks, images.toxiproxy().name()));
-    }
-
-    /** @deprecated use {@link #reached} */
-    @Deprecated
-    public InetSocketAddress rest(int node) {
-        return reached(node, REST);
-    }
-
-    /** @deprecated use {@link #port} */
-    @Deprecated
-    public static int peerPort(int node) {
-        return port(0, node);
-    }
-
-    /** @deprecated use {@link #fits(PodShape)} */
-    @Deprecated
-    public boolean fits(int nodeCount, int links) {
-        return shape.nodes() == nodeCount && shape.clientLinks() == links;
-    }
-
-    /** @deprecated use {@link Pod#start} */
-    @Deprecated
-    public NodeContainer start(int node, List<String> arguments) {
-        return start(node, new Launch(images.node().name(), List.of(), arguments, Map.of(), Map.of()));
-    }
-
-    /** @deprecated use {@link Pod#start} */
-    @Deprecated
-    public NodeContainer start(int node, Launch launch) {
-        return pod(node).start(launch);
-    }
-
-    /** @deprecated use {@link Pod#latest} */
-    @Deprecated
-    public NodeContainer life(int node) {
-        return pod(node).latest().orElse(null);
-    }
-
-    /** @deprecated use {@link Pod#isSupervised()} */
-    @Deprecated
-    public boolean hasSpares(int node) {
-        return pod(node).isSupervised();
-    }
-
-    /** @deprecated use {@link Pod#prepareSpare} */
-    @Deprecated
-    public void prepareSpare(int node, SpareStart start) throws InterruptedException {
-        pod(node).prepareSpare(start);
-    }
-
-    /** @deprecated use {@link Pod#takeOver} */
-    @Deprecated
-    public Optional<NodeContainer> takeOver(int node, Launch launch) {
-        return pod(node).takeOver(launch);
     }
 }

@@ -46,9 +46,4 @@ public record PodShape(List<List<Integer>> published, int clientLinks, String ga
     public PodShape(List<List<Integer>> published, int clientLinks, String gateway, boolean direct) {
         this(published, clientLinks, gateway, direct, OptionalInt.empty());
     }
-
-    /** With the gateway as the only way between nodes. */
-    public PodShape(List<List<Integer>> published, int clientLinks, String gateway) {
-        this(published, clientLinks, gateway, false);
-    }
 }

@@ -59,10 +59,6 @@ public final class Manifests {
         return objects;
     }
 
-    String namespace() {
-        return namespace;
-    }
-
     String namespace(JsonNode object) {
         String own = object.at("/metadata/namespace").asText("");
         return own.isEmpty() ? namespace : own;

@@ -47,9 +47,9 @@ class ImagesTest {
     @Test
     void whatTheRegistryAnswersInTheStreamIsTold() {
         assertEquals("manifest unknown", Images.pull(answering("""
-                {"errorDetail": {"message": "manifest unknown\\nand more"}, "error": "manifest unknown"}"""), "a:1"));
+                {"errorDetail": {"message": "manifest unknown\\nand more"}, "error": "manifest unknown"}"""), "a:1", null));
         assertEquals("the image is still missing after the pull", Images.pull(answering("""
-                {"status": "Pulling from a"}"""), "a:1"));
+                {"status": "Pulling from a"}"""), "a:1", null));
     }
 
     /** A client whose every pull gets this one line and ends. */
@@ -85,7 +85,7 @@ class ImagesTest {
     void aLostConnectionWhileLookingForAnImageNamesIt() {
         EngineException seen = assertThrows(EngineException.class, () -> Images.present(LostEngine.client(), "a:1"));
         assertEquals("looking for image a:1 failed: Broken pipe", seen.getMessage());
-        assertEquals("java.net.SocketException: Broken pipe", Images.pull(LostEngine.client(), "a:1"));
+        assertEquals("java.net.SocketException: Broken pipe", Images.pull(LostEngine.client(), "a:1", null));
     }
 
     @Test

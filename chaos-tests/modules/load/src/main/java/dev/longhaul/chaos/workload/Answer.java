@@ -43,29 +43,6 @@ public record Answer(Kind kind, long term, int leader, long version, String body
         return new Answer(kind, term, leader, version, body, status, wait);
     }
 
-    /** @deprecated say what became of what was asked */
-    @Deprecated
-    public Answer(int status, long term, int leader, long version, String body) {
-        this(OwnDialect.kind(status), term, leader, version, body);
-    }
-
-    /**
-     * The HTTP status by which Longhaul's own node says the same.
-     *
-     * @deprecated ask for its {@link #kind()}
-     */
-    @Deprecated
-    public int status() {
-        return switch (kind) {
-            case DONE -> 200;
-            case ABSENT -> 404;
-            case CONFLICT -> 412;
-            case REFUSED -> 400;
-            case NOT_LEADER -> leader == Belief.NOBODY ? 503 : 307;
-            case UNKNOWN -> 504;
-        };
-    }
-
     /** That of nobody. */
     @API(status = API.Status.INTERNAL)
     public static final Answer NONE = new Answer(Kind.UNKNOWN, 0, Belief.NOBODY, 0, "");

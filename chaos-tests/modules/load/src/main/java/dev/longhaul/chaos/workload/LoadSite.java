@@ -48,22 +48,10 @@ public record LoadSite(String cluster, List<ClientSite> clients, LongSupplier no
         this(cluster, clients, now, trial, leader, history, stay, patient, local, leaderless, check -> {});
     }
 
-    /** One that has a leader. */
-    public LoadSite(String cluster, List<ClientSite> clients, LongSupplier now, Supplier<String> trial,
-            IntSupplier leader, Consumer<HistoryLine> history, OptionalLong stay, boolean patient, boolean local) {
-        this(cluster, clients, now, trial, leader, history, stay, patient, local, false);
-    }
-
-    /** One whose reads through the log are that. */
-    public LoadSite(String cluster, List<ClientSite> clients, LongSupplier now, Supplier<String> trial,
-            IntSupplier leader, Consumer<HistoryLine> history, OptionalLong stay, boolean patient) {
-        this(cluster, clients, now, trial, leader, history, stay, patient, false);
-    }
-
     /** One whose clients ask the leader. */
     public LoadSite(String cluster, List<ClientSite> clients, LongSupplier now, Supplier<String> trial,
             IntSupplier leader, Consumer<HistoryLine> history) {
-        this(cluster, clients, now, trial, leader, history, OptionalLong.empty(), false);
+        this(cluster, clients, now, trial, leader, history, OptionalLong.empty(), false, false, false);
     }
 
     /**

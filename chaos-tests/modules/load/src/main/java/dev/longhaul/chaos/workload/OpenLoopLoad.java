@@ -60,17 +60,6 @@ public final class OpenLoopLoad implements Load {
         return load;
     }
 
-    /**
-     * The same over HTTP to Longhaul's own nodes.
-     *
-     * @deprecated say how the system is reached
-     */
-    @Deprecated
-    public static OpenLoopLoad start(String name, LoadSite site, List<List<InetSocketAddress>> addresses,
-            Workload workload, IntFunction<RandomGenerator> random) {
-        return start(name, site, addresses, wires -> wires.http(new OwnDialect()), workload, random);
-    }
-
     @Override
     public boolean acknowledgedSince(long time) {
         return clients.acknowledgedSince(time);

@@ -32,22 +32,9 @@ public record Meaning(Condition when, Answer.Kind is, Optional<JsonPointer> valu
         LINE
     }
 
-    /** @deprecated say how the value is spelt */
-    @Deprecated
-    public Meaning(Condition when, Answer.Kind is, Optional<JsonPointer> value, boolean base64,
-            Optional<JsonPointer> version, Optional<JsonPointer> term, boolean leads, Optional<JsonPointer> leader) {
-        this(when, is, value, base64 ? Coded.BASE64 : Coded.PLAIN, version, term, leads, leader);
-    }
-
     static Meaning of(Condition when, Answer.Kind is) {
         return new Meaning(when, is, Optional.empty(), Coded.PLAIN, Optional.empty(), Optional.empty(), false,
                 Optional.empty());
-    }
-
-    /** @deprecated there are other spellings, too: {@link #coded()} */
-    @Deprecated
-    public boolean base64() {
-        return coded == Coded.BASE64;
     }
 
     /**

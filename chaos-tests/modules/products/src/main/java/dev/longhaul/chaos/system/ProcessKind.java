@@ -35,30 +35,12 @@ public record ProcessKind(String name, List<String> images, Optional<String> bui
         sysctls = Map.copyOf(sysctls);
     }
 
-    /** Needs no quorum. */
-    public ProcessKind(String name, List<String> images, Optional<String> build, Optional<Integer> count,
-            List<String> regions, List<Port> ports, List<Template> command, Map<String, Template> files,
-            Map<String, Template> environment, Optional<Pattern> ready, Optional<String> user,
-            List<String> capabilities, Map<String, String> sysctls, List<Template> healthy) {
-        this(name, images, build, count, regions, ports, command, files, environment, ready, user, capabilities,
-                sysctls, healthy, false);
-    }
-
-    /** Runs with the kernel's default settings. */
-    public ProcessKind(String name, List<String> images, Optional<String> build, Optional<Integer> count,
-            List<String> regions, List<Port> ports, List<Template> command, Map<String, Template> files,
-            Map<String, Template> environment, Optional<Pattern> ready, Optional<String> user,
-            List<String> capabilities) {
-        this(name, images, build, count, regions, ports, command, files, environment, ready, user, capabilities,
-                Map.of(), List.of());
-    }
-
     /** Runs as the image's user, with the engine's default capabilities. */
     public ProcessKind(String name, List<String> images, Optional<String> build, Optional<Integer> count,
             List<String> regions, List<Port> ports, List<Template> command, Map<String, Template> files,
             Map<String, Template> environment, Optional<Pattern> ready) {
-        this(name, images, build, count, regions, ports, command, files, environment, ready, Optional.empty(),
-                List.of());
+        this(name, images, build, count, regions, ports, command, files, environment, ready, Optional.empty(), List.of(),
+                Map.of(), List.of(), false);
     }
 
     /** Returns this process type with further sysctls, which take precedence over its own. */

@@ -3,7 +3,6 @@ package dev.longhaul.chaos.system;
 import dev.longhaul.chaos.system.Operation.Kind;
 import dev.longhaul.chaos.workload.LoadSite;
 import dev.longhaul.regions.NodeRole;
-import dev.longhaul.regions.Yaml;
 import dev.longhaul.results.record.Routing;
 import dev.longhaul.results.record.Timeouts;
 import java.nio.file.Path;
@@ -54,40 +53,6 @@ public record SystemDescriptor(String name, String title, String version, String
         Optional<ClientProgram> program, Requirements requirements, List<ManualTask> steps, OptionalLong stay,
         Spots spots, Map<NodeRole, NodeRoleSetup> nodeRoles, Optional<ComposeFile> compose, Procedures procedures,
         String category) {
-
-    /** A system whose category is unknown. */
-    public SystemDescriptor(String name, String title, String version, String licence, boolean tried,
-            List<ProcessKind> processes, Map<String, TextList> lists, Map<String, Integer> secrets,
-            Optional<Timing> timing, SetUpStep ready, List<SetUpStep> setUp, RoleSources roles,
-            Map<Kind, Operation> operations, Optional<Tokens> tokens, Optional<Template> connect,
-            Optional<ClientProgram> program, Requirements requirements, List<ManualTask> steps, OptionalLong stay,
-            Spots spots, Map<NodeRole, NodeRoleSetup> nodeRoles, Optional<ComposeFile> compose, Procedures procedures) {
-        this(name, title, version, licence, tried, processes, lists, secrets, timing, ready, setUp, roles, operations,
-                tokens, connect, program, requirements, steps, stay, spots, nodeRoles, compose, procedures, "");
-    }
-    /** A system whose nodes are all voters. */
-    public SystemDescriptor(String name, String title, String version, String licence, boolean tried,
-            List<ProcessKind> processes, Map<String, TextList> lists, Map<String, Integer> secrets,
-            Optional<Timing> timing, SetUpStep ready, List<SetUpStep> setUp, RoleSources roles,
-            Map<Kind, Operation> operations, Optional<Tokens> tokens, Optional<Template> connect,
-            Optional<ClientProgram> program, Requirements requirements, List<ManualTask> steps, OptionalLong stay,
-            Spots spots) {
-        this(name, title, version, licence, tried, processes, lists, secrets, timing, ready, setUp, roles, operations,
-                tokens, connect, program, requirements, steps, stay, spots, Map.of(), Optional.empty(),
-                Procedures.NONE);
-    }
-
-    /** @deprecated {@link SystemFiles} reads it from a file, and can name the place of what turns out to be wrong */
-    @Deprecated
-    public SystemDescriptor(String name, String title, String version, String licence, boolean tried,
-            List<ProcessKind> processes, Map<String, TextList> lists, Map<String, Integer> secrets,
-            Optional<Timing> timing, SetUpStep ready, List<SetUpStep> setUp, RoleSources roles,
-            Map<Kind, Operation> operations, Optional<Tokens> tokens, Optional<Template> connect,
-            List<ManualTask> steps, OptionalLong stay) {
-        this(name, title, version, licence, tried, processes, lists, secrets, timing, ready, setUp, roles, operations,
-                tokens, connect, Optional.empty(), Requirements.NONE, steps, stay,
-                Spots.of(name, new Yaml.Mapping(Map.of(), Map.of(), Yaml.START)));
-    }
 
     /** The same by another name and title. */
     SystemDescriptor called(String otherName, String otherTitle) {

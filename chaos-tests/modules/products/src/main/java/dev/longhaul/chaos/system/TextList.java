@@ -14,8 +14,4 @@ import java.util.Optional;
  */
 public record TextList(Optional<String> kind, boolean others, boolean near, Template each, String between,
         boolean voters) {
-    /** A list that includes non-voters. */
-    public TextList(Optional<String> kind, boolean others, boolean near, Template each, String between) {
-        this(kind, others, near, each, between, false);
-    }
 }

@@ -40,14 +40,6 @@ public record Timing(Timeouts usual, long shortest, long longest, long step, dou
                 unsupported, Optional.empty());
     }
 
-    /** @deprecated say how followers go by the range, and what is unsupported */
-    @Deprecated
-    public Timing(Timeouts usual, long shortest, long longest, long step, double spread, double heartbeat,
-            double leastHeartbeat, double mostHeartbeat, List<Template> arguments, Template text) {
-        this(usual, shortest, longest, step, spread, heartbeat, leastHeartbeat, mostHeartbeat, arguments, text,
-                FollowerTimer.RESET, Optional.empty());
-    }
-
     /** What texts of a chosen range can name. */
     static final List<String> NAMES = List.of("timeout.min", "timeout.max", "timeout.heartbeat", "timeout.steps");
     private static final double ROUNDING = 1e-9;

@@ -35,7 +35,9 @@ public record Display(boolean verbose, Optional<PrintStream> terminal) {
 
     /** For a JVM that Maven forked. Its output is a pipe, so Maven's own output decides; only Linux reveals that. */
     public static Display underMaven(boolean verbose) {
-        return of(verbose, System.out, System.getenv(), () -> maven().filter(Display::writesToTerminal)
+        return of(verbose, System.out, System.getenv(), () -> Stream.iterate(ProcessHandle.current().parent(), Optional::isPresent, child -> child.get().parent())
+                .map(Optional::get).filter(process -> process.info().command().orElse("").endsWith("/java"))
+                .findFirst().filter(Display::writesToTerminal)
                 .filter(maven -> maven.info().arguments().stream().flatMap(Stream::of).noneMatch(MAVEN_LOGS::contains))
                 .isPresent());
     }
@@ -44,13 +46,6 @@ public record Display(boolean verbose, Optional<PrintStream> terminal) {
         boolean plain = verbose || "dumb".equals(environment.get("TERM"))
                 || !environment.getOrDefault("NO_COLOR", "").isEmpty() || !environment.getOrDefault("CI", "").isEmpty();
         return new Display(verbose, !plain && isTerminal.getAsBoolean() ? Optional.of(out) : Optional.empty());
-    }
-
-    /** A shell may stand between Maven and its fork. */
-    private static Optional<ProcessHandle> maven() {
-        return Stream.iterate(ProcessHandle.current().parent(), Optional::isPresent, child -> child.get().parent())
-                .map(Optional::get).filter(process -> process.info().command().orElse("").endsWith("/java"))
-                .findFirst();
     }
 
     private static boolean writesToTerminal(ProcessHandle process) {

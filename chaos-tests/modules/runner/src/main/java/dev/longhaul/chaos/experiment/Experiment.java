@@ -70,25 +70,6 @@ public final class Experiment {
                 !config.backend().equals(Backend.SIMULATED));
     }
 
-    /** @deprecated use {@link #Experiment(RunConfig, PrintStream)} */
-    @Deprecated
-    public Experiment(dev.longhaul.chaos.scenario.Selection selection, PrintStream out) {
-        this(selection.config(), out);
-    }
-
-    /** @deprecated use {@link #Experiment(RunConfig, PrintStream, Operator)} */
-    @Deprecated
-    public Experiment(dev.longhaul.chaos.scenario.Selection selection, PrintStream out, Operator operator) {
-        this(selection.config(), out, operator);
-    }
-
-    /** @deprecated use {@link #simulatedBeside(RunConfig, PrintStream, Finished)} */
-    @Deprecated
-    public static Experiment simulatedBeside(dev.longhaul.chaos.scenario.Selection selection, PrintStream out,
-            Finished real) {
-        return simulatedBeside(selection.config(), out, real);
-    }
-
     /**
      * In virtual time, over links and on disks as another run measured them.
      *

@@ -68,12 +68,6 @@ public final class RunSystems {
     /** What keeps a system from being started, by its name. */
     private final Map<String, String> missing = new LinkedHashMap<>();
 
-    /** @deprecated use {@link #RunSystems(RunConfig, Backend)} */
-    @Deprecated
-    public RunSystems(dev.longhaul.chaos.scenario.Selection selection, Backend backend) {
-        this(selection.config(), backend);
-    }
-
     /** @throws BadChoice if there is no system that can be started */
     public RunSystems(RunConfig config, Backend backend) {
         this(config, backend, List.of());

@@ -1,7 +1,6 @@
 package dev.longhaul.chaos.experiment;
 
 import dev.longhaul.results.chart.Numbers;
-import dev.longhaul.results.evaluation.Evaluation;
 import dev.longhaul.results.figure.FailedWrites;
 import dev.longhaul.results.figure.FigureSet;
 import dev.longhaul.results.figure.Figures;
@@ -85,16 +84,6 @@ public final class Summary {
                 .filter(table -> !table.isEmpty())
                 .collect(Collectors.joining(NEWLINE))
                 + (figures.brief() ? limits(facts, true) + objectives(facts, true) : "");
-    }
-
-    /** The time to leader of these configurations, and their verdict by the tuning criteria alone. */
-    public static String of(List<CellResult> cells) {
-        List<List<String>> rows = new ArrayList<>(
-                List.of(List.of("Configuration", "Median time to leader", "Verdict")));
-        cells.forEach(cell -> rows
-                .add(List.of(cell.cell().label(), FigureTables.median(cell.timeToLeader()),
-                        FigureTables.verdict(Evaluation.ofTotals(cell).status()))));
-        return table(rows);
     }
 
     /** The end of a command's output: tables, problems, the recommendation, and last the line that scripts read. */

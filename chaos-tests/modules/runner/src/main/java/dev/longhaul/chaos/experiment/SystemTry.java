@@ -36,12 +36,6 @@ public final class SystemTry {
     private final Consumer<String> told;
     private final Consumer<String> warned;
 
-    /** @deprecated use {@link #SystemTry(RunConfig, Consumer)} */
-    @Deprecated
-    public SystemTry(dev.longhaul.chaos.scenario.Selection selection, Consumer<String> told) {
-        this(selection.config(), told);
-    }
-
     /**
      * @param config of one system, in one world
      * @param told gets a line for each thing that fits

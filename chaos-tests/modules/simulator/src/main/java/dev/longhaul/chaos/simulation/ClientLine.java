@@ -48,11 +48,6 @@ public final class ClientLine {
         whenClosed.remove(told);
     }
 
-    /** Asks a node; it answers, or the connection closes, or nothing comes back. */
-    void ask(int node, Transport.Call call, Consumer<Answer> answer, Runnable closed) {
-        ask(node, call, null, answer, closed);
-    }
-
     /** The same for a session, see {@link SimulatedCall}. */
     void ask(int node, Transport.Call call, Sessions.Once once, Consumer<Answer> answer, Runnable closed) {
         if (to[node].isRefused()) {

@@ -60,11 +60,6 @@ public final class PaxosNode extends Host {
         return least;
     }
 
-    /** What its core says of itself; it must be up. */
-    public ServerView view() {
-        return core.view();
-    }
-
     @Override
     public boolean takesPart() {
         return isUp() && core.view().abstention() == ServerView.Abstention.NONE;

@@ -44,10 +44,6 @@ public final class SimDisk extends HostDisk {
         static final Stored NONE = new Stored(Snapshot.NONE, Bytes.EMPTY);
     }
 
-    SimDisk(int owner, DiskModel model, RandomGenerator random) {
-        this(owner, model, random, List.of());
-    }
-
     /**
      * @param owner number of the node
      * @param history of the cluster, as it grows

@@ -55,7 +55,7 @@ class DiskBesideTest {
         leader.diskSlower(120 * MILLI);
         long sent = simulation.messages(leader.id(), follower);
         long applied = leader.lastApplied();
-        simulation.client(0).ask(leader.id(), new Call.Put("k", "v", 1000 * MILLI), answer -> {}, () -> {});
+        simulation.client(0).ask(leader.id(), new Call.Put("k", "v", 1000 * MILLI), null, answer -> {}, () -> {});
         simulation.runUntil(1100 * MILLI);
         return List.of(simulation.messages(leader.id(), follower) - sent, leader.lastApplied() - applied);
     }

@@ -57,7 +57,7 @@ class MembersTest {
     }
 
     private void write(Node node) {
-        simulation.client(0).ask(node.id(), new Call.Put("k", "v", 1000 * MILLI), answer -> {}, () -> {});
+        simulation.client(0).ask(node.id(), new Call.Put("k", "v", 1000 * MILLI), null, answer -> {}, () -> {});
         run(100);
     }
 

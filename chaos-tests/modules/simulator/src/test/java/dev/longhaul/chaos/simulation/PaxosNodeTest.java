@@ -61,7 +61,7 @@ class PaxosNodeTest {
     private Told ask(int node, Call call) {
         long asked = simulation.now();
         List<Told> told = new ArrayList<>();
-        simulation.client(0).ask(node, call, answer -> {
+        simulation.client(0).ask(node, call, null, answer -> {
             told.add(new Told(answer, (simulation.now() - asked) / MILLI));
             simulation.stir();
         }, () -> {});
@@ -131,7 +131,7 @@ class PaxosNodeTest {
         run(1000);
         simulation.hosts().get(0).diskStalls(true);
         long sent = simulation.messages(0, 1);
-        simulation.client(0).ask(0, put("b"), answer -> {}, () -> {});
+        simulation.client(0).ask(0, put("b"), null, answer -> {}, () -> {});
         run(3000);
         assertEquals(sent, simulation.messages(0, 1));
         simulation.hosts().get(0).diskStalls(false);

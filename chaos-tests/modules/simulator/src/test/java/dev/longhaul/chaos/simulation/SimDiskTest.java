@@ -29,7 +29,7 @@ class SimDiskTest {
     }
 
     private static SimDisk disk(long seed) {
-        return new SimDisk(0, DiskModel.OFF, new SplittableRandom(seed));
+        return new SimDisk(0, DiskModel.OFF, new SplittableRandom(seed), List.of());
     }
 
     @Test
@@ -135,7 +135,7 @@ class SimDiskTest {
 
     @Test
     void aVoteForAnotherInALaterTermIsTwoSyncsWhereTheyAreApart() {
-        SimDisk disk = new SimDisk(0, new DiskModel(List.of(5L), 0, 0, true, false), new SplittableRandom(1));
+        SimDisk disk = new SimDisk(0, new DiskModel(List.of(5L), 0, 0, true, false), new SplittableRandom(1), List.of());
         disk.write(state(1, 3, Optional.of(new ServerId(0))));
         assertEquals(5, disk.syncTime(), "a candidate's own");
         disk.synced();

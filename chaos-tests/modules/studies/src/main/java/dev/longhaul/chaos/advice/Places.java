@@ -1,6 +1,5 @@
 package dev.longhaul.chaos.advice;
 
-import dev.longhaul.regions.LinkId;
 import dev.longhaul.regions.NodeRole;
 import dev.longhaul.regions.World;
 import java.util.ArrayList;
@@ -95,10 +94,5 @@ public final class Places {
     private static Optional<Placed> best(List<Placed> all) {
         return all.stream().min(Comparator.comparing((Placed placed) -> !placed.survives())
                 .thenComparingLong(placed -> placed.best().mean()).thenComparingLong(placed -> placed.best().worst()));
-    }
-
-    /** The longest round trip between two nodes, ns. */
-    public static long longest(World world) {
-        return world.nodeLinks().stream().mapToLong((LinkId link) -> world.roundTrip(link)).max().orElse(0);
     }
 }

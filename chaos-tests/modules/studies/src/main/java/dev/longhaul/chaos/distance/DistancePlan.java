@@ -180,12 +180,6 @@ public record DistancePlan(List<Long> distances, List<Long> measured, List<Syste
         return trips.stream().map(trip -> Long.toString(trip / MILLISECOND)).collect(Collectors.joining(", ")) + " ms";
     }
 
-    /** @deprecated use {@link #realRun} */
-    @Deprecated
-    public dev.longhaul.chaos.scenario.Selection real(SystemChoice system, Path folder) {
-        return dev.longhaul.chaos.scenario.Selection.of(realRun(system, folder));
-    }
-
     /** The run that tests one of the systems on real nodes, in the topologies that {@code folder} holds. */
     @API(status = API.Status.INTERNAL)
     public RunConfig realRun(SystemChoice system, Path folder) {

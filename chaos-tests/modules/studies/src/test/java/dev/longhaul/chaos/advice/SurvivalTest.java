@@ -88,7 +88,10 @@ class SurvivalTest {
     void twoNodesGetAThirdNodeAndNoTimeouts() {
         World world = Topologies.load(directory, "nodes: [virginia, mumbai]\nroundTrips: {virginia: {mumbai: 190}}\n");
 
-        assertThat(String.join(" ", Advice.of(world, 1)).replaceAll("\\s+", " "))
+        AdviceReport advice = AdviceReport.of(new AdviceRequest(Optional.empty(), List.of(world), " --regions FILE", 1,
+                false, List.of(), any -> List.of()));
+
+        assertThat(String.join(" ", advice.console()).replaceAll("\\s+", " "))
                 .contains("Writes stop if virginia or mumbai is lost.", "add 1 voter in a third site")
                 .doesNotContain("closer", "--election-timeout");
     }

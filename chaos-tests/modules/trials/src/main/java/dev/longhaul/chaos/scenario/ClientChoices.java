@@ -67,11 +67,6 @@ final class ClientChoices {
                 .map(Workload.Kind::text).collect(Collectors.joining(", "));
     }
 
-    /** A workload with the default client settings. */
-    static Workload usual(Workload.Kind kind) {
-        return of(new SettingValues(Map.of(Settings.WORKLOAD.name(), kind.text())), List.of());
-    }
-
     static Workload.Kind kind(String name, String text) {
         return Workload.Kind.of(Choices.oneOf(name, text, Workload.Kind.names()));
     }

@@ -26,7 +26,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 import org.apiguardian.api.API;
 
 /**
@@ -35,11 +34,6 @@ import org.apiguardian.api.API;
  * @param worlds one entry per world; {@link Phase} gives the order of their trials
  */
 public record Plan(List<WorldPlan> worlds) {
-    /** @deprecated use {@link TrialTypes#in} with {@link Stage#FAILOVER} */
-    @Deprecated
-    public static final List<TrialKind> LOSSES = TrialTypes.in(Stage.FAILOVER).stream()
-            .filter(type -> !type.suites().isEmpty()).map(TrialType::kind).toList();
-
     /** Jitter and the links' overhead make a real round trip up to this many times as long as planned. */
     private static final double LINK_MARGIN = 1.02;
 
@@ -74,14 +68,6 @@ public record Plan(List<WorldPlan> worlds) {
         public CellPlan(Cell cell, SystemChoice system, Map<TrialKind, Integer> trials, Rounds rounds,
                 boolean underLoad, Workload workload, List<LeftOut> never) {
             this(cell, system, trials, rounds, underLoad, workload, never, SettingValues.DEFAULTS);
-        }
-
-        /** @deprecated say which system stands in it, and all that clients do */
-        @Deprecated
-        public CellPlan(Cell cell, Map<TrialKind, Integer> trials, Rounds rounds, boolean underLoad,
-                Workload.Kind workload) {
-            this(cell, SystemChoice.own(List.of(cell.timeouts())), trials, rounds, underLoad,
-                    ClientChoices.usual(workload), List.of());
         }
 
         /** Returns the data that each of its clusters is loaded with; empty if they start empty. */
@@ -144,24 +130,6 @@ public record Plan(List<WorldPlan> worlds) {
         public Trials in(World world) {
             return new Trials(cell.timeouts(), world, underLoad ? Clients.WORKING : Clients.RESTING, workload,
                     system.traits(world), settings);
-        }
-
-        /** Nanoseconds of the start, a short steady state and one trial of each failover. */
-        public long least(World world) {
-            Trials lengths = in(world);
-            return lengths.opening() + types(Stage.STEADY_STATE).size() * Trials.LEAST_QUIET
-                    + Stream.of(Stage.START, Stage.FAILOVER).flatMap(stage -> types(stage).stream())
-                            .mapToLong(type -> type.estimate(lengths)).sum();
-        }
-
-        /** @deprecated the scheduler no longer sets time aside for extra steady state and write latency trials */
-        @Deprecated
-        public long extras(World world) {
-            Trials lengths = in(world);
-            int windows = lengths.nodesAreNear() ? Math.max(0, count(TrialKind.WRITES) - 1) : 0;
-            long extras = count(TrialKind.QUIET) * (QuietTrial.TYPE.estimate(lengths) - Trials.LEAST_QUIET)
-                    + windows * WritesTrial.TYPE.estimate(lengths);
-            return cell.own() && !types(Stage.FAILOVER).isEmpty() ? extras : 0;
         }
 
         /** Nanoseconds of all that is planned. */
@@ -229,18 +197,6 @@ public record Plan(List<WorldPlan> worlds) {
                         + " take about " + least / Trials.SECOND + " s, and a verdict needs them. "
                         + (plan.endless() ? "Increase -Dfor, or" : "They run anyway. To save time,")
                         + " select fewer systems, topologies, timeouts or suites.");
-    }
-
-    /** @deprecated use {@link #of(RunConfig)} */
-    @Deprecated
-    public static Plan of(Selection selection) {
-        return of(selection.config());
-    }
-
-    /** @deprecated use {@link #tooShort(RunConfig)} */
-    @Deprecated
-    public static Optional<String> tooShort(Selection selection) {
-        return tooShort(selection.config());
     }
 
     /** Returns the expected nanoseconds of the plan on real clusters and two cores. */

@@ -46,11 +46,6 @@ public record Rounds(int count, List<ScheduleChoice> choices, World world, Timeo
         return choice.schedule(world, timeouts, random.named("schedules 0"), backend);
     }
 
-    /** Whether a schedule of a round, by its place, was asked for by name. */
-    public boolean isNamed(int schedule) {
-        return choices.get(schedule).isNamed();
-    }
-
     /** Returns the schedule with this ordinal among those of all rounds. */
     @API(status = API.Status.INTERNAL)
     public Schedule schedule(int ordinal) {

@@ -41,27 +41,16 @@ public record Traits(boolean readsLocally, boolean steadiesLate, boolean isSetUp
                 failover, known);
     }
 
-    /** One that is no Compose project. */
-    public Traits(boolean readsLocally, boolean steadiesLate, boolean isSetUp, boolean isCutByRegion,
-            boolean mayAnswerCutOff, boolean timersRunOn, boolean leaderless) {
-        this(readsLocally, steadiesLate, isSetUp, isCutByRegion, mayAnswerCutOff, timersRunOn, leaderless, 0);
-    }
-
     /** Whether each role of service and each region fails in turn, and only clients judge the outcome. */
     @API(status = API.Status.INTERNAL)
     public boolean faultsServices() {
         return failover > 0;
     }
 
-    /** The released name of {@link #faultsServices()}. */
-    public boolean isCompose() {
-        return faultsServices();
-    }
-
     /** One that has a leader. */
     public Traits(boolean readsLocally, boolean steadiesLate, boolean isSetUp, boolean isCutByRegion,
             boolean mayAnswerCutOff, boolean timersRunOn) {
-        this(readsLocally, steadiesLate, isSetUp, isCutByRegion, mayAnswerCutOff, timersRunOn, false);
+        this(readsLocally, steadiesLate, isSetUp, isCutByRegion, mayAnswerCutOff, timersRunOn, false, 0);
     }
 
     /** Each heartbeat sets the timers anew. */

@@ -9,7 +9,6 @@ import dev.longhaul.raft.ElectionTimer;
 import dev.longhaul.regions.LinkId;
 import dev.longhaul.regions.World;
 import dev.longhaul.results.decision.Goals;
-import dev.longhaul.results.decision.Withdrawn.Meanwhile;
 import dev.longhaul.results.evaluation.Criterion;
 import dev.longhaul.results.measure.RaftTheory;
 import dev.longhaul.results.record.FillRecord;
@@ -59,11 +58,6 @@ public record Trials(Timeouts timeouts, World world, Clients clients, Workload w
         }
     }
 
-    /** Trials with the default settings. */
-    public Trials(Timeouts timeouts, World world, Clients clients, Workload workload, Traits traits) {
-        this(timeouts, world, clients, workload, traits, SettingValues.DEFAULTS);
-    }
-
     /** @param underLoad whether clients work while the leader is lost, or rest */
     public Trials(Timeouts timeouts, World world, boolean underLoad) {
         this(timeouts, world, underLoad ? Clients.WORKING : Clients.RESTING);
@@ -71,24 +65,12 @@ public record Trials(Timeouts timeouts, World world, Clients clients, Workload w
 
     /** Clients that write and read. */
     public Trials(Timeouts timeouts, World world, Clients clients) {
-        this(timeouts, world, clients, ClientChoices.USUAL, Traits.OWN);
-    }
-
-    /** @deprecated {@link #withWorkload(Workload)} says all that clients do */
-    @Deprecated
-    public Trials(Timeouts timeouts, World world, Clients clients, Workload.Kind workload) {
-        this(timeouts, world, clients, ClientChoices.usual(workload), Traits.OWN);
+        this(timeouts, world, clients, ClientChoices.USUAL, Traits.OWN, SettingValues.DEFAULTS);
     }
 
     /** The same with clients that do something else. */
     public Trials withWorkload(Workload another) {
         return new Trials(timeouts, world, clients, another, traits, settings);
-    }
-
-    /** @deprecated {@link #withWorkload(Workload)} says all that clients do */
-    @Deprecated
-    public Trials withWorkload(Workload.Kind kind) {
-        return withWorkload(ClientChoices.usual(kind));
     }
 
     /** The same with another system. */
@@ -126,24 +108,6 @@ public record Trials(Timeouts timeouts, World world, Clients clients, Workload w
         return new ScheduleTrial(this, schedule, name, 0);
     }
 
-    /** @deprecated use {@link TrialType#create} */
-    @Deprecated
-    public Trial withdrawal(String name, Meanwhile meanwhile, long length) {
-        return new WithdrawalTrial(this, name, meanwhile, length);
-    }
-
-    /** @deprecated use {@link TrialType#create} */
-    @Deprecated
-    public Trial quiet() {
-        return quietUntil(0, Long.MAX_VALUE);
-    }
-
-    /** @deprecated use {@link TrialType#create} */
-    @Deprecated
-    public Trial quietUntil(long now, long deadline) {
-        return QuietTrial.within(this, deadline - now);
-    }
-
     /** A trial that watches for {@code length} nanoseconds, and on until somebody leads: one of many that make a long watch. */
     public Trial quiet(long length) {
         return new QuietTrial(this, 0, length, leaderWait());
@@ -152,18 +116,6 @@ public record Trials(Timeouts timeouts, World world, Clients clients, Workload w
     /** One window of writes while {@code leader} leads. */
     public Trial writes(int leader, String name) {
         return new WritesTrial(this, name, leader, Long.MAX_VALUE);
-    }
-
-    /** @deprecated use {@link TrialType#create} */
-    @Deprecated
-    public Trial writes(int leader, String name, long until) {
-        return new WritesTrial(this, name, leader, until);
-    }
-
-    /** @deprecated use {@link TrialType#create} */
-    @Deprecated
-    public Trial coldStart(long begun, long lastUp) {
-        return new ColdStartTrial(this, begun, lastUp);
     }
 
     /** Returns the longest wait for a leader, and for recovery after healing, in nanoseconds. */
@@ -279,12 +231,6 @@ public record Trials(Timeouts timeouts, World world, Clients clients, Workload w
                 : planned;
     }
 
-    /** @deprecated use {@link TrialType#estimate} */
-    @Deprecated
-    public long estimate(TrialKind kind) {
-        return TrialTypes.of(kind).estimate(this);
-    }
-
     /** What it takes until a new cluster can be used, in nanoseconds; a guess to plan by. */
     public long opening() {
         return OPENING * (traits.faultsServices() ? world.nodes().size() : 1)
@@ -352,12 +298,6 @@ public record Trials(Timeouts timeouts, World world, Clients clients, Workload w
     @API(status = API.Status.INTERNAL)
     public int targets(TrialKind kind) {
         return new FaultPlan(this).targets(kind).size();
-    }
-
-    /** @deprecated use {@link FaultPlan#ordinalOfLeader} */
-    @Deprecated
-    public int indexOf(TrialKind kind, int node) {
-        return new FaultPlan(this).ordinalOfLeader(kind, node);
     }
 
     /** Compares identities, because a product can have the same traits as the built-in node. */

@@ -21,12 +21,6 @@ public record Scenario(Schedule schedule, Optional<World> world, Optional<Timeou
         properties = Map.copyOf(properties);
     }
 
-    /** One that says no more of the run. */
-    public Scenario(Schedule schedule, Optional<World> world, Optional<Timeouts> timeouts, Optional<String> protection,
-            OptionalLong seed) {
-        this(schedule, world, timeouts, protection, seed, Map.of());
-    }
-
     /**
      * A property as the file has it.
      *

@@ -52,11 +52,6 @@ public sealed interface ScheduleChoice {
         return true;
     }
 
-    /** Whether it was asked for by name, so that one is played even where time is short. */
-    default boolean isNamed() {
-        return true;
-    }
-
     /** The same schedule everywhere. */
     record Given(Schedule schedule) implements ScheduleChoice {
         @Override
@@ -120,11 +115,6 @@ public sealed interface ScheduleChoice {
      * @param isNamed false where it only stands beside the loss of the leader's region
      */
     record EachRegion(boolean isNamed) implements ScheduleChoice {
-        /** Asked for by name. */
-        public EachRegion() {
-            this(true);
-        }
-
         @Override
         public Schedule schedule(World world, Timeouts timeouts, Streams random, String backend) {
             return Usual.lossOfEachRegion(world, timeouts);

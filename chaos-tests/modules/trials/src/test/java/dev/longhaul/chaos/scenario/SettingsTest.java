@@ -3,7 +3,6 @@ package dev.longhaul.chaos.scenario;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.longhaul.results.record.TrialKind;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
@@ -57,21 +56,5 @@ class SettingsTest {
 
         assertThat(Plan.of(config).cells()).hasSize(4).allSatisfy(cell -> assertThat(
                 cell.with(Map.of()).in(config.worlds().get(0)).settings().get(Settings.CLIENT_RATE)).isEqualTo(5));
-    }
-
-    @Test
-    @SuppressWarnings("deprecation")
-    void theReleasedTypesGiveTheSameRun() {
-        Map<String, String> given = Map.of("regions", "three-az", "trials", "2", "client.rate", "5", "faults", "kill");
-        RunConfig config = new RunProperties(given).run(7);
-        Selection selection = new Properties(given).selection(7);
-
-        assertThat(Plan.of(selection).cells()).extracting(Plan.CellPlan::trials)
-                .isEqualTo(Plan.of(config).cells().stream().map(Plan.CellPlan::trials).toList());
-        assertThat(Selection.of(selection.config())).isEqualTo(selection);
-        assertThat(selection.config().get(Settings.CLIENT_RATE)).isEqualTo(5);
-        assertThat(selection.wants(TrialKind.KILL)).isTrue();
-        assertThat(selection.wants(TrialKind.CUT_OFF)).isFalse();
-        assertThat(Properties.all()).containsEntry("budget", "none").containsEntry("seed", "random");
     }
 }

@@ -9,9 +9,7 @@ import dev.longhaul.chaos.cluster.NodeOptions;
 import dev.longhaul.chaos.engine.ImageNames;
 import dev.longhaul.chaos.fault.Target;
 import dev.longhaul.chaos.random.Streams;
-import dev.longhaul.chaos.scenario.TrialType.Request;
 import dev.longhaul.regions.World;
-import dev.longhaul.results.decision.Withdrawn.Meanwhile;
 import dev.longhaul.results.record.Operation;
 import dev.longhaul.results.record.RunLine;
 import dev.longhaul.results.record.Timeouts;
@@ -19,7 +17,6 @@ import dev.longhaul.results.record.TrialKind;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
-import java.util.Optional;
 import java.util.Set;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
@@ -35,7 +32,7 @@ class TrialsTest {
 
     @Test
     void whereNobodyLeadsEachNodeAndEachRegionIsHitInTurn() {
-        Trials equal = LED.of(new Traits(false, false, false, false, true, false, true));
+        Trials equal = LED.of(new Traits(false, false, false, false, true, false, true, 0));
 
         assertEquals(List.of(Target.node(0), Target.node(1), Target.node(2), Target.node(0)),
                 targets(equal, TrialKind.KILL));
@@ -74,18 +71,6 @@ class TrialsTest {
                 assertEquals(Set.of(), waiting, "trial " + trial);
             }
         }
-    }
-
-    @Test
-    @SuppressWarnings("deprecation")
-    void theDeprecatedFactoriesAgreeWithTheTypes() {
-        Request request = new Request(LED, "t1", 1, 2, 3, Trials.SECOND, Optional.empty());
-
-        assertEquals(ColdStartTrial.TYPE.create(request), LED.coldStart(2, 3));
-        assertEquals(QuietTrial.TYPE.create(request), LED.quietUntil(0, 16 * Trials.SECOND));
-        assertEquals(WithdrawalTrial.TYPE.create(request), LED.withdrawal("t1", Meanwhile.CUT_OFF, 3 * Trials.SECOND));
-        assertEquals(WritesTrial.TYPE.create(request), LED.writes(1, "t1", Long.MAX_VALUE));
-        assertEquals(List.of(TrialKind.KILL, TrialKind.CUT_OFF, TrialKind.REGION_LOSS), Plan.LOSSES);
     }
 
     @Test

@@ -8,12 +8,9 @@ import dev.longhaul.chaos.cluster.RunSink;
 import dev.longhaul.chaos.cluster.SystemUnderTest;
 import dev.longhaul.chaos.cluster.own.NodeClocks;
 import dev.longhaul.chaos.cluster.own.OwnSystem;
-import dev.longhaul.chaos.cluster.place.BackendChoice;
 import dev.longhaul.chaos.cluster.place.Janitor;
-import dev.longhaul.chaos.cluster.place.NodeClasses;
 import dev.longhaul.chaos.cluster.place.Programs;
 import dev.longhaul.chaos.cluster.place.RunFolder;
-import dev.longhaul.chaos.cluster.place.RunPlace;
 import dev.longhaul.chaos.engine.Images;
 import dev.longhaul.chaos.engine.RemoteEngine;
 import dev.longhaul.chaos.fault.FaultKind;
@@ -26,7 +23,6 @@ import dev.longhaul.chaos.runtime.RunContext;
 import dev.longhaul.chaos.runtime.RuntimeProvider;
 import dev.longhaul.regions.World;
 import dev.longhaul.results.record.BackendDescription;
-import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -70,24 +66,6 @@ public final class RealBackend extends RealTimeBackend<RealCluster> {
             janitor.close();
             throw e;
         }
-    }
-
-    /** @deprecated use {@link #RealBackend(NodeRuntimes.Choice)} */
-    @Deprecated
-    public RealBackend(BackendChoice choice) {
-        this(choice, List.of());
-    }
-
-    /** @deprecated use {@link #RealBackend(NodeRuntimes.Choice)} */
-    @Deprecated
-    public RealBackend(BackendChoice choice, List<Path> before) {
-        this(choice, before, true);
-    }
-
-    /** @deprecated use {@link #RealBackend(NodeRuntimes.Choice)} */
-    @Deprecated
-    public RealBackend(BackendChoice choice, List<Path> before, boolean own) {
-        this(choice.toRuntime(NodeClasses.ofHarness().behind(before), own));
     }
 
     @Override
@@ -177,12 +155,6 @@ public final class RealBackend extends RealTimeBackend<RealCluster> {
     @Override
     public Cluster cluster(World world, SystemUnderTest system, NodeOptions options, Streams random, RunSink sink) {
         return RealCluster.open(this, world, system, options, random, sink);
-    }
-
-    /** @deprecated use {@link #provider()} */
-    @Deprecated
-    public RunPlace place() {
-        return RunPlace.of(provider, overheads);
     }
 
     public RuntimeProvider provider() {

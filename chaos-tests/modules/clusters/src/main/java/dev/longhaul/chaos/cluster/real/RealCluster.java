@@ -12,7 +12,6 @@ import dev.longhaul.chaos.cluster.NodeOptions;
 import dev.longhaul.chaos.cluster.RunSink;
 import dev.longhaul.chaos.cluster.SystemUnderTest;
 import dev.longhaul.chaos.cluster.aim.Roles;
-import dev.longhaul.chaos.cluster.place.ClusterPlace;
 import dev.longhaul.chaos.cluster.place.Layout;
 import dev.longhaul.chaos.cluster.place.NodeProcess;
 import dev.longhaul.chaos.compose.RunningProject;
@@ -95,6 +94,10 @@ public final class RealCluster extends RealTimeCluster {
                 new Roles(world, layout.instances(), streams.named("faults").generator()), linkFaults, nodeFaults);
         healer = new Healer(id, backend.origin(), journal, nodes, links, system.rest(), injector, linkFaults,
                 nodeFaults, effect -> !deployment.steps(effect, ManualStep.Purpose.RETURN).isEmpty());
+    }
+
+    EmulatedLinks links() {
+        return links;
     }
 
     static RealCluster open(RealBackend backend, World world, SystemUnderTest system, NodeOptions options,
@@ -183,18 +186,6 @@ public final class RealCluster extends RealTimeCluster {
     /** The runtime of the nodes, without the warm pool. */
     public NodeRuntime runtime() {
         return runtime;
-    }
-
-    /** @deprecated use {@link #runtime()} */
-    @Deprecated
-    public ClusterPlace place() {
-        return ClusterPlace.of(runtime, layout, backend.overheads());
-    }
-
-    /** @deprecated use {@link NodeRuntime#network()} */
-    @Deprecated
-    public ClusterLinks links() {
-        return new ClusterLinks(links, runtime.network(), system.clientPort());
     }
 
     @Override

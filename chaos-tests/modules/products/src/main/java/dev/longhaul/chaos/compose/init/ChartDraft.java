@@ -28,10 +28,6 @@ public final class ChartDraft {
     private final Group product;
     private final List<String> doubts;
 
-    public ChartDraft(Release release, Manifests manifests, Optional<String> chosen) {
-        this(release, manifests, release.name(), chosen, Optional.empty());
-    }
-
     /**
      * @param chart the chart's own name
      * @param chosen the name of the workload to test; empty to infer it

@@ -29,18 +29,6 @@ public final class Draft {
     private final Map<String, List<String>> placed;
     private final List<String> lines = new ArrayList<>();
 
-    /**
-     * @param topology the value of the key {@code topology}
-     * @param regions the topology's regions that have nodes
-     * @param output the file that paths are relative to
-     * @param chosen the service to test; empty to infer it
-     * @throws BadFile if the project has no service that could run in a region
-     */
-    public Draft(ComposeProject project, String topology, List<String> regions, Path output,
-            List<ComposeService> chosen) {
-        this(project, topology, regions, output, chosen, Optional.empty());
-    }
-
     /** @param productName one of {@link #products()}, which the service under test runs; empty to infer it */
     public Draft(ComposeProject project, String topology, List<String> regions, Path output,
             List<ComposeService> chosen, Optional<String> productName) {

@@ -9,6 +9,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 
 /** The projects of {@code compose-init.yaml}, and their drafts. No test that uses them needs Compose. */
 public final class Drafts {
@@ -47,7 +48,7 @@ public final class Drafts {
     }
 
     public static Draft of(ComposeProject project) {
-        return new Draft(project, "us-eu-ap", REGIONS, Path.of(Draft.FILE), List.of());
+        return new Draft(project, "us-eu-ap", REGIONS, Path.of(Draft.FILE), List.of(), Optional.empty());
     }
 
     public static JsonNode parse(String yaml) {

@@ -3,7 +3,6 @@ package dev.longhaul.chaos.simulation.invariant;
 import dev.longhaul.chaos.simulation.Behaviour;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.stream.Stream;
 
 /** The invariants of a simulation, in the order in which they are to be told. */
 public final class Invariants {
@@ -87,12 +86,5 @@ public final class Invariants {
         Commits commits = new Commits(nodes);
         return List.of(new AtChanges(new CommittedStays(commits), new LeaderCompleteness(commits), commits,
                 new CommittedOnQuorum(), new OneVote(nodes), new ElectionSafety()));
-    }
-
-    /** Names of all of them. */
-    public static List<String> names() {
-        return Stream.concat(all(1).stream(), Stream.of(new AppliedOnce(1), new OneChangeAtATime(),
-                new VotersDecide(1), new VotersHaveTheLog(), new MembersLead(), new SnapshotEqualsLog(1)))
-                .map(Invariant::name).toList();
     }
 }
