@@ -4,10 +4,8 @@ import dev.longhaul.raft.Bytes;
 import dev.longhaul.raft.ReadKind;
 import dev.longhaul.raft.Sessions;
 import java.util.OptionalLong;
-import org.apiguardian.api.API;
 
 /** What a client asks of one key: a {@link Command}, which changes it, or a read; or what it asks of its session. */
-@API(status = API.Status.INTERNAL)
 public sealed interface KeyOperation {
     /** Most bytes of a key. */
     int MAX_KEY = 512;

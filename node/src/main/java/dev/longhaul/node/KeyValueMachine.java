@@ -11,13 +11,11 @@ import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import org.apiguardian.api.API;
 
 /**
  * The replicated state machine: keys with values and versions. Deterministic: its state follows from the entries alone. A key's
  * version is the index of the entry that changed it last. Used by one thread. The simulator runs this class too.
  */
-@API(status = API.Status.INTERNAL)
 public final class KeyValueMachine {
     /** So that all changes are back in place long before the next snapshot, and no entry waits for them. */
     private static final int SETTLED_WITH_EACH = 4;

@@ -6,10 +6,8 @@ import dev.longhaul.raft.Sessions;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
 import java.util.OptionalLong;
-import org.apiguardian.api.API;
 
 /** Operations as bytes: in the log, and where a follower forwards them. */
-@API(status = API.Status.INTERNAL)
 public final class OperationCodec {
     private static final byte READ = 1;
     private static final byte PUT = 2;

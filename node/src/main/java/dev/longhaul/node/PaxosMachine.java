@@ -6,10 +6,8 @@ import dev.longhaul.raft.Bytes;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
 import java.util.Optional;
-import org.apiguardian.api.API;
 
 /** Operations on keys as the Paxos core sees them: bytes in, bytes out. A key's version is the number of its changes. */
-@API(status = API.Status.INTERNAL)
 public final class PaxosMachine implements Machine {
     @Override
     public Applied apply(Optional<Bytes> data, long changes, Bytes operation) {

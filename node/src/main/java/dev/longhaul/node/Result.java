@@ -1,10 +1,8 @@
 package dev.longhaul.node;
 
 import dev.longhaul.raft.Bytes;
-import org.apiguardian.api.API;
 
 /** What the state machine made of an operation; the same on every node. */
-@API(status = API.Status.INTERNAL)
 public sealed interface Result {
     /** The key was changed; {@code version} is the index of the entry that did it. */
     record Written(long version) implements Result {}

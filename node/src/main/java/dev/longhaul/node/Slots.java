@@ -6,13 +6,11 @@ import java.util.HashMap;
 import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.Map;
-import org.apiguardian.api.API;
 
 /**
  * Keys and what they hold. One thread changes them, while another may read them as they were at one moment: what changes from then on is kept
  * apart, and put back bit by bit when the other is done. So a snapshot costs the event loop next to nothing, however much there is.
  */
-@API(status = API.Status.INTERNAL)
 public final class Slots {
     /** What a key holds that was removed. */
     private static final Slot GONE = new Slot(0, Bytes.EMPTY);

@@ -12,5 +12,4 @@ import java.util.SortedMap;
  * @param birth drawn when the storage was empty, and durable since: not 0; see {@link Founding}
  * @param founders with whom the cluster began; empty: it had not, when this server was last there
  */
-public record Recovered(long life, long birth, SortedMap<ServerId, Long> founders, Map<Bytes, Held> held) {
-}
+public record Recovered(long life, long birth, SortedMap<ServerId, Long> founders, Map<Bytes, Held> held) {}

@@ -33,8 +33,7 @@ public sealed interface Input {
     record Propose(RequestId request, Bytes command) implements Input {}
 
     /** A client wants a linearizable read. */
-    record Read(RequestId request, ReadKind kind) implements Input {
-    }
+    record Read(RequestId request, ReadKind kind) implements Input {}
 
     /**
      * Thesis 4: a server is to be added, to become another kind of member, or to be removed. Answered by {@link Reply.Done} when that is

@@ -190,7 +190,8 @@ class SnapshotStorageTest {
             for (long at = 0; at < snapshot.size(); at += SnapshotWriter.BLOCK) {
                 SnapshotChunk part = new SnapshotChunk(snapshot, at,
                         storage.snapshots().read(at, SnapshotWriter.BLOCK));
-                parts.add(new Write(1, Optional.empty(), OptionalLong.empty(), List.of(), Optional.of(part), OptionalLong.empty()));
+                parts.add(new Write(1, Optional.empty(), OptionalLong.empty(), List.of(), Optional.of(part),
+                        OptionalLong.empty()));
             }
         }
         return parts;

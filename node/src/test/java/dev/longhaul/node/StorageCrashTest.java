@@ -69,7 +69,8 @@ class StorageCrashTest {
             int half = all.length / 2;
             for (int from : new int[]{0, half}) {
                 byte[] part = Arrays.copyOfRange(all, from, from == 0 ? half : all.length);
-                steps.add(storage -> storage.write(new Write(1, Optional.empty(), OptionalLong.empty(), List.of(), Optional.of(new SnapshotChunk(snapshot, from, Bytes.of(part))), OptionalLong.empty())));
+                steps.add(storage -> storage.write(new Write(1, Optional.empty(), OptionalLong.empty(), List.of(),
+                        Optional.of(new SnapshotChunk(snapshot, from, Bytes.of(part))), OptionalLong.empty())));
             }
         }
     }

@@ -12,13 +12,11 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
-import org.apiguardian.api.API;
 
 /**
  * Sets the packet loss of {@link Links}, with the embedded proxy's {@code tcp_loss} toxic. toxiproxy-java cannot create
  * that toxic, so this class calls the HTTP API itself.
  */
-@API(status = API.Status.INTERNAL)
 public final class LinkLoss {
     private static final Duration TIMEOUT = Duration.ofSeconds(30);
     private static final double MILLISECOND = 1e6;

@@ -12,10 +12,8 @@ import java.util.Map;
 import java.util.OptionalDouble;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
-import org.apiguardian.api.API;
 
 /** Builds a topology from a list of cloud regions, such as {@code aws:eu-central-1,gcp:europe-west4}. */
-@API(status = API.Status.INTERNAL)
 public final class CloudSites {
     /** The built-in topology that supplies what the matrices lack: the RTT within a site, jitter, drift and spikes. */
     private static final String MODEL = "us-eu-ap";

@@ -5,7 +5,6 @@ import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import org.apiguardian.api.API;
 
 /**
  * How often a topology's sites are disturbed, and how often the leader really fails. With a product's tolerance, this
@@ -17,7 +16,6 @@ import org.apiguardian.api.API;
  * @param unlisted how many shorter disturbances the recordings have besides those
  * @param observed the elections that the user's own cluster has had; at most one entry
  */
-@API(status = API.Status.INTERNAL)
 public record Exposure(List<Series> disturbances, List<FailureRate> failures,
         List<Event> recorded, long unlisted, List<Observed> observed) implements Serializable {
     public static final Exposure NONE = new Exposure(List.of(), List.of());

@@ -13,7 +13,6 @@ import java.util.OptionalLong;
 import java.util.function.Supplier;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import org.apiguardian.api.API;
 
 /**
  * The keys of one mapping of a file, read with their checks: unknown keys, missing ones and impossible values. What is wrong is thrown as a
@@ -356,7 +355,6 @@ public final class Fields {
     }
 
     /** Returns the whole mapping. */
-    @API(status = API.Status.INTERNAL)
     public Yaml.Mapping document() {
         return mapping;
     }

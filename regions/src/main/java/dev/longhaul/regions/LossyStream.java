@@ -5,7 +5,6 @@ import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.DoubleSupplier;
-import org.apiguardian.api.API;
 
 /**
  * One direction of a TCP connection that loses packets. The simulation and the embedded proxy both use this model.
@@ -18,7 +17,6 @@ import org.apiguardian.api.API;
  *
  * @param <T> a message, or a chunk of bytes
  */
-@API(status = API.Status.INTERNAL)
 public final class LossyStream<T> {
     private final DoubleSupplier random;
     private final Losses packets = new Losses();

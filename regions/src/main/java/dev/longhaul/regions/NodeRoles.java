@@ -7,10 +7,8 @@ import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
-import org.apiguardian.api.API;
 
 /** Reads the keys that make nodes non-voters or witnesses. Each entry is a node ID, or a site for all of its nodes. */
-@API(status = API.Status.INTERNAL)
 public final class NodeRoles {
     public static final String NON_VOTERS = "nonVoters";
     public static final String WITNESSES = "witnesses";

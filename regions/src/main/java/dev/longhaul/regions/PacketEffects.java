@@ -2,7 +2,6 @@ package dev.longhaul.regions;
 
 import java.io.Serializable;
 import java.util.Locale;
-import org.apiguardian.api.API;
 
 /**
  * What a link does to single IP packets. Only packet links can emulate this; proxies and the simulation cannot.
@@ -13,7 +12,6 @@ import org.apiguardian.api.API;
  * @param mtu the size in bytes of the largest packet that passes unfragmented; 0 means no limit
  * @param icmp whether the sender of a larger packet gets an ICMP error
  */
-@API(status = API.Status.INTERNAL)
 public record PacketEffects(double burst, double duplication, double reordering, int mtu, boolean icmp)
         implements
             Serializable {

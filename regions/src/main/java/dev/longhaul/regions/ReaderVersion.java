@@ -4,10 +4,8 @@ import java.nio.file.Path;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Optional;
-import org.apiguardian.api.API;
 
 /** The rules by which measurements are read, newest first. A stored sweep resumes with the rules that it began with. */
-@API(status = API.Status.INTERNAL)
 public enum ReaderVersion {
     CURRENT(""),
     FACTOR_SPIKES("the built-in latency spikes multiply the delay, and are far larger than measured ones"),

@@ -6,7 +6,6 @@ import java.io.InputStreamReader;
 import java.io.Reader;
 import java.nio.charset.StandardCharsets;
 import java.util.function.Consumer;
-import org.apiguardian.api.API;
 
 /**
  * The file that {@code longhaul record} writes at one site: a header, and then {@link RecordingLine}s.
@@ -14,7 +13,6 @@ import org.apiguardian.api.API;
  * @param site empty if the file has no complete line
  * @param intact the length in bytes, without a last line that a crash has cut short
  */
-@API(status = API.Status.INTERNAL)
 public record RecordingFile(String site, long intact) {
     public static final long MOST_BYTES = 1_000_000_000;
 

@@ -5,7 +5,6 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import org.apiguardian.api.API;
 
 /**
  * One line of a recording, after its header. Times are milliseconds.
@@ -16,7 +15,6 @@ import org.apiguardian.api.API;
  * @param peer the other site of a link; otherwise empty
  * @param rtt the median RTT of a {@link Type#LINK}; otherwise 0
  */
-@API(status = API.Status.INTERNAL)
 public record RecordingLine(Type type, long start, long shortest, long longest, String peer, double rtt) {
     /** A site's name. It needs no quoting in a line, a topology or a fault's target. */
     public static final String SITE = "[A-Za-z0-9][\\w.:-]{0,62}";

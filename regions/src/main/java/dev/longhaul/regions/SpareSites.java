@@ -5,10 +5,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
-import org.apiguardian.api.API;
 
 /** The sites of a topology that have no node, but could have a supporting process, such as a third etcd member. */
-@API(status = API.Status.INTERNAL)
 public record SpareSites(World topology) {
     /** The sites that have an RTT to every node, those with clients first. */
     public List<String> all() {

@@ -11,7 +11,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
-import org.apiguardian.api.API;
 
 /**
  * A named world: where the nodes and the clients of a cluster sit, and how the links between them behave.
@@ -186,7 +185,6 @@ public record World(String name, String title, List<String> nodes, List<String> 
     }
 
     /** This topology with another exposure. */
-    @API(status = API.Status.INTERNAL)
     public World withExposure(Exposure newExposure) {
         return new World(name, title, nodes, clients, oneWay, jitterShare, drift, episodes, sources, roles, loss,
                 packets, newExposure, spare);

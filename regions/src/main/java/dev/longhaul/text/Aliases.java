@@ -7,14 +7,12 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
-import org.apiguardian.api.API;
 
 /**
  * Standard terms that users may type in place of Longhaul's released names. An alias applies only where its released
  * name is valid, and never hides a valid name. Readers resolve aliases at once, so recorded files keep the released
  * names. Case, spaces, {@code -} and {@code _} do not matter in an alias.
  */
-@API(status = API.Status.INTERNAL)
 public enum Aliases {
     /** Values of properties, and keys and values in YAML files. */
     WORDS("""

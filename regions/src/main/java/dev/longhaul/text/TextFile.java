@@ -23,7 +23,6 @@ import java.util.function.Supplier;
 import java.util.regex.Pattern;
 import java.util.zip.GZIPInputStream;
 import java.util.zip.ZipException;
-import org.apiguardian.api.API;
 
 /** Reads the text of a file that a person saved, whatever editor or spreadsheet it was saved with. */
 public final class TextFile {
@@ -44,7 +43,6 @@ public final class TextFile {
     }
 
     /** Returns the result of some work, and passes each file that it reads on this thread to the listener. */
-    @API(status = API.Status.INTERNAL)
     public static <T> T tracking(Consumer<Path> listener, Supplier<T> work) {
         LISTENER.set(listener);
         try {
@@ -82,7 +80,6 @@ public final class TextFile {
      *
      * @throws BadFile if the file cannot be read, or is not text
      */
-    @API(status = API.Status.INTERNAL)
     public static void forEachLine(Path file, Consumer<String> action) {
         try (InputStream in = new BufferedInputStream(Files.newInputStream(file))) {
             LISTENER.get().accept(file);
@@ -108,7 +105,6 @@ public final class TextFile {
      *
      * @throws BadFile if the file cannot be read
      */
-    @API(status = API.Status.INTERNAL)
     public static InputStream open(Path file) {
         try {
             LISTENER.get().accept(file);
@@ -123,7 +119,6 @@ public final class TextFile {
      *
      * @throws BadFile if the file cannot be read
      */
-    @API(status = API.Status.INTERNAL)
     public static Reader openText(Path file) {
         try {
             byte[] head;

@@ -5,14 +5,12 @@ import java.util.List;
 import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
-import org.apiguardian.api.API;
 
 /**
  * The warnings about the inputs of the current command. A command reads its files several times, so readers report
  * here: each warning is printed once, and a run stores all of them for its report. A value that can be read in two ways
  * is no warning, but one of the {@link Doubts}.
  */
-@API(status = API.Status.INTERNAL)
 public final class Warnings {
 
     /** The most warnings that a command prints or stores. */

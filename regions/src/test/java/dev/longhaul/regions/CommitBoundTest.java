@@ -51,7 +51,8 @@ class CommitBoundTest {
 
     private static Matrix matrix(String region) {
         String file = region.contains(" ") ? "azure_p50_2026-07.csv" : "aws_cloudping_p50_1y.csv";
-        return MatrixReader.read(ProfileFiles.matrix(ProfileFiles.profile("us-eu-ap", Optional.empty()), file).orElseThrow());
+        return MatrixReader
+                .read(ProfileFiles.matrix(ProfileFiles.profile("us-eu-ap", Optional.empty()), file).orElseThrow());
     }
 
     private static Map<String, Map<String, Double>> targets() throws IOException {

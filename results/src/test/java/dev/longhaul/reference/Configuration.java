@@ -29,7 +29,9 @@ public final class Configuration {
             Leaders leaders = new Leaders(cluster);
             for (Line trial : cluster.validTrials(kind)) {
                 cluster.fault(trial).ifPresent(fault -> {
-                    Object target = !cluster.hasTargets() || leaders.hitsLeader(fault) ? "leader" : fault.nodes("nodes");
+                    Object target = !cluster.hasTargets() || leaders.hitsLeader(fault)
+                            ? "leader"
+                            : fault.nodes("nodes");
                     new Downtimes(cluster, trial, fault).longest(writes)
                             .ifPresent(value -> targets.computeIfAbsent(target, any -> new ArrayList<>()).add(value));
                 });

@@ -53,7 +53,8 @@ final class Downtimes {
     }
 
     private List<Line> workload(boolean writes) {
-        return cluster.operations().stream().filter(operation -> writes ? operation.writes() : operation.is("op", "get"))
+        return cluster.operations().stream()
+                .filter(operation -> writes ? operation.writes() : operation.is("op", "get"))
                 .filter(operation -> operation.is("trial", trial.text("trial")) && operation.t() >= start).toList();
     }
 

@@ -197,7 +197,9 @@ record ProgramRun(VirtualCase spec, Run run, List<Program.Period> periods, Truth
     }
 
     private static TrialRecord discarded(TrialRecord old) {
-        return new TrialRecord(old.t(), old.cluster(), old.trial(), old.cell(), old.backend(), old.kind(), old.suites(), old.seed(), old.cap(), old.phases(), old.outcome(), false, TrialRecord.STARVED + "3 s", old.leader(), old.before(),
+        return new TrialRecord(old.t(), old.cluster(), old.trial(), old.cell(), old.backend(), old.kind(), old.suites(),
+                old.seed(), old.cap(), old.phases(), old.outcome(), false, TrialRecord.STARVED + "3 s", old.leader(),
+                old.before(),
                 old.after(), old.traffic(), old.recovery(), Optional.empty());
     }
 

@@ -147,7 +147,9 @@ record RealCase(Path folder, Plant plant, boolean resyncs) {
     }
 
     private static TrialRecord asValid(TrialRecord trial) {
-        return new TrialRecord(trial.t(), trial.cluster(), trial.trial(), trial.cell(), trial.backend(), trial.kind(), trial.suites(), trial.seed(), trial.cap(), trial.phases(), trial.outcome(), true, "", trial.leader(), trial.before(),
+        return new TrialRecord(trial.t(), trial.cluster(), trial.trial(), trial.cell(), trial.backend(), trial.kind(),
+                trial.suites(), trial.seed(), trial.cap(), trial.phases(), trial.outcome(), true, "", trial.leader(),
+                trial.before(),
                 trial.after(), trial.traffic(), trial.recovery(), Optional.empty());
     }
 

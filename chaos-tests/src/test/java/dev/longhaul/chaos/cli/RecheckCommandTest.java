@@ -108,7 +108,8 @@ class RecheckCommandTest {
     }
 
     private Path run(String status, int exitCode, RunLine... lines) throws IOException {
-        RunHeader header = new RunHeader(RunHeader.FORMAT, "run", "2026-01-01T00:00:00Z", "", 1, "processes", "", Map.of(), List.of(), List.of(), List.of(),
+        RunHeader header = new RunHeader(RunHeader.FORMAT, "run", "2026-01-01T00:00:00Z", "", 1, "processes", "",
+                Map.of(), List.of(), List.of(), List.of(),
                 Map.of(), Map.of(), Map.of(), status, exitCode, 0, 0);
         Path directory = base.resolve("run" + runs++);
         try (RunWriter writer = new RunWriter(directory, header)) {

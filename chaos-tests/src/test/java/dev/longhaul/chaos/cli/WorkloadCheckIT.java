@@ -71,7 +71,8 @@ class WorkloadCheckIT {
     }
 
     private static RunHeader header(Backend backend) {
-        return new RunHeader(RunHeader.FORMAT, "own", "", "", 1, backend.name(), backend.reason(), backend.facts(), List.of(WorldRecords.of(WORLD)), List.of(), List.of(),
+        return new RunHeader(RunHeader.FORMAT, "own", "", "", 1, backend.name(), backend.reason(), backend.facts(),
+                List.of(WorldRecords.of(WORLD)), List.of(), List.of(),
                 Map.of(), Map.of(), Map.of(), "running", -1, 0, 0);
     }
 

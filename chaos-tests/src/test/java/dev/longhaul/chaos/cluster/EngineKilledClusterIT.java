@@ -128,7 +128,8 @@ class EngineKilledClusterIT extends ClusterContract {
         String gateway = gateway(client, backend, runtime);
         try {
             Runnable close = RealLinks.open(backend, layout, runtime, "silent");
-            ClusterFailure seen = assertThrows(ClusterFailure.class, () -> RealLinks.open(backend, layout, runtime, "silent"));
+            ClusterFailure seen = assertThrows(ClusterFailure.class,
+                    () -> RealLinks.open(backend, layout, runtime, "silent"));
             close.run();
             assertTrue(seen.getMessage().startsWith("cannot open the links of cluster silent: "), seen.getMessage());
         } finally {

@@ -101,7 +101,8 @@ class ComposeTryIT {
                   command: sh -c 'until valkey-cli --cluster create $$(seq -f kv-%g:6379 6) --cluster-replicas 1
                     --cluster-yes; do sleep 1; done'
                 """);
-        Draft draft = new Draft(ComposeProject.load(new ComposeProject.Source(List.of(compose), Map.of(), List.of())), "us-eu-ap", Drafts.REGIONS, folder.resolve(Draft.FILE), List.of(), Optional.empty());
+        Draft draft = new Draft(ComposeProject.load(new ComposeProject.Source(List.of(compose), Map.of(), List.of())),
+                "us-eu-ap", Drafts.REGIONS, folder.resolve(Draft.FILE), List.of(), Optional.empty());
 
         assertThat(new Experiment(config(draft.text().replaceFirst("failover: .*", "failover: 8 s")), System.out)
                 .run(folder.resolve("runs")).analysis().trials()).extracting(one -> one.trial().outcome().name())

@@ -109,7 +109,8 @@ class ForgottenVoteIT {
     }
 
     private RunWriter recorded(Backend backend) throws IOException {
-        RunHeader header = new RunHeader(RunHeader.FORMAT, "run", "2026-01-01T00:00:00Z", "", 5, backend.name(), "", backend.facts(), List.of(WorldRecords.of(World.load("single-zone"))), List.of(), List.of(),
+        RunHeader header = new RunHeader(RunHeader.FORMAT, "run", "2026-01-01T00:00:00Z", "", 5, backend.name(), "",
+                backend.facts(), List.of(WorldRecords.of(World.load("single-zone"))), List.of(), List.of(),
                 Map.of(), Map.of(), Map.of(), "running", -1, 0, 0);
         return new RunWriter(directory(), header);
     }

@@ -2,7 +2,6 @@ package dev.longhaul.links.packet;
 
 import java.util.List;
 import java.util.stream.Collectors;
-import org.apiguardian.api.API;
 
 /**
  * What the router does to the packets on one directed link.
@@ -17,7 +16,6 @@ import org.apiguardian.api.API;
  * @param mtu the size in bytes above which a packet that must not be fragmented is dropped; 0 means no limit
  * @param reportsMtu whether the sender of such a packet receives an ICMP error
  */
-@API(status = API.Status.INTERNAL)
 public record LinkProfile(Action action, long delay, long jitter, long rate, double loss, double burst,
         double duplication, double reordering, int mtu, boolean reportsMtu) {
     /** Packets pass unchanged. */

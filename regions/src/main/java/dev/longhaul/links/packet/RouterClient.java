@@ -4,10 +4,8 @@ import dev.longhaul.links.LinkException;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.function.UnaryOperator;
-import org.apiguardian.api.API;
 
 /** Controls a running router. A method that fails throws {@link LinkException}. */
-@API(status = API.Status.INTERNAL)
 public final class RouterClient {
     private final UnaryOperator<String> connection;
 

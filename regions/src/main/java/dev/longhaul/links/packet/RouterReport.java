@@ -2,7 +2,6 @@ package dev.longhaul.links.packet;
 
 import java.util.ArrayList;
 import java.util.List;
-import org.apiguardian.api.API;
 
 /**
  * The router's own errors since its last report. Times are nanoseconds on the router's clock.
@@ -11,7 +10,6 @@ import org.apiguardian.api.API;
  * @param droppedPackets the packets that were lost because the router was overloaded, and not because of a link
  * @param stalls the periods in which the late packets waited, in order of time
  */
-@API(status = API.Status.INTERNAL)
 public record RouterReport(long now, long latePackets, long droppedPackets, List<Stall> stalls) {
     /** A period in which the router was behind. */
     public record Stall(long start, long length) {}

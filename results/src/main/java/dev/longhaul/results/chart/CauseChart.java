@@ -4,10 +4,8 @@ import java.time.Instant;
 import java.time.ZoneOffset;
 import java.time.format.DateTimeFormatter;
 import java.util.List;
-import org.apiguardian.api.API;
 
 /** Elections over time, with a marker for each cause, at the height of the gap that led to them. */
-@API(status = API.Status.INTERNAL)
 public final class CauseChart {
     private static final double SECOND = 1e9;
     private static final double DAY = 86_400 * SECOND;

@@ -2,10 +2,8 @@ package dev.longhaul.results.chart;
 
 import java.util.DoubleSummaryStatistics;
 import java.util.List;
-import org.apiguardian.api.API;
 
 /** Plots the elections per 100 silences against the silence's length, with one line for each configuration. */
-@API(status = API.Status.INTERNAL)
 public final class ElectionChart {
     private static final double PLOT = 150;
     private static final double LINE = 17;

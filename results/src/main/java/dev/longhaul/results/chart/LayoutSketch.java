@@ -5,10 +5,8 @@ import java.util.DoubleSummaryStatistics;
 import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.apiguardian.api.API;
 
 /** A thumbnail of a cluster: a box for each site with what runs there, and the RTTs between the sites. */
-@API(status = API.Status.INTERNAL)
 public record LayoutSketch(List<Site> sites, List<Link> links) {
     private static final int PER_ROW = 3;
     private static final int BOX = 98;

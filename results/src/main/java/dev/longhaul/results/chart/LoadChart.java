@@ -3,10 +3,8 @@ package dev.longhaul.results.chart;
 import java.util.DoubleSummaryStatistics;
 import java.util.List;
 import java.util.function.ToDoubleFunction;
-import org.apiguardian.api.API;
 
 /** Plots latency against the offered rate, on logarithmic axes. A line joins the steps that were sustained. */
-@API(status = API.Status.INTERNAL)
 public final class LoadChart {
 
     private static final double PLOT = 190;

@@ -4,7 +4,6 @@ import java.math.BigDecimal;
 import java.math.MathContext;
 import java.math.RoundingMode;
 import java.util.Locale;
-import org.apiguardian.api.API;
 
 /** How numbers are written: three significant digits, one unit, always in the same way whatever the locale. */
 public final class Numbers {
@@ -40,7 +39,6 @@ public final class Numbers {
     }
 
     /** Returns a duration with no more digits than its margin of error supports, and at most two. Both are in ns. */
-    @API(status = API.Status.INTERNAL)
     public static String within(double nanos, double margin) {
         String[] text = duration(nanos).split(" ");
         double shown = Double.parseDouble(text[0].replace(",", ""));
@@ -99,7 +97,6 @@ public final class Numbers {
     }
 
     /** Rounds an estimate to two significant digits: 410, 3.4. */
-    @API(status = API.Status.INTERNAL)
     public static String rough(double number) {
         return significant(new BigDecimal(number).round(new MathContext(2)).doubleValue());
     }

@@ -2,10 +2,8 @@ package dev.longhaul.results.chart;
 
 import java.util.List;
 import java.util.stream.DoubleStream;
-import org.apiguardian.api.API;
 
 /** Plots times against the length of a partition: a mark for each trial, and a line through each series' medians. */
-@API(status = API.Status.INTERNAL)
 public final class RecoveryChart {
     private static final double PLOT = 190;
     private static final double LINE = 16;

@@ -1,10 +1,8 @@
 package dev.longhaul.results.chart;
 
 import java.util.List;
-import org.apiguardian.api.API;
 
 /** Shares over time, as a group of bars for each slice. */
-@API(status = API.Status.INTERNAL)
 public final class ShareChart {
     /** One share from 0 to 1 for each series, between two positions on the time axis. */
     public record Bars(double from, double to, List<Double> shares) {}

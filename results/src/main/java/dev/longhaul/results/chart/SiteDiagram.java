@@ -3,10 +3,8 @@ package dev.longhaul.results.chart;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.ToDoubleBiFunction;
-import org.apiguardian.api.API;
 
 /** Draws sites as boxes on a ring, with their nodes by role and the RTT of each link. */
-@API(status = API.Status.INTERNAL)
 public final class SiteDiagram {
     private static final String TITLE = "Sites, nodes and RTTs";
     private static final double BOX_WIDTH = 150;

@@ -5,7 +5,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.DoubleFunction;
 import java.util.stream.Stream;
-import org.apiguardian.api.API;
 import org.knowm.xchart.XYChart;
 import org.knowm.xchart.style.markers.SeriesMarkers;
 
@@ -13,7 +12,6 @@ import org.knowm.xchart.style.markers.SeriesMarkers;
  * Plots failover and catch-up against data size, in two panels that share their logarithmic axes. Each series has its
  * own marker and dashes, so the chart needs no color.
  */
-@API(status = API.Status.INTERNAL)
 public final class SizeChart {
     private static final double WIDTH = 800;
     private static final double PLOT = 250;

@@ -3,10 +3,8 @@ package dev.longhaul.results.chart;
 import java.util.DoubleSummaryStatistics;
 import java.util.List;
 import java.util.stream.IntStream;
-import org.apiguardian.api.API;
 
 /** Plots the downtime of each disturbance against its size, with one line for each configuration. */
-@API(status = API.Status.INTERNAL)
 public final class ToleranceChart {
     private static final double PLOT = 200;
     private static final double LINE = 16;

@@ -12,13 +12,11 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import org.apiguardian.api.API;
 
 /**
  * What became of each acknowledged probe write. Its key is written only once, so the latest read-back decides. A lost
  * write counts for the trial that lost it, which can be later than the one that wrote it.
  */
-@API(status = API.Status.INTERNAL)
 public final class ProbeWrites {
     private static final long LONGEST_INTERVAL = 2_000_000_000;
     private static final Set<Result> DAMAGED = Set.of(Result.MISSING, Result.CORRUPTED, Result.RETURNED,

@@ -4,10 +4,8 @@ import dev.longhaul.results.record.Operation;
 import dev.longhaul.results.record.Probe;
 import java.util.List;
 import java.util.stream.Stream;
-import org.apiguardian.api.API;
 
 /** Finds the probe reads that returned a value although an acknowledged update had replaced it. */
-@API(status = API.Status.INTERNAL)
 public final class ReplacedValues {
     private ReplacedValues() {
     }

@@ -13,7 +13,6 @@ import java.util.Map;
 import java.util.Set;
 import java.util.function.ObjLongConsumer;
 import java.util.function.Predicate;
-import org.apiguardian.api.API;
 
 /**
  * All invariants of a run.
@@ -27,7 +26,6 @@ public record Safety(List<CheckResult> checks, List<Violation> staleLocalReads, 
     public static final String NOTHING_LOST = "no acknowledged write is lost";
 
     /** The check that finds deleted keys again. A run lists it only if it failed. */
-    @API(status = API.Status.INTERNAL)
     public static final String DELETES_KEPT = "no deleted key returns";
     /** The check that reads a fill back after its data has moved. */
     public static final String FILL_KEPT = "no key of the fill is lost";

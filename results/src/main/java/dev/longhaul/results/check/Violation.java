@@ -2,7 +2,6 @@ package dev.longhaul.results.check;
 
 import dev.longhaul.results.record.Operation;
 import java.util.List;
-import org.apiguardian.api.API;
 
 /**
  * An invariant broken.
@@ -66,7 +65,6 @@ public record Violation(long t, long end, String cluster, String trial, Kind kin
     }
 
     /** Returns whether an acknowledged write was lost, corrupted or left unreadable. */
-    @API(status = API.Status.INTERNAL)
     public boolean losesWrite() {
         return kind == Kind.LOST_WRITE || kind == Kind.CORRUPTED_VALUE
                 || kind == Kind.UNREADABLE_VALUE;

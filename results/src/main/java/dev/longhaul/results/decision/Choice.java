@@ -9,7 +9,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
-import org.apiguardian.api.API;
 
 /**
  * What can be chosen in a world, with its figures.
@@ -128,7 +127,6 @@ public record Choice(CellResult cell, Effort effort, Interruptions interruptions
     }
 
     /** Returns one sample for each situation that was tried, with the longest revocation delay of each trial. */
-    @API(status = API.Status.INTERNAL)
     public List<Sample> revocations() {
         return Stream.of(Withdrawn.Meanwhile.values())
                 .map(situation -> judged().stream().filter(one -> one.meanwhile() == situation)

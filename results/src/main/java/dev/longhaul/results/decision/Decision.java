@@ -21,7 +21,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
-import org.apiguardian.api.API;
 
 /**
  * A run as somebody needs it who has to choose.
@@ -40,7 +39,6 @@ public record Decision(Goals goals, List<Choice> choices) {
     }
 
     /** Returns the figures of each configuration, including the unprotected ones. */
-    @API(status = API.Status.INTERNAL)
     public static List<Choice> everyChoice(RunFigures analysis) {
         Run run = analysis.run();
         Map<String, TrialResult> trials = new HashMap<>();

@@ -8,7 +8,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
-import org.apiguardian.api.API;
 
 import dev.longhaul.results.decision.Interruption.Clients;
 import dev.longhaul.results.measure.RunFigures;
@@ -124,7 +123,6 @@ public record Interruptions(List<Interruption> trials) {
     }
 
     /** Returns the nodes whose loss stopped writes for longest, or reads if no client wrote. */
-    @API(status = API.Status.INTERNAL)
     public Optional<OfNodes> worstNodes(TrialKind fault) {
         return worst(fault, true).or(() -> worst(fault, false)).map(Worst::nodes);
     }

@@ -12,7 +12,6 @@ import java.util.EnumMap;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import org.apiguardian.api.API;
 
 /**
  * Acknowledged writes that were gone afterwards.
@@ -39,7 +38,6 @@ public record Lost(long writes, long examined, long reach, int failures, Map<Tri
      * @param openTrials the failures with unchecked writes, or with a loss that may predate the first probe
      * @param discarded the reach of each discarded trial that lost a write; it can miss the RPO, but not meet it
      */
-    @API(status = API.Status.INTERNAL)
     public record Coverage(boolean lowerBound, long unchecked, int openTrials, List<Long> discarded) {
         public static final Coverage NONE = new Coverage(true, 0, 0, List.of());
     }

@@ -16,7 +16,6 @@ import java.util.Set;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.apiguardian.api.API;
 
 /** Systems whose reads are the own state of the node that is asked, which may be old: how long nobody could read says less of them than of others. */
 public final class OwnState {
@@ -27,7 +26,6 @@ public final class OwnState {
      * Returns the stale reads of a configuration that did not ask for a local copy: those of the probes, and those of
      * the workload if the system has only local reads.
      */
-    @API(status = API.Status.INTERNAL)
     public static List<Violation> staleReads(RunFigures analysis, Cell cell) {
         Set<String> clusters = analysis.run().trials().stream().filter(trial -> trial.cell().equals(cell))
                 .map(TrialRecord::cluster).collect(Collectors.toSet());

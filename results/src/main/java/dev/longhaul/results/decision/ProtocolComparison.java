@@ -12,10 +12,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
-import org.apiguardian.api.API;
 
 /** Leader-based and leaderless systems in two runs. Either use of keys alone would favor one kind of system. */
-@API(status = API.Status.INTERNAL)
 public final class ProtocolComparison {
     /** A system must be faster than this share of the other's latency to count as faster. */
     private static final double CLEARLY = 0.9;

@@ -21,7 +21,6 @@ import java.util.Map;
 import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
-import org.apiguardian.api.API;
 
 /**
  * The service that clients in the surviving regions got in the region-loss trials of one configuration. A request
@@ -33,7 +32,6 @@ import org.apiguardian.api.API;
  *            request after the fault, however late, because a client learns of the fault only from that request.
  * @param after from then until the lost region begins to return
  */
-@API(status = API.Status.INTERNAL)
 public record RegionAway(int trials, int unresumed, Period before, Period failover, Period after) {
     /** A request that is due this shortly before a fault or a heal may be affected by it. */
     private static final long MARGIN = 1_000_000_000;

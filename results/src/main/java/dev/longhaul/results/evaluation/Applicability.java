@@ -8,10 +8,8 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
-import org.apiguardian.api.API;
 
 /** Tells from a run's plan alone whether it can measure an objective, so that the run can warn at its start. */
-@API(status = API.Status.INTERNAL)
 public final class Applicability {
     private final RunHeader run;
 

@@ -21,10 +21,8 @@ import java.util.OptionalDouble;
 import java.util.stream.IntStream;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
-import org.apiguardian.api.API;
 
 /** A configuration with its evaluation and the evidence behind it. */
-@API(status = API.Status.INTERNAL)
 public record Assessment(Choice choice, FigureSet figures, Goals goals, Confidence confidence, Evaluation evaluation,
         Baseline baseline) {
     /** The main faults, by which products are compared. */

@@ -7,7 +7,6 @@ import dev.longhaul.results.tolerance.ObservedRate;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
-import org.apiguardian.api.API;
 
 /**
  * The timeouts below which a recommendation needs evidence: the user's current ones, or else the product's default.
@@ -17,7 +16,6 @@ import org.apiguardian.api.API;
  * @param current whether it is the user's own
  * @param settings the configurations that differ only in their timeouts
  */
-@API(status = API.Status.INTERNAL)
 public record Baseline(long timeout, boolean current, List<Cell> settings) {
     static Baseline of(RunHeader header, Cell cell) {
         List<Cell> settings = header.cells().stream().map(RunHeader.PlannedCell::cell)

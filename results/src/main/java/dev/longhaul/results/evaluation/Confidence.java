@@ -28,7 +28,6 @@ import java.util.function.BiConsumer;
 import java.util.stream.Collectors;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
-import org.apiguardian.api.API;
 
 /**
  * Whether at least 95% of a system's failures meet each objective, at 95% confidence. The answers stay valid if a run
@@ -37,7 +36,6 @@ import org.apiguardian.api.API;
  * @param claims the RTO for each main fault that the topology allows and for each other fault that was measured, then
  *            the RPO, then revocation
  */
-@API(status = API.Status.INTERNAL)
 public record Confidence(List<Claim> claims) {
     /** Three faults, the RPO and three kinds of revocation trial share the 5% risk of a wrong {@code MISSED}. */
     private static final int MOST_TESTS = 7;

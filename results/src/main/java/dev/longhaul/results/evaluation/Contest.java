@@ -6,7 +6,6 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
-import org.apiguardian.api.API;
 
 /**
  * The choice among the configurations that a user could run in place of each other. Every page and export takes its
@@ -17,7 +16,6 @@ import org.apiguardian.api.API;
  * @param best the first of them by the basis, and those that the trials cannot tell from it
  * @param unproven the settings that pass, but whose short timeouts lack evidence
  */
-@API(status = API.Status.INTERNAL)
 public record Contest(String topology, String category, Basis basis, List<Assessment> candidates,
         List<Assessment> best, List<Assessment> unproven) {
     /** What decided. */

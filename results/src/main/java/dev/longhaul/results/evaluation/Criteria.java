@@ -99,7 +99,8 @@ final class Criteria {
         results.replaceAll(result -> scenario || targets.required().isEmpty() ? result : covered(result, tested));
         // An outage or an exit without a known cause keeps a pass provisional.
         return new Evaluation(choice.cell(), results,
-                (!tuning || measured.verdict() == Status.PASS) && figures.disruptions().outages(Cause.Type.UNKNOWN).isEmpty()
+                (!tuning || measured.verdict() == Status.PASS)
+                        && figures.disruptions().outages(Cause.Type.UNKNOWN).isEmpty()
                         && figures.disruptions().exits().isEmpty());
     }
 

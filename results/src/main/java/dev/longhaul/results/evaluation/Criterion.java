@@ -10,13 +10,11 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
-import org.apiguardian.api.API;
 
 /**
  * What a configuration is judged by. Of several that give the same status, the first one is the reason for it. A
  * constant with a {@link Figure} is a whole objective: its property, verdict and text follow from it.
  */
-@API(status = API.Status.INTERNAL)
 public enum Criterion {
     SAFETY("safety", Role.SAFETY, Metric.VIOLATIONS),
     STEADY_STATE("steadyState", Role.REQUIREMENT, Metric.QUIET_TIME),

@@ -5,7 +5,6 @@ import dev.longhaul.results.measure.summary.Estimate;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
-import org.apiguardian.api.API;
 
 /**
  * How one configuration fared against one criterion.
@@ -17,7 +16,6 @@ import org.apiguardian.api.API;
  * @param tolerated if the limit on spurious elections depends on the sites: the longest silence that causes no
  *            election in nanoseconds, or 0 if that is unknown
  */
-@API(status = API.Status.INTERNAL)
 public record CriterionResult(Criterion criterion, Outcome outcome, Limit limit, Optional<Finding> finding,
         List<Claim> claims, Estimate figure, String obstacle, OptionalLong tolerated) {
     /** From best to worst. */

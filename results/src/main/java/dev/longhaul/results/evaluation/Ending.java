@@ -2,14 +2,12 @@ package dev.longhaul.results.evaluation;
 
 import dev.longhaul.results.evaluation.RunEvaluation.Entry;
 import java.util.Optional;
-import org.apiguardian.api.API;
 
 /**
  * Why a run ends with its exit code. Every command, page and export takes both from here.
  *
  * @param entry the configuration and the criterion that decided, if one did
  */
-@API(status = API.Status.INTERNAL)
 public record Ending(Cause cause, Optional<Entry> entry) {
     /** The first cause that applies decides. */
     public enum Cause {

@@ -11,14 +11,12 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
-import org.apiguardian.api.API;
 
 /**
  * The results of one configuration, and the only rule that combines them into a status.
  *
  * @param thorough whether the run was long enough to catch rare events, which a pass requires
  */
-@API(status = API.Status.INTERNAL)
 public record Evaluation(CellResult configuration, List<CriterionResult> results, boolean thorough) {
     private record Rule(Status status, Predicate<CriterionResult> applies) {}
 

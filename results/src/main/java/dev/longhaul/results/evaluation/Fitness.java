@@ -149,7 +149,8 @@ final class Fitness {
     }
 
     static Finding quietTime(long nanos, long windows, String about) {
-        return new Finding(Metric.QUIET_TIME, nanos < Quiet.MIN_NANOS ? Outcome.NOT_MEASURED : Outcome.MET, nanos, false,
+        return new Finding(Metric.QUIET_TIME, nanos < Quiet.MIN_NANOS ? Outcome.NOT_MEASURED : Outcome.MET, nanos,
+                false,
                 Interval.UNKNOWN, Quiet.MIN_NANOS, windows, about);
     }
 }

@@ -7,7 +7,6 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
-import org.apiguardian.api.API;
 
 /**
  * The products of one topology, including deployments that place their own nodes.
@@ -16,7 +15,6 @@ import org.apiguardian.api.API;
  *            an exposure; each fill is ranked by itself, and unproven timeouts follow the others
  * @param references the built-in node, which is shown for comparison and not ranked
  */
-@API(status = API.Status.INTERNAL)
 public record Ranking(String topology, List<Assessment> products, List<Assessment> references) {
     private static final List<Status> NOT_PASSING = List.of(Status.FRAGILE, Status.CONTROL, Status.UNKNOWN,
             Status.MISSES_OBJECTIVE, Status.FAIL, Status.UNSAFE);

@@ -18,10 +18,8 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
-import org.apiguardian.api.API;
 
 /** The evaluation of every configuration of a run, and what follows from it for the run as a whole. */
-@API(status = API.Status.INTERNAL)
 public final class RunEvaluation {
     private final RunFigures analysis;
     private final Map<Cell, Assessment> assessments = new LinkedHashMap<>();

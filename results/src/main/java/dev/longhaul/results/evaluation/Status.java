@@ -1,10 +1,8 @@
 package dev.longhaul.results.evaluation;
 
 import java.util.Locale;
-import org.apiguardian.api.API;
 
 /** The symbols of all pages and of the console. A symbol has the same meaning everywhere and never relies on color. */
-@API(status = API.Status.INTERNAL)
 public enum Status {
     PASS("✓", "Pass", "Every objective was met, with enough evidence."),
     PROVISIONAL("○", "Provisional pass", "No objective was missed, but there is too little evidence to confirm "

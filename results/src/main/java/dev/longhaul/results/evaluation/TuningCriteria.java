@@ -38,7 +38,8 @@ final class TuningCriteria {
     }
 
     Evaluation evaluate() {
-        return new Evaluation(cell, findings().stream().filter(TuningCriteria::counts).map(CriterionResult::of).toList(),
+        return new Evaluation(cell,
+                findings().stream().filter(TuningCriteria::counts).map(CriterionResult::of).toList(),
                 isThorough());
     }
 

@@ -44,7 +44,8 @@ final class TwinFindings {
         return worst == null
                 ? real
                 : new Finding(Metric.TIME_TO_FIRST_WRITE,
-                        worst.firstWriteP99() < real.limit() ? Outcome.MET : Outcome.MISSED, worst.firstWriteP99(), false,
+                        worst.firstWriteP99() < real.limit() ? Outcome.MET : Outcome.MISSED, worst.firstWriteP99(),
+                        false,
                         Interval.UNKNOWN, real.limit(), Math.max(worst.timeToLeader().n(), twin.lostNodes()),
                         Finding.SIMULATED);
     }

@@ -12,10 +12,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
-import org.apiguardian.api.API;
 
 /** Finds the topologies whose required real trials were skipped or discarded. They give a run exit code 2. */
-@API(status = API.Status.INTERNAL)
 public final class UnmeasuredTopologies {
     /** A cluster without a leader is a result, and allows no failover. */
     private static final Set<Outcome> LEADERLESS = EnumSet.of(Outcome.CENSORED, Outcome.FAILED_TO_START);

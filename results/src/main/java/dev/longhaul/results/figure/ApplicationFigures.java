@@ -23,10 +23,8 @@ import java.util.function.Predicate;
 import java.util.function.ToLongFunction;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.apiguardian.api.API;
 
 /** What the application measured in the valid trials of one configuration. Of repeated results, it takes the median. */
-@API(status = API.Status.INTERNAL)
 public final class ApplicationFigures {
 
     static final ApplicationFigures NONE = new ApplicationFigures(List.of(), Map.of(), any -> false);

@@ -6,14 +6,12 @@ import dev.longhaul.results.record.Measurement.LoadStep;
 import java.util.List;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
-import org.apiguardian.api.API;
 
 /**
  * The result of one search for the highest sustained rate.
  *
  * @param rate in requests per second; 0 if no step passed
  */
-@API(status = API.Status.INTERNAL)
 public record Capacity(String load, long rate, Limit limit, List<LoadStep> steps) {
 
     /** Failed steps up to this factor above the result show what limited it. */

@@ -27,7 +27,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.apiguardian.api.API;
 
 /**
  * What the timelines of one configuration show beside its downtime figures.
@@ -39,7 +38,6 @@ import org.apiguardian.api.API;
  * @param unrecovered the valid trials of a product that had still not recovered when the observation ended
  * @param operated the faults after which an operator had to restore the service in at least half of the trials
  */
-@API(status = API.Status.INTERNAL)
 public record Disruptions(List<Downtime> trials, List<Timeline> timelines, List<SearchOutage> searches,
         List<IncidentalOutage> incidental, List<RunEvent.Exited> exits, List<TrialRecord> unrecovered,
         Set<TrialKind> operated) {

@@ -4,10 +4,8 @@ import dev.longhaul.results.measure.CellResult;
 import dev.longhaul.results.measure.WriteLatency;
 import java.util.Comparator;
 import java.util.Optional;
-import org.apiguardian.api.API;
 
 /** The writes of one route that failed while latency was measured. A median of acknowledged writes hides them. */
-@API(status = API.Status.INTERNAL)
 public record FailedWrites(long count, long total) {
     private static final double NOTABLE = 0.05;
 

@@ -4,7 +4,6 @@ import dev.longhaul.results.measure.summary.Estimate;
 import dev.longhaul.results.record.TrialKind;
 import java.util.Optional;
 import java.util.function.Function;
-import org.apiguardian.api.API;
 
 /**
  * The definition of one figure. {@link Figures} is the registry.
@@ -14,7 +13,6 @@ import org.apiguardian.api.API;
  * @param definition what the figure measures, as a phrase that names its statistic
  * @param sensor the evidence without which the figure is not measured
  */
-@API(status = API.Status.INTERNAL)
 public record Figure(String key, String label, String definition, Statistic statistic, Sensor sensor, Scope scope,
         Function<FigureSet, FigureValue> measure) {
     /** The unit of a figure. */

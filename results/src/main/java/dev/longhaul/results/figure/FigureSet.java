@@ -44,13 +44,11 @@ import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
-import org.apiguardian.api.API;
 
 /**
  * One configuration's value of each {@link Figure}, and the measurements behind them. A {@link Sample} holds
  * nanoseconds, and is empty if the run did not measure it.
  */
-@API(status = API.Status.INTERNAL)
 public final class FigureSet {
     /** The leader failures that {@link #timeToLeader()} pools. */
     public static final List<TrialKind> LEADER_FAILURES = List.of(TrialKind.KILL, TrialKind.CUT_OFF);

@@ -3,7 +3,6 @@ package dev.longhaul.results.figure;
 import dev.longhaul.results.measure.summary.Estimate;
 import dev.longhaul.results.measure.Rate;
 import dev.longhaul.results.measure.Sample;
-import org.apiguardian.api.API;
 
 /**
  * What one configuration showed for one {@link Figure}.
@@ -15,7 +14,6 @@ import org.apiguardian.api.API;
  * @param simulated whether the value comes from the simulation that follows the trials
  * @param derived the number of a threshold or a forecast
  */
-@API(status = API.Status.INTERNAL)
 public record FigureValue(Sample times, long count, long total, String note, boolean simulated, Estimate derived) {
     static final FigureValue NONE = counted(0, 0);
 

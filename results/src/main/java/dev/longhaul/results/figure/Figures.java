@@ -16,14 +16,12 @@ import java.util.Locale;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.apiguardian.api.API;
 
 /**
  * Every figure, in the order of the columns. To add one, declare a constant after the others. It then appears in
  * {@code summary.csv}, {@code metrics.json}, {@code longhaul compare} and the report's list of figures. A headline
  * figure also appears in the summary tables of the console and the pages.
  */
-@API(status = API.Status.INTERNAL)
 public final class Figures {
     private static final List<Figure> ALL = new ArrayList<>();
     private static final List<Figure> HEADLINE = new ArrayList<>();

@@ -13,10 +13,8 @@ import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.function.ToLongFunction;
 import java.util.stream.LongStream;
-import org.apiguardian.api.API;
 
 /** The totals and maxima of what applications saw in several trials and regions. */
-@API(status = API.Status.INTERNAL)
 public record Impacts(List<Impact> all) {
 
     static Sample sample(Period period) {

@@ -11,7 +11,6 @@ import dev.longhaul.results.record.TrialKind;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
-import org.apiguardian.api.API;
 
 /**
  * What a figure that pools the leader's regions would hide.
@@ -19,7 +18,6 @@ import org.apiguardian.api.API;
  * @param missing the regions that can lead, but did not in any trial behind the figure
  * @param stalled the regions whose failure usually stopped writes until the heal, unless the region makes no difference
  */
-@API(status = API.Status.INTERNAL)
 public record LeaderCoverage(List<String> missing, List<String> stalled) {
     private static final LeaderCoverage COMPLETE = new LeaderCoverage(List.of(), List.of());
 

@@ -8,12 +8,10 @@ import dev.longhaul.results.record.TrialRecord;
 import dev.longhaul.results.timeline.Downtime;
 import java.util.Comparator;
 import java.util.List;
-import org.apiguardian.api.API;
 
 /**
  * What each operator step of one trial did to clients.  Clients that a fault isolates are excluded.
  */
-@API(status = API.Status.INTERNAL)
 public record ProcedureRun(TrialRecord trial, List<Step> steps) {
 
     /** Each downtime is the longest of any region, as a sample of one. It is empty without probes. */

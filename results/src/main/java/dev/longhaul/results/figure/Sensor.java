@@ -13,10 +13,8 @@ import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.apiguardian.api.API;
 
 /** A source of evidence that could show a bad value. A figure or an objective without its sensor is not measured. */
-@API(status = API.Status.INTERNAL)
 public enum Sensor {
     /** Which node leads. */
     LEADER,

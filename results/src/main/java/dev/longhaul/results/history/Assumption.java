@@ -4,10 +4,8 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
-import org.apiguardian.api.API;
 
 /** A question that a history file can leave open, and the answers that a user can give. */
-@API(status = API.Status.INTERNAL)
 public enum Assumption {
     ORDER("Do the lines or the timestamps give the order of events, or is only the order within each process known?",
             "lines", "times", "processes"),

@@ -8,10 +8,8 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.IntStream;
-import org.apiguardian.api.API;
 
 /** The events of a history file, parsed once, and the different ways in which they can be read. */
-@API(status = API.Status.INTERNAL)
 public final class Recording {
     /**
      * A plausible answer to a question that the file leaves open.

@@ -7,7 +7,6 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
-import org.apiguardian.api.API;
 
 /**
  * How the clients' writes fared in one period of each of several trials. Times are in nanoseconds.
@@ -16,7 +15,6 @@ import org.apiguardian.api.API;
  * @param latencies of the acknowledged writes, by client region
  * @param errors the writes that were refused or got no response, of all writes
  */
-@API(status = API.Status.INTERNAL)
 public record ClientImpact(Sample downtime, Map<String, Sample> latencies, Proportion errors) {
     static final ClientImpact NONE = new ClientImpact(Sample.EMPTY, Map.of(), Proportion.of(0, 0));
 

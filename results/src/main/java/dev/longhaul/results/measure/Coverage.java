@@ -14,7 +14,6 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.function.BiFunction;
-import org.apiguardian.api.API;
 
 /**
  * Which faults of the {@link FaultStandard} the trials of one configuration have covered, on all its clusters.
@@ -23,7 +22,6 @@ import org.apiguardian.api.API;
  * @param hits the faults of the conclusive trials
  * @param roleFaults the valid trials of {@link TrialKind#ROLE_FAULT}
  */
-@API(status = API.Status.INTERNAL)
 public record Coverage(FaultStandard standard, boolean binding, List<Hit> hits, List<TargetTrial> roleFaults) {
     /** For built-in nodes, which are no candidates. */
     public static final Coverage NONE = new Coverage(new FaultStandard(List.of(), List.of(), List.of()), false,

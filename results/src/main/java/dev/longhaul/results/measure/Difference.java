@@ -3,7 +3,6 @@ package dev.longhaul.results.measure;
 import java.util.Optional;
 import java.util.function.Supplier;
 import java.util.function.ToDoubleFunction;
-import org.apiguardian.api.API;
 
 /**
  * One figure of a cell in two runs. A bootstrap of few values gives an interval that is too narrow, and two runs of one cell would be called
@@ -48,7 +47,6 @@ public record Difference(Figure figure, String about, double before, double afte
         REDUNDANCY_RECOVERY;
 
         /** Returns the stage of recovery that the figure measures, if it is a recovery time. */
-        @API(status = API.Status.INTERNAL)
         public Optional<RecoveryTimes.Stage> stage() {
             return switch (this) {
                 case SERVICE_RECOVERY -> Optional.of(RecoveryTimes.Stage.SERVICE);
@@ -192,7 +190,6 @@ public record Difference(Figure figure, String about, double before, double afte
     }
 
     /** Returns the 95% interval of median(after) / median(before), which is unknown for few or censored values. */
-    @API(status = API.Status.INTERNAL)
     public static Interval medianRatio(Sample before, Sample after, long seed) {
         return uncensored(before, after) && Math.min(before.n(), after.n()) >= LEAST_FOR_MEDIAN
                 ? ratioOfMedians(before, after, seed)
@@ -204,7 +201,6 @@ public record Difference(Figure figure, String about, double before, double afte
     }
 
     /** Returns what the interval of a ratio says. */
-    @API(status = API.Status.INTERNAL)
     public static Answer answer(Interval ratio) {
         if (ratio.low() >= 0.9 && ratio.high() <= 1.1) {
             return Answer.SAME;

@@ -11,7 +11,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.apiguardian.api.API;
 
 /**
  * The one rule for the faults that a product must survive for a provisional pass: the loss and the partition of each
@@ -21,7 +20,6 @@ import org.apiguardian.api.API;
  * @param instances all processes of the cluster
  * @param clients the regions that have clients
  */
-@API(status = API.Status.INTERNAL)
 public record FaultStandard(List<ServiceInstance> instances, List<String> clients, List<Role> roles) {
     /** A {@link RoleRecord} in one topology. */
     public record Role(List<ServiceInstance> members, boolean leads) {}

@@ -2,10 +2,8 @@ package dev.longhaul.results.measure;
 
 import java.util.List;
 import java.util.function.ToLongFunction;
-import org.apiguardian.api.API;
 
 /** Parts of lists that are in order of time. */
-@API(status = API.Status.INTERNAL)
 public final class InOrder {
     private InOrder() {
     }

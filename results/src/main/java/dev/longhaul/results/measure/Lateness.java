@@ -11,11 +11,9 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
-import org.apiguardian.api.API;
 
 /** What of a client's waiting is its own: it was behind its schedule, or the harness as a whole stood still. */
 public final class Lateness {
-    @API(status = API.Status.INTERNAL)
     public static final Lateness NONE = new Lateness();
 
     /** A request that got no answer while Longhaul ran for this long was kept waiting by the system, ns. */
@@ -37,7 +35,6 @@ public final class Lateness {
     }
 
     /** Probes have a thread and connections of their own, so the workload's lateness does not apply to them. */
-    @API(status = API.Status.INTERNAL)
     public static Lateness ofProbes(Run run) {
         return of(run, run.probes().stream().filter(probe -> probe.result() == Probe.Result.SKIPPED)
                 .map(probe -> new LateStretch(probe.cluster(), probe.client(), probe.t(), probe.end())).toList());

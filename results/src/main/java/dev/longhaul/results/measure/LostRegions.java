@@ -9,13 +9,11 @@ import dev.longhaul.results.record.FaultNature;
 import dev.longhaul.results.record.LostRegion;
 import dev.longhaul.results.record.RunHeader.WorldRecord;
 import dev.longhaul.results.record.TrialKind;
-import org.apiguardian.api.API;
 
 /**
  * Whether writes go on when the leader of a region is lost. A leader that a majority recognises and that is deposed before it serves anybody
  * ends the time to leader, and helps nobody.
  */
-@API(status = API.Status.INTERNAL)
 public final class LostRegions {
     private LostRegions() {
     }

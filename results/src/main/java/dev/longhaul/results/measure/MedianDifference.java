@@ -2,7 +2,6 @@ package dev.longhaul.results.measure;
 
 import java.util.Optional;
 import java.util.stream.LongStream;
-import org.apiguardian.api.API;
 
 /**
  * By how much the median of one sample exceeds that of another. The interval combines those of the two medians (MOVER,
@@ -12,7 +11,6 @@ import org.apiguardian.api.API;
  * @param longer not empty
  * @param bias the nanoseconds that different resolutions of the samples can add to the difference, or hide
  */
-@API(status = API.Status.INTERNAL)
 public record MedianDifference(Sample shorter, Sample longer, long bias) {
     /** Without a confidence interval, a smaller ratio of two medians does not count as a difference. */
     private static final double CLEAR_LEAD = 1.25;

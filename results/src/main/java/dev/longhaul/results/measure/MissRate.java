@@ -2,13 +2,11 @@ package dev.longhaul.results.measure;
 
 import java.util.function.IntPredicate;
 import org.apache.commons.statistics.distribution.BetaDistribution;
-import org.apiguardian.api.API;
 
 /**
  * What trials prove about the rate at which an objective is missed. The tests are mixture likelihood ratios, which are
  * test martingales: by Ville's inequality they keep their error rate however often they are looked at.
  */
-@API(status = API.Status.INTERNAL)
 public final class MissRate {
     /** The miss rate that an objective tolerates. */
     public static final double TOLERATED = 0.05;

@@ -11,5 +11,4 @@ package dev.longhaul.results.measure;
  *            {@link Interval#UNKNOWN} or open above where n or the censoring allows no more; the errors of the values are in it
  * @param error what the errors of the values can make of {@code value}, ns, either way; 0 where it is beyond
  */
-public record Quantile(double q, int n, long value, boolean beyond, Interval interval, long error) {
-}
+public record Quantile(double q, int n, long value, boolean beyond, Interval interval, long error) {}

@@ -4,10 +4,8 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.stream.LongStream;
 import org.apache.commons.statistics.distribution.NormalDistribution;
-import org.apiguardian.api.API;
 
 /** The one-sided Mann-Whitney test, stratified: a time is only ranked against the times of its own pair of samples. */
-@API(status = API.Status.INTERNAL)
 public final class RankTest {
     /** With more comparisons, the exact distribution is slow to compute and the normal one is close to it. */
     private static final int EXACT_UP_TO = 400;

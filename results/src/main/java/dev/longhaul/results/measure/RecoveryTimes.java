@@ -14,7 +14,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.ToLongFunction;
-import org.apiguardian.api.API;
 
 /**
  * How long a configuration took to recover after one kind of fault was healed, in nanoseconds. TCP's back-off depends
@@ -24,7 +23,6 @@ import org.apiguardian.api.API;
  * @param lengths how long each fault lasted; all the same for {@link TrialKind#RECOVERY}
  * @param caughtUp whether every recovery of redundancy was proven by replicated data, and not only by node roles
  */
-@API(status = API.Status.INTERNAL)
 public record RecoveryTimes(TrialKind kind, Sample lengths, Sample service, Sample redundancy, boolean caughtUp) {
     /** The faults that can stand for a configuration's recovery, in order of preference. */
     private static final List<TrialKind> HEADLINE = List.of(TrialKind.RECOVERY, TrialKind.CUT_OFF,

@@ -5,7 +5,6 @@ import dev.longhaul.results.record.TrialKind;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
-import org.apiguardian.api.API;
 
 /**
  * One fault that a {@link FaultStandard} requires.
@@ -13,7 +12,6 @@ import org.apiguardian.api.API;
  * @param kind one of {@link Targets#KINDS}
  * @param members the processes of which the fault must hit one, or those of the region
  */
-@API(status = API.Status.INTERNAL)
 public record RequiredFault(TrialKind kind, Scope scope, List<ServiceInstance> members) {
     /** What the fault must hit. Runs test them in this order, which is that of the likeliest findings. */
     public enum Scope {

@@ -72,7 +72,8 @@ public record RunFigures(Run run, List<CellResult> cells, List<TrialResult> tria
         cells.forEach((cell, measures) -> results.add(measures.result(
                 violations.stream().filter(v -> cell.equals(cellOfCluster.get(v.cluster()))).toList(),
                 writes.get(place(cell)), busy)));
-        return new RunFigures(run, results, trials, safety, LinkChecks.of(run), clients(cells.keySet(), clients, safety, cellOfCluster));
+        return new RunFigures(run, results, trials, safety, LinkChecks.of(run),
+                clients(cells.keySet(), clients, safety, cellOfCluster));
     }
 
     /** What a write takes depends on these. */

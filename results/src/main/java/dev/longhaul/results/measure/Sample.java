@@ -9,7 +9,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
-import org.apiguardian.api.API;
 
 /**
  * Times in nanoseconds, some of them right-censored: for those it is only known that the true value is larger. A time may have an error, which
@@ -69,13 +68,11 @@ public final class Sample {
     }
 
     /** Returns the same values as those of one trial, so that pooled samples know which values belong together. */
-    @API(status = API.Status.INTERNAL)
     public Sample from(TrialRecord trial) {
         return from(trial.cluster(), trial.t());
     }
 
     /** Returns the same values as those of one trial of a run. Simulated trials count as independent. */
-    @API(status = API.Status.INTERNAL)
     public Sample from(TrialRecord trial, RunHeader run) {
         return run.backendDescription().simulated() ? this : from(trial);
     }
@@ -87,7 +84,6 @@ public final class Sample {
     }
 
     /** Returns the longest value of each trial, censored if any value of that trial is. */
-    @API(status = API.Status.INTERNAL)
     public Sample longestOfEachTrial() {
         if (draws.isEmpty()) {
             return this;
@@ -125,7 +121,6 @@ public final class Sample {
     }
 
     /** Returns this sample with each observed 0 replaced, so that it can be part of a ratio. */
-    @API(status = API.Status.INTERNAL)
     public Sample withZerosAs(long floor) {
         if (observed().noneMatch(value -> value == 0)) {
             return this;

@@ -9,7 +9,6 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
-import org.apiguardian.api.API;
 
 /**
  * A part of a trial in which one node acknowledged all writes: what its clients saw of who leads, and where.
@@ -48,7 +47,6 @@ public record Served(int node, String region, long from, long without, Sample la
      * Returns one part for each node, over the whole trial. Its {@code without} is the longest time in which that node
      * acknowledged no write, from its first one up to the last write that was due.
      */
-    @API(status = API.Status.INTERNAL)
     public static List<Served> byNode(Run run, TrialRecord trial) {
         List<Operation> operations = of(trial, run);
         List<Operation> writes = acknowledged(operations);

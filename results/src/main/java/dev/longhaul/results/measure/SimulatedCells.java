@@ -130,7 +130,8 @@ public final class SimulatedCells {
                 w.unknown(), w.moved())).toList();
         CellResult.Context context = new CellResult.Context(WorldWrites.of(writes, 0),
                 Stalls.replacement(0, cell.cell().timeouts()), cell.violations().size(), true);
-        return new CellResult(cell.cell(), counts, quiet(cell.quiet()), recoveries, splits, writes, List.of(), List.of(),
+        return new CellResult(cell.cell(), counts, quiet(cell.quiet()), recoveries, splits, writes, List.of(),
+                List.of(),
                 cell.lostRegions(), OptionalLong.empty(), Optional.empty(), context, false, FollowerTimer.RESET,
                 Targets.NONE);
     }

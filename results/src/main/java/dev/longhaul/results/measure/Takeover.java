@@ -1,7 +1,5 @@
 package dev.longhaul.results.measure;
 
-import org.apiguardian.api.API;
-
 /**
  * What followed one fault (or one cold start): from the fault to the next recognised leader. Stamps are ns since the run's origin.
  *
@@ -15,7 +13,7 @@ import org.apiguardian.api.API;
  * @param handedOver whether that leader took over while the node that was being stopped still answered
  */
 public record Takeover(long inEffect, long candidacy, long firstLeader, long recognised, long censoredAt, int leader,
-        long term, @API(status = API.Status.INTERNAL) boolean handedOver) {
+        long term, boolean handedOver) {
     /** One without a handover. */
     public Takeover(long inEffect, long candidacy, long firstLeader, long recognised, long censoredAt, int leader,
             long term) {

@@ -11,7 +11,6 @@ import dev.longhaul.results.timeline.Outage;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
-import org.apiguardian.api.API;
 
 /**
  * One valid trial that hit a node, a service or a region. Times are nanoseconds, and each {@link Sample} has at most
@@ -28,7 +27,6 @@ import org.apiguardian.api.API;
  * @param lostWrites empty if no loss was found, but some writes could not be checked
  * @param outage the one behind the write downtime
  */
-@API(status = API.Status.INTERNAL)
 public record TargetTrial(String trial, TrialKind kind, Target target, long length, Sample writes, Sample reads,
         List<String> stopped, int clients, boolean conclusive, Proportion failed, Sample recovery,
         OptionalLong lostWrites,

@@ -22,7 +22,6 @@ import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
-import org.apiguardian.api.API;
 
 /**
  * The fault trials of one configuration, grouped by what they hit. If Longhaul sees no leader to aim at, it hits each
@@ -38,7 +37,6 @@ import org.apiguardian.api.API;
  * @param tried the faults that were injected, including those of discarded trials
  * @param covered also for a system without targets
  */
-@API(status = API.Status.INTERNAL)
 public record Targets(List<Target> targets, List<String> clients, List<TargetTrial> faults,
         Map<String, Sample> readLatency, boolean localReads, boolean leaderSeen, List<TrialKind> required,
         Set<TrialKind> tried, Coverage covered) {

@@ -16,7 +16,6 @@ import java.util.OptionalLong;
 import java.util.function.ToLongFunction;
 import java.util.stream.Collectors;
 import java.util.stream.LongStream;
-import org.apiguardian.api.API;
 
 /**
  * The valid trials of one configuration that moved its data in one way, at one bandwidth. Times are in nanoseconds.
@@ -26,7 +25,6 @@ import org.apiguardian.api.API;
  * @param before the clients in the last {@link #BASELINE} of their writes before each operation
  * @param during the clients from the start of each operation until it finished, or until Longhaul stopped waiting
  */
-@API(status = API.Status.INTERNAL)
 public record TransferTimes(TrialKind kind, long fillBytes, List<TransferRecord> trials, Sample times,
         ClientImpact before,
         ClientImpact during) {

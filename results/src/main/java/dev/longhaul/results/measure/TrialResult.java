@@ -6,7 +6,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.SortedSet;
-import org.apiguardian.api.API;
 
 /**
  * One trial, measured. Invalid ones too: they are shown, and counted nowhere. Of a valid one each figure counts that its {@link #error()}
@@ -49,7 +48,6 @@ public record TrialResult(TrialRecord trial, Optional<FaultRecord> fault, Option
     }
 
     /** Whether the leader handed over before it stopped. Time to leader is then 0, whenever exactly it stopped. */
-    @API(status = API.Status.INTERNAL)
     public boolean handedOver() {
         return takeover.isPresent() && takeover.get().handedOver();
     }
@@ -69,7 +67,6 @@ public record TrialResult(TrialRecord trial, Optional<FaultRecord> fault, Option
     }
 
     /** Returns the error that decides whether its times are used. It does not grow with the length of a failover. */
-    @API(status = API.Status.INTERNAL)
     public TrialError decisiveError() {
         return TrialError.of(trial, fault, decisiveStall);
     }

@@ -9,7 +9,6 @@ import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
-import org.apiguardian.api.API;
 
 import dev.longhaul.results.record.RunHeader.WorldRecord;
 
@@ -43,7 +42,6 @@ public record WorldWrites(List<WriteLatency> pairs, long sync) {
     }
 
     /** Returns the other regions that can lead; none if no region was tested, or if all voters are near. */
-    @API(status = API.Status.INTERNAL)
     public static List<String> otherLeaders(WorldRecord world, Collection<String> tested) {
         // An existing cluster has no configured delays, so its nodes may be far apart.
         long longest = world.links().stream().filter(link -> world.votes(link.from()) && world.votes(link.to()))
@@ -55,7 +53,6 @@ public record WorldWrites(List<WriteLatency> pairs, long sync) {
     }
 
     /** Returns whether configurations of one topology had their writes measured under different leader regions. */
-    @API(status = API.Status.INTERNAL)
     public static boolean leadersDiffer(List<CellResult> cells) {
         Map<String, Set<String>> first = new LinkedHashMap<>();
         return cells.stream().anyMatch(cell -> {

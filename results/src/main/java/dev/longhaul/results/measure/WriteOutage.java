@@ -5,7 +5,6 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.LongStream;
-import org.apiguardian.api.API;
 
 /**
  * A write gap: the time between two consecutive acknowledged writes of a client, where a write failed or was kept
@@ -17,7 +16,6 @@ import org.apiguardian.api.API;
  * @param late the part of the outage that the client's own lateness may explain, ns
  * @param over whether an acknowledged write ended the outage
  */
-@API(status = API.Status.INTERNAL)
 public record WriteOutage(long from, long to, long late, boolean over) {
     /** A client that requests nothing for longer than this is idle, and its idle time is no downtime, ns. */
     static final long IDLE = 1_000_000_000;

@@ -4,7 +4,6 @@ import com.fasterxml.jackson.annotation.JsonInclude;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
-import org.apiguardian.api.API;
 
 /**
  * What a backend says about itself in {@code run.json}. Measures, checks and pages read this description and never
@@ -17,7 +16,6 @@ import org.apiguardian.api.API;
  * @param limitations what the figures do not show because of this backend, one item each
  * @param packets whether the emulated links carried IP packets, so that the nodes' own TCP saw every fault
  */
-@API(status = API.Status.INTERNAL)
 public record BackendDescription(Kind kind, String label, String phrase, String setup, List<String> limitations,
         @JsonInclude(JsonInclude.Include.NON_DEFAULT) boolean packets) {
     /** How a backend provides time and links. */

@@ -2,10 +2,8 @@ package dev.longhaul.results.record;
 
 import java.util.List;
 import java.util.stream.Collectors;
-import org.apiguardian.api.API;
 
 /** The builds of Longhaul that measured a run. Releases share a version, but may measure differently. */
-@API(status = API.Status.INTERNAL)
 public final class Builds {
     /** The key in {@link RunHeader#versions()}. A combined run lists its builds, separated by semicolons. */
     public static final String KEY = "build";

@@ -2,14 +2,12 @@ package dev.longhaul.results.record;
 
 import java.util.List;
 import java.util.stream.Stream;
-import org.apiguardian.api.API;
 
 /**
  * A process beside a system's nodes, such as a database.
  *
  * @param world the name of the topology in which it has this place
  */
-@API(status = API.Status.INTERNAL)
 public record CompanionRecord(String world, String name, String region) {
     /** Returns the companions of a system in one topology. */
     public static List<CompanionRecord> of(SystemRecord system, RunHeader.WorldRecord topology) {

@@ -1,10 +1,8 @@
 package dev.longhaul.results.record;
 
 import java.util.Locale;
-import org.apiguardian.api.API;
 
 /** A brief disturbance that a healthy cluster should ride out. Its size is a length, or for loss a share. */
-@API(status = API.Status.INTERNAL)
 public enum DisturbanceKind {
     /** No packet passes any link of the leader. */
     SILENCE("leader silence"),

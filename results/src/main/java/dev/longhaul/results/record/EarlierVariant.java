@@ -1,13 +1,11 @@
 package dev.longhaul.results.record;
 
 import java.util.List;
-import org.apiguardian.api.API;
 
 /**
  * Names the system of earlier trials whose settings differ from those of the run that merged them, such as
  * {@code etcd+earlier+client.rate=20}. The suffix follows any sysctls and fill.
  */
-@API(status = API.Status.INTERNAL)
 public final class EarlierVariant {
     private static final String SEPARATOR = "+earlier+";
 

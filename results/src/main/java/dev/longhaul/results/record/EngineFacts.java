@@ -3,10 +3,8 @@ package dev.longhaul.results.record;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import org.apiguardian.api.API;
 
 /** The entries of {@link RunHeader#backendFacts()} that describe the container engine. */
-@API(status = API.Status.INTERNAL)
 public final class EngineFacts {
     public static final String CORES = "engine_cores";
     public static final String MEMORY = "engine_memory";

@@ -3,10 +3,8 @@ package dev.longhaul.results.record;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import java.util.List;
 import java.util.Locale;
-import org.apiguardian.api.API;
 
 /** The parts of a topology's exposure, as {@code run.json} stores them. Times are in nanoseconds. */
-@API(status = API.Status.INTERNAL)
 public final class ExposureRecord {
     private ExposureRecord() {
     }

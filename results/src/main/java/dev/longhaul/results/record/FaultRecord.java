@@ -2,7 +2,6 @@ package dev.longhaul.results.record;
 
 import java.util.List;
 import java.util.stream.IntStream;
-import org.apiguardian.api.API;
 
 /**
  * One fault as intended and as it took effect.
@@ -74,7 +73,6 @@ public record FaultRecord(long t, String cluster, String trial, String kind, Str
         return FaultNature.of(kind);
     }
 
-    @API(status = API.Status.INTERNAL)
     public FaultRecord withProvisional(boolean value) {
         return new FaultRecord(t, cluster, trial, kind, target, nodes, planned, inEffect, healBegun, healed, proof,
                 between, oneWay, loss, value, services);

@@ -3,7 +3,6 @@ package dev.longhaul.results.record;
 import java.util.Collections;
 import java.util.Map;
 import java.util.TreeMap;
-import org.apiguardian.api.API;
 
 /**
  * The data that a cluster was loaded with before its trials.
@@ -15,7 +14,6 @@ import org.apiguardian.api.API;
  * @param extras the number of other objects by name, such as mounts or leases
  * @param settings the non-default settings that the nodes had because of the fill or its trials; empty if none
  */
-@API(status = API.Status.INTERNAL)
 public record FillRecord(String system, String label, long keys, int valueBytes, Map<String, Long> extras,
         String settings) {
 

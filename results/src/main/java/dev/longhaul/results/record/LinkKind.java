@@ -2,10 +2,8 @@ package dev.longhaul.results.record;
 
 import java.util.Locale;
 import java.util.Optional;
-import org.apiguardian.api.API;
 
 /** What carried the traffic between the real nodes of a run. Trials on different kinds are not comparable. */
-@API(status = API.Status.INTERNAL)
 public enum LinkKind {
     PACKETS("packet links"),
     LONGHAUL("the embedded proxy"),

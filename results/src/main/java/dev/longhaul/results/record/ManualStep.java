@@ -1,7 +1,5 @@
 package dev.longhaul.results.record;
 
-import org.apiguardian.api.API;
-
 /**
  * Something that was done to a cluster by somebody, or by a command in their place, beside what the system does by itself.
  *
@@ -47,7 +45,6 @@ public record ManualStep(long t, String cluster, String trial, String step, Purp
         return !inProcedure() && (purpose == Purpose.RECOVERY || purpose == Purpose.RETURN);
     }
 
-    @API(status = API.Status.INTERNAL)
     public boolean inProcedure() {
         return !procedure.isEmpty();
     }

@@ -9,13 +9,11 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import org.apiguardian.api.API;
 
 /**
  * Replaces secrets in all output of this process: the console, the run directory and product logs. Reports are derived
  * from the run directory. It knows the registered secrets, and what credentials usually look like.
  */
-@API(status = API.Status.INTERNAL)
 public final class Masking {
     public static final String HIDDEN = "(secret)";
     /** The start of a secret counts from this length, for example in a line that was cut short. */

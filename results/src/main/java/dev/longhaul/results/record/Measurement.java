@@ -6,13 +6,11 @@ import com.fasterxml.jackson.annotation.JsonTypeInfo;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import org.apiguardian.api.API;
 
 /**
  * A summary of an application's requests, of one disturbance or of a load check. {@code t} is when the measurement
  * began. All other times are durations in nanoseconds, and rates are requests per second of all regions together.
  */
-@API(status = API.Status.INTERNAL)
 @JsonTypeInfo(use = JsonTypeInfo.Id.NAME, property = "type")
 @JsonSubTypes({@JsonSubTypes.Type(value = Measurement.Latency.class, name = "latency"),
         @JsonSubTypes.Type(value = Measurement.LoadStep.class, name = "load_step"),

@@ -9,13 +9,11 @@ import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
-import org.apiguardian.api.API;
 
 /**
  * The runs that {@code longhaul merge} combined. Each keeps its own clock. The names of its clusters and trials get a
  * prefix such as {@code h2p5-}, for part 5 on host 2. A further merge puts its prefix before that one.
  */
-@API(status = API.Status.INTERNAL)
 public final class MergedParts {
     /** The key in {@link RunHeader#machine()} that identifies the host of a shard. */
     public static final String HOST = "host";

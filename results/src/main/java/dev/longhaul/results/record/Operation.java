@@ -1,7 +1,5 @@
 package dev.longhaul.results.record;
 
-import org.apiguardian.api.API;
-
 /**
  * One operation of an open-loop client, written when it has ended.
  *
@@ -31,7 +29,6 @@ public record Operation(long t, String cluster, String trial, String client, int
     }
 
     /** Returns whether the request failed. A refusal that names a version correctly answers a conditional write. */
-    @API(status = API.Status.INTERNAL)
     public boolean failed() {
         return outcome == Outcome.UNKNOWN || outcome == Outcome.REFUSED && (version == 0 || op.equals("put"));
     }

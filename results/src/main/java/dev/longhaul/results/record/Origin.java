@@ -7,14 +7,12 @@ import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.apiguardian.api.API;
 
 /**
  * A run that measured some systems of a comparison. The fields are those of its own {@code run.json}.
  *
  * @param systems the names of its systems, without the suffix of an {@link EarlierVariant}
  */
-@API(status = API.Status.INTERNAL)
 public record Origin(EarlierRun run, List<String> systems, String backend, Map<String, String> backendFacts,
         BackendDescription backendDescription, Map<String, String> versions, Map<String, String> settings) {
 

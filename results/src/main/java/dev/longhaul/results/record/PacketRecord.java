@@ -1,7 +1,5 @@
 package dev.longhaul.results.record;
 
-import org.apiguardian.api.API;
-
 /**
  * What the links between two sites do to single packets, in both directions. A value of 0 means no such effect.
  *
@@ -11,6 +9,5 @@ import org.apiguardian.api.API;
  * @param mtu in bytes
  * @param icmp whether the sender of a packet above the MTU gets an ICMP error
  */
-@API(status = API.Status.INTERNAL)
 public record PacketRecord(String from, String to, double lossBurst, double duplication, double reordering, int mtu,
         boolean icmp) {}

@@ -1,7 +1,5 @@
 package dev.longhaul.results.record;
 
-import org.apiguardian.api.API;
-
 /**
  * One request that Longhaul sends to measure the service, independently of the workload. A probe writes its key as the
  * value. Times are nanoseconds since the run's origin.
@@ -13,7 +11,6 @@ import org.apiguardian.api.API;
  * @param value what an update wrote, or what a read of its key or a {@link Result#CORRUPTED} read-back returned
  * @param reason why the request failed: a status, or a word such as "timeout". It never has text of the response.
  */
-@API(status = API.Status.INTERNAL)
 public record Probe(long t, String cluster, String trial, String client, Kind kind, String key, boolean newConnection,
         Result result, long end, int node, String value, String reason) implements RunLine {
     /** The process of every {@link #request()}. No client of a workload has it. */

@@ -1,7 +1,5 @@
 package dev.longhaul.results.record;
 
-import org.apiguardian.api.API;
-
 /**
  * How a cluster recovered after its faults were healed. Instants are nanoseconds since the run's origin. If
  * {@code served} or {@code redundant} is 0, {@code until - from} is a lower bound on that time.
@@ -16,5 +14,4 @@ import org.apiguardian.api.API;
  * @param caughtUp whether every node that the fault hit also showed, by {@code redundant}, that it had a write made
  * after the heal. If not, the nodes only showed that they follow the leader, and {@code redundant} may be too early.
  */
-@API(status = API.Status.INTERNAL)
 public record RecoveryRecord(long length, long from, long served, long redundant, long until, boolean caughtUp) {}

@@ -1,7 +1,6 @@
 package dev.longhaul.results.record;
 
 import java.util.List;
-import org.apiguardian.api.API;
 
 /**
  * Processes that can replace each other, so that a fault on one of them stands for all.
@@ -9,7 +8,6 @@ import org.apiguardian.api.API;
  * @param members names or kinds of {@link ServiceInstance}s; a process has the first role that lists it
  * @param leads whether the leader is one of them
  */
-@API(status = API.Status.INTERNAL)
 public record RoleRecord(List<String> members, boolean leads) {
     public RoleRecord {
         members = List.copyOf(members);

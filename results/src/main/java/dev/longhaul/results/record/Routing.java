@@ -3,10 +3,8 @@ package dev.longhaul.results.record;
 import com.fasterxml.jackson.annotation.JsonValue;
 import java.util.Locale;
 import java.util.Optional;
-import org.apiguardian.api.API;
 
 /** How a product's clients choose a node. It changes downtime and latency, so trials that differ are not pooled. */
-@API(status = API.Status.INTERNAL)
 public enum Routing {
     LEADER("Clients send every request to the leader"),
     NEAREST("Clients use their nearest node, and the next one while it is unhealthy"),

@@ -2,7 +2,6 @@ package dev.longhaul.results.record;
 
 import java.nio.file.Path;
 import java.util.List;
-import org.apiguardian.api.API;
 
 /**
  * A run as read back: every line of its directory, in the order of the files.
@@ -121,13 +120,11 @@ public record Run(Path directory, RunHeader header, List<TrialRecord> trials, Li
                 steps, late, others, probes, measurements);
     }
 
-    @API(status = API.Status.INTERNAL)
     public Run withProbes(List<Probe> others) {
         return new Run(directory, header, trials, events, faults, links, operations, operationLines, twins, accesses,
                 steps, late, remarks, others, measurements);
     }
 
-    @API(status = API.Status.INTERNAL)
     public Run withMeasurements(List<Measurement> others) {
         return new Run(directory, header, trials, events, faults, links, operations, operationLines, twins, accesses,
                 steps, late, remarks, probes, others);

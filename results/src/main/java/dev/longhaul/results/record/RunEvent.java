@@ -1,7 +1,5 @@
 package dev.longhaul.results.record;
 
-import org.apiguardian.api.API;
-
 /**
  * What happened to a node, stamped at the moment it happened. Role, leader, term, first commit, being active and refused pre-vote come from the
  * node itself; down, up, paused, resumed and clock offset from the harness (a dead node reports nothing).
@@ -41,23 +39,18 @@ public sealed interface RunEvent extends RunLine {
      */
     record Stall(long t, String cluster, String trial, int node, long length, String where) implements RunEvent {
         /** The {@code where} of a period in which other programs or clusters saturated the host's CPUs. */
-        @API(status = API.Status.INTERNAL)
         public static final String HOST = "host";
         /** The {@code where} of a period without idle CPU time, which the cluster itself may have caused. */
-        @API(status = API.Status.INTERNAL)
         public static final String BACKLOG = "backlog";
         /** The {@code where} of any second of saturation beside other clusters. It slows requests, but no timer. */
-        @API(status = API.Status.INTERNAL)
         public static final String CROWDING = "crowding";
 
         /** Returns whether this is more than {@link #CROWDING}, which only the timeline of the probes considers. */
-        @API(status = API.Status.INTERNAL)
         public boolean delaysTimers() {
             return !where.equals(CROWDING);
         }
 
         /** Returns whether Longhaul's own process or its proxy stalled. */
-        @API(status = API.Status.INTERNAL)
         public boolean ofLonghaul() {
             return where.equals("harness") || where.equals("links");
         }
@@ -75,7 +68,6 @@ public sealed interface RunEvent extends RunLine {
      * @param status such as "status 1"
      * @param error the line of its output that most likely says why, without secrets; may be empty
      */
-    @API(status = API.Status.INTERNAL)
     record Exited(long t, String cluster, String trial, int node, String status, String error) implements RunEvent {}
 
     /**
@@ -83,11 +75,9 @@ public sealed interface RunEvent extends RunLine {
      *
      * @param serves whether it answered a client's read; otherwise it is only known to keep running
      */
-    @API(status = API.Status.INTERNAL)
     record Recovered(long t, String cluster, String trial, int node, boolean serves) implements RunEvent {}
 
     /** What a system has reported about its cluster as a whole. No figure depends on it. */
-    @API(status = API.Status.INTERNAL)
     record Note(long t, String cluster, String trial, int node, Kind kind, String text) implements RunEvent {
         /** Starts an input note that pages never collapse. */
         public static final String DIFFERENCE = "The test differs from your configuration: ";

@@ -8,7 +8,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.IntStream;
-import org.apiguardian.api.API;
 
 /**
  * {@code run.json}: what was to be run, on what, and how it ended. Written at the start and again at the end.
@@ -116,7 +115,6 @@ public record RunHeader(int format, String id, String startedAt, String command,
     }
 
     /** Returns this header with another plan. */
-    @API(status = API.Status.INTERNAL)
     public RunHeader withCells(List<PlannedCell> others) {
         return new RunHeader(format, id, startedAt, command, seed, backend, backendReason, backendFacts, worlds,
                 systems, others, objectives, machine, versions, status, exitCode, wall, insideTrials, earlierRuns,
@@ -135,26 +133,22 @@ public record RunHeader(int format, String id, String startedAt, String command,
     }
 
     /** Returns the header with the backend, host and settings of the run that measured a configuration. */
-    @API(status = API.Status.INTERNAL)
     public RunHeader of(Cell cell) {
         return origins.isEmpty() ? this : Origin.latest(this, List.of(cell.system())).orElse(this);
     }
 
     /** Returns whether a configuration is a cluster that Longhaul did not start. */
-    @API(status = API.Status.INTERNAL)
     public boolean existingCluster(Cell cell) {
         return of(cell).backendDescription.existingCluster();
     }
 
     /** Returns whether a configuration is an existing cluster that stands beside the systems of another network. */
-    @API(status = API.Status.INTERNAL)
     public boolean onAnotherNetwork(Cell cell) {
         return !origins.isEmpty() && existingCluster(cell)
                 && !(backendDescription.existingCluster() && cell.world().equals(worlds.get(0).name()));
     }
 
     /** Returns the names of the topologies in which systems are compared. */
-    @API(status = API.Status.INTERNAL)
     public List<String> topologies() {
         List<String> others = cells.stream().map(PlannedCell::cell).filter(this::onAnotherNetwork).map(Cell::world)
                 .toList();
@@ -163,13 +157,11 @@ public record RunHeader(int format, String id, String startedAt, String command,
     }
 
     /** Returns the data that a configuration's clusters were loaded with. */
-    @API(status = API.Status.INTERNAL)
     public Optional<FillRecord> fill(Cell cell) {
         return system(cell).flatMap(SystemRecord::fill);
     }
 
     /** Returns whether two configurations run the same software. A deployment gives it another name. */
-    @API(status = API.Status.INTERNAL)
     public boolean sameProduct(Cell a, Cell b) {
         return Cell.withoutFill(a.system()).equals(Cell.withoutFill(b.system()))
                 || system(a).filter(one -> !one.image().isEmpty()).flatMap(one -> system(b)
@@ -210,7 +202,6 @@ public record RunHeader(int format, String id, String startedAt, String command,
     }
 
     /** Returns whether the configuration's system has a trait. */
-    @API(status = API.Status.INTERNAL)
     public boolean has(Cell cell, SystemTrait trait) {
         return SystemTrait.of(services(cell)).contains(trait);
     }
@@ -251,7 +242,6 @@ public record RunHeader(int format, String id, String startedAt, String command,
             this(cell, trials, leftOut, "", false);
         }
 
-        @API(status = API.Status.INTERNAL)
         public PlannedCell with(String whyGivenUp, boolean isCurrent) {
             return new PlannedCell(cell, trials, leftOut, whyGivenUp, isCurrent);
         }
@@ -302,26 +292,23 @@ public record RunHeader(int format, String id, String startedAt, String command,
         }
 
         /** Returns the name without that of a deployment that places its own nodes. */
-        @API(status = API.Status.INTERNAL)
         public String topology() {
             return name.replaceFirst("/.*", "");
         }
 
         /** Returns this topology with another exposure. */
-        @API(status = API.Status.INTERNAL)
         public WorldRecord exposedTo(List<ExposureRecord.Series> series, List<ExposureRecord.FailureRate> rates) {
-            return new WorldRecord(name, title, nodes, clients, links, clientLinks, sources, nonVoters, witnesses, packets, series,
+            return new WorldRecord(name, title, nodes, clients, links, clientLinks, sources, nonVoters, witnesses,
+                    packets, series,
                     rates, List.of());
         }
 
         /** Returns this topology with the whole exposure of another. */
-        @API(status = API.Status.INTERNAL)
         public WorldRecord exposedAs(WorldRecord other) {
             return exposedTo(other.disturbances, other.failures, other.observed);
         }
 
         /** Returns this topology with another exposure and count of elections. */
-        @API(status = API.Status.INTERNAL)
         public WorldRecord exposedTo(List<ExposureRecord.Series> series, List<ExposureRecord.FailureRate> rates,
                 List<ExposureRecord.Observed> counts) {
             return new WorldRecord(name, title, nodes, clients, links, clientLinks, sources, nonVoters, witnesses,
@@ -359,12 +346,10 @@ public record RunHeader(int format, String id, String startedAt, String command,
     /** A directed link: nominal one-way delay, jitter and slow episodes (rate per hour, mean length, largest factor), and share of packets lost. Times in ns. */
     public record LinkRecord(int from, int to, long delay, long jitter, double episodesPerHour, long episodeLength,
             double episodeFactor, @JsonInclude(JsonInclude.Include.NON_DEFAULT) double loss,
-            @JsonInclude(JsonInclude.Include.NON_DEFAULT) long episodeAdded) {
-    }
+            @JsonInclude(JsonInclude.Include.NON_DEFAULT) long episodeAdded) {}
 
     /** A client's way to a node, there and back: delays in ns, and shares of packets lost. */
     public record ClientLinkRecord(String client, int node, long there, long back,
             @JsonInclude(JsonInclude.Include.NON_DEFAULT) double lossThere,
-            @JsonInclude(JsonInclude.Include.NON_DEFAULT) double lossBack) {
-    }
+            @JsonInclude(JsonInclude.Include.NON_DEFAULT) double lossBack) {}
 }

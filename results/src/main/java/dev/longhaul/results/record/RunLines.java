@@ -9,10 +9,8 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
-import org.apiguardian.api.API;
 
 /** Reads and renames lines of every kind, so that a new kind needs no code to be carried into another run. */
-@API(status = API.Status.INTERNAL)
 public final class RunLines {
     private static final Map<Class<?>, Layout> LAYOUTS = new ConcurrentHashMap<>();
 

@@ -24,7 +24,6 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.zip.GZIPOutputStream;
-import org.apiguardian.api.API;
 
 /**
  * Writes a run directory as the run goes. Lines may come from any thread; they are on disk (handed to the kernel) within a second, and at
@@ -83,7 +82,6 @@ public final class RunWriter implements AutoCloseable {
     }
 
     /** Starts a run in a hidden directory, which {@link #close()} removes unless {@link #publish()} has renamed it. */
-    @API(status = API.Status.INTERNAL)
     public static RunWriter hidden(Path directory, RunHeader header) throws IOException {
         return new RunWriter(directory, header, PACK_ABOVE, RunWriter::create, true);
     }
@@ -119,7 +117,6 @@ public final class RunWriter implements AutoCloseable {
     }
 
     /** Gives the directory its name. */
-    @API(status = API.Status.INTERNAL)
     public synchronized void publish() throws IOException {
         Files.move(directory, target, StandardCopyOption.ATOMIC_MOVE);
         directory = target;

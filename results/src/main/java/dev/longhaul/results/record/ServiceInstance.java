@@ -4,7 +4,6 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.OptionalInt;
-import org.apiguardian.api.API;
 
 /**
  * One process of a cluster that a fault can hit: a node, a service of a Compose project, or an instance of a
@@ -15,7 +14,6 @@ import org.apiguardian.api.API;
  *            {@link #NODE}
  * @param node its node id; empty for a supporting process
  */
-@API(status = API.Status.INTERNAL)
 public record ServiceInstance(String name, String kind, String region, OptionalInt node) {
     /** The kind of the nodes that have no service name. */
     public static final String NODE = "node";

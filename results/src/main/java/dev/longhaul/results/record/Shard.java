@@ -5,14 +5,12 @@ import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
-import org.apiguardian.api.API;
 
 /**
  * One of the parts into which a plan is divided.
  *
  * @param number from 1 to {@code count}
  */
-@API(status = API.Status.INTERNAL)
 public record Shard(int number, int count) {
     /** The name of the property, and its key in {@link RunHeader#settings()}. */
     public static final String SETTING = "shard";

@@ -9,13 +9,11 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import org.apiguardian.api.API;
 
 /**
  * A run for the pages that go to committees and vendors. A product's text may hold secrets that Longhaul does not know,
  * so each reason and note keeps only {@link OwnWords}, and names the place that has the rest.
  */
-@API(status = API.Status.INTERNAL)
 public final class SharedRun {
     private static final String HEADER = "run.json";
     private static final String EVENTS = "events.ndjson";

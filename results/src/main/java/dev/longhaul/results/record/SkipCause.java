@@ -1,9 +1,6 @@
 package dev.longhaul.results.record;
 
-import org.apiguardian.api.API;
-
 /** The type of the reason why planned trials were {@link RunHeader.LeftOut skipped}. */
-@API(status = API.Status.INTERNAL)
 public enum SkipCause {
     /** The host was overloaded. */
     HOST_BUSY,

@@ -15,7 +15,6 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import org.apiguardian.api.API;
 
 /**
  * The directory of a sweep while it goes on: each finished cell is a line of {@code cells.ndjson}, handed to the kernel at once, so that a
@@ -190,7 +189,6 @@ public final class SweepDirectory implements AutoCloseable {
     }
 
     /** Reads only the header of a sweep. */
-    @API(status = API.Status.INTERNAL)
     public static SweepHeader header(Path directory) throws IOException {
         Path file = directory.resolve(HEADER);
         if (!Files.isRegularFile(file)) {

@@ -6,7 +6,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
-import org.apiguardian.api.API;
 
 /**
  * A system that stood in the nodes' place in a run.
@@ -116,7 +115,6 @@ public record SystemRecord(String name, String title, String version, String lic
     }
 
     /** Returns this record with the roles of its processes. */
-    @API(status = API.Status.INTERNAL)
     public SystemRecord withRoles(List<RoleRecord> found) {
         return new SystemRecord(name, title, version, licence, image, links, shipped, alone, timer, settings,
                 leaderless, descriptor, sysctls, kernel, services, fill, category, trialSettings, routing, companions,
@@ -124,7 +122,6 @@ public record SystemRecord(String name, String title, String version, String lic
     }
 
     /** Returns this record with the processes beside its nodes. */
-    @API(status = API.Status.INTERNAL)
     public SystemRecord withCompanions(List<CompanionRecord> placed) {
         return new SystemRecord(name, title, version, licence, image, links, shipped, alone, timer, settings,
                 leaderless, descriptor, sysctls, kernel, services, fill, category, trialSettings, routing, placed,

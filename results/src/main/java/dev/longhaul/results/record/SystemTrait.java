@@ -2,10 +2,8 @@ package dev.longhaul.results.record;
 
 import java.util.List;
 import java.util.Set;
-import org.apiguardian.api.API;
 
 /** What trials and reports must know about a system. They ask for a trait, and never for the system's file format. */
-@API(status = API.Status.INTERNAL)
 public enum SystemTrait {
     /** Each service and region fails in turn, and only clients judge the outcome. */
     SERVICE_FAULTS,

@@ -1,7 +1,5 @@
 package dev.longhaul.results.record;
 
-import org.apiguardian.api.API;
-
 /**
  * What a trial that {@link TrialKind#movesData() moves data} measured. Instants are nanoseconds since the run's origin.
  * The system's {@link FillRecord} describes the data.
@@ -18,7 +16,6 @@ import org.apiguardian.api.API;
  * @param backupNanos the time to take the backup, which precedes {@code from}; 0 unless the trial is a restore
  * @param keys the result of reading the fill back
  */
-@API(status = API.Status.INTERNAL)
 public record TransferRecord(int node, long from, long finished, long until, long bandwidth, long bytes, int snapshots,
         long backupBytes, long backupNanos, Keys keys) {
 

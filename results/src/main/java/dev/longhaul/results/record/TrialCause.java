@@ -1,12 +1,9 @@
 package dev.longhaul.results.record;
 
-import org.apiguardian.api.API;
-
 /**
  * The type of a trial's {@link TrialRecord#reason() reason}. A discarded trial has the first cause that occurred,
  * unless it lacked CPU time, which can explain any other cause.
  */
-@API(status = API.Status.INTERNAL)
 public enum TrialCause {
     /** The trial is valid, and its outcome needs no further distinction. */
     NONE,

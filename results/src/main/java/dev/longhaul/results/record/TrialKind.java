@@ -1,7 +1,6 @@
 package dev.longhaul.results.record;
 
 import java.util.Locale;
-import org.apiguardian.api.API;
 
 /**
  * What a trial does to the cluster. Result files use a constant's name in lower case as the key of its trials.
@@ -81,7 +80,6 @@ public enum TrialKind {
     }
 
     /** Returns whether such a trial holds one fault until writes resume, or until its time limit. */
-    @API(status = API.Status.INTERNAL)
     public boolean awaitsWrites() {
         return takesTheLeader() || this == ROLE_FAULT;
     }

@@ -2,7 +2,6 @@ package dev.longhaul.results.record;
 
 import java.util.List;
 import java.util.Optional;
-import org.apiguardian.api.API;
 
 /**
  * One trial from calibration to healed and live.
@@ -65,13 +64,11 @@ public record TrialRecord(long t, String cluster, String trial, Cell cell, Strin
     }
 
     /** Returns the reasons, without what Longhaul did about them. */
-    @API(status = API.Status.INTERNAL)
     public String problem() {
         return reason.replaceAll(", so (no )?further trial[^;]*", "");
     }
 
     /** Returns this trial as a discarded one. */
-    @API(status = API.Status.INTERNAL)
     public TrialRecord discarded(TrialCause type, String why) {
         return new TrialRecord(t, cluster, trial, cell, backend, kind, suites, seed, cap, phases, outcome, false, why,
                 leader, before, after, traffic, recovery, transfer, type);
@@ -139,7 +136,6 @@ public record TrialRecord(long t, String cluster, String trial, Cell cell, Strin
     public record Traffic(int from, int to, String fromRegion, String toRegion, long messages, long bytes) {}
 
     /** Returns whether the trial ran a schedule with operator steps. Only such trials name this suite. */
-    @API(status = API.Status.INTERNAL)
     public boolean ranProcedure() {
         return suites.contains("Maintenance");
     }

@@ -4,7 +4,6 @@ import java.util.EnumSet;
 import java.util.List;
 import java.util.Objects;
 import java.util.Set;
-import org.apiguardian.api.API;
 
 /**
  * The simulated twin of a cell: the code of its nodes, run in virtual time over the links of its world, after the real trials. Times in ns.
@@ -116,7 +115,6 @@ public record TwinRecord(long t, String cluster, String trial, Cell cell, long s
     }
 
     /** Of two simulations of a configuration, returns the one to report: the later, unless it has fewer faults. */
-    @API(status = API.Status.INTERNAL)
     public TwinRecord orLater(TwinRecord later) {
         return later.losses.size() >= losses.size() ? later : this;
     }

@@ -11,13 +11,11 @@ import java.util.TreeMap;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.apiguardian.api.API;
 
 /**
  * Completes a run's trials from its other lines, so that everything observed is judged. A trial that never ended gets
  * a record as a discarded one, and a failover that began with a node down is discarded.
  */
-@API(status = API.Status.INTERNAL)
 public final class WholeRecord {
     private final Run run;
 

@@ -2,7 +2,6 @@ package dev.longhaul.results.timeline;
 
 import dev.longhaul.results.record.ManualStep;
 import java.util.Optional;
-import org.apiguardian.api.API;
 
 /**
  * Why an outage or a slow period began.
@@ -10,7 +9,6 @@ import org.apiguardian.api.API;
  * @param trial the trial of the fault, heal or step; otherwise the latest trial that had begun
  * @param t when the fault, heal or step began; otherwise when the outage did
  */
-@API(status = API.Status.INTERNAL)
 public record Cause(Type type, String trial, long t, Optional<ManualStep> step) {
     /** The possible causes. */
     public enum Type {

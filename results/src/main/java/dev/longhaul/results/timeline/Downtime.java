@@ -22,13 +22,11 @@ import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
-import org.apiguardian.api.API;
 
 /**
  * One trial's view of its cluster's {@link Timeline}: the outages of its faults, heals and operator steps. Without
  * probes, each region instead has the longest wait of its workload.
  */
-@API(status = API.Status.INTERNAL)
 public final class Downtime {
     private final TrialRecord trial;
     private final Timeline timeline;

@@ -5,10 +5,8 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.apiguardian.api.API;
 
 /** Summarizes why probes failed. */
-@API(status = API.Status.INTERNAL)
 public final class FailureReasons {
     private FailureReasons() {
     }

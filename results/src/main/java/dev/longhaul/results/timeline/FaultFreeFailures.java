@@ -11,13 +11,11 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.BinaryOperator;
 import java.util.stream.Collectors;
-import org.apiguardian.api.API;
 
 /**
  * The share of probes that failed, or waited out an outage, while no fault was active. Failures come in episodes, so
  * its confidence interval counts those, and a single outage proves no share.
  */
-@API(status = API.Status.INTERNAL)
 public final class FaultFreeFailures {
     /** The failed probes of each episode. A background error is an episode of its own. */
     private final List<Long> episodes = new ArrayList<>();

@@ -8,10 +8,8 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
-import org.apiguardian.api.API;
 
 /** What the latest probes of a running cluster show, without its background errors. */
-@API(status = API.Status.INTERNAL)
 public final class LiveProbes {
     /** The end of a probe that has no answer yet. Such a probe counts as failed. */
     public static final long OPEN = Long.MAX_VALUE;

@@ -4,7 +4,6 @@ import dev.longhaul.results.measure.Proportion;
 import dev.longhaul.results.measure.Span;
 import dev.longhaul.results.record.Probe;
 import java.util.Optional;
-import org.apiguardian.api.API;
 
 /**
  * A period in which one kind of request failed in one region, or got no response.
@@ -16,7 +15,6 @@ import org.apiguardian.api.API;
  * @param partial the share of probes that failed or hung, unless all did
  * @param reason the commonest among the failed probes; empty if the run did not record any
  */
-@API(status = API.Status.INTERNAL)
 public record Outage(String client, Probe.Kind kind, Span span, Wait length, long failed,
         Optional<Proportion> partial, Cause cause, String reason) {
     public boolean writes() {

@@ -8,7 +8,6 @@ import java.util.Comparator;
 import java.util.Deque;
 import java.util.List;
 import java.util.stream.IntStream;
-import org.apiguardian.api.API;
 
 /**
  * A period in which the probes of one region kept failing although some succeeded, as when one shard or one server
@@ -20,7 +19,6 @@ import org.apiguardian.api.API;
  * @param failed of the probes from the first failure to the last
  * @param over whether more successes have followed than chance can explain
  */
-@API(status = API.Status.INTERNAL)
 public record PartialOutage(long from, long to, Proportion failed, boolean over) {
     /** This many successes in a row always end an outage. With a tenth of the keys down, their chance is 0.003%. */
     public static final int MAX_GAP = 100;

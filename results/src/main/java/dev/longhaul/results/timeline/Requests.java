@@ -11,10 +11,8 @@ import java.util.TreeMap;
 import java.util.function.LongBinaryOperator;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.apiguardian.api.API;
 
 /** Selects requests, and measures the waits of a workload, which is too irregular for a {@link Timeline}. */
-@API(status = API.Status.INTERNAL)
 public final class Requests {
     private Requests() {
     }

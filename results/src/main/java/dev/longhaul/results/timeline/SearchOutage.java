@@ -3,10 +3,8 @@ package dev.longhaul.results.timeline;
 import dev.longhaul.results.measure.Span;
 import dev.longhaul.results.record.FaultRecord;
 import dev.longhaul.results.record.TrialRecord;
-import org.apiguardian.api.API;
 
 /** The longest outage that one disturbance of a tolerance search caused in a connected region. */
-@API(status = API.Status.INTERNAL)
 public record SearchOutage(TrialRecord trial, FaultRecord disturbance, Outage outage) {
     /** Returns when the disturbance was in effect. */
     public Span disturbed() {

@@ -2,7 +2,6 @@ package dev.longhaul.results.timeline;
 
 import dev.longhaul.results.measure.Sample;
 import dev.longhaul.results.measure.Span;
-import org.apiguardian.api.API;
 
 /**
  * A period in which one region's writes or reads succeeded, but far more slowly than usual. It is not downtime.
@@ -10,7 +9,6 @@ import org.apiguardian.api.API;
  * @param latency the median during the period
  * @param over whether latency returned to normal while the probes ran
  */
-@API(status = API.Status.INTERNAL)
 public record SlowPeriod(String client, boolean writes, Span span, long latency, boolean over, Cause cause) {
     /** Returns the duration as a sample of one, which is censored unless the period is over. */
     public Sample length() {

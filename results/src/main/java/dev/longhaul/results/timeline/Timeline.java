@@ -22,13 +22,11 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
-import org.apiguardian.api.API;
 
 /**
  * Everything that the probes of one cluster showed. Each failed probe is in exactly one outage, or else among the
  * background errors.
  */
-@API(status = API.Status.INTERNAL)
 public final class Timeline {
     /** A higher error rate is an outage, however long it lasts. */
     public static final double MAX_ERRORS = 0.3;

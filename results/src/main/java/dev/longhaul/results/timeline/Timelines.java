@@ -30,10 +30,8 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.apiguardian.api.API;
 
 /** The timelines of a run. Each is built when it is first needed, and keeps no copy of the probes. */
-@API(status = API.Status.INTERNAL)
 public final class Timelines {
     /** The released entry points take only a run, and a report calls many of them. */
     private static volatile SoftReference<Timelines> latest = new SoftReference<>(null);

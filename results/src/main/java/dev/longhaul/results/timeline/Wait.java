@@ -6,7 +6,6 @@ import dev.longhaul.results.record.Operation;
 import java.util.List;
 import java.util.function.LongBinaryOperator;
 import java.util.stream.LongStream;
-import org.apiguardian.api.API;
 
 /**
  * The longest that a client waited in one trial, from the fault on: the figure that a recovery time objective limits.
@@ -17,7 +16,6 @@ import org.apiguardian.api.API;
  * @param lower what remains of {@code least} if the service was up whenever no probe showed otherwise, ns
  * @param upper what {@code most} grows to if it was down whenever no probe showed otherwise, ns
  */
-@API(status = API.Status.INTERNAL)
 public record Wait(long least, long most, boolean over, long lower, long upper) {
     public static final Wait ZERO = new Wait(0, 0, true);
     private static final Wait NONE = new Wait(-1, -1, true);

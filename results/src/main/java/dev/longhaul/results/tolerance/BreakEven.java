@@ -5,7 +5,6 @@ import dev.longhaul.results.measure.Sample;
 import java.util.Optional;
 import java.util.function.IntToDoubleFunction;
 import java.util.stream.IntStream;
-import org.apiguardian.api.API;
 
 /**
  * The trade between a configuration that fails over sooner and one that tolerates longer silences.
@@ -17,7 +16,6 @@ import org.apiguardian.api.API;
  *            election for each, and nothing for the slower configuration's wait.
  * @param interval the 95% confidence interval of the ratio
  */
-@API(status = API.Status.INTERNAL)
 public record BreakEven(long from, long to, double saved, double ratio, Interval interval) {
     /** Returns the trade, unless one configuration is better in both respects. */
     public static Optional<BreakEven> of(Tolerance faster, Sample fasterDowntime, Tolerance slower,

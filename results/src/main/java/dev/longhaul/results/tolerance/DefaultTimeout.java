@@ -4,10 +4,8 @@ import dev.longhaul.results.record.Cell;
 import dev.longhaul.results.record.RunHeader;
 import java.util.Map;
 import java.util.Optional;
-import org.apiguardian.api.API;
 
 /** The minimum election timeout of a product's default. Releases stored the built-in node's for imitated timers. */
-@API(status = API.Status.INTERNAL)
 public final class DefaultTimeout {
     /** No setting reaches this, so none counts as safe. */
     static final long UNKNOWN = Long.MAX_VALUE;

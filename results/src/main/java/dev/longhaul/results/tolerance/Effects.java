@@ -12,10 +12,8 @@ import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
-import org.apiguardian.api.API;
 
 /** Tells what a disturbance of some sites means for a leader, which depends on where the leader and its quorum are. */
-@API(status = API.Status.INTERNAL)
 public record Effects(WorldRecord topology) {
     /** Returns the site of each node that can lead. */
     List<String> leaderSites() {

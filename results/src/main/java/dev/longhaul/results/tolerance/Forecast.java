@@ -25,13 +25,11 @@ import java.util.function.ToDoubleBiFunction;
 import java.util.stream.IntStream;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
-import org.apiguardian.api.API;
 
 /**
  * The elections and the write downtime that a configuration can expect from a topology's exposure. See
  * docs/explanation/tolerance.md for the method.
  */
-@API(status = API.Status.INTERNAL)
 public final class Forecast {
     public static final double DAY = 86_400e9;
     public static final double YEAR = 365.25 * DAY;

@@ -11,7 +11,6 @@ import dev.longhaul.results.record.RunHeader.WorldRecord;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
-import org.apiguardian.api.API;
 
 /**
  * What the elections of the user's own cluster say about one configuration of the same product. They give the rate of
@@ -19,7 +18,6 @@ import org.apiguardian.api.API;
  *
  * @param timeout the minimum election timeout of the user's cluster
  */
-@API(status = API.Status.INTERNAL)
 public record ObservedRate(Observed count, long timeout, Cell cell) {
     /** Returns nothing unless the count's product and timeouts are certain. */
     public static Optional<ObservedRate> of(RunHeader run, Cell cell) {

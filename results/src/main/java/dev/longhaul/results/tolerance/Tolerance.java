@@ -11,13 +11,11 @@ import java.util.function.DoubleUnaryOperator;
 import java.util.stream.IntStream;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
-import org.apiguardian.api.API;
 
 /**
  * The size at which one kind of disturbance starts to cause elections. The phase of the timers matters, so there can
  * be a range in which only some disturbances do.
  */
-@API(status = API.Status.INTERNAL)
 public final class Tolerance {
     /** The {@link #high()} of a search in which no disturbance caused an election. */
     public static final long UNKNOWN = Long.MAX_VALUE;

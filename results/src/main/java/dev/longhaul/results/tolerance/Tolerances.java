@@ -18,7 +18,6 @@ import java.util.TreeMap;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.apiguardian.api.API;
 
 /**
  * The tolerances of one configuration.
@@ -26,7 +25,6 @@ import org.apiguardian.api.API;
  * @param real from the trials, without injections that a stall of the host or a slow proxy may have distorted
  * @param simulated from the simulation that follows the trials
  */
-@API(status = API.Status.INTERNAL)
 public record Tolerances(List<Tolerance> real, List<Tolerance> simulated) {
     public static final Tolerances NONE = new Tolerances(List.of(), List.of());
     /** A stall distorts an injection if it lasts for more than this share of the disturbance. */

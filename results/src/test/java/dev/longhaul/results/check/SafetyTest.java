@@ -170,7 +170,9 @@ class SafetyTest {
 
     private static TwinRecord twin(int sameTerm, String... violations) {
         Cell cell = new Cell("w", new Timeouts(100_000_000, 200_000_000, 50_000_000), "all");
-        return new TwinRecord(7, "twin1", "", cell, 42, List.of(), List.of(new TwinRecord.Loss(TrialKind.KILL, List.of(1L, 2L), 1, 10, 0, 0, 0, sameTerm)), List.of(), 0, 0, 0, 0,
+        return new TwinRecord(7, "twin1", "", cell, 42, List.of(),
+                List.of(new TwinRecord.Loss(TrialKind.KILL, List.of(1L, 2L), 1, 10, 0, 0, 0, sameTerm)), List.of(), 0,
+                0, 0, 0,
                 0, 0, 0, 0, List.of(violations), 0, 0);
     }
 

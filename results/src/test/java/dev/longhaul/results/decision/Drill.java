@@ -92,7 +92,8 @@ public final class Drill {
         }
         cell = new Cell(world, name, defaults, "all");
         cells.add(cell);
-        systems.add(new SystemRecord(name, title, "1.2", "MIT", name + ":1.2", "longhaul-links", defaults, false, FollowerTimer.RESET)
+        systems.add(new SystemRecord(name, title, "1.2", "MIT", name + ":1.2", "longhaul-links", defaults, false,
+                FollowerTimer.RESET)
                 .withCategory("store"));
         return this;
     }
@@ -137,7 +138,8 @@ public final class Drill {
         FillRecord fill = new FillRecord(name, label, keys, 1000, extras, "snapshot-count=100");
         system(fill.variant(), name);
         systems.set(systems.size() - 1,
-                new SystemRecord(name, name, "1.2", "MIT", "", "longhaul-links", SHIPPED, false, FollowerTimer.RESET).withCategory("store")
+                new SystemRecord(name, name, "1.2", "MIT", "", "longhaul-links", SHIPPED, false, FollowerTimer.RESET)
+                        .withCategory("store")
                         .withFill(fill));
         return this;
     }
@@ -320,7 +322,8 @@ public final class Drill {
 
     public Run run() {
         List<String> regions = List.of("us", "eu", "ap");
-        WorldRecord world = new WorldRecord(this.world, "Three <regions>", regions, regions, List.of(), List.of(), new TreeMap<>(Map.of("links", "assumed")), List.of(), List.of());
+        WorldRecord world = new WorldRecord(this.world, "Three <regions>", regions, regions, List.of(), List.of(),
+                new TreeMap<>(Map.of("links", "assumed")), List.of(), List.of());
         RunHeader header = new RunHeader(RunHeader.FORMAT, "drill", "2026-01-01T00:00:00Z", "longhaul run", 1,
                 backend, "", Map.of(), List.of(world),
                 systems, cells.stream().map(one -> new PlannedCell(one, planned, leftOut)).toList(), objectives,

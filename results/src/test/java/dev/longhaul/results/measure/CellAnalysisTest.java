@@ -116,7 +116,8 @@ class CellAnalysisTest {
 
     private static SimulatedCell kept(CellResult cell) {
         CellResult nothing = new CellResult(cell.cell(), new TreeMap<>(), cell.quiet(), List.of(), List.of(), List.of(),
-                List.of(), List.of(), List.of(), OptionalLong.empty(), Optional.empty(), cell.context(), false, cell.timer(), Targets.NONE);
+                List.of(), List.of(), List.of(), OptionalLong.empty(), Optional.empty(), cell.context(), false,
+                cell.timer(), Targets.NONE);
         return SimulatedCells.record(cell, List.of(), nothing, Outages.NONE, kind -> 10_000_000_000L, 3, 7, 8,
                 List.of());
     }

@@ -22,7 +22,8 @@ import org.junit.jupiter.api.Test;
 
 class LostRegionsTest {
     private static final long CAP = 10_000 * MS;
-    private static final WorldRecord WORLD = new WorldRecord("w", "", List.of("us", "eu", "ap"), List.of("us", "eu"), List.of(), List.of(), new TreeMap<>(), List.of(), List.of());
+    private static final WorldRecord WORLD = new WorldRecord("w", "", List.of("us", "eu", "ap"), List.of("us", "eu"),
+            List.of(), List.of(), new TreeMap<>(), List.of(), List.of());
     private static final Sample SERVED = Sample.of(LongStream.of(300 * MS));
     private static final Sample NEVER = Sample.of(LongStream.empty(), LongStream.of(CAP));
 
@@ -63,7 +64,8 @@ class LostRegionsTest {
                 List.of(), 1, CAP, new Phases(1, 1, 1, CAP + 1, 0, 0, CAP + 2), Outcome.OK, valid, "", leader,
                 List.of(), List.of(), List.of());
         FaultRecord fault = new FaultRecord(1, "c1", "t1", "kill", "leader", List.of(leader), 1, 1, 0, 0, "");
-        return new TrialResult(trial, Optional.of(fault), Optional.empty(), new TreeMap<>(firstWrite), Collections.emptySortedMap(), new TreeSet<>(), List.of(), List.of(),
+        return new TrialResult(trial, Optional.of(fault), Optional.empty(), new TreeMap<>(firstWrite),
+                Collections.emptySortedMap(), new TreeSet<>(), List.of(), List.of(),
                 List.of(), 0, 0, ClientView.NOTHING, 0);
     }
 }

@@ -32,8 +32,10 @@ class SchedulesTest {
                 TrialKind.SCHEDULE, of.suites(), of.seed(), 0,
                 new Phases(from, from, from, from + 100 * SECOND, 0, 0, from + 120 * SECOND), outcome, valid, "",
                 of.leader(), of.before(), of.after(), of.traffic());
-        trials.add(new TrialResult(trial, KILL.fault(), KILL.takeover(), KILL.firstWrite(), Collections.emptySortedMap(), KILL.cutOffClients(), List.of(), List.of(new Span(from - 10 * SECOND, from + without * SECOND)),
-                KILL.elections(), 0, 0, KILL.seen(), 0));
+        trials.add(
+                new TrialResult(trial, KILL.fault(), KILL.takeover(), KILL.firstWrite(), Collections.emptySortedMap(),
+                        KILL.cutOffClients(), List.of(), List.of(new Span(from - 10 * SECOND, from + without * SECOND)),
+                        KILL.elections(), 0, 0, KILL.seen(), 0));
     }
 
     private List<Schedules> schedules(Violation... violations) {

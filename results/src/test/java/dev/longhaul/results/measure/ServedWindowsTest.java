@@ -43,7 +43,9 @@ class ServedWindowsTest {
 
     @Test
     void anOutageThatNoAcknowledgedWriteEndsIsCensored() {
-        ServedWindows service = ServedWindows.of(List.of(write(0, MS, Outcome.OK), write(250 * MS, 5000 * MS, Outcome.UNKNOWN)), new Span(0, 500 * MS), MS, Lateness.NONE);
+        ServedWindows service = ServedWindows.of(
+                List.of(write(0, MS, Outcome.OK), write(250 * MS, 5000 * MS, Outcome.UNKNOWN)), new Span(0, 500 * MS),
+                MS, Lateness.NONE);
         assertEquals(Sample.of(LongStream.empty(), LongStream.of(499 * MS)), service.outages());
         assertArrayEquals(new boolean[]{true, true, false, false, false}, service.served());
     }

@@ -50,7 +50,8 @@ class TimeoutOrderTest {
                 0, 0, 0);
         Recovery kill = new Recovery(TrialKind.KILL, Sample.of(LongStream.of(min * MS)), Sample.EMPTY, Sample.EMPTY,
                 Sample.EMPTY, Proportion.of(0, 0), new TreeMap<>(), new TreeMap<>(), 0, Optional.empty());
-        return Evaluations.of(new CellResult(new Cell("w", new Timeouts(min * MS, 2 * min * MS, min * MS / 2), "all"), new TreeMap<>(),
+        return Evaluations.of(new CellResult(new Cell("w", new Timeouts(min * MS, 2 * min * MS, min * MS / 2), "all"),
+                new TreeMap<>(),
                 quiet, List.of(kill), List.of(), List.of(), List.of(), List.of(), List.of(), OptionalLong.empty(),
                 Optional.empty(), null, false, FollowerTimer.RESET, Targets.NONE), verdict);
     }

@@ -220,12 +220,15 @@ class TwinTest {
         List<TwinRecord.Loss> losses = t.losses().stream().map(l -> new TwinRecord.Loss(l.kind(), l.times(),
                 l.censored(), l.cap(), l.firstWriteP99(), l.dualLeaders(), l.dualLongest(),
                 l.kind() == TrialKind.KILL ? 3 : 0)).toList();
-        return new TwinRecord(t.t(), t.cluster(), t.trial(), t.cell(), t.seed(), t.syncs(), losses, List.of(), t.quiet(), t.elections(), t.campaigns(), t.spurious(),
+        return new TwinRecord(t.t(), t.cluster(), t.trial(), t.cell(), t.seed(), t.syncs(), losses, List.of(),
+                t.quiet(), t.elections(), t.campaigns(), t.spurious(),
                 t.failedRounds(), t.leaderless(), t.open(), t.episodes(), List.of(), t.events(), t.wall());
     }
 
     private static Status kind(String label) {
-        return Tuning.of(SYNTHETIC.cells().stream().filter(c -> c.cell().label().equals(label)).findFirst().orElseThrow()).status();
+        return Tuning
+                .of(SYNTHETIC.cells().stream().filter(c -> c.cell().label().equals(label)).findFirst().orElseThrow())
+                .status();
     }
 
     /** n times of 100 to 110 ms; of these so many censored at 10 s. */

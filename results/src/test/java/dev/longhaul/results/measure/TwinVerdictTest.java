@@ -235,7 +235,9 @@ class TwinVerdictTest {
                 simulatedLosses, quiet, elections, elections, elections, 0, leaderless, 0, 0, broken, 0, 0);
         Twin twin = TwinMeasures.of(record, List.of(kill), time, 1);
         CellResult result = new CellResult(cell, new TreeMap<>(), time, List.of(kill), List.of(), List.of(pair),
-                List.of(), List.of(), realLosses, OptionalLong.empty(), Optional.of(twin), new CellResult.Context(WorldWrites.of(List.of(pair), 0), 200 * MS, violations, false), nobodyLeads, FollowerTimer.RESET, Targets.NONE);
+                List.of(), List.of(), realLosses, OptionalLong.empty(), Optional.of(twin),
+                new CellResult.Context(WorldWrites.of(List.of(pair), 0), 200 * MS, violations, false), nobodyLeads,
+                FollowerTimer.RESET, Targets.NONE);
         return Tuning.of(result, chosen);
     }
 

@@ -250,7 +250,8 @@ class VerdictTest {
         WriteLatency pair = new WriteLatency("a", "b", OptionalLong.of(100 * MS), writes, 0, 0, 0);
         CellResult cell = new CellResult(new Cell("w", Story.TIMEOUTS, "all"), new TreeMap<>(), time, List.of(kill),
                 List.of(), List.of(pair), List.of(), List.of(), losses, OptionalLong.empty(), Optional.empty(),
-                new CellResult.Context(WorldWrites.of(List.of(pair), sync), 200 * MS, violations, simulated), false, FollowerTimer.RESET, Targets.NONE);
+                new CellResult.Context(WorldWrites.of(List.of(pair), sync), 200 * MS, violations, simulated), false,
+                FollowerTimer.RESET, Targets.NONE);
         return Tuning.of(cell, chosen);
     }
 

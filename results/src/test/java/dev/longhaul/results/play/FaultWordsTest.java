@@ -55,7 +55,8 @@ class FaultWordsTest {
 
     private static String toldOnSites(String kind, boolean oneWay) {
         FaultRecord f = golden.faults().get(0);
-        FaultRecord other = new FaultRecord(f.t(), f.cluster(), f.trial(), kind, "", List.of(), f.planned(), f.inEffect(), f.healBegun(), f.healed(), "", List.of(List.of("a"), List.of("b")), oneWay, 0,
+        FaultRecord other = new FaultRecord(f.t(), f.cluster(), f.trial(), kind, "", List.of(), f.planned(),
+                f.inEffect(), f.healBegun(), f.healed(), "", List.of(List.of("a"), List.of("b")), oneWay, 0,
                 false, List.of());
         return told(Film.of(golden.withFaults(List.of(other)), golden.trials().get(0)));
     }

@@ -45,7 +45,8 @@ class FilmPagesTest {
     void whatUsersWroteStaysText() throws Exception {
         Run golden = RunReader.read(GoldenRuns.directory());
         String evil = "</script><img src=x onerror=alert(1)>";
-        Run run = in(golden, w -> new WorldRecord(w.name(), w.title(), List.of(evil, "b", "c"), List.of(evil), w.links(), List.of(), w.sources(), List.of(), List.of()));
+        Run run = in(golden, w -> new WorldRecord(w.name(), w.title(), List.of(evil, "b", "c"), List.of(evil),
+                w.links(), List.of(), w.sources(), List.of(), List.of()));
         TrialRecord trial = run.trials().get(0);
         long when = trial.phases().from() + 1;
         String page = FilmPages.page(run.withSteps(List.of(new ManualStep(when, trial.cluster(), trial.trial(), evil,
@@ -57,7 +58,8 @@ class FilmPagesTest {
 
     private static Run in(Run run, UnaryOperator<WorldRecord> change) {
         RunHeader h = run.header();
-        return run.withHeader(new RunHeader(h.format(), h.id(), h.startedAt(), h.command(), h.seed(), h.backend(), h.backendReason(), h.backendFacts(), h.worlds().stream().map(change).toList(), List.of(), h.cells(),
+        return run.withHeader(new RunHeader(h.format(), h.id(), h.startedAt(), h.command(), h.seed(), h.backend(),
+                h.backendReason(), h.backendFacts(), h.worlds().stream().map(change).toList(), List.of(), h.cells(),
                 h.objectives(), h.machine(), h.versions(), h.status(), h.exitCode(), h.wall(), h.insideTrials()));
     }
 
@@ -66,7 +68,8 @@ class FilmPagesTest {
         Run golden = RunReader.read(GoldenRuns.directory());
         assertTrue(FilmPages.page(golden, "t1").contains("class=\"ms\""));
         assertFalse(
-                FilmPages.page(in(golden, w -> new WorldRecord(w.name(), w.title(), w.nodes(), w.clients(), List.of(), List.of(), w.sources(), List.of(), List.of())), "t1").contains("class=\"ms\""));
+                FilmPages.page(in(golden, w -> new WorldRecord(w.name(), w.title(), w.nodes(), w.clients(), List.of(),
+                        List.of(), w.sources(), List.of(), List.of())), "t1").contains("class=\"ms\""));
     }
 
     @Test

@@ -22,7 +22,8 @@ class MapLayoutTest {
                 links.add(new LinkRecord(a, b, 1_000_000L * Math.abs(places[a] - places[b]), 0, 0, 0, 1, 0, 0));
             }
         }
-        WorldRecord world = new WorldRecord("w", "", names, List.of(), links, List.of(), Map.of(), List.of(), List.of());
+        WorldRecord world = new WorldRecord("w", "", names, List.of(), links, List.of(), Map.of(), List.of(),
+                List.of());
         return new MapLayout(world, new Ways(world, List.of(), List.of(), 1), 0);
     }
 

@@ -39,7 +39,8 @@ class MaskingTest {
         String secret = "Zq7PlantedInEveryLine";
         Masking.register(secret);
         Path directory = folder.resolve("run");
-        RunHeader header = new RunHeader(RunHeader.FORMAT, "run", "2026-01-01T00:00:00Z", "run " + secret, 1, "processes", secret, Map.of("fact", secret), List.of(), List.of(), List.of(),
+        RunHeader header = new RunHeader(RunHeader.FORMAT, "run", "2026-01-01T00:00:00Z", "run " + secret, 1,
+                "processes", secret, Map.of("fact", secret), List.of(), List.of(), List.of(),
                 Map.of(), Map.of(), Map.of(), "failed", 4, 0, 0);
         try (RunWriter writer = new RunWriter(directory, header)) {
             List.of(new RunEvent.Note(1, "c1", "t1", 0, RunEvent.Note.Kind.WARNING, "cut " + secret.substring(0, 14)),

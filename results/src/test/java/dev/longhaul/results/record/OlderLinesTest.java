@@ -17,14 +17,17 @@ class OlderLinesTest {
         JsonNode header = RunFormat.MAPPER.createObjectNode().set("systems",
                 RunFormat.MAPPER.createArrayNode().add(older));
         JsonNode system = OlderLines.header(header, RunHeader.class).at("/systems/0");
-        assertEquals(new SystemRecord("etcd", "etcd", "3.6", "Apache-2.0", "", "", new Timeouts(2, 4, 1), false, FollowerTimer.RESET)
-                .withCategory("key-value store"),
+        assertEquals(
+                new SystemRecord("etcd", "etcd", "3.6", "Apache-2.0", "", "", new Timeouts(2, 4, 1), false,
+                        FollowerTimer.RESET)
+                        .withCategory("key-value store"),
                 RunFormat.MAPPER.treeToValue(system, SystemRecord.class));
     }
 
     @Test
     void onlyAComposeProjectRecordsServices() throws IOException {
-        SystemRecord plain = new SystemRecord("shop", "Shop", "", "", "", "", new Timeouts(2, 4, 1), false, FollowerTimer.RESET);
+        SystemRecord plain = new SystemRecord("shop", "Shop", "", "", "", "", new Timeouts(2, 4, 1), false,
+                FollowerTimer.RESET);
         assertEquals(false, RunFormat.MAPPER.valueToTree(plain).has("services"));
         SystemRecord project = plain.withServices(List.of("db", "lb")).withKernel(Map.of()).withSysctls("", Map.of());
         JsonNode header = RunFormat.MAPPER.valueToTree(Map.of("systems", List.of(project)));

@@ -305,7 +305,8 @@ class RunDirectoryTest {
 
     private static RunHeader ended() {
         RunHeader of = RUN.header();
-        return new RunHeader(of.format(), of.id(), of.startedAt(), of.command(), of.seed(), of.backend(), of.backendReason(), of.backendFacts(), of.worlds(), List.of(), of.cells(),
+        return new RunHeader(of.format(), of.id(), of.startedAt(), of.command(), of.seed(), of.backend(),
+                of.backendReason(), of.backendFacts(), of.worlds(), List.of(), of.cells(),
                 of.objectives(), of.machine(), of.versions(), "cut_short", 2, 1, 0.5);
     }
 

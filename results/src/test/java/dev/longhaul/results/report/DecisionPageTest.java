@@ -222,7 +222,9 @@ class DecisionPageTest {
     void aDocumentedProductIsQuotedWithItsSourceAndNotJudged(@TempDir Path run) throws IOException {
         Documented.write(run, List.of(new Documented("Store <Enterprise>", "its manual, 2026",
                 Map.of("dies", "no figure published", "cost", "A license."))));
-        String page = Report.files(Analysis.of(quick().run()), Documented.read(run), Optional.empty(), RecordInputs.NONE).get("decision.html");
+        String page = Report
+                .files(Analysis.of(quick().run()), Documented.read(run), Optional.empty(), RecordInputs.NONE)
+                .get("decision.html");
         assertHas(page, "Store &lt;Enterprise&gt;", "Documented, not measured");
         assertEquals("Not measured A license. Source: its manual, 2026", column(page, "Verdict").get(1));
         assertEquals("no figure published", column(page, KILL).get(1));

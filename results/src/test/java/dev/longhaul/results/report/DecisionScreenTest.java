@@ -77,8 +77,9 @@ class DecisionScreenTest {
                 .withCompanions(List.of(new CompanionRecord("wide", "postgres", "eu"),
                         new CompanionRecord("other", "postgres", "us"))));
         SystemRecord second = systems.get(1);
-        systems.set(1, new SystemRecord(second.name(), second.title(), "", "", "bao", "", SLOW, false, FollowerTimer.RESET)
-                .withCategory(second.category()));
+        systems.set(1,
+                new SystemRecord(second.name(), second.title(), "", "", "bao", "", SLOW, false, FollowerTimer.RESET)
+                        .withCategory(second.category()));
         return run.withHeader(new RunHeader(h.format(), h.id(), h.startedAt(), "longhaul decision -Doptions=stretched",
                 1, h.backend(), "", Map.of(), List.of(h.worlds().get(0).exposedTo(silences, failures)), systems,
                 h.cells(), h.objectives(), Map.of(), Map.of(), "complete", 0, 1, 1,
@@ -111,7 +112,8 @@ class DecisionScreenTest {
         Run run = deployments().run();
         List<Measurement> search = run.trials().stream().filter(trial -> trial.cell().system().equals("database"))
                 .limit(1).<Measurement>map(trial -> new SustainedLoad(0, trial.cluster(), "", trial.cell(), "ap", 0.5,
-                        0.1, List.of(new Attempt(67, 200, 3, false, List.of()), new Attempt(5, 60, 60, false, List.of()),
+                        0.1,
+                        List.of(new Attempt(67, 200, 3, false, List.of()), new Attempt(5, 60, 60, false, List.of()),
                                 new Attempt(10, 60, 30, false, List.of()))))
                 .toList();
 

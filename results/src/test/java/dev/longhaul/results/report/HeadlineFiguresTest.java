@@ -77,7 +77,8 @@ class HeadlineFiguresTest {
             case "split-brain" -> raw.splitBrain();
             case "spurious-elections" -> raw.elections(true).exact();
             case "lost-writes" -> raw.lostWrites();
-            default -> worstMedian(raw.downtimes(figure.replaceFirst("\\w+-downtime-", ""), figure.startsWith("write")));
+            default ->
+                worstMedian(raw.downtimes(figure.replaceFirst("\\w+-downtime-", ""), figure.startsWith("write")));
         };
         Matcher number = Pattern.compile("(?:\\S )?(?:None|([\\d,.]+)(?:\u00a0(ms|s))?)").matcher(text);
         assertTrue(number.matches(), where);

@@ -106,7 +106,8 @@ class ReportSectionsTest {
         SystemRecord store = h.systems().get(0);
         RunHeader header = new RunHeader(h.format(), h.id(), h.startedAt(), h.command(), h.seed(), h.backend(),
                 h.backendReason(), Map.of("node_image", "unused/node:1"), h.worlds(),
-                List.of(new SystemRecord(store.name(), store.title(), "7.1", "MIT", "example/store:7.1", "", store.shipped(), false, FollowerTimer.RESET)),
+                List.of(new SystemRecord(store.name(), store.title(), "7.1", "MIT", "example/store:7.1", "",
+                        store.shipped(), false, FollowerTimer.RESET)),
                 h.cells(), h.objectives(), h.machine(), h.versions(), h.status(), h.exitCode(), h.wall(),
                 h.insideTrials(), List.of());
         String backend = ReportParts.of(run.withHeader(header)).part("backend").text();

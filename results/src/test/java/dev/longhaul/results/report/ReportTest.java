@@ -80,7 +80,8 @@ class ReportTest {
                 .filter(t -> t.cell().world().equals(h.worlds().get(0).name())).toList();
         Analysis analysis = Analysis.of(simulated.withHeader(h).withTwins(twins));
         assertTrue(analysis.evaluation().unmet().stream().map(RunEvaluation.Entry::result)
-                .anyMatch(result -> result.criterion() == Criterion.TIME_TO_LEADER && result.simulated() && result.failsRun()));
+                .anyMatch(result -> result.criterion() == Criterion.TIME_TO_LEADER && result.simulated()
+                        && result.failsRun()));
         assertEquals(3, analysis.exitCode());
         assertTrue(Report.files(analysis).get("junit.xml").contains("<failure message=\"Objective missed"));
     }
@@ -110,7 +111,8 @@ class ReportTest {
         List<PlannedCell> cells = new ArrayList<>(h.cells());
         cells.set(0, new PlannedCell(first.cell(), first.trials(),
                 List.of(new LeftOut(TrialKind.KILL, 3, "no time left"))));
-        RunHeader header = new RunHeader(h.format(), h.id(), h.startedAt(), h.command(), h.seed(), h.backend(), h.backendReason(), h.backendFacts(), h.worlds(), List.of(), cells,
+        RunHeader header = new RunHeader(h.format(), h.id(), h.startedAt(), h.command(), h.seed(), h.backend(),
+                h.backendReason(), h.backendFacts(), h.worlds(), List.of(), cells,
                 h.objectives(), h.machine(), h.versions(), h.status(), h.exitCode(), h.wall(), h.insideTrials());
         assertFalse(FILES.get("report.html").contains("3: no time left"));
         assertTrue(Report.files(Analysis.of(Runs.WHOLE.withHeader(header))).get("report.html")
@@ -169,8 +171,10 @@ class ReportTest {
         Violation violation = new Violation(trial.t(), trial.t(), trial.cluster(), trial.trial(),
                 Violation.Kind.SAME_TERM_LEADERS, "nodes 0 and 1 led term 7");
         Safety unsafe = new Safety(List.of(
-                new CheckResult("one leader per term", CheckResult.Answer.ILLEGAL, 3, 0, List.of(violation))), List.of(), List.of());
-        Map<String, String> files = Report.files(new Analysis(new RunFigures(a.run(), a.cells(), a.trials(), unsafe, a.figures().links(), a.figures().clients())));
+                new CheckResult("one leader per term", CheckResult.Answer.ILLEGAL, 3, 0, List.of(violation))),
+                List.of(), List.of());
+        Map<String, String> files = Report.files(new Analysis(
+                new RunFigures(a.run(), a.cells(), a.trials(), unsafe, a.figures().links(), a.figures().clients())));
         assertTrue(files.get("report.html").contains("<h1>Unsafe: two leaders in one term</h1>"));
         assertTrue(files.get("report.md").contains("nodes 0 and 1 led term 7"));
         Element suites = xml(files.get("junit.xml"));

@@ -29,24 +29,33 @@ final class Runs {
     /** The run as it would be had it ended so, with only those trials. */
     static Run ended(String status, int exitCode, Predicate<TrialRecord> kept) {
         RunHeader h = WHOLE.header();
-        return with(new RunHeader(h.format(), h.id(), h.startedAt(), h.command(), h.seed(), h.backend(), h.backendReason(), h.backendFacts(), h.worlds(), List.of(), h.cells(),
-                h.objectives(), h.machine(), h.versions(), status, exitCode, "complete".equals(status) ? h.wall() : 0, h.insideTrials()), kept);
+        return with(new RunHeader(h.format(), h.id(), h.startedAt(), h.command(), h.seed(), h.backend(),
+                h.backendReason(), h.backendFacts(), h.worlds(), List.of(), h.cells(),
+                h.objectives(), h.machine(), h.versions(), status, exitCode, "complete".equals(status) ? h.wall() : 0,
+                h.insideTrials()), kept);
     }
 
     /** One world only, with a title that tries to be markup, and objectives. */
     static Run oneWorld(String title, Map<String, Long> objectives) {
         RunHeader h = WHOLE.header();
         WorldRecord w = h.worlds().get(0);
-        WorldRecord world = new WorldRecord(w.name(), title, w.nodes(), w.clients(), w.links(), w.clientLinks(), w.sources(), List.of(), List.of());
-        return with(new RunHeader(h.format(), h.id(), h.startedAt(), h.command(), h.seed(), h.backend(), h.backendReason(), h.backendFacts(), List.of(world), List.of(), h.cells().stream().filter(c -> c.cell().world().equals(w.name())).toList(),
-                objectives, h.machine(), h.versions(), "complete", 0, h.wall(), h.insideTrials()), t -> t.cell().world().equals(w.name()));
+        WorldRecord world = new WorldRecord(w.name(), title, w.nodes(), w.clients(), w.links(), w.clientLinks(),
+                w.sources(), List.of(), List.of());
+        return with(
+                new RunHeader(h.format(), h.id(), h.startedAt(), h.command(), h.seed(), h.backend(), h.backendReason(),
+                        h.backendFacts(), List.of(world), List.of(),
+                        h.cells().stream().filter(c -> c.cell().world().equals(w.name())).toList(),
+                        objectives, h.machine(), h.versions(), "complete", 0, h.wall(), h.insideTrials()),
+                t -> t.cell().world().equals(w.name()));
     }
 
     /** The whole run as it would be had it run on that. */
     static Run on(String backend, Map<String, String> facts) {
         RunHeader h = WHOLE.header();
-        return with(new RunHeader(h.format(), h.id(), h.startedAt(), h.command(), h.seed(), backend, "asked for", facts, h.worlds(), List.of(), h.cells(),
-                h.objectives(), h.machine(), h.versions(), h.status(), h.exitCode(), h.wall(), h.insideTrials()), t -> true);
+        return with(new RunHeader(h.format(), h.id(), h.startedAt(), h.command(), h.seed(), backend, "asked for", facts,
+                h.worlds(), List.of(), h.cells(),
+                h.objectives(), h.machine(), h.versions(), h.status(), h.exitCode(), h.wall(), h.insideTrials()),
+                t -> true);
     }
 
     /** The whole run with nodes whose kernel is another one, their clocks known to within {@code error} ns. */

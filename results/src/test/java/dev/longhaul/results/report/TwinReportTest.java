@@ -145,7 +145,9 @@ class TwinReportTest {
     void twoLeadersOfOneTermInATwinHeadThePage() {
         TwinRecord first = Runs.TWINS.twins().get(0);
         TwinRecord.Loss kill = first.losses().get(0);
-        TwinRecord bad = new TwinRecord(first.t(), first.cluster(), "", first.cell(), first.seed(), first.syncs(), List.of(new TwinRecord.Loss(kill.kind(), kill.times(), kill.censored(), kill.cap(), 0, 0, 0, 2)), List.of(), 0, 0, 0, 0,
+        TwinRecord bad = new TwinRecord(first.t(), first.cluster(), "", first.cell(), first.seed(), first.syncs(),
+                List.of(new TwinRecord.Loss(kill.kind(), kill.times(), kill.censored(), kill.cap(), 0, 0, 0, 2)),
+                List.of(), 0, 0, 0, 0,
                 0, 0, 0, 0, List.of(), 0, 0);
         String page = Report.files(Analysis.of(Runs.WHOLE.withTwins(List.of(bad)))).get("report.html");
         assertTrue(page.contains("<h1>Unsafe: two leaders in one term</h1>"));

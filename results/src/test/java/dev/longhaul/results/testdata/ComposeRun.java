@@ -144,7 +144,8 @@ public final class ComposeRun {
                 Map.of(TrialKind.KILL, 4, TrialKind.CUT_OFF, 5, TrialKind.REGION_LOSS, 3), List.of());
         RunHeader header = new RunHeader(RunHeader.FORMAT, "compose", "2026-01-01T00:00:00Z", "longhaul run", 1,
                 "containers", "", Map.of(),
-                List.of(new WorldRecord(CELL.world(), "", NODES, CLIENTS, List.of(), List.of(), Map.of(), List.of(), List.of())),
+                List.of(new WorldRecord(CELL.world(), "", NODES, CLIENTS, List.of(), List.of(), Map.of(), List.of(),
+                        List.of())),
                 List.of(system), List.of(plan), objectives, Map.of(), Map.of(), "complete", exitCode, 1, 1);
         return Run.of(Path.of("compose"), header).withTrials(trials).withEvents(events).withFaults(faults)
                 .withOperations(operations);

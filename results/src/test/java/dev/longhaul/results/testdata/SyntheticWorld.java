@@ -41,7 +41,8 @@ enum SyntheticWorld {
                 clientLinks.add(new ClientLinkRecord(client, node, there, there, 0, 0));
             }
         }
-        world = new WorldRecord(name, title, regions, clients, links, clientLinks, Map.of("rtt", "invented for tests", "episodes", "assumed"), List.of(), List.of());
+        world = new WorldRecord(name, title, regions, clients, links, clientLinks,
+                Map.of("rtt", "invented for tests", "episodes", "assumed"), List.of(), List.of());
     }
 
     WorldRecord world() {

@@ -96,7 +96,8 @@ class StoredTimelinesTest {
                 won.term() + 1);
 
         assertEquals(3, ScenarioFigures.of(Analysis.of(
-                run.withEvents(Stream.concat(run.events().stream(), Stream.of(again)).toList())).figures()).get(0).elections());
+                run.withEvents(Stream.concat(run.events().stream(), Stream.of(again)).toList())).figures()).get(0)
+                .elections());
     }
 
     @Test

@@ -56,7 +56,8 @@ class ForecastTest {
     }
 
     private static WorldRecord topology(List<String> nodes, List<Series> series, List<FailureRate> failures) {
-        return new WorldRecord("t", "", nodes, nodes, List.of(), List.of(), Map.of(), List.of(), List.of()).exposedTo(series, failures);
+        return new WorldRecord("t", "", nodes, nodes, List.of(), List.of(), Map.of(), List.of(), List.of())
+                .exposedTo(series, failures);
     }
 
     private static List<Series> eachSite(long period, boolean measured, Bin... bins) {

@@ -15,10 +15,8 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
-import org.apiguardian.api.API;
 
 /** Searches, for each key, a value that it may have held before the history began. */
-@API(status = API.Status.INTERNAL)
 public final class InitialValues {
     private static final int MOST_CANDIDATES = 256;
 

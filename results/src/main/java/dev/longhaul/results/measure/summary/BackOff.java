@@ -5,10 +5,8 @@ import dev.longhaul.results.measure.RecoveryTimes.Stage;
 import java.util.List;
 import java.util.LongSummaryStatistics;
 import java.util.stream.Stream;
-import org.apiguardian.api.API;
 
 /** Recognizes a slow recovery that TCP's retransmission back-off could explain. Only a comparison can prove that. */
-@API(status = API.Status.INTERNAL)
 public final class BackOff {
     private static final long SLOW = 5_000_000_000L;
     /** Linux never waits longer than this between two retransmissions. */

@@ -26,7 +26,6 @@ import java.util.OptionalLong;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
-import org.apiguardian.api.API;
 
 /**
  * What a cluster did between the start of one disk fault and the start of its heal. Times are nanoseconds into the
@@ -44,7 +43,6 @@ import org.apiguardian.api.API;
  * @param overlapped whether another fault was active, so that nothing can be attributed to this one
  * @param downBefore whether writes were failing already, which prevents that too
  */
-@API(status = API.Status.INTERNAL)
 public record DiskFigures(TrialRecord trial, FaultRecord fault, Optional<Integer> leader, OptionalLong exit,
         OptionalLong stepDown, OptionalLong successor, Sample downtime, List<String> regionsDown, int regions,
         Sample before, Sample during, boolean overlapped, boolean downBefore) {

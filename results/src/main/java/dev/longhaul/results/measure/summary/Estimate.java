@@ -5,7 +5,6 @@ import dev.longhaul.results.measure.Proportion;
 import dev.longhaul.results.measure.Quantile;
 import dev.longhaul.results.measure.Rate;
 import java.util.Optional;
-import org.apiguardian.api.API;
 
 /**
  * A measured value with its 95% confidence interval. NaN stands for a value or an interval end that is not known.
@@ -13,7 +12,6 @@ import org.apiguardian.api.API;
  * @param beyond the true value is larger, because trials timed out
  * @param n the number of trials, events or operations behind the value
  */
-@API(status = API.Status.INTERNAL)
 public record Estimate(double value, boolean beyond, double low, double high, long n) {
     public static final Estimate NONE = new Estimate(Double.NaN, false, Double.NaN, Double.NaN, 0);
 

@@ -8,7 +8,6 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.OptionalLong;
 import java.util.stream.IntStream;
-import org.apiguardian.api.API;
 
 /**
  * The phases of one failover, in nanoseconds.
@@ -19,7 +18,6 @@ import org.apiguardian.api.API;
  * @param firstWrite from then until any client's first acknowledged write; empty if no client was writing
  * @param unfinished whether the trial ended without a leader or without a write, so the last phase is a lower bound
  */
-@API(status = API.Status.INTERNAL)
 public record FailoverPhases(TrialResult trial, long detection, long election, long recognition,
         OptionalLong firstWrite, boolean unfinished) {
     /** Returns at most {@code limit} of the trials that count in time to leader, spread from fastest to slowest. */

@@ -2,10 +2,8 @@ package dev.longhaul.results.measure.summary;
 
 import dev.longhaul.results.measure.Sample;
 import dev.longhaul.results.record.RunHeader;
-import org.apiguardian.api.API;
 
 /** The configured round-trip times of a topology. */
-@API(status = API.Status.INTERNAL)
 public final class RoundTrips {
     private RoundTrips() {
     }

@@ -16,7 +16,6 @@ import dev.longhaul.results.record.TrialKind;
 import java.util.List;
 import java.util.SortedMap;
 import java.util.TreeMap;
-import org.apiguardian.api.API;
 
 /**
  * The figures of one system in a topology whose regions are all the same RTT apart. Samples are in nanoseconds.
@@ -31,7 +30,6 @@ import org.apiguardian.api.API;
  * @param paused leader pauses that triggered an election
  * @param degraded for each level of packet loss or slow links, the minutes in which an election began
  */
-@API(status = API.Status.INTERNAL)
 public record RttFigures(double rtt, boolean real, Rate elections, double leaderless, Sample localWrites,
         Sample remoteWrites, Sample downtime, Proportion paused, SortedMap<LinkTrouble, Proportion> degraded) {
     private static final double MILLISECOND = 1e6;

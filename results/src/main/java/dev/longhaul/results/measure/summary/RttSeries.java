@@ -9,7 +9,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.function.Predicate;
-import org.apiguardian.api.API;
 
 /**
  * The figures of one system and setting over a range of RTTs, and the thresholds at which it begins to fail. The
@@ -17,7 +16,6 @@ import org.apiguardian.api.API;
  *
  * @param points by rising RTT
  */
-@API(status = API.Status.INTERNAL)
 public record RttSeries(List<RttFigures> points) {
     /** Write downtime that grows by this factor is worth pointing out. */
     public static final int SLOWDOWN = 3;

@@ -15,10 +15,8 @@ import java.util.List;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.apiguardian.api.API;
 
 /** Figures over all configurations of a run. */
-@API(status = API.Status.INTERNAL)
 public record RunTotals(RunFigures analysis) {
     /** Returns how many trials are invalid because other programs starved their nodes of CPU time. */
     public long starvedTrials() {

@@ -23,7 +23,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.apiguardian.api.API;
 
 /**
  * What the clients of each region saw while one schedule of faults ran, and after its last heal.
@@ -31,7 +30,6 @@ import org.apiguardian.api.API;
  * @param regions the client regions that sent a request during the schedule, by name
  * @param elections how often a node became leader, including the node that had led before
  */
-@API(status = API.Status.INTERNAL)
 public record ScenarioFigures(TrialResult trial, List<Region> regions, long elections) {
     private static final double NOTICEABLE = 1.05;
 

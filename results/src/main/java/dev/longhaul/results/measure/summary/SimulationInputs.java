@@ -7,14 +7,12 @@ import dev.longhaul.results.record.Run;
 import dev.longhaul.results.record.TwinRecord;
 import java.util.Map;
 import java.util.TreeMap;
-import org.apiguardian.api.API;
 
 /**
  * What a simulation took over from the real trials.
  *
  * @param measuredRtts nanoseconds by pair of nodes, such as "0–1"; empty if the simulation used the configured RTTs
  */
-@API(status = API.Status.INTERNAL)
 public record SimulationInputs(Map<String, Long> measuredRtts, Sample diskSyncs) {
     /** Returns the inputs of a configuration that was simulated. */
     public static SimulationInputs of(Run run, Cell cell) {

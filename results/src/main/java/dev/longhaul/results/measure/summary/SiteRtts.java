@@ -4,10 +4,8 @@ import dev.longhaul.results.record.RunHeader;
 import java.util.List;
 import java.util.stream.DoubleStream;
 import java.util.stream.Stream;
-import org.apiguardian.api.API;
 
 /** The configured RTTs between the sites of a topology. A site is a region or a zone with nodes or clients. */
-@API(status = API.Status.INTERNAL)
 public record SiteRtts(RunHeader.WorldRecord topology) {
     /** Returns the sites with nodes, then those with clients only. */
     public List<String> sites() {

@@ -15,10 +15,8 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.ToIntFunction;
-import org.apiguardian.api.API;
 
 /** The figures of one simulated configuration, from the totals that a sweep stores. Times are in nanoseconds. */
-@API(status = API.Status.INTERNAL)
 public final class SweepFigures {
     private static final double MINUTES_PER_YEAR = 365.25 * 24 * 60;
     private static final double HOURS_PER_DAY = 24;

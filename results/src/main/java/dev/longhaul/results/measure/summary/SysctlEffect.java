@@ -14,7 +14,6 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
-import org.apiguardian.api.API;
 
 /**
  * A figure that is much shorter in one of two configurations that differ only in kernel settings.
@@ -24,7 +23,6 @@ import org.apiguardian.api.API;
  * @param times the figure in both configurations
  * @param proven whether there were enough trials to rule out chance
  */
-@API(status = API.Status.INTERNAL)
 public record SysctlEffect(Cell fast, Cell slow, Optional<Stage> stage, TrialKind fault, long length, Pair times,
         boolean proven) {
     /** Three trials against three just reach this level. The two limits below keep chance findings much rarer. */

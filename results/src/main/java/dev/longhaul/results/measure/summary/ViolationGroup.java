@@ -8,7 +8,6 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
-import org.apiguardian.api.API;
 
 /**
  * The violations of one kind on one key of a cluster. One bad read can expose dozens of lost writes, and a reader needs
@@ -17,7 +16,6 @@ import org.apiguardian.api.API;
  * @param key empty for a violation that involves no client operation
  * @param violations in the order in which they occurred; at least one
  */
-@API(status = API.Status.INTERNAL)
 public record ViolationGroup(Violation.Kind kind, String key, List<Violation> violations) {
     /** Groups violations, and orders the groups by the time at which each became visible. */
     public static List<ViolationGroup> of(List<Violation> violations) {

@@ -22,7 +22,6 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.LongToIntFunction;
 import java.util.stream.Collectors;
-import org.apiguardian.api.API;
 
 /**
  * The writes of one trial around its fault. Times are nanoseconds since the start of the run.
@@ -30,7 +29,6 @@ import org.apiguardian.api.API;
  * @param from the start of the first availability window; a later window starts exactly at the fault
  * @param probed whether the writes are probes; the gap of each client is then its write downtime
  */
-@API(status = API.Status.INTERNAL)
 public record WriteTimeline(long from, long to, List<Client> clients, boolean probed) {
     private static final long BEFORE_FAULT = 2_000_000_000L;
     private static final long LONGEST = 100_000 * Availability.WINDOW;

@@ -26,10 +26,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
-import org.apiguardian.api.API;
 
 /** The Applications section of the report and of the decision page. A run without an application has none. */
-@API(status = API.Status.INTERNAL)
 public record ApplicationSection(ApplicationText text) {
 
     private static final String ID = "applications";

@@ -18,10 +18,8 @@ import java.util.Map;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.apiguardian.api.API;
 
 /** The summary tables of the console and the first screen. A line break in a cell begins its note. */
-@API(status = API.Status.INTERNAL)
 public record ApplicationTables(ApplicationText text) {
 
     private static final String NOTHING = "-";

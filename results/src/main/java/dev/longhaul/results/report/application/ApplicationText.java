@@ -23,10 +23,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
-import org.apiguardian.api.API;
 
 /** The application's results in sentences, for the console and the pages. */
-@API(status = API.Status.INTERNAL)
 public record ApplicationText(Facts facts) {
 
     /** Returns whether the run measured nothing else, so that these results are its answer. */

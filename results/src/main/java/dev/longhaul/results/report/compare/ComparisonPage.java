@@ -36,10 +36,8 @@ import java.util.function.Function;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.apiguardian.api.API;
 
 /** {@code comparison.html}: which figures differ between two runs, and which the trials cannot tell apart. */
-@API(status = API.Status.INTERNAL)
 public final class ComparisonPage {
     private static final int FIRST_SCREEN_ROWS = 8;
     private static final String CHANCE = "CI is the 95% confidence interval. Even equal figures are marked Different "

@@ -29,10 +29,8 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.stream.Stream;
-import org.apiguardian.api.API;
 
 /** {@code protocols.html}: when a leader-based system writes faster, and when a leaderless one does. */
-@API(status = API.Status.INTERNAL)
 public final class ProtocolsPage {
     private static final List<String> KEYS = List.of("Shared keys", "Per-region keys");
     private static final double SECOND = 1e9;

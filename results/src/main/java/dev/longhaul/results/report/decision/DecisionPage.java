@@ -30,10 +30,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
-import org.apiguardian.api.API;
 
 /** {@code decision.html}: which product to choose, for a reader who must defend the choice. */
-@API(status = API.Status.INTERNAL)
 public final class DecisionPage {
     private static final String DEFINITIONS = "How these figures are defined";
     /** The first screen has room for this many products, shared equally among the topologies. */

@@ -30,10 +30,8 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.apiguardian.api.API;
 
 /** The answer of a run with products. Both decision.html and report.html take it from here, so they agree. */
-@API(status = API.Status.INTERNAL)
 public final class DecisionTitle {
     /** A title names at most this many products. */
     private static final int MOST_NAMES = 3;

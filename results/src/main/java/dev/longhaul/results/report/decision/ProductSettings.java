@@ -7,10 +7,8 @@ import dev.longhaul.results.report.page.Facts;
 import dev.longhaul.results.report.page.Prose;
 import java.util.List;
 import java.util.Optional;
-import org.apiguardian.api.API;
 
 /** The best of the timeouts that a product was tested with, in the product's own configuration syntax. */
-@API(status = API.Status.INTERNAL)
 public final class ProductSettings {
     private ProductSettings() {
     }

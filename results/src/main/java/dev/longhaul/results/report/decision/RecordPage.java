@@ -31,10 +31,8 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.apiguardian.api.API;
 
 /** The record of a resilience test: the last section of {@code decision.html}, and all of {@code record.html}. */
-@API(status = API.Status.INTERNAL)
 public final class RecordPage {
     /** The id of the record's section. The style sheet starts a new printed page there. */
     static final String ID = "record";

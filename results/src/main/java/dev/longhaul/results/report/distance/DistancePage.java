@@ -25,10 +25,8 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
-import org.apiguardian.api.API;
 
 /** The page that shows each system over a range of RTTs, simulated and on real nodes. */
-@API(status = API.Status.INTERNAL)
 public final class DistancePage {
     private DistancePage() {
     }

@@ -30,14 +30,12 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.apiguardian.api.API;
 
 /**
  * {@code junit.xml}: one test case for each suite and configuration, and one for each service objective and safety
  * check. A violation, a product's Fail or a missed enforced objective is a failure. Whatever gives the run exit code 2
  * or 4 is an error. A case without a valid trial is skipped.
  */
-@API(status = API.Status.INTERNAL)
 public final class JunitXml {
     private static final String OBJECTIVES = "Objectives";
     private static final String RUN = "Run";
@@ -188,8 +186,10 @@ public final class JunitXml {
 
     /** Returns the errors that concern the whole run, and its exit code if no other case explains that. */
     private static List<Case> runErrors(Facts facts, List<Case> others) {
-        List<Case> errors = UnmeasuredTopologies.of(facts.analysis.figures()).stream().map(name -> new Case(RUN, name, 0, "error",
-                "Not measured: " + name + ". Required trials were skipped or discarded.")).toList();
+        List<Case> errors = UnmeasuredTopologies.of(facts.analysis.figures()).stream()
+                .map(name -> new Case(RUN, name, 0, "error",
+                        "Not measured: " + name + ". Required trials were skipped or discarded."))
+                .toList();
         boolean explained = !errors.isEmpty() || others.stream().anyMatch(one -> one.tag.equals("error"));
         Optional<String> reason = switch (facts.evaluation().ending().cause()) {
             case SUCCESS -> Optional.empty();

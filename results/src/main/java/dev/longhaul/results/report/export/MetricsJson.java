@@ -30,14 +30,12 @@ import dev.longhaul.results.report.page.Facts;
 import java.util.List;
 import java.util.Locale;
 import java.util.OptionalLong;
-import org.apiguardian.api.API;
 
 /**
  * {@code metrics.json}: every figure with its n and interval. Times are in nanoseconds, rates per hour, and shares from
  * 0 to 1; an unknown value is null. {@code docs/reference/output-files.md} describes format {@value #FORMAT}. Within a
  * format, fields are only added.
  */
-@API(status = API.Status.INTERNAL)
 public final class MetricsJson {
     public static final int FORMAT = 4;
     private static final JsonNodeFactory NODES = JsonNodeFactory.instance;
@@ -68,9 +66,10 @@ public final class MetricsJson {
         root.putObject("machine").put("busy", machine.busy()).put("trials", machine.trials())
                 .put("late", machine.late()).put("worst", machine.worst());
         ArrayNode links = root.putArray("links");
-        facts.analysis.figures().links().forEach(l -> links.addObject().put("world", l.world()).put("a", l.a()).put("b", l.b())
-                .put("configured", l.configured()).put("error", l.error()).put("worst", l.worst())
-                .put("probes", l.probes()).put("failed", l.failed()));
+        facts.analysis.figures().links()
+                .forEach(l -> links.addObject().put("world", l.world()).put("a", l.a()).put("b", l.b())
+                        .put("configured", l.configured()).put("error", l.error()).put("worst", l.worst())
+                        .put("probes", l.probes()).put("failed", l.failed()));
         try {
             DefaultPrettyPrinter printer = new DefaultPrettyPrinter()
                     .withObjectIndenter(new DefaultIndenter("  ", "\n"));

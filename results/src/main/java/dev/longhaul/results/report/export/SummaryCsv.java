@@ -16,13 +16,11 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
-import org.apiguardian.api.API;
 
 /**
  * {@code summary.csv}: one row for each configuration (RFC 4180, UTF-8). An empty field means not measured. New columns
  * go at the end; {@code docs/reference/output-files.md} describes each.
  */
-@API(status = API.Status.INTERNAL)
 public final class SummaryCsv {
     private static final List<String> REAL = List.of("world", "timeout_min_ms", "timeout_max_ms", "heartbeat_ms",
             "protection",

@@ -1,7 +1,5 @@
 package dev.longhaul.results.report.finding;
 
-import org.apiguardian.api.API;
-
 /**
  * A weakness that the trials showed, or a gap in the evidence.
  *
@@ -10,7 +8,6 @@ import org.apiguardian.api.API;
  * @param trials how many trials could have shown it, and a retest needs; 0 for a gap in the evidence
  * @param limit the objective that was missed, in nanoseconds, or 0; a retest must meet this one
  */
-@API(status = API.Status.INTERNAL)
 public record Finding(String id, String product, String title, String evidence, String remedy, String conditions,
         int trials, long limit) {
     /** The baselines of earlier releases end the evidence of these checks with a product's text. */

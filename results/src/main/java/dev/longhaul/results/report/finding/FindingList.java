@@ -18,10 +18,8 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
-import org.apiguardian.api.API;
 
 /** The findings of a run, each with its status since the baseline, followed by those that only the baseline has. */
-@API(status = API.Status.INTERNAL)
 public record FindingList(List<Entry> entries) {
     /** One or two clean trials are often chance: the same cluster may recover in 7 s or in 15 s. */
     private static final int MIN_RETESTS = 3;

@@ -14,7 +14,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
-import org.apiguardian.api.API;
 
 /**
  * What a test record needs besides the run's measurements. The run directory keeps it, so that the record can be
@@ -24,7 +23,6 @@ import org.apiguardian.api.API;
  * @param endedAt when the trials had ended, in ISO 8601; empty if unknown
  * @param baselines none or one
  */
-@API(status = API.Status.INTERNAL)
 public record RecordInputs(String author, String endedAt, List<Baseline> baselines) {
     public static final RecordInputs NONE = new RecordInputs("", "", List.of());
     private static final String FILE = "record-inputs.json";

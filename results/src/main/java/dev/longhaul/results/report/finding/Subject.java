@@ -17,10 +17,8 @@ import java.util.Map;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.apiguardian.api.API;
 
 /** A configuration that a test record assesses. */
-@API(status = API.Status.INTERNAL)
 public record Subject(Facts facts, Assessment assessment, String topology, String name) {
     /** Returns the products of a run, or the built-in node if the run has no products. */
     public static List<Subject> of(Facts facts) {

@@ -7,10 +7,8 @@ import dev.longhaul.results.report.page.TimelineText;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
-import org.apiguardian.api.API;
 
 /** Turns the findings about a product into questions for its vendor. Gaps in the evidence are not the vendor's. */
-@API(status = API.Status.INTERNAL)
 public final class VendorQuestions {
     private static final String SLOW = "What keeps requests slow for so long?";
     private static final String MOVED = "Can the leader return to a preferred region by itself?";

@@ -5,10 +5,8 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
-import org.apiguardian.api.API;
 
 /** Replaces a file in one step, so that a reader sees the old content or the new, never a part. */
-@API(status = API.Status.INTERNAL)
 public final class AtomicFile {
     private AtomicFile() {
     }

@@ -3,10 +3,8 @@ package dev.longhaul.results.report.page;
 import dev.longhaul.results.chart.Numbers;
 import dev.longhaul.results.measure.Analysis;
 import java.util.OptionalLong;
-import org.apiguardian.api.API;
 
 /** Wording for the clocks of a run, and for the facts about its backend and host. */
-@API(status = API.Status.INTERNAL)
 public final class Backends {
     private Backends() {
     }

@@ -9,10 +9,8 @@ import java.util.Arrays;
 import java.util.Map;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
-import org.apiguardian.api.API;
 
 /** The names of the products and deployments of a run. */
-@API(status = API.Status.INTERNAL)
 public final class ChoiceNames {
     private final RunHeader run;
 

@@ -3,10 +3,8 @@ package dev.longhaul.results.report.page;
 import java.util.Map;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import org.apiguardian.api.API;
 
 /** Shows a run's stored command, which has the released names of its properties, with the names in the manual. */
-@API(status = API.Status.INTERNAL)
 public final class CommandText {
     private static final Map<String, String> RENAMED = Map.of("options", "deployments", "twin", "simulation",
             "installation", "existing-cluster");

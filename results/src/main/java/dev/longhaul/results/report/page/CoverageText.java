@@ -11,10 +11,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
-import org.apiguardian.api.API;
 
 /** Says which faults of the {@link FaultStandard} a product has had. */
-@API(status = API.Status.INTERNAL)
 public final class CoverageText {
     /** A longer list of untested faults would hide the rest of the page. */
     private static final int MAX_LISTED = 12;

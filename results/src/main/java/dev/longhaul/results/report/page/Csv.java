@@ -3,10 +3,8 @@ package dev.longhaul.results.report.page;
 import java.util.List;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
-import org.apiguardian.api.API;
 
 /** Writes CSV rows (RFC 4180). An apostrophe keeps a spreadsheet from running text such as {@code =1+1}. */
-@API(status = API.Status.INTERNAL)
 public final class Csv {
     private static final Pattern NUMBER = Pattern.compile("[-+]?[0-9.]+([eE][-+]?[0-9]+)?");
     /** The first characters of a formula; some spreadsheets also accept their full-width forms. */

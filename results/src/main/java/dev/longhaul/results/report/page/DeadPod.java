@@ -13,13 +13,11 @@ import java.util.Optional;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
-import org.apiguardian.api.API;
 
 /**
  * The cause of a lasting partial outage on Kubernetes: the clients' Service kept a pod of the failed worker. Runs store
  * the cluster's state only as notes, so the texts matched here are part of their format.
  */
-@API(status = API.Status.INTERNAL)
 public record DeadPod(String cause, String remedy) {
     private static final Pattern SERVICE = Pattern.compile("^Clients connect to the Service ([\\w-]+)");
     private static final Pattern PLACED = Pattern.compile("(\\S+) on (\\S+) \\(");

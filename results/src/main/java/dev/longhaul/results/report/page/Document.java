@@ -11,13 +11,11 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Set;
-import org.apiguardian.api.API;
 
 /**
  * A page: a first screen that gives the answer, a navigation bar, and sections. It renders as one HTML file that loads
  * nothing else, or as Markdown.
  */
-@API(status = API.Status.INTERNAL)
 public final class Document {
     private record Titled(String id, String heading, Section body) {}
 

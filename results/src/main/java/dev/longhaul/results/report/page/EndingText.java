@@ -6,10 +6,8 @@ import dev.longhaul.results.evaluation.Ending;
 import dev.longhaul.results.evaluation.RunEvaluation;
 import dev.longhaul.results.evaluation.UnmeasuredTopologies;
 import java.util.Optional;
-import org.apiguardian.api.API;
 
 /** Says why a run does not exit with 0, for the console, the pages and {@code junit.xml}. */
-@API(status = API.Status.INTERNAL)
 public final class EndingText {
     private EndingText() {
     }

@@ -26,10 +26,8 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
-import org.apiguardian.api.API;
 
 /** A view of an analysis for pages. It orders topologies and settings, and gives each its color and marker. */
-@API(status = API.Status.INTERNAL)
 public final class Facts {
     public final Analysis analysis;
     private final List<String> worlds;

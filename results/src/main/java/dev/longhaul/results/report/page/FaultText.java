@@ -11,10 +11,8 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
-import org.apiguardian.api.API;
 
 /** Describes a recorded fault in one line: what it was, and which nodes or links it hit. */
-@API(status = API.Status.INTERNAL)
 public final class FaultText {
     private static final Pattern LINKS_IN_PROOF = Pattern.compile("\\[([^]]+)]");
 

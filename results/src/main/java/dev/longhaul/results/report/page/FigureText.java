@@ -17,10 +17,8 @@ import java.util.Optional;
 import java.util.function.DoubleFunction;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
-import org.apiguardian.api.API;
 
 /** Formats any registered figure for pages and the console. */
-@API(status = API.Status.INTERNAL)
 public final class FigureText {
 
     /** Precedes a downtime that was measured with an operator who acts at once. */

@@ -5,13 +5,11 @@ import java.util.List;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.apiguardian.api.API;
 
 /**
  * A table of headline figures. The first column labels the rows. On a phone, each row becomes a card. Raw data belongs
  * in a {@link dev.longhaul.results.chart.Table} instead.
  */
-@API(status = API.Status.INTERNAL)
 public final class Grid {
     private final List<Value> head;
     private final List<List<Value>> rows = new ArrayList<>();

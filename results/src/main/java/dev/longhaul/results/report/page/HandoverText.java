@@ -4,10 +4,8 @@ import dev.longhaul.results.measure.TrialResult;
 import dev.longhaul.results.record.Cell;
 import java.util.List;
 import java.util.stream.Stream;
-import org.apiguardian.api.API;
 
 /** Says that a user's kill command let the leader hand over, so that its figures are not those of a crash. */
-@API(status = API.Status.INTERNAL)
 public final class HandoverText {
     private HandoverText() {
     }

@@ -4,10 +4,8 @@ import dev.longhaul.results.record.HarnessFailure;
 import dev.longhaul.results.record.RunHeader;
 import java.util.List;
 import java.util.Optional;
-import org.apiguardian.api.API;
 
 /** What a page says about failures of the harness. A run that failed opens with the cause, not with advice. */
-@API(status = API.Status.INTERNAL)
 public final class HarnessNotes {
     private static final int LONGEST_IN_TITLE = 240;
 

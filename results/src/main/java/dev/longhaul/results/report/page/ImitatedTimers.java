@@ -4,10 +4,8 @@ import dev.longhaul.results.record.RunHeader;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
-import org.apiguardian.api.API;
 
 /** Tells the reader that a run simulated only the timers of a product, and did not run the product. */
-@API(status = API.Status.INTERNAL)
 public final class ImitatedTimers {
     private ImitatedTimers() {
     }

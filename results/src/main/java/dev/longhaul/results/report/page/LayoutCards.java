@@ -14,10 +14,8 @@ import java.util.Map;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
-import org.apiguardian.api.API;
 
 /** A row of small diagrams, which show where the processes of each configuration ran. */
-@API(status = API.Status.INTERNAL)
 public final class LayoutCards {
     /** With more configurations, those with the same layout share a diagram. */
     private static final int PER_ROW = 4;

@@ -5,10 +5,8 @@ import dev.longhaul.results.record.Routing;
 import dev.longhaul.results.record.RunHeader;
 import java.util.Optional;
 import java.util.stream.Stream;
-import org.apiguardian.api.API;
 
 /** Warns the reader where the kind of links affects the figures. The console and the pages use the same text. */
-@API(status = API.Status.INTERNAL)
 public final class LinkNotes {
     /** What a run on a TCP proxy does not show. */
     public static final String PROXY_EFFECTS = "A proxy acknowledges TCP segments during a partition, so recovery"

@@ -17,10 +17,8 @@ import java.util.Optional;
 import java.util.OptionalDouble;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.apiguardian.api.API;
 
 /** Says why a configuration's trials had less than the default load. */
-@API(status = API.Status.INTERNAL)
 public record LoadText(Facts facts, Cell cell) {
     private static final double SECOND = 1e9;
 

@@ -23,10 +23,8 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
-import org.apiguardian.api.API;
 
 /** The words for objectives and their results, shared by the console, the pages and {@code junit.xml}. */
-@API(status = API.Status.INTERNAL)
 public final class ObjectiveText {
     /** A page has room for this many alerts, and a summary for this many names. */
     private static final int LISTED = 2;

@@ -22,10 +22,8 @@ import java.util.OptionalDouble;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.apiguardian.api.API;
 
 /** Says which run measured each system of a comparison, and where the runs were unlike. */
-@API(status = API.Status.INTERNAL)
 public final class OriginNotes {
     /** The id of the table of runs. */
     public static final String ID = "runs";

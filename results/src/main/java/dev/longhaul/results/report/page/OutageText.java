@@ -18,10 +18,8 @@ import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.apiguardian.api.API;
 
 /** The sentences that say which requests failed, and why. The console, the pages and the findings share them. */
-@API(status = API.Status.INTERNAL)
 public record OutageText(Facts facts, Cell cell) {
     private static final long NOTABLE = 1_000_000_000;
 

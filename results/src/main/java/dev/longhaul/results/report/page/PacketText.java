@@ -7,10 +7,8 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import org.apiguardian.api.API;
 
 /** Describes a topology's burst loss, duplication, reordering and MTU, for the report and the console. */
-@API(status = API.Status.INTERNAL)
 public final class PacketText {
     private PacketText() {
     }

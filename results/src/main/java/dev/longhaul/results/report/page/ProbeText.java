@@ -20,10 +20,8 @@ import java.util.Map;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.apiguardian.api.API;
 
 /** The words for downtime, its resolution and the limits of the lost-write count, for pages and the console. */
-@API(status = API.Status.INTERNAL)
 public final class ProbeText {
     private static final double NEARLY_ALL = 0.9;
 

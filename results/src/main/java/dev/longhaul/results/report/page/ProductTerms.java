@@ -10,10 +10,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import org.apiguardian.api.API;
 
 /** Describes a configuration as its vendor would, for a reader who does not know Longhaul's names. */
-@API(status = API.Status.INTERNAL)
 public record ProductTerms(Facts facts, Cell cell) {
     private static final List<String> NUMBERS = List.of("one", "two", "three", "four", "five");
     /** Closer sites may be the zones of one region. */

@@ -5,10 +5,8 @@ import dev.longhaul.results.report.Markdown;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Collectors;
-import org.apiguardian.api.API;
 
 /** Running text with bold parts, code and links, for HTML and Markdown. */
-@API(status = API.Status.INTERNAL)
 public final class Prose {
     private enum Style {
         PLAIN,

@@ -10,10 +10,8 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.IntFunction;
-import org.apiguardian.api.API;
 
 /** Describes when nodes exited by themselves and when they served again, for the timeline and the console. */
-@API(status = API.Status.INTERNAL)
 public final class RestartText {
     private static final int LISTED_REPEATS = 12;
 

@@ -19,10 +19,8 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.apiguardian.api.API;
 
 /** What every page says about a run before its results: its context, and any reason to doubt it. */
-@API(status = API.Status.INTERNAL)
 public final class RunNotes {
     private RunNotes() {
     }

@@ -10,13 +10,11 @@ import java.util.Map;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
-import org.apiguardian.api.API;
 
 /**
  * A part of a {@link Document}: a sequence of blocks, each with an HTML and a Markdown form. All text is escaped.
  * Empty content adds no block, and a section without blocks is left out of the page.
  */
-@API(status = API.Status.INTERNAL)
 public final class Section {
     private record Block(Consumer<Html> html, Supplier<String> markdown, Section folded) {
         boolean visible() {

@@ -16,10 +16,8 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
-import org.apiguardian.api.API;
 
 /** The words for the figures of {@link Targets}, shared by all pages and the console. */
-@API(status = API.Status.INTERNAL)
 public final class ServiceText {
     /** Defines the figure of each target. */
     public static final String DOWNTIME = "Downtime is the longest outage during a fault or after its heal. "

@@ -3,10 +3,8 @@ package dev.longhaul.results.report.page;
 import dev.longhaul.results.record.Cell;
 import dev.longhaul.results.record.EarlierVariant;
 import dev.longhaul.results.record.Timeouts;
-import org.apiguardian.api.API;
 
 /** A system with its election timeouts. */
-@API(status = API.Status.INTERNAL)
 public record Setting(String system, Timeouts timeouts) {
     public static Setting of(Cell cell) {
         return new Setting(cell.system(), cell.timeouts());

@@ -7,10 +7,8 @@ import java.util.List;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.apiguardian.api.API;
 
 /** The facts and warnings that systems have reported about their own clusters. */
-@API(status = API.Status.INTERNAL)
 public final class SystemNotes {
     private SystemNotes() {
     }

@@ -4,10 +4,8 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.stream.IntStream;
-import org.apiguardian.api.API;
 
 /** Lays out paragraphs and tables within a fixed number of columns, without dropping any text. */
-@API(status = API.Status.INTERNAL)
 public final class TerminalText {
     /** The width of a run's output. */
     public static final int WIDTH = 120;

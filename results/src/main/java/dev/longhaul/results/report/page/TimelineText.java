@@ -23,10 +23,8 @@ import java.util.Optional;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
-import org.apiguardian.api.API;
 
 /** The sentences for what a median downtime does not show, shared by the console, the pages and the findings. */
-@API(status = API.Status.INTERNAL)
 public record TimelineText(Facts facts, Cell cell) {
     /** Shorter outages after a heal, and shorter slow periods, appear only in the report's table. */
     private static final long NOTABLE_OUTAGE = 1_000_000_000;

@@ -19,10 +19,8 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.apiguardian.api.API;
 
 /** Says that a run did not finish, and what its last trials saw. The console and all pages use these sentences. */
-@API(status = API.Status.INTERNAL)
 public final class UnfinishedRun {
     private static final int MAX_TRIALS = 5;
     private static final long SECOND = 1_000_000_000;

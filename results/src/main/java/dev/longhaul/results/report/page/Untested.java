@@ -22,10 +22,8 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
-import org.apiguardian.api.API;
 
 /** What a run says nothing about, so that nobody takes a missing figure for a good one. */
-@API(status = API.Status.INTERNAL)
 public final class Untested {
     private Untested() {
     }

@@ -9,10 +9,8 @@ import dev.longhaul.results.report.Markdown;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
-import org.apiguardian.api.API;
 
 /** A cell of a {@link Grid}: a figure or label in bold, with optional notes, status, bar and link. */
-@API(status = API.Status.INTERNAL)
 public final class Value {
     private final String text;
     private final List<String> notes = new ArrayList<>();

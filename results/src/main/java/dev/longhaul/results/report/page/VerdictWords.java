@@ -16,10 +16,8 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.apiguardian.api.API;
 
 /** Describes verdicts, objectives and the findings behind them. Each description is a clause without a period. */
-@API(status = API.Status.INTERNAL)
 public final class VerdictWords {
     private VerdictWords() {
     }

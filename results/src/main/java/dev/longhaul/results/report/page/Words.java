@@ -12,10 +12,8 @@ import dev.longhaul.results.record.TrialKind;
 import dev.longhaul.results.record.TrialRecord;
 import java.util.List;
 import java.util.Locale;
-import org.apiguardian.api.API;
 
 /** The terms and number formats of all pages: one term for each concept. */
-@API(status = API.Status.INTERNAL)
 public final class Words {
     /** A cold start can take no time, because a quorum may elect a leader while the last node is still starting. */
     public static final String BEFORE_LAST_UP = "before the last node started";

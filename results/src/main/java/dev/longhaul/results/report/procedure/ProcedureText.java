@@ -28,10 +28,8 @@ import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.apiguardian.api.API;
 
 /** The tables and sentences about operator steps, for the console and the pages. A run without any has none. */
-@API(status = API.Status.INTERNAL)
 public record ProcedureText(Facts facts) {
 
     private static final int MAX_STEPS = 200;

@@ -7,10 +7,8 @@ import dev.longhaul.results.report.page.Facts;
 import dev.longhaul.results.report.page.ProbeText;
 import dev.longhaul.results.report.page.Words;
 import java.util.Optional;
-import org.apiguardian.api.API;
 
 /** The system of a run that is proposed as the remedy for another, and how the two compare under the same steps. */
-@API(status = API.Status.INTERNAL)
 public record Remedy(String text, String system, Sample without, Sample with) {
 
     /** Returns nothing for the remedy itself, or if the run names none. */

@@ -23,10 +23,8 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
-import org.apiguardian.api.API;
 
 /** What a run shows about kernel settings: which setting shortens a recovery or a failover, or which one to try. */
-@API(status = API.Status.INTERNAL)
 public final class KernelAdvice {
     private static final String RETRIES = "tcp_retries2";
     private static final String SUGGESTED = RETRIES + "=5";

@@ -18,10 +18,8 @@ import java.util.List;
 import java.util.function.Predicate;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
-import org.apiguardian.api.API;
 
 /** The Recovery section of the report and of the decision page: recovery by partition length, and by other faults. */
-@API(status = API.Status.INTERNAL)
 public record RecoverySection(Facts facts) {
     private static final double SECOND = 1e9;
 

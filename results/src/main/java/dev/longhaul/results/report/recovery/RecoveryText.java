@@ -18,10 +18,8 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
-import org.apiguardian.api.API;
 
 /** The words for recovery figures, shared by all pages and the console. */
-@API(status = API.Status.INTERNAL)
 public final class RecoveryText {
     /** Defines both figures. */
     public static final String DEFINITION = "Recovery time starts when the fault is removed (healed). Service has "

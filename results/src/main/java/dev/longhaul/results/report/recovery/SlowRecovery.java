@@ -9,13 +9,11 @@ import dev.longhaul.results.report.page.Words;
 import java.util.Comparator;
 import java.util.Optional;
 import java.util.stream.Stream;
-import org.apiguardian.api.API;
 
 /**
  * A recovery that a good verdict must not hide. No objective covers recovery, so titles and verdicts name it. Like the
  * objectives, it goes by the worst trial of any fault, which a median would hide.
  */
-@API(status = API.Status.INTERNAL)
 public record SlowRecovery(Facts facts, Cell cell, RecoveryTimes fault, Sample times) {
     /** A recovery of at least this many nanoseconds is slow. */
     public static final long SLOW = 10_000_000_000L;

@@ -29,10 +29,8 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.apiguardian.api.API;
 
 /** The answer of a run in one line, and the sentence that justifies it. */
-@API(status = API.Status.INTERNAL)
 public final class Headline {
     private static final String BUSY = "The host was too busy to measure any setting";
 

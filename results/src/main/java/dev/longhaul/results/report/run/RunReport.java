@@ -22,10 +22,8 @@ import dev.longhaul.results.report.section.ReportSections;
 import dev.longhaul.results.report.size.DataSizeSection;
 import java.util.List;
 import java.util.Optional;
-import org.apiguardian.api.API;
 
 /** Assembles {@code report.html} and {@code report.md}. The first screen depends on what the run was for. */
-@API(status = API.Status.INTERNAL)
 public final class RunReport {
     private final Facts facts;
     private final Optional<FailedTest> test;

@@ -15,10 +15,8 @@ import dev.longhaul.results.report.page.Section;
 import dev.longhaul.results.report.page.Words;
 import java.util.List;
 import java.util.OptionalLong;
-import org.apiguardian.api.API;
 
 /** Answers whether a leader with a bad disk gives up leadership, or holds up the cluster. */
-@API(status = API.Status.INTERNAL)
 public final class DiskSection {
     /** A chaos run can have thousands of disk faults. */
     private static final int ANSWERS = 12;

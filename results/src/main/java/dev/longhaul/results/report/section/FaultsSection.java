@@ -52,7 +52,8 @@ record FaultsSection(Configurations run) {
 
     /** The Recovery suite's partitions. Healthy containers prove no redundancy, so only service is shown. */
     private List<Prose> recoveries(CellResult result) {
-        return RecoveryTimes.of(run.facts().analysis.figures(), result.cell()).stream().filter(RecoveryTimes::fixedLength)
+        return RecoveryTimes.of(run.facts().analysis.figures(), result.cell()).stream()
+                .filter(RecoveryTimes::fixedLength)
                 .map(times -> Prose.of("Recovery after a " + times.label() + ": " + Words.middle(times.service())
                         + " (median, n = " + Words.n(times.service()) + ")."))
                 .toList();

@@ -19,10 +19,8 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.apiguardian.api.API;
 
 /** The charts directly below the result: election frequency, time to leader and split-brain, for every setting. */
-@API(status = API.Status.INTERNAL)
 public final class KeyCharts {
     private final Configurations run;
 

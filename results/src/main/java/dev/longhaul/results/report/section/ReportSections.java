@@ -17,10 +17,8 @@ import dev.longhaul.results.report.size.DataSizeSection;
 import dev.longhaul.results.report.tolerance.ToleranceSection;
 import java.util.List;
 import java.util.Map;
-import org.apiguardian.api.API;
 
 /** Adds the sections of a run's report that follow its first screen. A section without data is left out. */
-@API(status = API.Status.INTERNAL)
 public final class ReportSections {
     private ReportSections() {
     }

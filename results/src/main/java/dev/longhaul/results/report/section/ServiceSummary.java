@@ -27,10 +27,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
-import org.apiguardian.api.API;
 
 /** The headline figures of a Compose project: downtime by target, latency by client region, and safety. */
-@API(status = API.Status.INTERNAL)
 public final class ServiceSummary {
     private final Facts facts;
     private final FigureSet figures;

@@ -11,10 +11,8 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
-import org.apiguardian.api.API;
 
 /** Names and descriptions of safety violations. */
-@API(status = API.Status.INTERNAL)
 public final class ViolationText {
     /** The most serious kind first. Diverged primaries explain the stale reads and lost writes that follow. */
     public static final Comparator<Violation.Kind> BY_SEVERITY = Comparator

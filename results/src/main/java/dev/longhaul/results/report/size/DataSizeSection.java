@@ -21,10 +21,8 @@ import java.util.Locale;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.apiguardian.api.API;
 
 /** The Data size section of the report and of the decision page. A run without a fill has none. */
-@API(status = API.Status.INTERNAL)
 public record DataSizeSection(Facts facts) {
     /** The anchor of the section. */
     public static final String ID = "data-size";

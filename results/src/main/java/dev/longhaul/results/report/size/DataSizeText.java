@@ -15,10 +15,8 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.stream.Stream;
-import org.apiguardian.api.API;
 
 /** The titles, names and verdict reasons of a run with fills. */
-@API(status = API.Status.INTERNAL)
 public final class DataSizeText {
     private static final int MOST_NAMES = 3;
 

@@ -9,10 +9,8 @@ import dev.longhaul.results.report.page.Words;
 import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.apiguardian.api.API;
 
 /** The catch-ups, node replacements or restores of one configuration, in words. */
-@API(status = API.Status.INTERNAL)
 public record Transfer(Facts facts, Cell cell, TransferTimes figures) {
     /** Returns those of a run, by system and then by rising size. */
     public static List<Transfer> all(Facts facts) {

@@ -27,10 +27,8 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.stream.Stream;
-import org.apiguardian.api.API;
 
 /** The files of a sweep: the page in HTML and Markdown, its heat maps, and the CSV table. */
-@API(status = API.Status.INTERNAL)
 public final class SweepPage {
     /** A wider table does not fit on paper. */
     private static final int COLUMNS_PER_TABLE = 5;

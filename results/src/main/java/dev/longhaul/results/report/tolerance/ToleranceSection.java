@@ -34,10 +34,8 @@ import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.DoubleStream;
 import java.util.stream.Stream;
-import org.apiguardian.api.API;
 
 /** The tolerance of each configuration, and the forecast if the topology has an exposure. */
-@API(status = API.Status.INTERNAL)
 public final class ToleranceSection {
     public static final String ID = "tolerance";
     private static final double SECOND = 1e9;

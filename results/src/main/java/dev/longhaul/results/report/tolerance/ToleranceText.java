@@ -31,10 +31,8 @@ import java.util.OptionalDouble;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
-import org.apiguardian.api.API;
 
 /** What tolerances and forecasts mean for a run's recommendation, for the pages and the console. */
-@API(status = API.Status.INTERNAL)
 public final class ToleranceText {
     private static final double SECOND = 1e9;
 

@@ -21,7 +21,6 @@ import java.util.Set;
 import java.util.function.Function;
 import java.util.function.IntFunction;
 import java.util.function.Predicate;
-import org.apiguardian.api.API;
 
 /** Where the clusters of a run live, and what they share: the run's origin of time and their names. Opened once a run. */
 public interface Backend extends AutoCloseable {
@@ -125,19 +124,16 @@ public interface Backend extends AutoCloseable {
     }
 
     /** Returns the container engine if the nodes run in a VM or on another machine. */
-    @API(status = API.Status.INTERNAL)
     default Optional<RemoteEngine> remoteEngine() {
         return Optional.empty();
     }
 
     /** Returns a test of whether the container with an ID is no part of this run. */
-    @API(status = API.Status.INTERNAL)
     default Predicate<String> foreignContainers() {
         return id -> false;
     }
 
     /** Returns a lookup from a container's ID to the name of its cluster. For use by one thread. */
-    @API(status = API.Status.INTERNAL)
     default Function<String, Optional<String>> containerClusters() {
         return id -> Optional.empty();
     }
@@ -224,7 +220,6 @@ public interface Backend extends AutoCloseable {
     void close();
 
     /** Releases what would outlive the process. A shutdown hook calls it while trials may still be running. */
-    @API(status = API.Status.INTERNAL)
     default void abort() {
         close();
     }

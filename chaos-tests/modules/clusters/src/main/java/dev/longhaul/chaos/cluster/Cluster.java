@@ -18,7 +18,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
-import org.apiguardian.api.API;
 
 /**
  * A running set of nodes over the links of a world, and the only clock that a trial sees. All times are ns since the run's origin.
@@ -88,7 +87,6 @@ public interface Cluster extends AutoCloseable {
     }
 
     /** Whether the system relies on an operator to return from this fault. */
-    @API(status = API.Status.INTERNAL)
     default boolean needsOperator(Effect fault) {
         return false;
     }
@@ -114,35 +112,29 @@ public interface Cluster extends AutoCloseable {
     }
 
     /** Waits until the supporting processes pass their health checks. At the deadline, describes one that fails. */
-    @API(status = API.Status.INTERNAL)
     default Optional<String> awaitHealthy(long deadline) {
         return Optional.empty();
     }
 
     /** Empty if the system does not place its supporting processes. */
-    @API(status = API.Status.INTERNAL)
     default Optional<CompanionPlacement> placement() {
         return Optional.empty();
     }
 
     /** Until {@link #awaitSteady}, a heal does not wait for a restarted node to return to its normal timeouts. */
-    @API(status = API.Status.INTERNAL)
     default void deferSteady() {
     }
 
     /** Waits until every node is up and uses its normal timeouts, and returns whether that happened in time. */
-    @API(status = API.Status.INTERNAL)
     default boolean awaitSteady() {
         return true;
     }
 
     /** Suspends the warm-up of the run's pre-started processes until the next calibration, or for {@code nanos}. */
-    @API(status = API.Status.INTERNAL)
     default void suspendSpares(long nanos) {
     }
 
     /** Returns whether a restart of this node would now wait for a pre-started process to warm up. */
-    @API(status = API.Status.INTERNAL)
     default boolean lacksSpare(int node) {
         return false;
     }
@@ -153,13 +145,11 @@ public interface Cluster extends AutoCloseable {
     }
 
     /** The cluster's fill, and the means to move it; empty if the cluster has none. */
-    @API(status = API.Status.INTERNAL)
     default Optional<FilledCluster> filled() {
         return Optional.empty();
     }
 
     /** Empty unless Longhaul has started the cluster from a product's descriptor or a Compose file. */
-    @API(status = API.Status.INTERNAL)
     default Optional<NodeControl> control() {
         return Optional.empty();
     }
@@ -168,25 +158,21 @@ public interface Cluster extends AutoCloseable {
     Load start(Workload workload);
 
     /** The cluster's probes; empty if it supports none. */
-    @API(status = API.Status.INTERNAL)
     default Optional<Probes> probes() {
         return Optional.empty();
     }
 
     /** Returns the probes if they are running, without creating them. */
-    @API(status = API.Status.INTERNAL)
     default Optional<Probes> runningProbes() {
         return probes().filter(Probes::isRunning);
     }
 
     /** Sets up named operations, and returns what their clients need; empty if the cluster takes no real load. */
-    @API(status = API.Status.INTERNAL)
     default Optional<ClientHost> clientHost(List<String> operations, long rateCap) {
         return Optional.empty();
     }
 
     /** Returns true once for a cluster that Longhaul has just formed, and whose replicas may not be in sync yet. */
-    @API(status = API.Status.INTERNAL)
     default boolean takeUnsettled() {
         return false;
     }
@@ -218,13 +204,11 @@ public interface Cluster extends AutoCloseable {
     }
 
     /** The {@code HOST:PORT} of a node for a program in a {@link #clientContainer}. */
-    @API(status = API.Status.INTERNAL)
     default Optional<String> addressInRegion(int node) {
         return Optional.empty();
     }
 
     /** See {@link Deployment#secrets()}. */
-    @API(status = API.Status.INTERNAL)
     default Map<String, String> secrets() {
         return Map.of();
     }
@@ -252,13 +236,11 @@ public interface Cluster extends AutoCloseable {
     void trial(String name);
 
     /** Everything that a fault can hit: the nodes, and then the supporting processes. */
-    @API(status = API.Status.INTERNAL)
     default List<ServiceInstance> instances() {
         return ServiceInstance.of(world().nodes(), List.of(), List.of());
     }
 
     /** The nodes and supporting processes that a fault has hit. */
-    @API(status = API.Status.INTERNAL)
     default List<ServiceInstance> hitBy(Effect effect) {
         return effect.nodes().stream().map(instances()::get).toList();
     }

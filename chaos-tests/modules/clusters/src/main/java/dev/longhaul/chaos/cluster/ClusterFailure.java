@@ -2,7 +2,6 @@ package dev.longhaul.chaos.cluster;
 
 import dev.longhaul.chaos.engine.EngineException;
 import java.util.function.Supplier;
-import org.apiguardian.api.API;
 
 /** The harness failed, or a node ended by itself: nothing that was measured since can be relied on. The message says what and where. */
 public sealed class ClusterFailure extends RuntimeException permits LateLinks {
@@ -34,7 +33,6 @@ public sealed class ClusterFailure extends RuntimeException permits LateLinks {
     }
 
     /** A call that can be interrupted. */
-    @API(status = API.Status.INTERNAL)
     public interface Blocking<T> {
         T call() throws InterruptedException;
     }

@@ -1,10 +1,8 @@
 package dev.longhaul.chaos.cluster;
 
 import java.util.Optional;
-import org.apiguardian.api.API;
 
 /** Puts the roles of a cluster's supporting processes, such as a database's primary, in the same regions every time. */
-@API(status = API.Status.INTERNAL)
 public interface CompanionPlacement {
     /** Returns nothing if every role is in its place. Otherwise starts a move, and describes what is missing. */
     Optional<String> attempt();

@@ -7,14 +7,12 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
-import org.apiguardian.api.API;
 
 /**
  * The requests and operator procedures with which Longhaul fills a {@link Deployment} and moves its data. Requests go
  * directly to a node, over no emulated link, and several threads send them at once. An {@link IOException} means that
  * the node did not respond as it should; its message must contain no secret.
  */
-@API(status = API.Status.INTERNAL)
 public interface DataStore {
 
     /** The machines of nodes that are down and have no data. */

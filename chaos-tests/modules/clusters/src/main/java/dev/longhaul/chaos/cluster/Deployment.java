@@ -16,7 +16,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.function.Consumer;
-import org.apiguardian.api.API;
 
 /**
  * One cluster of a {@link SystemUnderTest}, from before its start to its end. Whatever was agreed at its set-up stays in here. Methods may be called
@@ -41,7 +40,6 @@ public interface Deployment {
     }
 
     /** Takes what a deployment learns about its cluster as a whole. */
-    @API(status = API.Status.INTERNAL)
     interface Observer {
         /** Records a text without secrets for the report. */
         void note(RunEvent.Note.Kind kind, String text);
@@ -55,7 +53,6 @@ public interface Deployment {
     }
 
     /** Called once, before any process starts. */
-    @API(status = API.Status.INTERNAL)
     default void reportTo(Observer observer) {
     }
 
@@ -70,7 +67,6 @@ public interface Deployment {
     }
 
     /** The line that best explains the exit of a process, without secrets. Empty if no log is kept. */
-    @API(status = API.Status.INTERNAL)
     default String lastError(int process) {
         return "";
     }
@@ -122,7 +118,6 @@ public interface Deployment {
     }
 
     /** Runs {@link #setUp} and {@link #rehearse}. Returns false if they failed, and the user keeps the cluster. */
-    @API(status = API.Status.INTERNAL)
     default boolean becomesUsable() {
         setUp();
         rehearse();
@@ -180,13 +175,11 @@ public interface Deployment {
     }
 
     /** Empty if the system takes no operator steps. */
-    @API(status = API.Status.INTERNAL)
     default Optional<OperatorRequests> operatorRequests() {
         return Optional.empty();
     }
 
     /** How to fill the cluster and move its data; empty if Longhaul cannot. */
-    @API(status = API.Status.INTERNAL)
     default Optional<DataStore> store() {
         return Optional.empty();
     }
@@ -197,19 +190,16 @@ public interface Deployment {
     }
 
     /** Runs the health checks of the supporting processes once, and describes the first failure. */
-    @API(status = API.Status.INTERNAL)
     default Optional<String> unhealthy() throws InterruptedException {
         return Optional.empty();
     }
 
     /** See {@link Cluster#placement()}. */
-    @API(status = API.Status.INTERNAL)
     default Optional<CompanionPlacement> placement() {
         return Optional.empty();
     }
 
     /** After a health check times out: throws {@link ClusterFailure} if a component of Longhaul caused that. */
-    @API(status = API.Status.INTERNAL)
     default void requireOwnParts() {
     }
 
@@ -219,7 +209,6 @@ public interface Deployment {
     }
 
     /** The secrets that requests can use, such as a token that the setup has kept, by name. Never print them. */
-    @API(status = API.Status.INTERNAL)
     default Map<String, String> secrets() {
         return Map.of();
     }
@@ -244,19 +233,16 @@ public interface Deployment {
     }
 
     /** Whether clients can delete a key. */
-    @API(status = API.Status.INTERNAL)
     default boolean canDelete() {
         return false;
     }
 
     /** Returns how clients log in, if they do. The first call may send requests. */
-    @API(status = API.Status.INTERNAL)
     default Optional<Login> login() {
         return Optional.empty();
     }
 
     /** Returns the keys that {@link #clients} use, if the system must know a key before its first value. */
-    @API(status = API.Status.INTERNAL)
     default Optional<DeclaredKeys> declaredKeys() {
         return Optional.empty();
     }
@@ -267,7 +253,6 @@ public interface Deployment {
     }
 
     /** Sets up named operations, so that later {@link #clients} can send them. The cap applies to their cleanup. */
-    @API(status = API.Status.INTERNAL)
     default void prepare(List<String> operations, long rateCap) throws InterruptedException {
     }
 

@@ -8,10 +8,8 @@ import dev.longhaul.results.record.FaultRecord;
 import dev.longhaul.results.record.ServiceInstance;
 import java.util.List;
 import java.util.Optional;
-import org.apiguardian.api.API;
 
 /** Turns the effect of a fault into a line of the run directory. */
-@API(status = API.Status.INTERNAL)
 public final class FaultRecords {
     private FaultRecords() {
     }

@@ -2,10 +2,8 @@ package dev.longhaul.chaos.cluster;
 
 import dev.longhaul.results.record.FillRecord;
 import java.util.function.Supplier;
-import org.apiguardian.api.API;
 
 /** What a cluster with a fill offers beyond {@link Cluster}: its store, and control of its links and disks. */
-@API(status = API.Status.INTERNAL)
 public interface FilledCluster {
 
     FillRecord fill();

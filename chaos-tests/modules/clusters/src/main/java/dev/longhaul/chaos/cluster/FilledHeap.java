@@ -1,10 +1,8 @@
 package dev.longhaul.chaos.cluster;
 
 import dev.longhaul.results.record.FillRecord;
-import org.apiguardian.api.API;
 
 /** The heap of a built-in node that gets a fill. */
-@API(status = API.Status.INTERNAL)
 public final class FilledHeap {
     /** The heap that a key takes beside its value: the key's text, and the objects of its entry. */
     private static final int BYTES_PER_KEY = 200;

@@ -13,7 +13,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.ToIntFunction;
 import java.util.stream.IntStream;
-import org.apiguardian.api.API;
 
 /** The addresses of one cluster, as its nodes have to be told them. Known before any node starts, and the same in all lives of a node. */
 public interface Ground {
@@ -74,7 +73,6 @@ public interface Ground {
     }
 
     /** The supporting processes that a fault hits when it is aimed at these nodes. */
-    @API(status = API.Status.INTERNAL)
     default List<Integer> hitBy(Fault fault, Collection<Integer> nodes) {
         return List.of();
     }

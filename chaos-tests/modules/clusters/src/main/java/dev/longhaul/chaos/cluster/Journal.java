@@ -12,7 +12,6 @@ import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 import java.util.function.Predicate;
-import org.apiguardian.api.API;
 
 /**
  * One cluster's order of events: each line goes to the sink and into the view under one lock, and whoever waits is told. Failures of the
@@ -68,7 +67,6 @@ public final class Journal {
     }
 
     /** Records an injection or a heal. A failure to write must not hide the fault from the caller, who has to heal it. */
-    @API(status = API.Status.INTERNAL)
     public Effect report(Effect effect, Cluster cluster) {
         try {
             return FaultRecords.report(effect, cluster, trial, sink);
@@ -140,7 +138,6 @@ public final class Journal {
     }
 
     /** Returns an observer that records a deployment's notes and failures here. */
-    @API(status = API.Status.INTERNAL)
     public Deployment.Observer observer(String cluster) {
         return new Deployment.Observer() {
             @Override

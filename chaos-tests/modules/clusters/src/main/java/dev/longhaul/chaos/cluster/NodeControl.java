@@ -6,10 +6,8 @@ import java.time.Duration;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
-import org.apiguardian.api.API;
 
 /** What an operator can do to the nodes of a cluster. A method that fails throws {@link ClusterFailure}. */
-@API(status = API.Status.INTERNAL)
 public interface NodeControl {
 
     OperatorRequests requests();

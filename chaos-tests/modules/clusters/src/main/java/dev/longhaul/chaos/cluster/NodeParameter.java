@@ -8,10 +8,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
-import org.apiguardian.api.API;
 
 /** One optional setting of the built-in node, with its value. */
-@API(status = API.Status.INTERNAL)
 public interface NodeParameter {
     /** Returns the setting as command-line arguments. */
     List<String> arguments();

@@ -21,7 +21,6 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
-import org.apiguardian.api.API;
 
 /** The harness's own questions to nodes. They go straight to the node, over no link: what they ask about is timed by the node. */
 public final class NodeRest {
@@ -69,7 +68,6 @@ public final class NodeRest {
     }
 
     /** Streams the response to a GET into a file, and fails unless its status is 200. */
-    @API(status = API.Status.INTERNAL)
     public void download(InetSocketAddress node, String path, Path file, Duration timeout) throws IOException {
         int status = send(HttpRequest.newBuilder(uri(node, path)).timeout(timeout).build(),
                 HttpResponse.BodyHandlers.ofFile(file, StandardOpenOption.CREATE, StandardOpenOption.WRITE,

@@ -9,10 +9,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Predicate;
-import org.apiguardian.api.API;
 
 /** The optional settings of the built-in node that the user chose. The node uses its defaults for all others. */
-@API(status = API.Status.INTERNAL)
 public record NodeTuning(List<NodeParameter> parameters) {
     public static final NodeTuning NONE = new NodeTuning(List.of());
 

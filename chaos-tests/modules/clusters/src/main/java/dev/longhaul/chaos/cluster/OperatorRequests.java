@@ -6,13 +6,11 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.IntPredicate;
-import org.apiguardian.api.API;
 
 /**
  * The parts of operator steps that depend on a system's descriptor. A step is passed as written. A mistake in it throws
  * {@link ProfileException}. No result or message has a secret.
  */
-@API(status = API.Status.INTERNAL)
 public interface OperatorRequests {
     String FIXED_IDENTITY = "'replace' needs a descriptor, because a Compose project or a chart names its nodes itself."
             + " Use 'clean_restart' with a changed 'environment'";

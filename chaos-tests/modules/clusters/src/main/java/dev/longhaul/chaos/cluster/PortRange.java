@@ -5,10 +5,8 @@ import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.Socket;
 import java.util.stream.IntStream;
-import org.apiguardian.api.API;
 
 /** The loopback ports of nodes that run as local processes. They lie below the usual ephemeral range. */
-@API(status = API.Status.INTERNAL)
 public final class PortRange {
     /** The lowest port. */
     public static final int FIRST = 20_000;

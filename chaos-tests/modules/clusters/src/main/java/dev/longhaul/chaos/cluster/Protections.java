@@ -5,10 +5,8 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Locale;
 import java.util.stream.IntStream;
-import org.apiguardian.api.API;
 
 /** The Raft extensions with which the built-in node prevents spurious elections and stale leaders. */
-@API(status = API.Status.INTERNAL)
 public record Protections(boolean preVote, boolean checkQuorum, boolean stickiness) {
     /** The names of the extensions in properties and files, in the order of the components. */
     public static final List<String> NAMES = List.of("prevote", "checkquorum", "stickiness");

@@ -2,7 +2,6 @@ package dev.longhaul.chaos.cluster;
 
 import dev.longhaul.results.record.FaultRecord;
 import dev.longhaul.results.record.RunLine;
-import org.apiguardian.api.API;
 
 /**
  * Where the lines of a run go: the run directory, or measures in memory. One cluster calls it from one thread at a time, in the order in
@@ -14,7 +13,6 @@ public interface RunSink {
     void accept(RunLine line);
 
     /** Takes the {@link FaultRecord#provisional() provisional} record of a fault that was just injected or healed. */
-    @API(status = API.Status.INTERNAL)
     default void faultChanged(FaultRecord fault) {
     }
 }

@@ -2,14 +2,12 @@ package dev.longhaul.chaos.cluster;
 
 import dev.longhaul.results.record.Access.Answer;
 import java.time.Duration;
-import org.apiguardian.api.API;
 
 /**
  * A secret in a key-value store. Overwriting the secret revokes its old value.
  *
  * @param local whether to use local reads, which may be stale
  */
-@API(status = API.Status.INTERNAL)
 public record StoredSecret(Writer writer, Reader reader, boolean local) implements Withdrawable {
     private static final String OLD = "old";
     private static final String NEW = "new";

@@ -12,7 +12,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
-import org.apiguardian.api.API;
 
 /** A system that clusters can be made of: Longhaul's own node, or somebody else's product. It keeps nothing; each cluster is a {@link Deployment}. */
 public interface SystemUnderTest {
@@ -52,14 +51,12 @@ public interface SystemUnderTest {
     }
 
     /** Everything that a fault can hit in this topology, by process number. */
-    @API(status = API.Status.INTERNAL)
     default List<ServiceInstance> instances(World world) {
         return ServiceInstance.of(world.nodes(), serviceNames(), beside(world).stream()
                 .map(one -> new CompanionRecord(world.name(), one.kind(), one.region())).toList());
     }
 
     /** The service name of each node; empty if the nodes are alike. */
-    @API(status = API.Status.INTERNAL)
     default List<String> serviceNames() {
         return List.of();
     }
@@ -95,7 +92,6 @@ public interface SystemUnderTest {
     }
 
     /** Returns the topology's roles that are not among {@link #nodeRoles()}. */
-    @API(status = API.Status.INTERNAL)
     default List<NodeRole> missingRoles(World world) {
         return world.roles().stream().distinct().filter(role -> !nodeRoles().contains(role)).toList();
     }

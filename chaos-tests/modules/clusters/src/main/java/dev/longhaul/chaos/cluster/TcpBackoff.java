@@ -1,9 +1,6 @@
 package dev.longhaul.chaos.cluster;
 
-import org.apiguardian.api.API;
-
 /** What TCP's exponential backoff adds to a recovery. All times are in nanoseconds. */
-@API(status = API.Status.INTERNAL)
 public final class TcpBackoff {
     /** Linux's longest retransmission timeout. */
     private static final long LONGEST = 120_000_000_000L;

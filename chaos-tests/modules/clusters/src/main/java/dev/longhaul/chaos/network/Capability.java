@@ -8,10 +8,8 @@ import dev.longhaul.regions.World;
 import java.util.EnumSet;
 import java.util.Optional;
 import java.util.Set;
-import org.apiguardian.api.API;
 
 /** A kind of {@link Impairment} that a {@link Network} may support. */
-@API(status = API.Status.INTERNAL)
 public enum Capability {
     /** Delays traffic, with or without jitter. */
     DELAY,

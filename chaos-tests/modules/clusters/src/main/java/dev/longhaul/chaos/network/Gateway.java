@@ -3,7 +3,6 @@ package dev.longhaul.chaos.network;
 import dev.longhaul.chaos.engine.Images;
 import dev.longhaul.chaos.engine.LinkServer;
 import dev.longhaul.chaos.engine.PodSet;
-import org.apiguardian.api.API;
 
 /**
  * What runs in the gateway container of a {@link PodSet}.
@@ -11,7 +10,6 @@ import org.apiguardian.api.API;
  * @param builtInNodes whether the nodes are built-in nodes, which can be dialed by any address. A product's
  *        certificates and clients may accept only its host names and the ports published on this host.
  */
-@API(status = API.Status.INTERNAL)
 public record Gateway(LinkServer server, Images.Image image, boolean builtInNodes) {
     /** Names the image, and says whether nodes bypass it. */
     public String description() {

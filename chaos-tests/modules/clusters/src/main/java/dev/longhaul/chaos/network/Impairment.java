@@ -1,7 +1,6 @@
 package dev.longhaul.chaos.network;
 
 import dev.longhaul.regions.PacketEffects;
-import org.apiguardian.api.API;
 
 /**
  * Everything that a {@link Network} does to the traffic on one directed link.
@@ -12,7 +11,6 @@ import org.apiguardian.api.API;
  * @param loss the share of packets that are lost, from 0 to below 1
  * @param packets needs {@link Capability#PACKETS}
  */
-@API(status = API.Status.INTERNAL)
 public record Impairment(State state, long delay, long jitter, long bandwidth, double loss, PacketEffects packets) {
     /** Traffic passes unchanged. */
     public static final Impairment NONE = delay(0);

@@ -6,7 +6,6 @@ import java.util.Collection;
 import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
-import org.apiguardian.api.API;
 
 /**
  * Carries the traffic of one cluster over directed links, and impairs each link on request. A network knows no fault
@@ -14,7 +13,6 @@ import org.apiguardian.api.API;
  *
  * <p>One thread at a time changes a network. A method that fails throws {@link LinkException}.
  */
-@API(status = API.Status.INTERNAL)
 public interface Network extends AutoCloseable {
     /**
      * When a change took effect, in {@link System#nanoTime()}.

@@ -5,10 +5,8 @@ import java.util.LinkedHashMap;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
-import org.apiguardian.api.API;
 
 /** The latency that the networks of one run were measured to add by themselves, by {@link Network#overheadKey()}. */
-@API(status = API.Status.INTERNAL)
 public final class Overheads {
     /** The key of {@link #text()} among the facts in run.json. */
     public static final String FACT = "overhead_of_links";

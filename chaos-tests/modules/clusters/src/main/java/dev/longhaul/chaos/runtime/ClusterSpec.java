@@ -7,7 +7,6 @@ import dev.longhaul.links.embedded.Settings;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
-import org.apiguardian.api.API;
 
 /**
  * The cluster for which a {@link NodeRuntime} is created.
@@ -17,7 +16,6 @@ import org.apiguardian.api.API;
  * @param filled whether the cluster gets a fill. Its built-in nodes then have a heap of their own size, and cannot
  *        share containers with other clusters.
  */
-@API(status = API.Status.INTERNAL)
 public record ClusterSpec(String name, Layout layout, SystemUnderTest system, Settings proxySettings, boolean filled) {
     boolean hasBuiltInNodes() {
         return system.rest().isPresent();

@@ -16,13 +16,11 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
-import org.apiguardian.api.API;
 
 /**
  * One start of a node in a container. There are three ways to signal the node. From the most to the least precise, they
  * are {@link #viaHost}, {@link #viaHelper} and {@link #viaEngine}.
  */
-@API(status = API.Status.INTERNAL)
 public abstract class ContainerProcess implements NodeProcess {
     private static final Duration EXIT_TIMEOUT = Duration.ofSeconds(20);
 

@@ -36,10 +36,8 @@ import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.IntStream;
-import org.apiguardian.api.API;
 
 /** Runs nodes in containers. Pods take seconds to create, so a cluster leaves its pods to the next one that fits. */
-@API(status = API.Status.INTERNAL)
 public final class ContainerProvider implements RuntimeProvider {
     static final Type TYPE = new Type("containers", true, Set.of(FaultKind.values()),
             options -> new ContainerProvider(ContainerSetup.find(options)));

@@ -25,10 +25,8 @@ import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.function.BiConsumer;
-import org.apiguardian.api.API;
 
 /** A cluster in the containers of a {@link PodSet}. Its proxy or packet router runs in the pods' gateway. */
-@API(status = API.Status.INTERNAL)
 public final class ContainerRuntime implements NodeRuntime {
     private static final String DATA = "/data";
 

@@ -8,7 +8,6 @@ import dev.longhaul.chaos.engine.LinkServer;
 import dev.longhaul.chaos.engine.PacketSupport;
 import dev.longhaul.chaos.network.Gateway;
 import java.util.Optional;
-import org.apiguardian.api.API;
 
 /**
  * A container engine that responds, and the images that it has.
@@ -18,7 +17,6 @@ import org.apiguardian.api.API;
  * @param direct whether nodes reach each other directly, and only clients use the proxy
  * @param whyNoPackets why the embedded proxy replaces the packet links that the run prefers
  */
-@API(status = API.Status.INTERNAL)
 public record ContainerSetup(Engine engine, Images images, Images.Image productProxy, Images.Image builtInProxy,
         boolean direct, Optional<String> whyNoPackets) {
     /** The links are those that the run asked for. */

@@ -17,14 +17,12 @@ import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.function.BiConsumer;
-import org.apiguardian.api.API;
 
 /**
  * Runs the nodes of one cluster. Nodes are numbered as in the cluster's {@link Layout}, so companions such as a
  * database count as nodes. Threads may start different nodes at once. A method that fails throws
  * {@link ClusterFailure}.
  */
-@API(status = API.Status.INTERNAL)
 public interface NodeRuntime extends AutoCloseable {
     /**
      * The addresses of one port of a node. They stay the same when the node restarts.

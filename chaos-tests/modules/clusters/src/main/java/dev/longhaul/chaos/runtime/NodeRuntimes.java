@@ -9,10 +9,8 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.BiFunction;
 import java.util.function.Supplier;
-import org.apiguardian.api.API;
 
 /** The registry of node runtimes. A new runtime needs an entry in {@link #ALL} or {@link #ORCHESTRATORS}. */
-@API(status = API.Status.INTERNAL)
 public final class NodeRuntimes {
     /** Selects the first runtime that this host can provide. */
     public static final String AUTO = "auto";

@@ -18,10 +18,8 @@ import dev.longhaul.results.record.BackendDescription;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import org.apiguardian.api.API;
 
 /** Runs nodes as child processes of the harness. Needs Linux. */
-@API(status = API.Status.INTERNAL)
 public final class ProcessProvider implements RuntimeProvider {
     static final Type TYPE = new Type("processes", false, Set.of(FaultKind.values()),
             options -> new ProcessProvider(NodeClasses.ofHarness(), true));

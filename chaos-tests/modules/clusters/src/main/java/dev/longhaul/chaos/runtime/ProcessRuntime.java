@@ -33,10 +33,8 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
-import org.apiguardian.api.API;
 
 /** A cluster of child processes that listen on loopback. Its proxy runs inside the harness. */
-@API(status = API.Status.INTERNAL)
 public final class ProcessRuntime implements NodeRuntime {
     private static final int LOG_LINES = 12;
     private static final int MAX_EXEC_OUTPUT = 10_000;

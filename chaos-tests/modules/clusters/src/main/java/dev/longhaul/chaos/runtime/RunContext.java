@@ -3,7 +3,6 @@ package dev.longhaul.chaos.runtime;
 import dev.longhaul.chaos.cluster.NodeRest;
 import dev.longhaul.chaos.cluster.place.Janitor;
 import dev.longhaul.chaos.cluster.place.RunFolder;
-import org.apiguardian.api.API;
 
 /**
  * The resources of a run that a {@link RuntimeProvider} may use. The backend owns and closes them.
@@ -12,5 +11,4 @@ import org.apiguardian.api.API;
  * @param janitor cleans up when the harness exits, even after {@code kill -9}
  * @param rest a client for the built-in node's API
  */
-@API(status = API.Status.INTERNAL)
 public record RunContext(String label, RunFolder folder, Janitor janitor, NodeRest rest) {}

@@ -14,10 +14,8 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.function.Predicate;
-import org.apiguardian.api.API;
 
 /** Creates the {@link NodeRuntime} of each cluster of one run, and owns what those runtimes share. */
-@API(status = API.Status.INTERNAL)
 public interface RuntimeProvider extends AutoCloseable {
     /**
      * An entry of {@link NodeRuntimes}.

@@ -4,10 +4,8 @@ import dev.longhaul.chaos.cluster.place.NodeProcess;
 import dev.longhaul.chaos.engine.Launch;
 import dev.longhaul.chaos.engine.SpareStart;
 import java.util.Optional;
-import org.apiguardian.api.API;
 
 /** Starts spare processes: JVMs of the built-in node that warm up and then wait to be told which node they are. */
-@API(status = API.Status.INTERNAL)
 public interface SpareSource {
     /** A warm process that is reserved for one node. */
     interface Spare {

@@ -13,10 +13,8 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeoutException;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
-import org.apiguardian.api.API;
 
 /** The Docker Compose program on this host. Its methods throw {@link EngineException}. */
-@API(status = API.Status.INTERNAL)
 public final class ComposeCli {
     private static final List<List<String>> PROGRAMS = List.of(List.of("docker", "compose"), List.of("docker-compose"));
     private static final Duration QUICK = Duration.ofSeconds(60);

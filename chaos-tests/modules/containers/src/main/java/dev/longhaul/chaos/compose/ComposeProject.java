@@ -17,10 +17,8 @@ import java.util.TreeMap;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.apiguardian.api.API;
 
 /** A user's Compose project, after Compose has merged its files and resolved variables, paths and {@code env_file}. */
-@API(status = API.Status.INTERNAL)
 public final class ComposeProject {
     /** Limits the containers of a project, including replicas. */
     public static final int MAX_SERVICES = 50;

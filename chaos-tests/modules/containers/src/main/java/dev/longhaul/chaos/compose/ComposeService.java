@@ -6,7 +6,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.StreamSupport;
-import org.apiguardian.api.API;
 
 /**
  * One container of a Compose project.
@@ -15,7 +14,6 @@ import org.apiguardian.api.API;
  * @param service the name in the Compose file
  * @param definition as Compose has resolved it, with each {@code $} doubled
  */
-@API(status = API.Status.INTERNAL)
 public record ComposeService(String name, String service, JsonNode definition) {
     /** The value of a text in a resolved model; empty if the text is missing. */
     public static String text(JsonNode value) {

@@ -23,7 +23,6 @@ import java.util.function.BiConsumer;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
-import org.apiguardian.api.API;
 
 /**
  * The part of a Compose project that a test runs.
@@ -34,7 +33,6 @@ import org.apiguardian.api.API;
  * @param shared the targets of mounts that several regions may write, because they carry no cluster data
  * @param platform present if the services are only the machines on which the system runs
  */
-@API(status = API.Status.INTERNAL)
 public record ComposeStack(ComposeProject project, List<Node> nodes, List<ComposeService> jobs,
         Map<String, String> images, List<String> shared, Optional<Platform> platform) {
     /** The name of the port to which clients connect. Other ports of a node are named by their number. */

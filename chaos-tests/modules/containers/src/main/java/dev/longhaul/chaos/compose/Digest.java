@@ -12,7 +12,6 @@ import java.util.Collection;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.function.Function;
-import org.apiguardian.api.API;
 
 /**
  * The hashes of an input in each {@link InputView}. Only the outline may be stored as it is, because the other two
@@ -21,7 +20,6 @@ import org.apiguardian.api.API;
  * @param released what earlier releases stored for the input: any of several hashes with commas between them, or empty
  *            if that is unknown
  */
-@API(status = API.Status.INTERNAL)
 public record Digest(String outline, String content, String released) {
     private static final int BYTES = 8;
 

@@ -8,10 +8,8 @@ import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
-import org.apiguardian.api.API;
 
 /** The services with {@code deploy.mode: global}, of which a stack runs one copy on every machine. */
-@API(status = API.Status.INTERNAL)
 public final class GlobalServices {
     /** Any other constraint may pin the service to one machine. */
     private static final Pattern BROAD_CONSTRAINT = Pattern

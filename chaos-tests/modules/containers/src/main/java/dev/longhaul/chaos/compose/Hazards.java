@@ -16,10 +16,8 @@ import java.util.TreeSet;
 import java.util.function.Function;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
-import org.apiguardian.api.API;
 
 /** Finds what keeps a service from being stretched, and what would give it access to the host. */
-@API(status = API.Status.INTERNAL)
 public final class Hazards {
     /** With these, a service could reach the host, or change its wiring and bypass the links. */
     private static final Pattern CAPABILITY = Pattern.compile("(?i)(CAP_)?(ALL|NET_ADMIN|NET_RAW|SYS_ADMIN|SYS_MODULE"

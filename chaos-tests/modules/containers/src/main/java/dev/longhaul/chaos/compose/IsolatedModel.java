@@ -17,13 +17,11 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
-import org.apiguardian.api.API;
 
 /**
  * Rewrites a project for one cluster. Each service joins the network namespace of a pod, which takes over the service's
  * names and addresses. Containers and volumes get the cluster's names, and writable bind mounts go to copies.
  */
-@API(status = API.Status.INTERNAL)
 public final class IsolatedModel {
     /** The {@link ComposeKeys#REWRITTEN} keys that the pod or the harness has taken over. */
     private static final List<String> REMOVED = List.of("networks", "ports", "expose", "hostname", "domainname",

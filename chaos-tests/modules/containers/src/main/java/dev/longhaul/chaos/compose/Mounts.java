@@ -12,10 +12,8 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
-import org.apiguardian.api.API;
 
 /** Decides which of the host's paths a cluster gets as copies, and finds the storage that several regions share. */
-@API(status = API.Status.INTERNAL)
 public final class Mounts {
     private static final String RELABEL = "selinux";
 

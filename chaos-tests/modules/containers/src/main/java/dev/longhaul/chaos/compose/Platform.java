@@ -5,10 +5,8 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import org.apiguardian.api.API;
 
 /** Software such as Kubernetes, which runs in a project's services and runs the system under test in its own pods. */
-@API(status = API.Status.INTERNAL)
 public interface Platform {
     /** A job that belongs to no region. It survives every fault, and reaches each node that is not isolated. */
     Optional<ComposeStack.Node> hub();

@@ -16,10 +16,8 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
-import org.apiguardian.api.API;
 
 /** Digests a Compose project as Compose has resolved it, with the content of host files in place of their paths. */
-@API(status = API.Status.INTERNAL)
 public final class ProjectDigest {
     /** Compose versions differ in whether they print these defaults. */
     private static final Set<String> DEFAULTS = Set.of("required=true", "restart=false", "create_host_path=true",

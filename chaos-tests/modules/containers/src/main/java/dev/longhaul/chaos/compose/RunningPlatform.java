@@ -7,10 +7,8 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
-import org.apiguardian.api.API;
 
 /** The {@link Platform} of one cluster. Its methods throw {@link EngineException}, and texts may contain secrets. */
-@API(status = API.Status.INTERNAL)
 public interface RunningPlatform {
     /** Is called on the platform's threads. */
     interface Listener {

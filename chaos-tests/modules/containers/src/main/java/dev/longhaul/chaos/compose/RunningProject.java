@@ -5,10 +5,8 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.IntPredicate;
-import org.apiguardian.api.API;
 
 /** What the container engine knows about the services of a cluster that Compose has started. */
-@API(status = API.Status.INTERNAL)
 public interface RunningProject {
     /** How far the start of a node has come. */
     enum State {

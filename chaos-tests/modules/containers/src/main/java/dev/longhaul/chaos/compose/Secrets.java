@@ -17,10 +17,8 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
-import org.apiguardian.api.API;
 
 /** Recognizes secrets, for masking and for digests, and collects those of a project. */
-@API(status = API.Status.INTERNAL)
 public final class Secrets {
     public static final Pattern CURL_CREDENTIAL = Pattern.compile("\\s(?:(?:-[a-zA-Z]*u|--user)[ =]*['\"]?[^\\s:]*:"
             + "|--oauth2-bearer[ =]+['\"]?|(?:-b|--cookie|['\"]Cookie:) +['\"]?[^\\s=]+=)(?![$/])([^\\s'\";]+)");

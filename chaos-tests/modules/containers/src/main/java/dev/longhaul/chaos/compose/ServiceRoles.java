@@ -11,13 +11,11 @@ import java.util.function.Function;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.apiguardian.api.API;
 
 /**
  * Groups the services of a project whose settings differ in names alone. Any other difference gives a service a role of
  * its own, which costs two trials but hides nothing.
  */
-@API(status = API.Status.INTERNAL)
 public final class ServiceRoles {
     private static final Pattern WORD = Pattern.compile("[A-Za-z0-9](?:[A-Za-z0-9_-]*[A-Za-z0-9])?");
     /** A variable such as {@code ZOO_MY_ID} names a member by a number. */

@@ -12,7 +12,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
-import org.apiguardian.api.API;
 import org.yaml.snakeyaml.LoaderOptions;
 import org.yaml.snakeyaml.Yaml;
 import org.yaml.snakeyaml.error.YAMLException;
@@ -25,7 +24,6 @@ import org.yaml.snakeyaml.nodes.SequenceNode;
  * Bounds the YAML of other tools, which may have aliases: a few hundred bytes of them can expand to gigabytes. Each
  * violation is an {@link EngineException} that names the source.
  */
-@API(status = API.Status.INTERNAL)
 public final class YamlLimits {
 
     public static final int MAX_BYTES = 32 << 20;

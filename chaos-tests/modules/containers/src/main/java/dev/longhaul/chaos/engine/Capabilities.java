@@ -3,10 +3,8 @@ package dev.longhaul.chaos.engine;
 import com.github.dockerjava.api.model.Capability;
 import java.util.List;
 import java.util.stream.Stream;
-import org.apiguardian.api.API;
 
 /** The Linux capabilities that a {@link Launch} can add. */
-@API(status = API.Status.INTERNAL)
 public final class Capabilities {
     /** Their names, without the prefix {@code CAP_}. */
     public static final List<String> NAMES = Stream.of(Capability.values()).filter(one -> one != Capability.ALL)

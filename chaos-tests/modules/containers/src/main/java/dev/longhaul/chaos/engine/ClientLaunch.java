@@ -3,7 +3,6 @@ package dev.longhaul.chaos.engine;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
-import org.apiguardian.api.API;
 
 /**
  * How a client program starts in a container.
@@ -12,7 +11,6 @@ import org.apiguardian.api.API;
  * @param command replaces the image's entry point
  * @param files the host's files to copy, by their paths relative to {@link #FOLDER}
  */
-@API(status = API.Status.INTERNAL)
 public record ClientLaunch(List<String> images, List<String> command, Map<String, String> environment,
         Map<String, Path> files) {
     /** The program's working directory. */

@@ -8,10 +8,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.function.BiConsumer;
-import org.apiguardian.api.API;
 
 /** The pod of a client region, through which a user's own containers join a running cluster. */
-@API(status = API.Status.INTERNAL)
 public final class ClientPod {
     private static final String SERVICE_LABEL = "com.docker.compose.service";
 

@@ -2,14 +2,12 @@ package dev.longhaul.chaos.engine;
 
 import java.time.Instant;
 import java.util.function.LongSupplier;
-import org.apiguardian.api.API;
 
 /**
  * Bounds on {@link System#nanoTime()} minus a wall clock, in nanoseconds. The wall clock may be that of a VM, which can
  * be seconds away from this machine's. A reading taken between a request and its reply bounds the offset on both sides
  * (Cristian's algorithm).
  */
-@API(status = API.Status.INTERNAL)
 public record ClockOffset(long low, long high) {
     /** The coarsest of the clocks counts microseconds. */
     private static final long RESOLUTION = 1_000;

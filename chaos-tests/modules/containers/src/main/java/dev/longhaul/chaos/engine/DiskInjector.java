@@ -16,13 +16,11 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.BiConsumer;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.apiguardian.api.API;
 
 /**
  * The harness's connection to {@code disk-injector.pl}, which runs in a container in one node's PID namespace. The
  * engine closes the script's input when the harness dies, and that ends its faults.
  */
-@API(status = API.Status.INTERNAL)
 public final class DiskInjector implements AutoCloseable {
     private static final int REPLY_SECONDS = 20;
     private static final String OK = "ok";

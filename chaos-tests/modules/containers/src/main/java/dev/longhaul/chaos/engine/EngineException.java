@@ -1,7 +1,6 @@
 package dev.longhaul.chaos.engine;
 
 import java.util.concurrent.Callable;
-import org.apiguardian.api.API;
 
 /** The engine cannot do what is needed; the message says what, and the cure where there is one. */
 public final class EngineException extends RuntimeException {
@@ -18,14 +17,12 @@ public final class EngineException extends RuntimeException {
     }
 
     /** Returns the failure for a program that this host lacks, which is no mistake in the user's files. */
-    @API(status = API.Status.INTERNAL)
     public static EngineException missingProgram(String message) {
         EngineException missing = new EngineException(message);
         missing.missingProgram = true;
         return missing;
     }
 
-    @API(status = API.Status.INTERNAL)
     public boolean isMissingProgram() {
         return missingProgram;
     }

@@ -1,14 +1,12 @@
 package dev.longhaul.chaos.engine;
 
 import java.util.Locale;
-import org.apiguardian.api.API;
 
 /**
  * What the engine's containers can use.
  *
  * @param memory in bytes
  */
-@API(status = API.Status.INTERNAL)
 public record EngineSize(int cores, long memory) {
     /** Returns the memory as {@code run.json} records it. */
     public String memoryText() {

@@ -5,10 +5,8 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
-import org.apiguardian.api.API;
 
 /** Tests by its ID whether a container of the engine belongs to anything but one run. For use by one thread. */
-@API(status = API.Status.INTERNAL)
 public final class ForeignContainers implements Predicate<String> {
     private final Engine engine;
     private final String run;

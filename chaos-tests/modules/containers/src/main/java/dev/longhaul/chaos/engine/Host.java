@@ -6,13 +6,11 @@ import java.io.StringWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Optional;
-import org.apiguardian.api.API;
 
 /**
  * The operating system of the harness, and the only way to the facilities that Linux alone has. With the system
  * property {@code longhaul.linux=false}, Longhaul behaves on Linux as it does on macOS.
  */
-@API(status = API.Status.INTERNAL)
 public final class Host {
     /** The system property that switches the Linux-only facilities off when it is {@code false}. */
     public static final String LINUX = "longhaul.linux";

@@ -16,10 +16,8 @@ import java.util.concurrent.TimeoutException;
 import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
-import org.apiguardian.api.API;
 
 /** Runs a program or a pipeline on this host, and collects whatever output its builders do not redirect. */
-@API(status = API.Status.INTERNAL)
 public final class HostCommand {
     /** One byte more than any parser accepts, so that the parser reports output that is too long. */
     static final int MAX_OUTPUT = (32 << 20) + 1;

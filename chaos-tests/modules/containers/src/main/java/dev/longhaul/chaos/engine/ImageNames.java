@@ -1,7 +1,6 @@
 package dev.longhaul.chaos.engine;
 
 import java.util.Optional;
-import org.apiguardian.api.API;
 
 /**
  * The images that somebody chose; where one is not chosen the official one is taken, or what the project builds in its place.
@@ -19,7 +18,6 @@ public record ImageNames(Optional<String> node, Optional<String> toxiproxy, Opti
         Optional<LinkServer> links, Optional<String> proxy, Optional<String> router, boolean mayFallBack,
         boolean routerOnly) {
     /** The pattern of an image's name. */
-    @API(status = API.Status.INTERNAL)
     public static final String VALID = "[a-z0-9][a-zA-Z0-9._:/@-]*";
 
     /** The official Toxiproxy. */

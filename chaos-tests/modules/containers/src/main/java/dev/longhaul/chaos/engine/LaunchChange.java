@@ -5,7 +5,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
-import org.apiguardian.api.API;
 
 /**
  * How a node differs from its descriptor or Compose file.
@@ -13,7 +12,6 @@ import org.apiguardian.api.API;
  * @param arguments appended to the command
  * @param files by absolute path
  */
-@API(status = API.Status.INTERNAL)
 public record LaunchChange(Optional<String> image, List<String> arguments, Map<String, String> environment,
         Map<String, String> files) {
 

@@ -1,7 +1,6 @@
 package dev.longhaul.chaos.engine;
 
 import java.util.Optional;
-import org.apiguardian.api.API;
 
 /**
  * A network of a Compose project.
@@ -9,5 +8,4 @@ import org.apiguardian.api.API;
  * @param subnet in CIDR notation; empty if the engine may choose
  * @param gateway the engine's own address; empty for the first address of the subnet
  */
-@API(status = API.Status.INTERNAL)
 public record NetworkPlan(String name, Optional<String> subnet, Optional<String> gateway) {}

@@ -20,7 +20,6 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
-import org.apiguardian.api.API;
 import org.awaitility.Awaitility;
 import org.awaitility.core.ConditionTimeoutException;
 
@@ -219,7 +218,6 @@ public record NodeContainer(DockerClient client, String id, OptionalLong hostPid
     }
 
     /** Sends the container's stop signal, kills it after the grace period, and returns when it has exited. */
-    @API(status = API.Status.INTERNAL)
     public void stop(Duration grace) {
         EngineException.translating("stopping container " + id, () -> {
             try {

@@ -9,13 +9,11 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import org.apiguardian.api.API;
 
 /**
  * A container's limit on open files. Some engines allow a billion, and programs such as HAProxy size their tables by
  * the limit. Longhaul only lowers the engine's default, because a rootless engine refuses to raise it.
  */
-@API(status = API.Status.INTERNAL)
 public record OpenFiles(long soft, long hard) {
     /** The default of Docker on Debian and Ubuntu, so a project that works there keeps working. */
     static final long MAX = 1_048_576;

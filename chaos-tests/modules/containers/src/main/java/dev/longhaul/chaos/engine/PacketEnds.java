@@ -5,10 +5,8 @@ import dev.longhaul.regions.Site;
 import java.net.InetSocketAddress;
 import java.util.List;
 import java.util.Map;
-import org.apiguardian.api.API;
 
 /** Pods whose traffic goes through one packet router. */
-@API(status = API.Status.INTERNAL)
 public interface PacketEnds {
     RouterClient router();
 

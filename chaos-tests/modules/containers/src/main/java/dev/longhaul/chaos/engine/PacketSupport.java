@@ -6,10 +6,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
-import org.apiguardian.api.API;
 
 /** Finds out whether a container engine can run the packet router and wire pods to it. */
-@API(status = API.Status.INTERNAL)
 public final class PacketSupport {
     private static final String PASSED = "passed";
     private static final String SELINUX_FIX = "; if SELinux denies /dev/net/tun, run"

@@ -10,13 +10,11 @@ import java.util.Optional;
 import java.util.function.BiConsumer;
 import java.util.function.BooleanSupplier;
 import java.util.stream.Stream;
-import org.apiguardian.api.API;
 
 /**
  * The containers of one node. An idle container holds the node's address and published ports, so both survive a
  * restart. The node's own container joins the idle container's network namespace.
  */
-@API(status = API.Status.INTERNAL)
 public final class Pod {
     private final Owner owner;
     private final Images images;

@@ -9,12 +9,10 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
-import org.apiguardian.api.API;
 
 /**
  * The harness's connection to {@code pod-helper.sh}, which sends and timestamps signals inside a node's PID namespace.
  */
-@API(status = API.Status.INTERNAL)
 public final class PodHelper {
     private static final int REPLY_SECONDS = 20;
     private static final int CLOCK_READINGS = 8;

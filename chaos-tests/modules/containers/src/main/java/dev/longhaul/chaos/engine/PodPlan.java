@@ -3,7 +3,6 @@ package dev.longhaul.chaos.engine;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import org.apiguardian.api.API;
 
 /**
  * The network identity of a Compose service, which its pod takes over.
@@ -15,7 +14,6 @@ import org.apiguardian.api.API;
  * @param sysctls those of the run, by the short names of {@link Sysctls}; they take precedence
  * @param ports the ports to which the harness connects; the first is the one for clients
  */
-@API(status = API.Status.INTERNAL)
 public record PodPlan(Map<String, Attachment> networks, String hostname, String domain, List<String> extraHosts,
         Dns dns, Map<String, String> ownSysctls, Map<String, String> sysctls, List<Integer> ports,
         Neighbors neighbors) {

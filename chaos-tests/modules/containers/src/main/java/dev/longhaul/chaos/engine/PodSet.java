@@ -11,7 +11,6 @@ import java.util.OptionalInt;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.IntStream;
-import org.apiguardian.api.API;
 
 /**
  * The containers and networks of one cluster. Each node has a {@link Pod}, and one gateway is the only route between
@@ -59,7 +58,6 @@ public final class PodSet implements PacketEnds, AutoCloseable {
     }
 
     /** @param pace if present, the pods start one at a time, each after a call of it */
-    @API(status = API.Status.INTERNAL)
     public void open(Optional<Runnable> pace) {
         String name = owner.cluster();
         List<Integer> nodes = IntStream.range(0, shape.nodes()).boxed().toList();

@@ -2,7 +2,6 @@ package dev.longhaul.chaos.engine;
 
 import java.util.List;
 import java.util.Map;
-import org.apiguardian.api.API;
 
 /**
  * An engine in a VM or on another machine, about which this host's cores and load say nothing.
@@ -10,7 +9,6 @@ import org.apiguardian.api.API;
  * @param run the run's label
  * @param image an image with bash
  */
-@API(status = API.Status.INTERNAL)
 public record RemoteEngine(Engine engine, String run, String image) {
     /** How long the timer sleeps between two lines, in nanoseconds. */
     public static final long TIMER_PERIOD = 1_000_000_000L;

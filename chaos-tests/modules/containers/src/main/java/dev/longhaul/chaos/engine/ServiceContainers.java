@@ -18,10 +18,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.IntStream;
-import org.apiguardian.api.API;
 
 /** Observes and restarts the containers that Compose has created for a cluster, and prepares their storage. */
-@API(status = API.Status.INTERNAL)
 public final class ServiceContainers {
     private static final Duration TIMEOUT = Duration.ofMinutes(5);
     private static final String DONE = "done";

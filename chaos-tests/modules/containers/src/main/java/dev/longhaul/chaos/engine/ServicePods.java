@@ -20,13 +20,11 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
-import org.apiguardian.api.API;
 
 /**
  * The networks, the packet router and the pods of one cluster that Compose starts. Unlike a {@link PodSet}, the pods
  * have the networks, names and addresses of the user's project, and can reach nothing outside the cluster.
  */
-@API(status = API.Status.INTERNAL)
 public final class ServicePods implements PacketEnds, AutoCloseable {
     private static final int FIRST_FORWARDED_PORT = 27_000;
     private static final Duration TIMEOUT = Duration.ofSeconds(30);

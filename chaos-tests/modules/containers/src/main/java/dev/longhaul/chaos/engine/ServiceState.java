@@ -4,14 +4,12 @@ import com.github.dockerjava.api.command.InspectContainerResponse.ContainerState
 import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.Map;
-import org.apiguardian.api.API;
 
 /**
  * The state of a Compose service's container.
  *
  * @param startedAt changes with each start; empty before the first
  */
-@API(status = API.Status.INTERNAL)
 public record ServiceState(String startedAt, boolean running, long exitCode) {
     /**
      * Returns the states of services by their names.

@@ -6,13 +6,11 @@ import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
-import org.apiguardian.api.API;
 
 /**
  * The sysctls that users may set, by their short names, such as {@code tcp_retries2}. Each one belongs to a network
  * namespace and only tunes TCP, so it can neither change the host nor open a way around a link.
  */
-@API(status = API.Status.INTERNAL)
 public final class Sysctls {
     /** Separates the numbers of one value where spaces would need quotes. */
     public static final String NUMBER_SEPARATOR = ":";

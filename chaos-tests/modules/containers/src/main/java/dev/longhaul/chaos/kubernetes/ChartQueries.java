@@ -8,10 +8,8 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
-import org.apiguardian.api.API;
 
 /** What {@code longhaul init} asks Helm before it renders a chart. */
-@API(status = API.Status.INTERNAL)
 public final class ChartQueries {
     private ChartQueries() {
     }

@@ -4,10 +4,8 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.IntStream;
-import org.apiguardian.api.API;
 
 /** The ports of every worker. The first leads to the clients' Service, and the others to pods as they are needed. */
-@API(status = API.Status.INTERNAL)
 public final class Entries {
     /** Kubernetes allocates the first 256 cluster IPs last. The API server and DNS have the 1st and the 10th. */
     static final String ADDRESS = "10.96.0.20";

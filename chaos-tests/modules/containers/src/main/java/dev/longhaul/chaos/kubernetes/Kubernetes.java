@@ -19,7 +19,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.apiguardian.api.API;
 
 /**
  * Releases, and the cluster that they need.
@@ -28,7 +27,6 @@ import org.apiguardian.api.API;
  * @param lateSecrets each {@code SECRET.KEY} that requests use, and that is not predicted
  * @param failover the nanoseconds for which a fault lasts at least
  */
-@API(status = API.Status.INTERNAL)
 public record Kubernetes(Releases releases, Map<String, Integer> regions, Entries entries,
         PodImages images, List<String> lateSecrets, long failover) implements Platform {
     public static final String CONTROL_PLANE = "control-plane";

@@ -19,10 +19,8 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
-import org.apiguardian.api.API;
 
 /** The Kubernetes objects of a {@link Release}. */
-@API(status = API.Status.INTERNAL)
 public final class Manifests {
     private static final String STATEFUL_SET = "StatefulSet";
     private static final int MAX_REPLICAS = 100;

@@ -6,14 +6,12 @@ import dev.longhaul.chaos.engine.Images;
 import java.util.List;
 import java.util.Map;
 import java.util.regex.Pattern;
-import org.apiguardian.api.API;
 
 /**
  * Finds the images of pods in the host's engine.
  *
  * @param replacements by an image's name, with or without its tag; a later entry overrides an earlier one
  */
-@API(status = API.Status.INTERNAL)
 public record PodImages(Map<String, List<String>> replacements) {
     public static String repository(String image) {
         return image.replaceFirst("(:[^/@]*)?(@.*)?$", "");

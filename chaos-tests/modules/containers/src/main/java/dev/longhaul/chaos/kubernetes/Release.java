@@ -14,7 +14,6 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
-import org.apiguardian.api.API;
 
 /**
  * What to install.
@@ -23,7 +22,6 @@ import org.apiguardian.api.API;
  * @param values later files override earlier ones
  * @param manifests files or directories of plain manifests, which come before the chart's objects
  */
-@API(status = API.Status.INTERNAL)
 public record Release(String name, String namespace, Optional<String> chart, Optional<String> version,
         List<Path> values, List<Path> manifests) {
     /** The names of releases, namespaces and nodes. */

@@ -14,7 +14,6 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.stream.Collectors;
-import org.apiguardian.api.API;
 
 /**
  * The releases of a system, and what can be known about them before a cluster runs. That serves to find mistakes early,
@@ -24,7 +23,6 @@ import org.apiguardian.api.API;
  * @param predicted the objects of all releases
  * @param unrendered Helm's error for each chart that may need objects of the cluster to render
  */
-@API(status = API.Status.INTERNAL)
 public record Releases(List<Release> all, Manifests predicted, List<String> unrendered) {
     /** Nodes get these only on request, because not every engine can grant them. */
     private static final List<String> OPTIONAL_CAPABILITIES = List.of("IPC_LOCK", "SYS_NICE", "SYS_RESOURCE");

@@ -47,7 +47,8 @@ class ImagesTest {
     @Test
     void whatTheRegistryAnswersInTheStreamIsTold() {
         assertEquals("manifest unknown", Images.pull(answering("""
-                {"errorDetail": {"message": "manifest unknown\\nand more"}, "error": "manifest unknown"}"""), "a:1", null));
+                {"errorDetail": {"message": "manifest unknown\\nand more"}, "error": "manifest unknown"}"""), "a:1",
+                null));
         assertEquals("the image is still missing after the pull", Images.pull(answering("""
                 {"status": "Pulling from a"}"""), "a:1", null));
     }

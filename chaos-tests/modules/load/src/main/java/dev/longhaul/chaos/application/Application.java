@@ -9,7 +9,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.Stream;
-import org.apiguardian.api.API;
 
 /**
  * What applications ask of a system: its named operations, their mix, and how a client library sends them.
@@ -19,7 +18,6 @@ import org.apiguardian.api.API;
  * @param renewal the operation that renews a lease; the last of its sources grants one
  * @param watch the operation that streams the changes of a key
  */
-@API(status = API.Status.INTERNAL)
 public record Application(Map<String, Declared> operations, Map<String, Double> mix, ClientPolicy policy,
         Optional<String> renewal, Optional<String> watch) {
 

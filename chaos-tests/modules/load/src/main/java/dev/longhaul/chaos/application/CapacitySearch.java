@@ -7,13 +7,11 @@ import java.util.List;
 import java.util.NavigableMap;
 import java.util.TreeMap;
 import java.util.function.LongFunction;
-import org.apiguardian.api.API;
 
 /**
  * Chooses the rates of a capacity search: it doubles the rate until a step fails, bisects, and confirms the result.
  * A short step can pass on a rate limiter's saved tokens, which the failed steps have used up by then.
  */
-@API(status = API.Status.INTERNAL)
 public final class CapacitySearch {
 
     private static final long FIRST_RATE = 50;

@@ -9,7 +9,6 @@ import java.util.List;
 import java.util.concurrent.Executor;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
-import org.apiguardian.api.API;
 
 /**
  * What a cluster provides to an application's clients.
@@ -18,7 +17,6 @@ import org.apiguardian.api.API;
  * @param keyPrefix unique to the run
  * @param measured the cluster's measurements so far; only the trial's thread uses the list
  */
-@API(status = API.Status.INTERNAL)
 public record ClientHost(LoadSite site, Transport.Maker transports, Executor thread, String keyPrefix,
         Supplier<CpuTicks> cpu, Consumer<RunLine> sink, List<Measurement> measured) {
 

@@ -8,7 +8,6 @@ import java.util.Set;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
-import org.apiguardian.api.API;
 
 /**
  * How a client library treats failures. Times are in nanoseconds.
@@ -20,7 +19,6 @@ import org.apiguardian.api.API;
  * @param renewAfter the share of its TTL after which a lease is renewed
  * @param retryOn the HTTP statuses that are retried even as refusals, and whose Retry-After replaces the backoff
  */
-@API(status = API.Status.INTERNAL)
 public record ClientPolicy(long timeout, long attemptTimeout, int retries, Backoff backoff, long lifetime,
         Set<String> sendOnce,
         boolean waitForNode, double renewAfter, Set<Integer> retryOn) {

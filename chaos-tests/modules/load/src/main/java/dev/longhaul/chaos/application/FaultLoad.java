@@ -15,10 +15,8 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.Predicate;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
-import org.apiguardian.api.API;
 
 /** An application during faults: its mix at a fixed rate, its leases and its watch. Runs on the clients' thread. */
-@API(status = API.Status.INTERNAL)
 public final class FaultLoad {
 
     private static final long SECOND = 1_000_000_000;

@@ -7,10 +7,8 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
-import org.apiguardian.api.API;
 
 /** A load at one rate, without retries: a warm-up that opens the connections, and then the measurement. */
-@API(status = API.Status.INTERNAL)
 public final class LoadWindow {
 
     private static final long WARM_UP = 1_000_000_000;

@@ -12,10 +12,8 @@ import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
-import org.apiguardian.api.API;
 
 /** An application's clients in all regions during one trial. Each method passes its work to the clients' thread. */
-@API(status = API.Status.INTERNAL)
 public final class Session implements AutoCloseable {
 
     /** For the requests that prepare a measurement. */

@@ -1,7 +1,5 @@
 package dev.longhaul.chaos.fault;
 
-import org.apiguardian.api.API;
-
 /** Something that is done to a cluster. */
 public sealed interface Fault {
     /** Its kind. */
@@ -154,6 +152,5 @@ public sealed interface Fault {
     }
 
     /** A fault of the pods that run on the target. */
-    @API(status = API.Status.INTERNAL)
     record OnPods(FaultKind kind, Target target) implements Fault {}
 }

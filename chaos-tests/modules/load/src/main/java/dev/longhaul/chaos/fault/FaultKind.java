@@ -3,7 +3,6 @@ package dev.longhaul.chaos.fault;
 import dev.longhaul.results.record.FaultNature;
 import java.util.Locale;
 import java.util.Optional;
-import org.apiguardian.api.API;
 
 /** The kinds of {@link Fault}; {@link #text()} is how schedules and the run directory spell them. */
 public enum FaultKind {
@@ -117,7 +116,6 @@ public enum FaultKind {
     }
 
     /** Whether it acts on pods, which only a system on Kubernetes has. */
-    @API(status = API.Status.INTERNAL)
     public boolean needsPods() {
         return this == POD_KILL || this == POD_DELETE || this == DRAIN;
     }
@@ -131,7 +129,6 @@ public enum FaultKind {
      * Whether a product's imitated election timers predict its outcome. They do not where that depends on the product's
      * storage, its use of clocks, the size of its messages or the way it reconnects.
      */
-    @API(status = API.Status.INTERNAL)
     public boolean isModeledByTimers() {
         return switch (nature().hits()) {
             case DISK, MACHINE, CLOCK -> false;

@@ -2,7 +2,6 @@ package dev.longhaul.chaos.fault;
 
 import dev.longhaul.results.record.ServiceInstance;
 import java.util.Optional;
-import org.apiguardian.api.API;
 
 /** Whom a fault is aimed at: nodes or clients, or a role that is resolved to them at the moment of injection. */
 public sealed interface Target {
@@ -27,7 +26,6 @@ public sealed interface Target {
     }
 
     /** The target that selects exactly this process. */
-    @API(status = API.Status.INTERNAL)
     static Target of(ServiceInstance instance) {
         return instance.isSupporting() ? service(instance.name()) : node(instance.node().getAsInt());
     }

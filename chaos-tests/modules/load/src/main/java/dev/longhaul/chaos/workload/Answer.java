@@ -1,7 +1,6 @@
 package dev.longhaul.chaos.workload;
 
 import java.util.OptionalLong;
-import org.apiguardian.api.API;
 
 /**
  * A node's complete answer.
@@ -38,22 +37,18 @@ public record Answer(Kind kind, long term, int leader, long version, String body
     }
 
     /** Returns this answer as that of an HTTP response. */
-    @API(status = API.Status.INTERNAL)
     public Answer ofHttp(int status, OptionalLong wait) {
         return new Answer(kind, term, leader, version, body, status, wait);
     }
 
     /** That of nobody. */
-    @API(status = API.Status.INTERNAL)
     public static final Answer NONE = new Answer(Kind.UNKNOWN, 0, Belief.NOBODY, 0, "");
 
     /** Whether the key itself was asked, and did or refused what was wanted. */
-    @API(status = API.Status.INTERNAL)
     public boolean ofTheKey() {
         return kind == Kind.DONE || kind == Kind.ABSENT || kind == Kind.CONFLICT;
     }
 
-    @API(status = API.Status.INTERNAL)
     public boolean done() {
         return kind == Kind.DONE;
     }

@@ -9,7 +9,6 @@ import java.util.function.BiConsumer;
 import java.util.function.IntFunction;
 import java.util.random.RandomGenerator;
 import java.util.stream.IntStream;
-import org.apiguardian.api.API;
 
 /**
  * The clients of one load, one per client region. All calls belong on the clients' thread but for {@link #acknowledgedSince},
@@ -132,7 +131,6 @@ public final class ClientGroup {
     }
 
     /** See {@link Load#unsent}. */
-    @API(status = API.Status.INTERNAL)
     public long unsent() {
         return tallies.stream().mapToLong(ClientTally::unsent).sum();
     }

@@ -6,13 +6,11 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.function.Consumer;
-import org.apiguardian.api.API;
 
 /**
  * Makes all clients of a cluster log in again when the system rejects their token, and then repeat the request. They
  * share the token, so one login is open at a time.
  */
-@API(status = API.Status.INTERNAL)
 public final class ClientSessions {
     private static final long MIN_PAUSE = 1_000_000_000;
     private static final long MAX_PAUSE = 4 * MIN_PAUSE;

@@ -4,7 +4,6 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Arrays;
-import org.apiguardian.api.API;
 
 /**
  * The host's CPU time in clock ticks, as {@code /proc/stat} reports it.
@@ -12,7 +11,6 @@ import org.apiguardian.api.API;
  * @param nice the time of programs with a lowered priority
  * @param stolen the time that went to other virtual machines
  */
-@API(status = API.Status.INTERNAL)
 public record CpuTicks(long total, long idle, long nice, long stolen) {
     public static final CpuTicks ZERO = new CpuTicks(0, 0, 0, 0);
 

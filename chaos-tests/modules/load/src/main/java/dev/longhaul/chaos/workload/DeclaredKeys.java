@@ -10,13 +10,11 @@ import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
 import java.util.stream.LongStream;
-import org.apiguardian.api.API;
 
 /**
  * The keys of a system that must know a key before its first value. They are declared in batches, outside the
  * measurement. Each key that a client writes gets the next declared name, so nobody has to predict the clients' keys.
  */
-@API(status = API.Status.INTERNAL)
 public final class DeclaredKeys {
     /** A larger batch could exceed a limit on the request's size or duration. */
     public static final int BATCH = 100;

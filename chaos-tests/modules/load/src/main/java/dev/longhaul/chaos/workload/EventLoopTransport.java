@@ -3,10 +3,8 @@ package dev.longhaul.chaos.workload;
 import io.netty.util.concurrent.Future;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.TimeUnit;
-import org.apiguardian.api.API;
 
 /** The clock and timers of a transport in real time, whose client runs on a Netty event loop. */
-@API(status = API.Status.INTERNAL)
 public abstract class EventLoopTransport implements Transport {
     private final Wires wires;
 

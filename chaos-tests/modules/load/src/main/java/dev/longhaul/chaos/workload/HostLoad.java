@@ -1,13 +1,11 @@
 package dev.longhaul.chaos.workload;
 
 import java.util.concurrent.locks.LockSupport;
-import org.apiguardian.api.API;
 
 /**
  * Lets work that nobody times give way to running trials. A few seconds of saturation would discard the trials of all
  * clusters. Without {@code /proc}, the host always has room.
  */
-@API(status = API.Status.INTERNAL)
 public final class HostLoad {
     /** The CPU time is counted in ticks of 10 ms. */
     private static final long SAMPLE = 200_000_000;

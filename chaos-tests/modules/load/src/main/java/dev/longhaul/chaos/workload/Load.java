@@ -3,7 +3,6 @@ package dev.longhaul.chaos.workload;
 import java.util.Set;
 import java.util.function.BiConsumer;
 import java.util.function.IntFunction;
-import org.apiguardian.api.API;
 
 /** A running {@link Workload}. */
 public interface Load extends AutoCloseable {
@@ -35,13 +34,11 @@ public interface Load extends AutoCloseable {
     }
 
     /** Returns how many requests expired in a client's own queue, because too many others were open. */
-    @API(status = API.Status.INTERNAL)
     default long unsent() {
         return 0;
     }
 
     /** While throttled, the clients send only every tenth request. */
-    @API(status = API.Status.INTERNAL)
     default void throttle(boolean on) {
     }
 

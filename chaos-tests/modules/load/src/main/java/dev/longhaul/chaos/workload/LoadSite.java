@@ -16,7 +16,6 @@ import java.util.function.IntSupplier;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import java.util.stream.IntStream;
-import org.apiguardian.api.API;
 
 /**
  * What a load needs to know of the cluster it runs against.
@@ -38,7 +37,6 @@ public record LoadSite(String cluster, List<ClientSite> clients, LongSupplier no
         IntSupplier leader, Consumer<HistoryLine> history, OptionalLong stay, boolean patient,
         boolean local, boolean leaderless, Consumer<Probe> checks) {
     /** As {@link #stay()}: clients wait until their own timeout, and return to a node once its status is good. */
-    @API(status = API.Status.INTERNAL)
     public static final long WHILE_HEALTHY = Long.MAX_VALUE;
 
     /** A site that does not record checks. */
@@ -78,7 +76,6 @@ public record LoadSite(String cluster, List<ClientSite> clients, LongSupplier no
         }
 
         /** Returns this client with a balancer. */
-        @API(status = API.Status.INTERNAL)
         public ClientSite balanced(IntPredicate works) {
             return new ClientSite(region, distances, nearest, fixed, Optional.of(works));
         }

@@ -3,10 +3,8 @@ package dev.longhaul.chaos.workload;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
-import org.apiguardian.api.API;
 
 /** How the clients of one cluster log in. A login passes its failure to {@code done} on any thread, or "" if none. */
-@API(status = API.Status.INTERNAL)
 public interface Login {
     /** Returns whether a response with this HTTP status may mean that the session has ended. */
     boolean endsSession(int status);

@@ -1,10 +1,8 @@
 package dev.longhaul.chaos.workload;
 
 import java.util.function.IntPredicate;
-import org.apiguardian.api.API;
 
 /** Which node a client asks, and how it finds another one. Lives on the client's thread. */
-@API(status = API.Status.INTERNAL)
 public interface NodeChooser {
     /**
      * How a client looks for the leader. Times are in nanoseconds.

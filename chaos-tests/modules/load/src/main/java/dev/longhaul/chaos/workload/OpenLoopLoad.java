@@ -13,7 +13,6 @@ import java.util.function.BiConsumer;
 import java.util.function.Function;
 import java.util.function.IntFunction;
 import java.util.random.RandomGenerator;
-import org.apiguardian.api.API;
 
 /** The clients of a load on real sockets: one event loop for all of them. */
 public final class OpenLoopLoad implements Load {
@@ -40,7 +39,6 @@ public final class OpenLoopLoad implements Load {
 
     /** Of the class that Netty 4.1 has as well, which many a project with tests of its own brings. */
     @SuppressWarnings("deprecation")
-    @API(status = API.Status.INTERNAL)
     public static EventLoopGroup thread(String name) {
         return new NioEventLoopGroup(1, new DefaultThreadFactory(name, true));
     }

@@ -16,10 +16,8 @@ import java.util.List;
 import java.util.NavigableSet;
 import java.util.Set;
 import java.util.TreeSet;
-import org.apiguardian.api.API;
 
 /** What the probes of one cluster carry from trial to trial. */
-@API(status = API.Status.INTERNAL)
 public final class ProbeHistory {
     private static final int MAX_PROBES = 6000;
     private static final int MAX_FAULTS = 200;

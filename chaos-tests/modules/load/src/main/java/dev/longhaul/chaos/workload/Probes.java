@@ -17,13 +17,11 @@ import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
-import org.apiguardian.api.API;
 
 /**
  * The probes of one cluster: requests at a fixed rate from every client region, which measure downtime and lost writes
  * whatever the workload does. One thread calls the methods, and the requests run on a thread of their own.
  */
-@API(status = API.Status.INTERNAL)
 public final class Probes {
     /** Keeps a long run from filling the system. Further probes overwrite a few keys. */
     public static final int MAX_KEYS = 50_000;

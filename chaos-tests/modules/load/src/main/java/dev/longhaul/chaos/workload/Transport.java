@@ -2,7 +2,6 @@ package dev.longhaul.chaos.workload;
 
 import java.util.Map;
 import java.util.function.IntConsumer;
-import org.apiguardian.api.API;
 
 /**
  * How one client reaches the nodes, and its clock: sockets when real, actors on an event heap when simulated. All of it happens on the client's
@@ -30,35 +29,29 @@ public interface Transport {
      * Like {@link #send}, on a connection that serves only this request. The default suits transports that have no
      * control over their connections.
      */
-    @API(status = API.Status.INTERNAL)
     default Handle sendOnNewConnection(int node, Call call, long patience, Exchange exchange) {
         return send(node, call, patience, exchange);
     }
 
     /** Returns whether {@link #sendOnNewConnection} differs from {@link #send}. */
-    @API(status = API.Status.INTERNAL)
     default boolean controlsConnections() {
         return false;
     }
 
     /** Returns whether every request opens a connection, as a command does. */
-    @API(status = API.Status.INTERNAL)
     default boolean connectsEachTime() {
         return false;
     }
 
     /** Closes the unused connections to a node, if the transport controls its connections. */
-    @API(status = API.Status.INTERNAL)
     default void closeIdle(int node) {
     }
 
     /** Raises the connection limit for a high rate, and closes connections older than {@code lifetime} nanoseconds. */
-    @API(status = API.Status.INTERNAL)
     default void prepareForLoad(long lifetime) {
     }
 
     /** Sends a request whose response never ends. The exchange gets each line as an answer, and fails at the close. */
-    @API(status = API.Status.INTERNAL)
     default void stream(int node, Call call, Exchange exchange) {
         throw new UnsupportedOperationException("only HTTP can stream");
     }
@@ -81,7 +74,6 @@ public interface Transport {
         void failed(boolean sent);
 
         /** Says why the request is about to fail, such as "409 from write[3]". It has no text of the response. */
-        @API(status = API.Status.INTERNAL)
         default void explain(String reason) {
         }
     }
@@ -96,7 +88,6 @@ public interface Transport {
          *
          * @param values its variables, which may be secrets
          */
-        @API(status = API.Status.INTERNAL)
         record Named(String operation, Map<String, String> values) implements Call {
 
             /** Separates the kept values in an answer. */
@@ -109,7 +100,6 @@ public interface Transport {
         }
 
         /** The next request of an operation that has several. Only the dialect that made it can read it. */
-        @API(status = API.Status.INTERNAL)
         non-sealed interface Step extends Call {}
 
         /** Changes a key, or asks to. */

@@ -4,7 +4,6 @@ import dev.longhaul.chaos.workload.Mix.Share;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
-import org.apiguardian.api.API;
 
 /**
  * What the clients do: each client region runs one open-loop client.
@@ -132,7 +131,6 @@ public record Workload(Mix mix, double rate, int keys, KeyDistribution distribut
     }
 
     /** Returns this workload with another number of requests per second. */
-    @API(status = API.Status.INTERNAL)
     public Workload withRate(double perSecond) {
         return new Workload(mix, perSecond, keys, distribution, valueBytes, opTimeout, keyPrefix);
     }

@@ -46,7 +46,8 @@ class ClientGroupTest {
         for (int client = 0; client < clients; client++) {
             sites.add(new ClientSite("region" + client, List.of(DISTANCE, DISTANCE, DISTANCE)));
         }
-        LoadSite site = new LoadSite("c1", sites, nodes::now, () -> "t1", () -> leader, this::told, OptionalLong.empty(), patient, false, false);
+        LoadSite site = new LoadSite("c1", sites, nodes::now, () -> "t1", () -> leader, this::told,
+                OptionalLong.empty(), patient, false, false);
         ClientGroup group = new ClientGroup("c1-l1", site, workload, number -> new SplittableRandom(number), nodes);
         group.start();
         return group;

@@ -6,7 +6,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.stream.Stream;
-import org.apiguardian.api.API;
 
 /**
  * A request as a descriptor spells it.
@@ -72,7 +71,6 @@ public record Ask(String method, Template path, Map<String, Template> headers, T
     /** A request that is ready to be sent. */
     public record HttpAsked(String method, String path, Map<String, String> headers, String body) {
         /** Whether the request has a {@code Host} header of its own. */
-        @API(status = API.Status.INTERNAL)
         public boolean setsHost() {
             return headers.keySet().stream().anyMatch("Host"::equalsIgnoreCase);
         }

@@ -9,10 +9,8 @@ import java.util.function.Function;
 import java.util.regex.Pattern;
 import java.util.regex.PatternSyntaxException;
 import java.util.stream.Stream;
-import org.apiguardian.api.API;
 
 /** An entry of {@code keep}: the part of a response that later requests use. */
-@API(status = API.Status.INTERNAL)
 public final class Capture {
     private final Optional<JsonPointer> pointer;
     private final Function<HttpAnswer, Stream<String>> values;

@@ -17,7 +17,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
-import org.apiguardian.api.API;
 
 /**
  * What a {@code longhaul.yaml} with a {@code compose} key says in addition to an ordinary {@link SystemDescriptor}.
@@ -30,7 +29,6 @@ import org.apiguardian.api.API;
  * @param values the values of the project that requests use as secrets, by name
  * @param images the images that each container may use, by its name
  */
-@API(status = API.Status.INTERNAL)
 public record ComposeFile(ComposeStack stack, String topology, long failover, Map<Integer, List<Integer>> endpoints,
         List<List<Endpoint>> steps, List<Endpoint> leaderAt, Map<String, String> values,
         Map<String, List<String>> images, List<RoleRecord> serviceRoles) implements Packaging {

@@ -20,13 +20,11 @@ import java.util.Optional;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.apiguardian.api.API;
 
 /**
  * A product's own configuration file, which a user passes to a command. Only the names of its settings, numbers and
  * switches leave this class, and nothing connects to an address in it.
  */
-@API(status = API.Status.INTERNAL)
 public final class ConfigurationFile {
     private static final Pattern PRODUCT_NAME = Pattern.compile("(?i).*\\.(hcl|conf|cfg|env|service|j2|tm?pl|erb)");
     private static final int MAX_UNUSED = 40;

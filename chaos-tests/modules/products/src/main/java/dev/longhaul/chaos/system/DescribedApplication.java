@@ -2,10 +2,8 @@ package dev.longhaul.chaos.system;
 
 import dev.longhaul.chaos.application.Application;
 import java.util.Map;
-import org.apiguardian.api.API;
 
 /** The key {@code application} of a descriptor or a Compose project's file. */
-@API(status = API.Status.INTERNAL)
 public final class DescribedApplication {
 
     static final DescribedApplication PLAIN = new DescribedApplication(Application.PLAIN, Map.of(), Map.of());

@@ -25,7 +25,6 @@ import java.util.SortedSet;
 import java.util.TreeSet;
 import java.util.stream.Stream;
 import javax.net.ssl.SSLContext;
-import org.apiguardian.api.API;
 
 /**
  * Somebody else's product in the nodes' place, unmodified, as its descriptor tells it.
@@ -137,13 +136,11 @@ public record DescribedSystem(SystemDescriptor descriptor, List<String> images) 
     }
 
     /** See {@link SystemDescriptor#withQuietLogs}. */
-    @API(status = API.Status.INTERNAL)
     public DescribedSystem withQuietLogs(boolean awaitSteady) {
         return new DescribedSystem(descriptor.withQuietLogs(awaitSteady), images);
     }
 
     /** See {@link SystemDescriptor#withImage}. */
-    @API(status = API.Status.INTERNAL)
     public DescribedSystem withImage(String image) {
         return new DescribedSystem(descriptor.withImage(image),
                 Stream.concat(Stream.of(image), images.stream().skip(1)).toList());

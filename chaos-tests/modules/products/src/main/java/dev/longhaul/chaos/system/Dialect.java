@@ -11,7 +11,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.ToIntFunction;
-import org.apiguardian.api.API;
 
 /**
  * How clients speak to one cluster of a system: each call a request, each answer an outcome. It does no input or output, and keeps the secrets
@@ -72,13 +71,11 @@ public final class Dialect {
     }
 
     /** Whether the call keeps a part of its response, which may be a header. */
-    @API(status = API.Status.INTERNAL)
     public boolean keepsFrom(Call call) {
         return call instanceof RequestRun || call instanceof Call.Named one && !declared(one).keep().isEmpty();
     }
 
     /** Returns the outcome of a call, given its whole response. */
-    @API(status = API.Status.INTERNAL)
     public Answer answer(Call call, int node, HttpAnswer said) {
         if (call instanceof RequestRun run) {
             return run.accept(node, said);

@@ -10,13 +10,11 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
-import org.apiguardian.api.API;
 
 /**
  * Text of the shipped descriptors as released versions had it. A user's {@code change} may quote that text, and stored
  * runs contain the titles.
  */
-@API(status = API.Status.INTERNAL)
 public final class EarlierText {
     /** Commands and images: the present text, and the released one. */
     private static final List<Map.Entry<String, String>> COMMANDS = List.of(

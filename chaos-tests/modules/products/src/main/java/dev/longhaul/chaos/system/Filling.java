@@ -11,7 +11,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
-import org.apiguardian.api.API;
 
 /**
  * How a product is filled beyond its {@code put} operation: the key {@code fill} of a descriptor.
@@ -20,7 +19,6 @@ import org.apiguardian.api.API;
  * @param batch a request that writes many keys
  * @param extras the requests that create other objects, by the name that {@code -Dfill} has for them
  */
-@API(status = API.Status.INTERNAL)
 public record Filling(List<Template> arguments, Optional<Batch> batch, Map<String, Extra> extras) {
 
     static final String KEY = "fill";

@@ -7,7 +7,6 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
-import org.apiguardian.api.API;
 
 /**
  * What a node answered.
@@ -24,7 +23,6 @@ public record HttpAnswer(int status, String body, JsonNode json, Map<String, Lis
     }
 
     /** Returns this answer with the headers of its response. */
-    @API(status = API.Status.INTERNAL)
     public HttpAnswer withHeaders(Map<String, List<String>> received) {
         return new HttpAnswer(status, body, json, received);
     }

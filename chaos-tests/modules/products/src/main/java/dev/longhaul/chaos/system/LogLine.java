@@ -3,10 +3,8 @@ package dev.longhaul.chaos.system;
 import com.fasterxml.jackson.databind.JsonNode;
 import java.util.List;
 import java.util.Optional;
-import org.apiguardian.api.API;
 
 /** The parts of a line in a product's log. */
-@API(status = API.Status.INTERNAL)
 public record LogLine(String stamp, String message, JsonNode json) {
     /** Reads a line in the first form whose message it has, or else the first. Empty unless it is a JSON object. */
     public static Optional<LogLine> ofJson(List<LogForm> forms, String text) {

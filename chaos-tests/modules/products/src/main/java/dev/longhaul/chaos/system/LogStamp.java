@@ -6,7 +6,6 @@ import java.time.OffsetDateTime;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import org.apiguardian.api.API;
 
 /**
  * A moment as a log has it: a date as in RFC 3339, or a number since 1970 whose digits tell its unit.
@@ -14,7 +13,6 @@ import org.apiguardian.api.API;
  * @param nanos since 1970
  * @param error one unit of the last digit that is written
  */
-@API(status = API.Status.INTERNAL)
 public record LogStamp(long nanos, long error) {
     private static final long SECOND = 1_000_000_000L;
     /** Farther from the present no clock of this machine is: the stamp is of another time zone, or no stamp. */

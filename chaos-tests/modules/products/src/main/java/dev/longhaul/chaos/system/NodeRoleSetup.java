@@ -9,7 +9,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
-import org.apiguardian.api.API;
 
 /**
  * How a product's node gets a role: one entry under {@code nodeRoles} in a descriptor. The entries apply only in a
@@ -21,7 +20,6 @@ import org.apiguardian.api.API;
  * @param join requests that add the node to the cluster. If there are any, the node starts after them.
  * @param ready replaces the descriptor's {@code ready}
  */
-@API(status = API.Status.INTERNAL)
 public record NodeRoleSetup(List<Template> arguments, Map<String, Template> environment, String text,
         List<SetUpStep> join, Optional<SetUpStep> ready) {
     static final String KEY = "nodeRoles";

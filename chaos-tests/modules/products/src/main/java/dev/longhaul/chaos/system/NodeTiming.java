@@ -15,7 +15,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.apiguardian.api.API;
 
 /**
  * The timing settings that a descriptor's nodes have, in the product's terms.
@@ -23,7 +22,6 @@ import org.apiguardian.api.API;
  * @param shipped the timeouts with the product's defaults
  * @param values what the descriptor's own files, arguments and variables give the nodes
  */
-@API(status = API.Status.INTERNAL)
 public record NodeTiming(Tuning tuning, Timeouts shipped, Map<String, Long> values, List<String> warnings) {
     private static final String PLACEHOLDER = "${timeouts}";
 

@@ -5,7 +5,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
-import org.apiguardian.api.API;
 
 /**
  * How one operation is asked for, and what answers to it mean.
@@ -25,7 +24,6 @@ public record Operation(Kind kind, boolean strict, Ask ask, List<Meaning> answer
     }
 
     /** Returns its requests, in order. */
-    @API(status = API.Status.INTERNAL)
     public Stream<Ask> asks() {
         return steps.stream().map(RequestStep::ask);
     }

@@ -11,10 +11,8 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.IntStream;
-import org.apiguardian.api.API;
 
 /** What a system's own deployment files decide. The defaults describe a system whose nodes Longhaul launches. */
-@API(status = API.Status.INTERNAL)
 public interface Packaging {
     Packaging NONE = new Packaging() {
     };

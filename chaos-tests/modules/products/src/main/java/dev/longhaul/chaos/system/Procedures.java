@@ -7,7 +7,6 @@ import java.util.Optional;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.apiguardian.api.API;
 
 /**
  * What an operator can ask of a running cluster, as far as its descriptor defines that.
@@ -20,7 +19,6 @@ import org.apiguardian.api.API;
  * @param placement how supporting processes get their roles before each trial
  * @param clients how clients declare keys and notice the end of a session
  */
-@API(status = API.Status.INTERNAL)
 public record Procedures(Optional<Transfer> transfer, Filling filling, Optional<Snapshots> snapshots,
         Supplier<DescribedApplication> application, Map<String, Fields> named, Optional<Placement> placement,
         ClientSetup clients) {

@@ -8,7 +8,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.regex.Pattern;
-import org.apiguardian.api.API;
 
 /**
  * One kind of processes of a system.
@@ -39,7 +38,8 @@ public record ProcessKind(String name, List<String> images, Optional<String> bui
     public ProcessKind(String name, List<String> images, Optional<String> build, Optional<Integer> count,
             List<String> regions, List<Port> ports, List<Template> command, Map<String, Template> files,
             Map<String, Template> environment, Optional<Pattern> ready) {
-        this(name, images, build, count, regions, ports, command, files, environment, ready, Optional.empty(), List.of(),
+        this(name, images, build, count, regions, ports, command, files, environment, ready, Optional.empty(),
+                List.of(),
                 Map.of(), List.of(), false);
     }
 
@@ -57,7 +57,6 @@ public record ProcessKind(String name, List<String> images, Optional<String> bui
     }
 
     /** Whether the descriptor leaves the number and the regions of the instances to the topology. */
-    @API(status = API.Status.INTERNAL)
     public boolean followsNodes() {
         return count.isEmpty() && regions.isEmpty();
     }

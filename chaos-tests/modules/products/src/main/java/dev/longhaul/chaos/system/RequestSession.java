@@ -21,13 +21,11 @@ import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.function.Function;
-import org.apiguardian.api.API;
 
 /**
  * Lets a user work on a file's requests. It applies to the files that its thread reads, and to the cluster that its
  * thread starts, until it is closed.
  */
-@API(status = API.Status.INTERNAL)
 public final class RequestSession implements AutoCloseable {
     private static final ThreadLocal<RequestSession> CURRENT = new ThreadLocal<>();
     private static final long START_SECONDS = 30;

@@ -5,7 +5,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
-import org.apiguardian.api.API;
 
 /**
  * The procedures that move a product's data: the key {@code snapshots} of a descriptor.
@@ -14,7 +13,6 @@ import org.apiguardian.api.API;
  * @param index the place of that index in the response
  * @param installed matches the log line of a node that has installed a snapshot from the leader
  */
-@API(status = API.Status.INTERNAL)
 public record Snapshots(Ask applied, JsonPointer index, Optional<Pattern> installed, Optional<CatchUp> catchUp,
         Optional<Replace> replace, Optional<Restore> restore) {
 

@@ -12,10 +12,8 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
-import org.apiguardian.api.API;
 
 /** Checks the requests, commands and configuration of operator steps against a descriptor, without a cluster. */
-@API(status = API.Status.INTERNAL)
 public final class StepRules {
 
     private static final int NODES = 3;

@@ -4,10 +4,8 @@ import dev.longhaul.chaos.engine.Sysctls;
 import dev.longhaul.regions.Fields;
 import java.util.HashMap;
 import java.util.Map;
-import org.apiguardian.api.API;
 
 /** Reads the key {@code sysctls} of a process type or a deployment. */
-@API(status = API.Status.INTERNAL)
 public final class SysctlForms {
     /** The key in descriptors and deployments. */
     public static final String KEY = "sysctls";

@@ -16,7 +16,6 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.apiguardian.api.API;
 
 /**
  * A system that can stand in the nodes' place, as its file tells it.
@@ -106,7 +105,6 @@ public record SystemDescriptor(String name, String title, String version, String
     }
 
     /** Returns how its clients choose a node. */
-    @API(status = API.Status.INTERNAL)
     public Routing routing() {
         if (packaging().placesNodes()) {
             return Routing.ENDPOINTS;
@@ -118,13 +116,11 @@ public record SystemDescriptor(String name, String title, String version, String
     }
 
     /** Returns what the system's own deployment files decide. */
-    @API(status = API.Status.INTERNAL)
     public Packaging packaging() {
         return compose.isPresent() ? compose.get() : Packaging.NONE;
     }
 
     /** Returns the lines that tell the user about doubtful input. */
-    @API(status = API.Status.INTERNAL)
     public List<String> warnings() {
         Stream<String> unseal = setUp.stream().filter(SetUpStep::repeatsUnseal).limit(1)
                 .map(step -> "the setup of " + name + " repeats the unseal request, which can cause"
@@ -134,7 +130,6 @@ public record SystemDescriptor(String name, String title, String version, String
     }
 
     /** @throws IllegalArgumentException if the descriptor's own text would keep the nodes from having these timeouts */
-    @API(status = API.Status.INTERNAL)
     public void confirm(Timeouts chosen) {
         NodeTiming.confirm(this, chosen);
     }
@@ -270,7 +265,6 @@ public record SystemDescriptor(String name, String title, String version, String
     }
 
     /** Whether a new connection starts a process, in the client or in the server. */
-    @API(status = API.Status.INTERNAL)
     public boolean connectsSlowly() {
         return clientProtocols().anyMatch(Protocol::connectsSlowly);
     }

@@ -9,7 +9,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Stream;
-import org.apiguardian.api.API;
 
 /** Where descriptors are found: packed on the class path, in a checkout, or at a path of the reader's own. */
 public final class SystemFiles {
@@ -29,7 +28,6 @@ public final class SystemFiles {
             List.of("cassandra", "nats", "valkey", "zookeeper"));
 
     /** Variants that only a shipped scenario operates correctly, so {@link #names()} leaves them out. */
-    @API(status = API.Status.INTERNAL)
     public static final ProjectFiles OF_SCENARIOS = new ProjectFiles("scenarios/systems", List.of("openbao-audit",
             "openbao-audit-two", "openbao-cleanup", "openbao-shamir", "openbao-transit", "openbao-transit-regional",
             "vault-cleanup"));

@@ -13,10 +13,8 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Stream;
-import org.apiguardian.api.API;
 
 /** The files that define a system, and their digests. */
-@API(status = API.Status.INTERNAL)
 public final class SystemInputs {
     /** These keys only label a system, or lead to something that has its own digest or record. */
     private static final Set<String> NEUTRAL = Set.of("name", "title", "licence", "category", "tried", "compose",

@@ -13,5 +13,4 @@ import java.util.Optional;
  * @param voters whether non-voters are left out
  */
 public record TextList(Optional<String> kind, boolean others, boolean near, Template each, String between,
-        boolean voters) {
-}
+        boolean voters) {}

@@ -10,7 +10,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.apiguardian.api.API;
 
 /**
  * How a system's own settings express an election timeout range and a heartbeat. All times in nanoseconds.
@@ -90,7 +89,6 @@ public record Timing(Timeouts usual, long shortest, long longest, long step, dou
      *
      * @throws IllegalArgumentException if the system cannot have them
      */
-    @API(status = API.Status.INTERNAL)
     public Timeouts ofTerms(String system, String terms) {
         return settings.orElseThrow(() -> new IllegalArgumentException("the descriptor of " + system + " declares no"
                 + " timing settings. " + (takesRanges() ? "Use MIN-MAX." : "Longhaul cannot change its timeouts.")))
@@ -109,13 +107,11 @@ public record Timing(Timeouts usual, long shortest, long longest, long step, dou
     }
 
     /** Whether the descriptor turns a range into a setting. */
-    @API(status = API.Status.INTERNAL)
     public boolean takesRanges() {
         return !arguments.isEmpty() || !text.text().isBlank();
     }
 
     /** The timeouts with the product's defaults. They differ from {@link #usual} if the descriptor sets others. */
-    @API(status = API.Status.INTERNAL)
     public Timeouts shipped() {
         return settings.map(NodeTiming::shipped).orElse(usual);
     }

@@ -8,10 +8,8 @@ import dev.longhaul.regions.Yaml;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
-import org.apiguardian.api.API;
 
 /** The shipped declarations of timing settings, which {@code timeouts.settings} can name. */
-@API(status = API.Status.INTERNAL)
 public final class TuningFiles {
     static final String KEY = "settings";
     /** Patroni's file can mention etcd and Consul, and OpenBao's can mention Consul. */

@@ -6,10 +6,8 @@ import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
 import java.util.HexFormat;
 import java.util.Optional;
-import org.apiguardian.api.API;
 
 /** The user's folder for files that a run fetches or unpacks; the installation may be read-only. */
-@API(status = API.Status.INTERNAL)
 public final class UserCache {
     private static final int DIGEST_BYTES = 8;
 

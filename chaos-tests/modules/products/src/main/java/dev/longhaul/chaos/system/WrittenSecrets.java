@@ -10,10 +10,8 @@ import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.apiguardian.api.API;
 
 /** Finds the credentials that a user has written into a descriptor or a step, instead of using a variable. */
-@API(status = API.Status.INTERNAL)
 public final class WrittenSecrets {
     private static final Set<String> NAMED_VALUES = Set.of("environment", "headers", "variables");
     /** The values of JSON, of a query, form or cookie, and of a header or {@code user:password}. */

@@ -2,10 +2,8 @@ package dev.longhaul.chaos.tuning;
 
 import dev.longhaul.text.BadFile;
 import java.util.regex.Pattern;
-import org.apiguardian.api.API;
 
 /** Tells what a file is when it is not a product's configuration. */
-@API(status = API.Status.INTERNAL)
 public final class FileKinds {
     private static final String OWN_KEYS = "(?i:title|like|compose|schedule|processes|regions|topology)";
     private static final Pattern OWN_LINE = Pattern

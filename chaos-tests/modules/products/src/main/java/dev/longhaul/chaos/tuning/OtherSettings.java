@@ -8,10 +8,8 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
-import org.apiguardian.api.API;
 
 /** The settings besides the timeouts: those that can change a result, and the names of the rest. */
-@API(status = API.Status.INTERNAL)
 public final class OtherSettings {
     private static final Pattern NAME = Pattern.compile(
             "(?:--)?[a-z][a-z_-]{0,59}\\d?|[a-z]{2,20}(?:[A-Z]{1,3}[a-z]{1,20}){1,6}|\\$[A-Z]+(?:_[A-Z]+){1,9}");

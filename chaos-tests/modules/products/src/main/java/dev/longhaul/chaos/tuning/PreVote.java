@@ -5,7 +5,6 @@ import java.util.Comparator;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.stream.Stream;
-import org.apiguardian.api.API;
 
 /**
  * Whether a configuration has Raft's pre-vote. Without it, a follower that returns from a partition or a stall deposes
@@ -14,7 +13,6 @@ import org.apiguardian.api.API;
  * @param since the first version that has it by default
  * @param setting turns it on, as NAME=VALUE; empty if only an upgrade does
  */
-@API(status = API.Status.INTERNAL)
 public record PreVote(State state, String since, String setting) {
     static final Comparator<String> VERSIONS = Comparator.comparing(
             version -> Stream.of(version.split("\\.")).mapToInt(Integer::parseInt).toArray(), Arrays::compare);

@@ -5,10 +5,8 @@ import java.util.Arrays;
 import java.util.Optional;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
-import org.apiguardian.api.API;
 
 /** A text that may configure a product: a file, a command line or a part of one. It may contain secrets. */
-@API(status = API.Status.INTERNAL)
 public final class Source {
     /** An expression of Go, Jinja or ERB templates. */
     static final String EXPRESSION = "\\{\\{[^{}\\n]{0,500}+}}|<%[^%\\n]{0,500}+%>";

@@ -5,10 +5,8 @@ import java.util.Map;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
-import org.apiguardian.api.API;
 
 /** Settings as users and reports write them: {@code ttl=60+loop_wait=20}. */
-@API(status = API.Status.INTERNAL)
 public final class Terms {
     private static final Pattern TERM = Pattern
             .compile("\\s*-{0,2}([A-Za-z][\\w-]{0,59})\\s*=\\s*(\\d{1,9}|true|false)\\s*");

@@ -10,13 +10,11 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
-import org.apiguardian.api.API;
 
 /**
  * The timing settings of one product, as {@code timeouts.settings} declares them. Values are whole numbers in the
  * product's own units. Maps of values are in the order of the declaration.
  */
-@API(status = API.Status.INTERNAL)
 public final class Tuning {
     static final List<String> RANGE = List.of("min", "max", "heartbeat");
     private static final long MILLISECOND = 1_000_000;

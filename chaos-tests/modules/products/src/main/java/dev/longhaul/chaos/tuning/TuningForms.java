@@ -12,10 +12,8 @@ import java.util.Optional;
 import java.util.regex.Pattern;
 import java.util.regex.PatternSyntaxException;
 import java.util.stream.Collectors;
-import org.apiguardian.api.API;
 
 /** Reads the declaration of a product's timing settings. */
-@API(status = API.Status.INTERNAL)
 public final class TuningForms {
     public static final List<String> KEYS = List.of("title", "source", "note", "systems", "format", "file", "command",
             "blocks", "withoutBlock", "excerpt", "onlyFile", "flags", "write", "between", "names", "switches", "range",

@@ -15,10 +15,8 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.apiguardian.api.API;
 
 /** The timing settings that some sources give one product, each looked up where the product reads it. */
-@API(status = API.Status.INTERNAL)
 public final class TuningReading {
     private static final Pattern REFERENCE = Pattern.compile("\\$[{(]?(\\w+)(?::?[-=](\\d+))?[})]?");
     private static final Pattern UNRESOLVED = Pattern.compile("[${<%]");

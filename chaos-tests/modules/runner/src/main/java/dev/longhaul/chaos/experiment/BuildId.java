@@ -15,13 +15,11 @@ import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Stream;
-import org.apiguardian.api.API;
 
 /**
  * Identifies a build by a hash of its sources. Unlike a commit, that needs no Git, covers uncommitted changes, and is
  * the same for commits that change only docs or tests. Maven stores the hash beside this class.
  */
-@API(status = API.Status.INTERNAL)
 public final class BuildId {
     private static final String RESOURCE = "build-id";
     private static final int DIGITS = 12;

@@ -10,7 +10,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
 import java.util.stream.Stream;
-import org.apiguardian.api.API;
 
 /**
  * How a run shows its progress.
@@ -18,7 +17,6 @@ import org.apiguardian.api.API;
  * @param verbose whether every trial gets a line
  * @param terminal where the progress bar is drawn; empty if the output is a log
  */
-@API(status = API.Status.INTERNAL)
 public record Display(boolean verbose, Optional<PrintStream> terminal) {
     /** One line per configuration. */
     public static final Display LOG = new Display(false, Optional.empty());
@@ -35,7 +33,8 @@ public record Display(boolean verbose, Optional<PrintStream> terminal) {
 
     /** For a JVM that Maven forked. Its output is a pipe, so Maven's own output decides; only Linux reveals that. */
     public static Display underMaven(boolean verbose) {
-        return of(verbose, System.out, System.getenv(), () -> Stream.iterate(ProcessHandle.current().parent(), Optional::isPresent, child -> child.get().parent())
+        return of(verbose, System.out, System.getenv(), () -> Stream
+                .iterate(ProcessHandle.current().parent(), Optional::isPresent, child -> child.get().parent())
                 .map(Optional::get).filter(process -> process.info().command().orElse("").endsWith("/java"))
                 .findFirst().filter(Display::writesToTerminal)
                 .filter(maven -> maven.info().arguments().stream().flatMap(Stream::of).noneMatch(MAVEN_LOGS::contains))

@@ -19,10 +19,8 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
-import org.apiguardian.api.API;
 
 /** Checks whether this machine can run Longhaul. It pulls and builds images only on request. */
-@API(status = API.Status.INTERNAL)
 public final class Doctor {
     /** Longer than a run waits, so that an engine that is merely slow is not reported as unusable. */
     private static final Duration ENGINE_TIMEOUT = Duration.ofSeconds(75);

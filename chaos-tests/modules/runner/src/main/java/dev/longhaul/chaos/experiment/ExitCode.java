@@ -3,7 +3,6 @@ package dev.longhaul.chaos.experiment;
 import dev.longhaul.results.evaluation.Ending;
 import dev.longhaul.results.measure.Analysis;
 import java.util.stream.Stream;
-import org.apiguardian.api.API;
 
 /** How a run ends, for scripts. */
 public enum ExitCode {
@@ -30,7 +29,6 @@ public enum ExitCode {
     }
 
     /** Judges a run directory. One that lacks planned trials because it stopped early is at best unknown. */
-    @API(status = API.Status.INTERNAL)
     public static ExitCode ofStored(Analysis analysis) {
         return of(analysis.evaluation().ending());
     }

@@ -42,7 +42,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Supplier;
 import java.util.function.ToIntFunction;
-import org.apiguardian.api.API;
 
 /** A whole run: plan, trials, run directory, report. */
 public final class Experiment {
@@ -112,7 +111,6 @@ public final class Experiment {
     }
 
     /** Chooses how progress is shown, by default {@link Display#LOG}; returns itself. */
-    @API(status = API.Status.INTERNAL)
     public Experiment showing(Display display) {
         // A progress bar would overwrite the prompts for manual steps.
         console.showing(

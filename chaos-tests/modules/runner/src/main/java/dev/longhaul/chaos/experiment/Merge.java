@@ -34,10 +34,8 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
-import org.apiguardian.api.API;
 
 /** Combines shards, or whole runs with different seeds or systems, into one run directory. */
-@API(status = API.Status.INTERNAL)
 public final class Merge {
     private static final String COMPLETE = "complete";
     private static final String FAILED = "failed";

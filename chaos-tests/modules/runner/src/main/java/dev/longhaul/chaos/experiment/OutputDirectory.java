@@ -4,10 +4,8 @@ import java.nio.file.Files;
 import java.nio.file.LinkOption;
 import java.nio.file.Path;
 import java.util.Optional;
-import org.apiguardian.api.API;
 
 /** Checks a directory for results before any work is done for them. */
-@API(status = API.Status.INTERNAL)
 public final class OutputDirectory {
     private OutputDirectory() {
     }

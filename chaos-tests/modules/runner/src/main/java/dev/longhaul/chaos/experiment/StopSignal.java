@@ -6,10 +6,8 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.IntSupplier;
-import org.apiguardian.api.API;
 
 /** Makes a command answer SIGINT and SIGTERM with one line. */
-@API(status = API.Status.INTERNAL)
 public final class StopSignal {
     /** Runs in progress. Each prints its own line, which names its directory. */
     private static final AtomicInteger RUNS = new AtomicInteger();

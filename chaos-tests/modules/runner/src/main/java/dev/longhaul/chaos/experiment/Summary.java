@@ -40,7 +40,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.apiguardian.api.API;
 
 /** The results of a run for the console, at most 120 columns wide. The report has the rest. */
 public final class Summary {
@@ -87,7 +86,6 @@ public final class Summary {
     }
 
     /** The end of a command's output: tables, problems, the recommendation, and last the line that scripts read. */
-    @API(status = API.Status.INTERNAL)
     public static String ending(Analysis analysis, Path report) {
         return ending(analysis, report, false);
     }
@@ -117,13 +115,11 @@ public final class Summary {
     }
 
     /** Returns a paragraph for exit code 2, 3 or 4. */
-    @API(status = API.Status.INTERNAL)
     public static Optional<String> exitReason(Facts facts) {
         return EndingText.of(facts).map(text -> TerminalText.paragraph(ascii(text)));
     }
 
     /** Returns a paragraph for each reason why a run is incomplete. */
-    @API(status = API.Status.INTERNAL)
     public static List<String> gaps(Run run) {
         return Stream.of(UnfinishedRun.status(run.header()).stream(), UnfinishedRun.trials(run).stream(),
                 MergedParts.missing(run.header()).stream()).flatMap(notes -> notes)

@@ -19,10 +19,8 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
-import org.apiguardian.api.API;
 
 /** Shows a topology as Longhaul read it, so that a wrong unit, column or site is visible before anything runs. */
-@API(status = API.Status.INTERNAL)
 public final class TopologyText {
     private static final String INDENT = "  ";
     private static final int WIDTH = TerminalText.WIDTH - INDENT.length();

@@ -29,8 +29,9 @@ class ProgressLinesTest {
     private final Cell cell = block.plan().cell();
     private final ProgressLines lines = new ProgressLines(console,
             () -> new Progress("trials", 0, 0, 0, Progress.UNKNOWN),
-            new RunHeader(RunHeader.FORMAT, "run", "", "", 1, "processes", "", Map.of(), List.of(), List.of(), List.of(),
-                Map.of(), Map.of(), Map.of(), "running", -1, 0, 0));
+            new RunHeader(RunHeader.FORMAT, "run", "", "", 1, "processes", "", Map.of(), List.of(), List.of(),
+                    List.of(),
+                    Map.of(), Map.of(), Map.of(), "running", -1, 0, 0));
 
     private void trial(String name, boolean valid, Outcome outcome, boolean imprecise) {
         trial(name, valid, outcome, imprecise, false);

@@ -20,7 +20,8 @@ final class RecorderUnderTest {
     }
 
     public static void main(String[] args) throws IOException {
-        RunHeader header = new RunHeader(RunHeader.FORMAT, "run", "2026-01-01T00:00:00Z", "", 1, "processes", "", Map.of(), List.of(), List.of(), List.of(),
+        RunHeader header = new RunHeader(RunHeader.FORMAT, "run", "2026-01-01T00:00:00Z", "", 1, "processes", "",
+                Map.of(), List.of(), List.of(), List.of(),
                 Map.of(), Map.of(), Map.of(), "running", -1, 0, 0);
         int operations = Integer.parseInt(args[1]);
         try (RunWriter writer = new RunWriter(Path.of(args[0]), header, RecorderUnderTest::counted)) {

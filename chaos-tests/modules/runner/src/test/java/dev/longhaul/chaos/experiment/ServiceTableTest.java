@@ -27,7 +27,8 @@ class ServiceTableTest {
         SystemRecord shop = new SystemRecord("shop", "shop", "", "", "", "", cell.timeouts(), false,
                 FollowerTimer.RESET, Map.of(), true).withServices(List.of("lb", "db"));
         RunHeader header = new RunHeader(RunHeader.FORMAT, "run", "", "", 1, "containers", "", Map.of(),
-                List.of(new RunHeader.WorldRecord(cell.world(), "", regions, regions, List.of(), List.of(), Map.of(), List.of(), List.of())),
+                List.of(new RunHeader.WorldRecord(cell.world(), "", regions, regions, List.of(), List.of(), Map.of(),
+                        List.of(), List.of())),
                 List.of(shop), List.of(), Map.of(), Map.of(), Map.of(), "complete", 0, 1, 1);
         TrialRecord trial = new TrialRecord(1, "c1", "t1", cell, "containers", TrialKind.KILL, List.of(), 1, 15 * S,
                 new TrialRecord.Phases(1, 1, S, 16 * S, 16 * S, 17 * S, 17 * S), TrialRecord.Outcome.CENSORED, true, "",

@@ -148,7 +148,8 @@ class ToleranceRunTest {
     void theSearchMeasuresWinnersAndSilentLinks() throws IOException {
         Finished finished = run("disturbances: [{kind: pause, sites: [c], length: 900ms, perDay: 2},"
                 + " {kind: silence, between: [a, b], length: 4s, perDay: 1}]\n" + FAILURES, "timeouts=400-600/50");
-        Forecast forecast = FigureSet.of(finished.analysis().figures()).values().iterator().next().forecast().orElseThrow();
+        Forecast forecast = FigureSet.of(finished.analysis().figures()).values().iterator().next().forecast()
+                .orElseThrow();
 
         // The leader leaves c at once, and every second kill brings it back.
         assertThat(forecast.elections(Forecast.YEAR).value()).isCloseTo(6, within(0.2));

@@ -25,7 +25,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.random.RandomGenerator;
-import org.apiguardian.api.API;
 
 /** A node that runs the core of Raft, with its log and its state machine. */
 public final class Node extends Host {
@@ -359,7 +358,6 @@ public final class Node extends Host {
     }
 
     /** Returns entries as the state machine gets them, with commands in the node's encoding. */
-    @API(status = API.Status.INTERNAL)
     public List<Entry> unwrap(List<Entry> entries) {
         return simulation.payloads().unwrap(entries);
     }

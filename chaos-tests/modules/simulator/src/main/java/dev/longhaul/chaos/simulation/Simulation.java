@@ -18,7 +18,6 @@ import java.util.List;
 import java.util.function.BooleanSupplier;
 import java.util.function.Function;
 import java.util.random.RandomGenerator;
-import org.apiguardian.api.API;
 
 /**
  * A cluster in virtual time: the cores that run in production, on simulated clocks, disks and links, one thread, one heap of events. The
@@ -91,13 +90,11 @@ public final class Simulation {
     }
 
     /** Gives payloads the sizes with which the fuzzer's older seeds were recorded. Call it before the run. */
-    @API(status = API.Status.INTERNAL)
     public void useLegacyPayloads() {
         payloads = new LegacyPayloads();
     }
 
     /** Makes each snapshot take this many nanoseconds to write, in addition to its sync. */
-    @API(status = API.Status.INTERNAL)
     public void snapshotTime(long nanos) {
         snapshotTime = nanos;
     }

@@ -135,7 +135,8 @@ class SimDiskTest {
 
     @Test
     void aVoteForAnotherInALaterTermIsTwoSyncsWhereTheyAreApart() {
-        SimDisk disk = new SimDisk(0, new DiskModel(List.of(5L), 0, 0, true, false), new SplittableRandom(1), List.of());
+        SimDisk disk = new SimDisk(0, new DiskModel(List.of(5L), 0, 0, true, false), new SplittableRandom(1),
+                List.of());
         disk.write(state(1, 3, Optional.of(new ServerId(0))));
         assertEquals(5, disk.syncTime(), "a candidate's own");
         disk.synced();

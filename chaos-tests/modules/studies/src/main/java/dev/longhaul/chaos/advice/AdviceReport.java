@@ -7,10 +7,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
-import org.apiguardian.api.API;
 
 /** The whole advice. The console, the page and advice.json are three views of it. */
-@API(status = API.Status.INTERNAL)
 public final class AdviceReport {
     final AdviceRequest request;
     final List<TopologyAdvice> topologies;

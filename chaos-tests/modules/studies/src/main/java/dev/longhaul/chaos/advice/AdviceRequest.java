@@ -4,7 +4,6 @@ import dev.longhaul.regions.World;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
-import org.apiguardian.api.API;
 
 /**
  * The inputs of the advice.
@@ -15,7 +14,6 @@ import org.apiguardian.api.API;
  * @param warnings those that reading the inputs has already printed
  * @param topologyText shows a topology as it was read
  */
-@API(status = API.Status.INTERNAL)
 public record AdviceRequest(Optional<CurrentSettings> settings, List<World> topologies, String options, long seed,
         boolean aggressive, List<String> warnings, Function<World, List<String>> topologyText) {
     /** The products to simulate; none if the user's has no simulation. */

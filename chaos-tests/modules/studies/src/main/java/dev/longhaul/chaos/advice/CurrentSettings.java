@@ -18,7 +18,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.apiguardian.api.API;
 
 /**
  * The timing settings that a user's cluster has now.
@@ -26,7 +25,6 @@ import org.apiguardian.api.API;
  * @param system the shipped system that tests them
  * @param given the values of {@code --timeouts}, which replace those of the file
  */
-@API(status = API.Status.INTERNAL)
 public record CurrentSettings(Tuning tuning, String system, Optional<ConfigurationFile> file, Map<String, Long> given) {
     private static final List<String> SYSTEMS = List.of("etcd", "openbao", "consul", "patroni", "zookeeper", "valkey");
 

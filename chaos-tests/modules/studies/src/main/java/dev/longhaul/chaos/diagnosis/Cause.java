@@ -1,10 +1,8 @@
 package dev.longhaul.chaos.diagnosis;
 
 import java.util.Locale;
-import org.apiguardian.api.API;
 
 /** Why a leader was replaced. */
-@API(status = API.Status.INTERNAL)
 public enum Cause {
     DISK("the leader's fsync blocked"),
     PAUSE("the leader's process stood still"),

@@ -1,7 +1,5 @@
 package dev.longhaul.chaos.diagnosis;
 
-import org.apiguardian.api.API;
-
 /**
  * One election. Times are in nanoseconds.
  *
@@ -10,7 +8,6 @@ import org.apiguardian.api.API;
  * @param oldLeader empty if the logs do not name it
  * @param logMissing whether the old leader's log is known to be missing
  */
-@API(status = API.Status.INTERNAL)
 public record Election(long time, long term, String oldLeader, boolean logMissing, Finding finding) {
     /**
      * A cause, and the bounds of the gap: the time for which the leader was out of reach.

@@ -12,10 +12,8 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.stream.Stream;
-import org.apiguardian.api.API;
 
 /** The logs of one cluster. Times are in nanoseconds. */
-@API(status = API.Status.INTERNAL)
 public final class ProductLogs {
     private static final long MOST_BYTES = 4_000_000_000L;
     private static final int MOST_NODES = 200;

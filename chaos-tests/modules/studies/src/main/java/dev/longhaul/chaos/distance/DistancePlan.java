@@ -22,7 +22,6 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.apiguardian.api.API;
 
 /**
  * What a person chose to see over distance.
@@ -50,7 +49,6 @@ public record DistancePlan(List<Long> distances, List<Long> measured, List<Syste
     private static final Setting<?> TIMEOUTS = Settings.TIMEOUTS.byDefault("default");
     private static final Setting<?> SEED = Settings.SEED.byDefault("1");
     /** The properties of {@code longhaul distance}, with its defaults. */
-    @API(status = API.Status.INTERNAL)
     public static final List<Setting<?>> SETTINGS = List.of(SIMULATED_RTTS, MEASURED_RTTS, SYSTEMS, TIMEOUTS,
             Settings.TRIALS, Settings.BUDGET, SEED, Settings.CLIENT_RATE, Settings.CLIENT_KEYS, Settings.CLIENT_TIMEOUT,
             Settings.CLUSTER, Settings.LINKS, Settings.IMAGE_NODE, Settings.IMAGE_TOXIPROXY, Settings.IMAGE_JRE,
@@ -181,7 +179,6 @@ public record DistancePlan(List<Long> distances, List<Long> measured, List<Syste
     }
 
     /** The run that tests one of the systems on real nodes, in the topologies that {@code folder} holds. */
-    @API(status = API.Status.INTERNAL)
     public RunConfig realRun(SystemChoice system, Path folder) {
         Map<String, String> run = new TreeMap<>(given);
         run.put("systems", system.described().map(one -> named(one.name())).orElse(system.name()));

@@ -20,10 +20,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.Consumer;
-import org.apiguardian.api.API;
 
 /** Records one site. One thread exchanges the heartbeats and times its own timer, and never blocks on anything else. */
-@API(status = API.Status.INTERNAL)
 public final class Recorder {
     /** How much observed time a SIGKILL can lose. */
     private static final long SUMMARY_INTERVAL = 10 * SECOND;

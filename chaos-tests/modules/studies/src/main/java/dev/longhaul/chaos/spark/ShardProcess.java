@@ -9,10 +9,8 @@ import java.nio.file.LinkOption;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.util.Objects;
-import org.apiguardian.api.API;
 
 /** The duties of the JVM that a {@link ShardTask} starts. It needs none of Spark's classes. */
-@API(status = API.Status.INTERNAL)
 public final class ShardProcess {
     /** The system property that names the task's private directory. */
     static final String ROOT = "longhaul.task";

@@ -13,13 +13,11 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import org.apiguardian.api.API;
 
 /**
  * Runs one shard on a worker. The shard gets its own JVM, because Spark's libraries would replace Longhaul's, and
  * because its output must stay out of Spark's logs. This class is no record, whose text would show the secrets.
  */
-@API(status = API.Status.INTERNAL)
 public final class ShardTask implements Serializable {
     static final String LOG = "console.log";
     private static final long serialVersionUID = 1;

@@ -17,10 +17,8 @@ import org.apache.spark.scheduler.SparkListener;
 import org.apache.spark.scheduler.SparkListenerTaskEnd;
 import org.apache.spark.scheduler.SparkListenerTaskStart;
 import org.apache.spark.scheduler.TaskInfo;
-import org.apiguardian.api.API;
 
 /** Runs shards as Spark tasks, shows their progress, and stores each one as it arrives. */
-@API(status = API.Status.INTERNAL)
 public final class SparkShards {
     // A worker without an engine fails at once, and would use up a task's retries unless Spark avoids it.
     // Results go straight to disk, so their total size needs no limit.

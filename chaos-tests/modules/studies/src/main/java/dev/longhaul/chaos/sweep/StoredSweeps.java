@@ -16,10 +16,8 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.stream.Stream;
-import org.apiguardian.api.API;
 
 /** Continues sweeps that another release began, without mixing the results of two models. */
-@API(status = API.Status.INTERNAL)
 public final class StoredSweeps {
     private static final String CELLS = "cells.ndjson";
 

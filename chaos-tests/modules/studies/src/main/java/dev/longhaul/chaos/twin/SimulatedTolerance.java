@@ -18,10 +18,8 @@ import dev.longhaul.results.tolerance.Tolerance;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import org.apiguardian.api.API;
 
 /** Runs a tolerance search on the built-in node in virtual time. */
-@API(status = API.Status.INTERNAL)
 public final class SimulatedTolerance {
     private static final double PROBE_RATE = 10;
 

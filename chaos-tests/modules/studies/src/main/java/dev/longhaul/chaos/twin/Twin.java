@@ -37,7 +37,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CancellationException;
 import java.util.function.BooleanSupplier;
-import org.apiguardian.api.API;
 
 /**
  * Measures one cell in virtual time. Leaders are killed and cut off in turn, as in a real run: who leads next, and so how long it takes to replace it,
@@ -122,7 +121,6 @@ public final class Twin {
     }
 
     /** Measures a cell, and moves the leader to the next node of {@code rotation} before each fault of a kind. */
-    @API(status = API.Status.INTERNAL)
     public static SimulatedCell measure(World world, Measured measured, Cell cell, Extent extent,
             List<Integer> rotation, long seed) {
         if (!cell.world().equals(world.name())) {

@@ -7,7 +7,6 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.function.Function;
-import org.apiguardian.api.API;
 
 /**
  * Runs simulations in parallel on daemon threads.
@@ -15,7 +14,6 @@ import org.apiguardian.api.API;
  * @param name the name of each thread
  * @param failure turns the exception of a failed task into the error message
  */
-@API(status = API.Status.INTERNAL)
 public record Workers(String name, int threads, Function<Throwable, String> failure) {
     /** Receives the result of each task on the caller's thread. */
     public interface Sink<R, E extends Exception> {

@@ -21,10 +21,8 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
-import org.apiguardian.api.API;
 
 /** Finds the mistakes in operator steps that need no cluster. Each is a {@link ProfileException} with its place. */
-@API(status = API.Status.INTERNAL)
 public final class ProcedureCheck {
 
     private static final int MAX_NODES = 101;

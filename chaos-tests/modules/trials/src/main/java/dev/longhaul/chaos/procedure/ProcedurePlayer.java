@@ -26,10 +26,8 @@ import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.random.RandomGenerator;
 import java.util.stream.IntStream;
-import org.apiguardian.api.API;
 
 /** Runs one {@link Procedure} on the trial's thread. Every method throws {@link StepFailure} if a step fails. */
-@API(status = API.Status.INTERNAL)
 public final class ProcedurePlayer {
 
     public static final String UNSUPPORTED = "operator steps need a product that Longhaul starts itself";

@@ -15,10 +15,8 @@ import java.util.List;
 import java.util.Locale;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.apiguardian.api.API;
 
 /** Prints a system's procedures as numbered steps, with the requests and commands that Longhaul uses. */
-@API(status = API.Status.INTERNAL)
 public final class RunbookText {
 
     private static final List<String> IN_TITLE = List.of("do", "fault", "step", "target", "name", "until", "unplanned",

@@ -1,9 +1,6 @@
 package dev.longhaul.chaos.procedure;
 
-import org.apiguardian.api.API;
-
 /** Ends a procedure. Unless it is a finding, the step was mistaken, and says nothing about the product. */
-@API(status = API.Status.INTERNAL)
 public final class StepFailure extends RuntimeException {
 
     private static final long serialVersionUID = 1;

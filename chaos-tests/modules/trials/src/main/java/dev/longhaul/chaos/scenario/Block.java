@@ -5,13 +5,11 @@ import dev.longhaul.chaos.scenario.TrialType.Stage;
 import dev.longhaul.regions.World;
 import dev.longhaul.results.record.FaultNature;
 import java.util.List;
-import org.apiguardian.api.API;
 
 /**
  * A list of trials for one new cluster. The blocks of a configuration that run at the same time share their trials.
  * Blocks are compared by identity.
  */
-@API(status = API.Status.INTERNAL)
 public final class Block {
     /**
      * One planned trial.

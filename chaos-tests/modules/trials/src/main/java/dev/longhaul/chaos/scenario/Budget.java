@@ -9,10 +9,8 @@ import dev.longhaul.results.record.TrialKind;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
-import org.apiguardian.api.API;
 
 /** Shrinks a plan to a time budget, by giving every configuration the same limit on the repetitions of each trial. */
-@API(status = API.Status.INTERNAL)
 public final class Budget {
     private Budget() {
     }

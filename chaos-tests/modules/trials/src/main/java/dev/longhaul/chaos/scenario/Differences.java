@@ -27,10 +27,8 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Stream;
-import org.apiguardian.api.API;
 
 /** Compares the user's settings and configuration file with what a run tests. */
-@API(status = API.Status.INTERNAL)
 public final class Differences {
     private Differences() {
     }

@@ -14,10 +14,8 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
-import org.apiguardian.api.API;
 
 /** Interprets {@code -Ddisturbances}: the kinds of disturbance whose tolerance a configuration measures. */
-@API(status = API.Status.INTERNAL)
 public final class DisturbanceChoices {
     private static final String ALL = "all";
     private static final String NONE = "none";

@@ -18,10 +18,8 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
-import org.apiguardian.api.API;
 
 /** Turns the {@link FaultStandard} into the targets of a product's trials. A trial's ordinal selects its target. */
-@API(status = API.Status.INTERNAL)
 public final class FaultPlan {
     private final Trials trials;
     private final FaultStandard standard;

@@ -17,10 +17,8 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.LongAdder;
 import java.util.function.LongConsumer;
 import java.util.stream.LongStream;
-import org.apiguardian.api.API;
 
 /** Loads a cluster with its fill, and reads the fill back. Both happen while the links have no latency. */
-@API(status = API.Status.INTERNAL)
 public final class Fill {
 
     private static final Duration WRITE_TIMEOUT = Duration.ofSeconds(60);

@@ -19,10 +19,8 @@ import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.apiguardian.api.API;
 
 /** Shows whether a cluster serves its probes before any fault. If not, the file or the rate is the likelier cause. */
-@API(status = API.Status.INTERNAL)
 public final class FirstProbes {
     private static final long LIMIT = 45 * Trials.SECOND;
     private static final long MIN_TRY = 4 * Trials.SECOND;

@@ -20,13 +20,11 @@ import java.util.OptionalLong;
 import java.util.function.BooleanSupplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.apiguardian.api.API;
 
 /**
  * Keeps a cluster under observation outside its faults: before the first one, after each heal, between trials and
  * before it closes. Failback, resync and rollback usually come seconds after a node has rejoined.
  */
-@API(status = API.Status.INTERNAL)
 public final class HealWatch {
     /** The system property shortens the watch in Longhaul's own integration tests. */
     static final long DEFAULT = Long.getLong("longhaul.watchSeconds", 30) * Trials.SECOND;

@@ -7,10 +7,8 @@ import dev.longhaul.regions.NodeRole;
 import dev.longhaul.results.record.RunEvent;
 import java.util.List;
 import java.util.function.BooleanSupplier;
-import org.apiguardian.api.API;
 
 /** Moves the leader to one of the wanted nodes: by a transfer if possible, and otherwise by partitioning the leader. */
-@API(status = API.Status.INTERNAL)
 public final class LeaderPlacement {
     /** The number of partitions for each node that may win in place of a wanted one. */
     private static final int ATTEMPTS_PER_RIVAL = 3;

@@ -1,13 +1,11 @@
 package dev.longhaul.chaos.scenario;
 
 import java.util.List;
-import org.apiguardian.api.API;
 
 /**
  * The rates of a configuration's probes and workload, per second and region. The workload yields first, because the
  * probe rate is the resolution of the downtime.
  */
-@API(status = API.Status.INTERNAL)
 public record LoadLevel(double probeRate, double clientRate) {
     private static final List<LoadLevel> CEILINGS = List.of(new LoadLevel(0.25, 0.1), new LoadLevel(0.5, 0.1),
             new LoadLevel(1, 0.2), new LoadLevel(2, 1), new LoadLevel(Double.MAX_VALUE, Double.MAX_VALUE));

@@ -20,13 +20,11 @@ import java.util.OptionalInt;
 import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 import java.util.function.ToLongFunction;
-import org.apiguardian.api.API;
 
 /**
  * Finds the highest {@link LoadLevel} that a product sustains with its leader in the worst region. Any failover can put
  * the leader there, and an overload would then count as downtime.
  */
-@API(status = API.Status.INTERNAL)
 public final class LoadSearch {
     private static final long FIRST_WINDOW = 3 * Trials.SECOND;
     private static final long MIN_WINDOW = 6 * Trials.SECOND;

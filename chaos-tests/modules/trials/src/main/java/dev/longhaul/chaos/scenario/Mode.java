@@ -1,12 +1,9 @@
 package dev.longhaul.chaos.scenario;
 
-import org.apiguardian.api.API;
-
 /**
  * A circumstance of a run in which a {@link Setting} can have another default, be ignored or be refused. Several modes
  * can apply to one run. If they give a setting different defaults, the mode that the run entered first wins.
  */
-@API(status = API.Status.INTERNAL)
 public enum Mode {
     /** {@code longhaul run} without a scenario file. */
     RUN,

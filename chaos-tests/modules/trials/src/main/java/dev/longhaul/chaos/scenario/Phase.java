@@ -9,13 +9,11 @@ import java.util.List;
 import java.util.Optional;
 import java.util.PriorityQueue;
 import java.util.stream.Stream;
-import org.apiguardian.api.API;
 
 /**
  * The blocks that share one pool of workers, in the order in which they start. Products run first, and built-in nodes
  * after them, because each restart of a built-in node's JVM takes a whole core.
  */
-@API(status = API.Status.INTERNAL)
 public record Phase(List<Block> blocks) {
     /** Plans assume this many cores, so that the same settings give the same plan on every host. */
     static final int REFERENCE_CORES = 2;

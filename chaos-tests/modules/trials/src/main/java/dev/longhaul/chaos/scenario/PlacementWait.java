@@ -6,10 +6,8 @@ import dev.longhaul.chaos.cluster.Service;
 import dev.longhaul.regions.NodeRole;
 import java.util.List;
 import java.util.Optional;
-import org.apiguardian.api.API;
 
 /** Waits between trials for a cluster's {@link CompanionPlacement}, so that a move is part of no figure. */
-@API(status = API.Status.INTERNAL)
 public final class PlacementWait {
     private static final long POLL = 2 * Trials.SECOND;
     private static final long TIMEOUT = 120 * Trials.SECOND;

@@ -26,7 +26,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
-import org.apiguardian.api.API;
 
 /**
  * The table of a run: for each world its cells in order, and how often each kind of trial is to run in each.
@@ -40,7 +39,6 @@ public record Plan(List<WorldPlan> worlds) {
     /** One world with its cells. */
     public record WorldPlan(World world, List<CellPlan> cells) {
         /** Returns the longest RTT between two nodes, in nanoseconds. */
-        @API(status = API.Status.INTERNAL)
         public long longestRtt() {
             return Plan.longestRtt(world);
         }
@@ -81,13 +79,11 @@ public record Plan(List<WorldPlan> worlds) {
         }
 
         /** Returns the disturbances whose tolerance it measures. */
-        @API(status = API.Status.INTERNAL)
         public List<DisturbanceKind> disturbances() {
             return count(TrialKind.TOLERANCE) == 0 ? List.of() : DisturbanceChoices.chosen(settings);
         }
 
         /** Returns the regions that can lead, over which the failovers rotate; empty if they do not rotate. */
-        @API(status = API.Status.INTERNAL)
         public List<String> leaderRegions(World world) {
             return world.nodesWith(NodeRole.VOTER).stream()
                     .filter(node -> in(world).rotatesLeader() && canLead(world, node)).map(world.nodes()::get)
@@ -101,7 +97,6 @@ public record Plan(List<WorldPlan> worlds) {
         }
 
         /** A decision run with too few trials for every target of a Compose project fails only the leader. */
-        @API(status = API.Status.INTERNAL)
         public boolean hitsOnlyLeaders(World world) {
             return settings.isIn(Mode.DECISION) && !settings.find(Settings.UNTIL_CONFIDENT).orElse(false)
                     && settings.find(Settings.TRIALS).filter(given -> share.whole().keySet().stream()
@@ -109,7 +104,6 @@ public record Plan(List<WorldPlan> worlds) {
         }
 
         /** Returns the types of a stage that have planned trials. */
-        @API(status = API.Status.INTERNAL)
         public List<TrialType> types(Stage stage) {
             return TrialTypes.in(stage).stream().filter(type -> count(type.kind()) > 0).toList();
         }
@@ -120,7 +114,6 @@ public record Plan(List<WorldPlan> worlds) {
         }
 
         /** The same with other numbers of trials, which follow the ordinals below {@code first}. */
-        @API(status = API.Status.INTERNAL)
         public CellPlan with(Map<TrialKind, Integer> others, Map<TrialKind, Integer> first) {
             return new CellPlan(cell, system, others, rounds, underLoad, workload, never, settings,
                     new Sharding.Share(others, first, true));
@@ -162,7 +155,6 @@ public record Plan(List<WorldPlan> worlds) {
     }
 
     /** Returns the plan of all shards without a budget. */
-    @API(status = API.Status.INTERNAL)
     public static Plan unlimited(RunConfig config) {
         Plan plan = new Plan(
                 config.worlds().stream().flatMap(world -> placed(config, world).stream()).toList());

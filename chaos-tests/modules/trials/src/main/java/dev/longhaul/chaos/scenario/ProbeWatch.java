@@ -21,10 +21,8 @@ import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.apiguardian.api.API;
 
 /** Runs a cluster's {@link Probes} during a trial, and waits for what they show. Does nothing until it is started. */
-@API(status = API.Status.INTERNAL)
 public final class ProbeWatch {
     private static final long POLL = 20_000_000;
     /** The writes per second of all regions together while they confirm a recovery, unless requests are costly. */

@@ -6,7 +6,6 @@ import dev.longhaul.chaos.schedule.ScheduleChoice;
 import dev.longhaul.regions.World;
 import dev.longhaul.results.record.Timeouts;
 import java.util.List;
-import org.apiguardian.api.API;
 
 /**
  * The schedules of a cell, in rounds: each choice once a round, those of chance drawn anew.
@@ -47,7 +46,6 @@ public record Rounds(int count, List<ScheduleChoice> choices, World world, Timeo
     }
 
     /** Returns the schedule with this ordinal among those of all rounds. */
-    @API(status = API.Status.INTERNAL)
     public Schedule schedule(int ordinal) {
         return round(ordinal / choices.size()).get(ordinal % choices.size());
     }

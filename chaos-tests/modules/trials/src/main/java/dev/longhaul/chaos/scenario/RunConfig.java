@@ -19,7 +19,6 @@ import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.Set;
 import java.util.function.Function;
-import org.apiguardian.api.API;
 
 /**
  * The validated configuration of a run, which {@link RunProperties} builds. Read a setting with {@link #get} or
@@ -37,7 +36,6 @@ import org.apiguardian.api.API;
  * @param command the command line that repeats the run
  * @param withLinks reads the same properties again, as if the user had also given {@code -Dlinks}
  */
-@API(status = API.Status.INTERNAL)
 public record RunConfig(SettingValues values, List<World> worlds, List<SystemChoice> systems, NodeTuning tuning,
         ImageNames images, Set<TrialKind> faults, List<ScheduleChoice> schedules, int rounds, Workload workload,
         Map<String, Long> objectives, Map<String, String> settings, String command,
@@ -72,18 +70,15 @@ public record RunConfig(SettingValues values, List<World> worlds, List<SystemCho
     }
 
     /** Records that a system's timeouts are those of the user's own cluster. */
-    @API(status = API.Status.INTERNAL)
     public void markCurrent(String system, Timeouts timeouts) {
         values.current.put(system, timeouts);
     }
 
-    @API(status = API.Status.INTERNAL)
     public boolean isCurrent(Cell cell) {
         return cell.timeouts().equals(values.current.get(cell.system()));
     }
 
     /** Takes over the warnings and the current timeouts of the configuration that this one replaces. */
-    @API(status = API.Status.INTERNAL)
     public void inherit(RunConfig replaced) {
         values.warnings.addAll(replaced.values.warnings);
         values.current.putAll(replaced.values.current);

@@ -13,14 +13,12 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Function;
-import org.apiguardian.api.API;
 
 /**
  * The properties that a user typed, on the command line or under Maven. There is one method for each command that
  * turns them into a {@link RunConfig}. These methods throw {@link BadChoice} if a property is invalid, and use their
  * {@code freshSeed} if the user gave no seed.
  */
-@API(status = API.Status.INTERNAL)
 public final class RunProperties {
     private static final String HELP = "help";
 

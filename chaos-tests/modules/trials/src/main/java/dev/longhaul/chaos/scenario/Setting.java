@@ -4,7 +4,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
-import org.apiguardian.api.API;
 
 /**
  * The definition of one {@code -D} property. Parsing, flags, help, suggestions and the property reference all derive
@@ -21,7 +20,6 @@ import org.apiguardian.api.API;
  * @param markdown the help text, which may contain code spans, and links relative to {@code docs/reference}
  * @param details what {@code -DNAME=help} prints after the help text
  */
-@API(status = API.Status.INTERNAL)
 public record Setting<T>(String group, String name, List<String> spellings, String label, Parser<T> parser,
         String defaultText, String shownDefault, String markdown, Supplier<String> details, List<Rule> rules) {
     /** The default of a setting that has no value unless the user gives one. */

@@ -10,13 +10,11 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
-import org.apiguardian.api.API;
 
 /**
  * The value of each {@link Setting} in one run: the user's value, or else the first default that a mode supplied, or
  * else the setting's own default. The values change only while a {@link RunConfig} is being built.
  */
-@API(status = API.Status.INTERNAL)
 public final class SettingValues {
     /** The values of a run without properties. */
     static final SettingValues DEFAULTS = new SettingValues(Map.of());

@@ -36,13 +36,11 @@ import java.util.OptionalInt;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
-import org.apiguardian.api.API;
 
 /**
  * Every property of a run, in the order in which help lists them. To add a property, declare a constant here and read
  * it with {@link RunConfig#get}. Durations are in nanoseconds.
  */
-@API(status = API.Status.INTERNAL)
 public final class Settings {
     /** The limit on the trials of one kind in one configuration. */
     public static final int MAX_TRIALS = 100_000;
@@ -234,7 +232,6 @@ public final class Settings {
             .help("Requests per second from each client while write latency is measured, 0.1 to 1000. The default is "
                     + "`-Dclient.rate`."));
     public static final Setting<Double> PROBE_RATE = add(SEPARATE, ProbeRate.setting(CLIENT));
-    @API(status = API.Status.INTERNAL)
     public static final Setting<Long> WATCH = add(POOLED, HealWatch.setting(CLIENT));
 
     static {

@@ -7,14 +7,12 @@ import dev.longhaul.results.record.TrialKind;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
-import org.apiguardian.api.API;
 
 /**
  * Divides a plan. The trials of each kind and configuration are numbered over the whole plan, and each shard gets a
  * consecutive range of those numbers. Remainders go to the shards in turn, so shards differ by at most one trial, both
  * in each configuration and in all.
  */
-@API(status = API.Status.INTERNAL)
 public final class Sharding {
     /** All shards of a plan need the same seed, so it cannot be random. */
     static final long DEFAULT_SEED = 1;

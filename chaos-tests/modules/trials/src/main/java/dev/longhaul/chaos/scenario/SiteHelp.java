@@ -5,10 +5,8 @@ import dev.longhaul.results.report.page.TerminalText;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Collectors;
-import org.apiguardian.api.API;
 
 /** Lists the sites that {@code -Dsites} accepts. */
-@API(status = API.Status.INTERNAL)
 public final class SiteHelp {
     private SiteHelp() {
     }

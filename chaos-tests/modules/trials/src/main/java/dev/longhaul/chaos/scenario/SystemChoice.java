@@ -25,7 +25,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
-import org.apiguardian.api.API;
 
 /**
  * A system of a run, and the settings with which it is to run.
@@ -102,14 +101,12 @@ public record SystemChoice(Optional<DescribedSystem> described, List<Timeouts> t
     }
 
     /** Everything that a fault can hit in a topology that this choice has {@link #place placed}. */
-    @API(status = API.Status.INTERNAL)
     public List<ServiceInstance> instances(World placed) {
         return running().map(system -> system.instances(placed))
                 .orElseGet(() -> ServiceInstance.of(placed.nodes(), List.of(), List.of()));
     }
 
     /** The services of a Compose project, by node id; empty for any other system. */
-    @API(status = API.Status.INTERNAL)
     public List<String> services() {
         return packaging().services();
     }
@@ -120,7 +117,6 @@ public record SystemChoice(Optional<DescribedSystem> described, List<Timeouts> t
     }
 
     /** Returns what the system's own deployment files decide. */
-    @API(status = API.Status.INTERNAL)
     public Packaging packaging() {
         return described.map(system -> system.descriptor().packaging()).orElse(Packaging.NONE);
     }
@@ -218,7 +214,6 @@ public record SystemChoice(Optional<DescribedSystem> described, List<Timeouts> t
     }
 
     /** Returns the roles of a product's processes; none for built-in nodes. */
-    @API(status = API.Status.INTERNAL)
     public List<RoleRecord> roles() {
         if (isOwnNode() || packaging().placesNodes()) {
             return isOwnNode() ? List.of() : packaging().serviceRoles();

@@ -14,7 +14,6 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
 import java.util.random.RandomGenerator;
-import org.apiguardian.api.API;
 
 /**
  * Searches for the size at which one kind of disturbance starts to cause elections.
@@ -23,7 +22,6 @@ import org.apiguardian.api.API;
  * @param limit the nanoseconds after which it starts no further one, once it has made the minimum
  * @param sink takes each result as it comes
  */
-@API(status = API.Status.INTERNAL)
 public record ToleranceTrial(Trials trials, String name, DisturbanceKind kind, int injections, long limit,
         RunSink sink) implements Trial {
     static final TrialType TYPE = new TrialType(TrialKind.TOLERANCE, Stage.TOLERANCE, Set.of(Suite.ELECTION_FREQUENCY),

@@ -3,7 +3,6 @@ package dev.longhaul.chaos.scenario;
 import dev.longhaul.results.record.RoleRecord;
 import dev.longhaul.results.record.ServiceInstance;
 import java.util.List;
-import org.apiguardian.api.API;
 
 /**
  * What of a system shapes its trials and what they take.
@@ -24,7 +23,6 @@ public record Traits(boolean readsLocally, boolean steadiesLate, boolean isSetUp
      *
      * @param placed whether the system puts its leader in the first region before each trial
      */
-    @API(status = API.Status.INTERNAL)
     public record Processes(List<ServiceInstance> instances, List<RoleRecord> roles, boolean placed) {
         static final Processes UNKNOWN = new Processes(List.of(), List.of(), false);
     }
@@ -42,7 +40,6 @@ public record Traits(boolean readsLocally, boolean steadiesLate, boolean isSetUp
     }
 
     /** Whether each role of service and each region fails in turn, and only clients judge the outcome. */
-    @API(status = API.Status.INTERNAL)
     public boolean faultsServices() {
         return failover > 0;
     }

@@ -13,7 +13,6 @@ import java.util.TreeMap;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.apiguardian.api.API;
 
 /**
  * The values of the settings in which trials must agree to be pooled.
@@ -22,7 +21,6 @@ import org.apiguardian.api.API;
  *            trials behave differently when the user gives a setting, NAME.given says whether the user did.
  * @param explicit the settings that the user gave
  */
-@API(status = API.Status.INTERNAL)
 public record TrialSettings(Map<String, String> values, Set<String> explicit) {
     private static final String GIVEN = ".given";
     private static final String NONE = "none";

@@ -14,7 +14,6 @@ import java.util.Set;
 import java.util.function.Function;
 import java.util.function.ToIntFunction;
 import java.util.function.ToLongFunction;
-import org.apiguardian.api.API;
 
 /**
  * Everything that the planner and the scheduler know about one kind of trial. {@link TrialTypes} lists all types.
@@ -28,7 +27,6 @@ import org.apiguardian.api.API;
  * @param duration see {@link #estimate}
  * @param factory see {@link #create}
  */
-@API(status = API.Status.INTERNAL)
 public record TrialType(TrialKind kind, Stage stage, Set<Suite> suites, Optional<String> fault, Set<Need> needs,
         ToIntFunction<Configuration> count, ToLongFunction<Trials> duration, Function<Request, Trial> factory) {
 
@@ -157,7 +155,6 @@ public record TrialType(TrialKind kind, Stage stage, Set<Suite> suites, Optional
     }
 
     /** The index of a trial that takes whichever node leads at its start. */
-    @API(status = API.Status.INTERNAL)
     public static final int ON_LEADER = -1;
 
     /** Returns the nanoseconds that one trial takes if all goes well. The value is for planning, never a result. */

@@ -2,10 +2,8 @@ package dev.longhaul.chaos.scenario;
 
 import dev.longhaul.results.record.TrialKind;
 import java.util.List;
-import org.apiguardian.api.API;
 
 /** The registry of trial types: one {@link TrialType} for each {@link TrialKind}. */
-@API(status = API.Status.INTERNAL)
 public final class TrialTypes {
     private static final List<TrialType> ALL = List.of(ColdStartTrial.TYPE, LeaderFault.KILL, LeaderFault.CUT_OFF,
             LeaderFault.REGION_LOSS, WritesTrial.TYPE, QuietTrial.TYPE, WithdrawalTrial.TYPE, LeaderFault.DEAF,

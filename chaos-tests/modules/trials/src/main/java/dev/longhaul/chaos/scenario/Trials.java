@@ -18,7 +18,6 @@ import dev.longhaul.results.timeline.Downtime;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
-import org.apiguardian.api.API;
 
 /**
  * What all trials of one configuration share. Each {@link TrialType} creates its trials and estimates their duration
@@ -134,13 +133,11 @@ public record Trials(Timeouts timeouts, World world, Clients clients, Workload w
     }
 
     /** Returns these trials with probes. Outside a planned run they have none, so that seeds keep their results. */
-    @API(status = API.Status.INTERNAL)
     public Trials withProbes(double rate) {
         return new Trials(timeouts, world, clients, workload, traits, settings.with(Settings.PROBE_RATE, rate));
     }
 
     /** Returns the probe writes per second of each region; 0 without probes. */
-    @API(status = API.Status.INTERNAL)
     public double probeRate() {
         return clients == Clients.WORKING ? settings.find(Settings.PROBE_RATE).orElse(0.0) : 0;
     }
@@ -211,7 +208,6 @@ public record Trials(Timeouts timeouts, World world, Clients clients, Workload w
     }
 
     /** Returns how long the trial with this index watches after the rejoin, unless an outage prolongs that. */
-    @API(status = API.Status.INTERNAL)
     public long watch(TrialKind kind, int index) {
         int faults = kind == TrialKind.ROLE_FAULT || traits.faultsServices() && kind.takesTheLeader()
                 ? targets(kind)
@@ -249,37 +245,31 @@ public record Trials(Timeouts timeouts, World world, Clients clients, Workload w
     }
 
     /** Returns the nanoseconds that the recovery trial with this ordinal takes if all goes well. */
-    @API(status = API.Status.INTERNAL)
     public long estimateRecovery(int index) {
         return RecoveryTrial.estimate(this, index);
     }
 
     /** Whether the run has a time budget. */
-    @API(status = API.Status.INTERNAL)
     public boolean hasBudget() {
         return settings.find(Settings.BUDGET).isPresent();
     }
 
     /** Whether each write latency trial takes a full sample, which can last minutes. */
-    @API(status = API.Status.INTERNAL)
     public boolean hasLongLatencyWindows() {
         return settings.isIn(Mode.DEPLOYMENTS) && !hasBudget() && !isBuiltIn();
     }
 
     /** Whether the run is a decision run, in which the built-in node is only a reference. */
-    @API(status = API.Status.INTERNAL)
     public boolean isDecision() {
         return settings.isIn(Mode.DECISION);
     }
 
     /** Whether the run includes a rolling restart or upgrade, whose downtime is short and often measured once. */
-    @API(status = API.Status.INTERNAL)
     public boolean hasMaintenance() {
         return Maintenance.isChosen(settings);
     }
 
     /** Whether the leader's region matters, and Longhaul may choose it. Some deployments and settings fix it. */
-    @API(status = API.Status.INTERNAL)
     public boolean rotatesLeader() {
         // A simulation's seed must reproduce its trials in every release.
         return !nodesAreNear() && !traits.leaderless() && !traits.isCutByRegion() && !settings.isIn(Mode.SIMULATED)
@@ -295,7 +285,6 @@ public record Trials(Timeouts timeouts, World world, Clients clients, Workload w
     }
 
     /** Returns how many targets of a {@link FaultPlan} the trials of a kind fail in turn. */
-    @API(status = API.Status.INTERNAL)
     public int targets(TrialKind kind) {
         return new FaultPlan(this).targets(kind).size();
     }

@@ -7,7 +7,6 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.stream.Stream;
-import org.apiguardian.api.API;
 
 /**
  * One step of a {@link Procedure}.
@@ -18,7 +17,6 @@ import org.apiguardian.api.API;
  * @param limit how long the step may wait, in nanoseconds
  * @param fields the step as written. Requests and configuration are read only against a cluster's variables.
  */
-@API(status = API.Status.INTERNAL)
 public record Action(Verb verb, long at, List<String> targets, long lasts, long limit, Optional<Schedule.Step> fault,
         Fields fields) {
 

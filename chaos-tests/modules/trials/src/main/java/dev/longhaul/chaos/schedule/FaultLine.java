@@ -10,14 +10,12 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
-import org.apiguardian.api.API;
 
 /**
  * A step of a schedule as a command line: {@code FAULT [TARGET] [KEY=VALUE...]}.
  *
  * @param lasts as in {@link Schedule.Step}; without the key {@code for}, the fault lasts until it is healed
  */
-@API(status = API.Status.INTERNAL)
 public record FaultLine(Fault fault, long lasts) {
     private static final String FAULT = "fault";
     private static final String FOR = "for";

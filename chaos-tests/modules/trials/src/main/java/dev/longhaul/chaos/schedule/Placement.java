@@ -7,7 +7,6 @@ import dev.longhaul.results.record.ServiceInstance;
 import dev.longhaul.text.Nearest;
 import java.util.List;
 import java.util.stream.Stream;
-import org.apiguardian.api.API;
 
 /**
  * The nodes and supporting processes that a fault can target.
@@ -16,7 +15,6 @@ import org.apiguardian.api.API;
  * @param services for each system, its Compose services by node id; none if the system is not a Compose project
  * @param instances all processes of each system in each topology; may be empty if none is a supporting process
  */
-@API(status = API.Status.INTERNAL)
 public record Placement(List<World> worlds, List<List<String>> services, List<List<ServiceInstance>> instances) {
     public Placement(List<World> worlds, List<List<String>> services) {
         this(worlds, services, List.of());

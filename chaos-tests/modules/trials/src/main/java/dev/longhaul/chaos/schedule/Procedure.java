@@ -13,10 +13,8 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.ToLongFunction;
 import java.util.stream.Stream;
-import org.apiguardian.api.API;
 
 /** A list of operator steps and faults that run in order. Keys: {@code docs/reference/procedures.md}. */
-@API(status = API.Status.INTERNAL)
 public record Procedure(List<Action> actions) {
 
     public static final Procedure NONE = new Procedure(List.of());

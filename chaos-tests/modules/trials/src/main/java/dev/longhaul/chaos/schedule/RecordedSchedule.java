@@ -18,13 +18,11 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.apiguardian.api.API;
 
 /**
  * A topology's recorded disturbances as a schedule, without the quiet periods. Every configuration gets the same
  * disturbances, so that their elections and downtimes can be compared.
  */
-@API(status = API.Status.INTERNAL)
 public final class RecordedSchedule {
     public static final String WORD = "recorded";
 

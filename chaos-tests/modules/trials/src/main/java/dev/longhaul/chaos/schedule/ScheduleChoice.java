@@ -10,7 +10,6 @@ import dev.longhaul.results.record.Timeouts;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import org.apiguardian.api.API;
 
 /** What a person asked for in place of a schedule: a file's, a fault's name, or one of chance. */
 public sealed interface ScheduleChoice {
@@ -87,7 +86,6 @@ public sealed interface ScheduleChoice {
     }
 
     /** The disturbances in each topology's recordings. */
-    @API(status = API.Status.INTERNAL)
     record Recorded() implements ScheduleChoice {
         @Override
         public Schedule schedule(World world, Timeouts timeouts, Streams random, String backend) {

@@ -31,7 +31,6 @@ import java.util.function.Function;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
-import org.apiguardian.api.API;
 
 /** Reads a schedule from YAML, and refuses what could not run, with file, line, column and what would be right. */
 public final class ScheduleReader {
@@ -97,13 +96,11 @@ public final class ScheduleReader {
     }
 
     /** Reads a file whose steps may also name the services of a Compose project. */
-    @API(status = API.Status.INTERNAL)
     public static Scenario read(Path file, String backend, Placement placement, Settings settings) {
         return of(file, backend, placement, settings).scenario(true);
     }
 
     /** Reads a file without its steps, whose targets depend on the system that the rest of the file selects. */
-    @API(status = API.Status.INTERNAL)
     public static Scenario withoutSteps(Path file, Settings settings) {
         return of(file, Backend.AUTO, new Placement(List.of(), List.of()), settings).scenario(false);
     }
@@ -118,7 +115,6 @@ public final class ScheduleReader {
     }
 
     /** Reads a schedule that Longhaul has written itself. */
-    @API(status = API.Status.INTERNAL)
     public static Schedule parse(String name, String text) {
         return new ScheduleReader(Path.of(name), Fields.of(name, "", Yaml.parse(name, text), KEYS), Backend.AUTO,
                 new Placement(List.of(), List.of()), new Settings(null, null)).scenario(true).schedule();

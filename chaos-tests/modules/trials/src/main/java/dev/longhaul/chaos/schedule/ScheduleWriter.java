@@ -15,7 +15,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
-import org.apiguardian.api.API;
 
 /** Writes a schedule as the YAML that {@link ScheduleReader} reads. */
 public final class ScheduleWriter {
@@ -41,12 +40,10 @@ public final class ScheduleWriter {
     }
 
     /** Returns the fields of each fault, in one spelling. */
-    @API(status = API.Status.INTERNAL)
     public static List<String> steps(Schedule schedule) {
         return schedule.steps().stream().map(ScheduleWriter::fields).toList();
     }
 
-    @API(status = API.Status.INTERNAL)
     public static Optional<String> workload(Schedule schedule) {
         return schedule.workload().map(WorkloadForm::text);
     }

@@ -56,7 +56,8 @@ class KubernetesFileTest {
         file = directory.resolve("longhaul.yaml");
         Release release = new Release("bao", "default", Optional.empty(), Optional.empty(), List.of(),
                 List.of(Files.writeString(directory.resolve("bao.yaml"), MANIFESTS)));
-        draft = new ChartDraft(release, release.render(), release.name(), Optional.empty(), Optional.empty()).text("us-eu-ap",
+        draft = new ChartDraft(release, release.render(), release.name(), Optional.empty(), Optional.empty()).text(
+                "us-eu-ap",
                 World.load("us-eu-ap").nodes(), file);
     }
 

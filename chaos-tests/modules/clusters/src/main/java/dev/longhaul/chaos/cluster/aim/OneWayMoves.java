@@ -9,14 +9,12 @@ import dev.longhaul.regions.World;
 import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.Map;
-import org.apiguardian.api.API;
 
 /**
  * The moves of a one-way fault between sites. The backends strain a client's link in both directions at once. Each
  * direction therefore gets half of the delay, so that a client's RTT grows by the delay only once.
  * Loss, duplication and reordering are split in the same way.
  */
-@API(status = API.Status.INTERNAL)
 public final class OneWayMoves implements Iterator<Move> {
     private final Iterator<Move> moves;
 

@@ -16,7 +16,6 @@ import java.util.OptionalInt;
 import java.util.random.RandomGenerator;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
-import org.apiguardian.api.API;
 
 /** Who a target is at the moment of injection. */
 public final class Roles {
@@ -30,7 +29,6 @@ public final class Roles {
     }
 
     /** @param instances includes the supporting processes that a fault can target */
-    @API(status = API.Status.INTERNAL)
     public Roles(World world, List<ServiceInstance> instances, RandomGenerator random) {
         this.world = world;
         this.instances = instances;

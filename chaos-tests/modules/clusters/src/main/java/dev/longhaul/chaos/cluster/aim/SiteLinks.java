@@ -11,14 +11,12 @@ import dev.longhaul.text.Nearest;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
-import org.apiguardian.api.API;
 
 /**
  * Every link between two groups of sites. A link fault has this form if it names two sites or targets a region.
  *
  * @param oneWay whether only the traffic from the first group to the second is affected
  */
-@API(status = API.Status.INTERNAL)
 public record SiteLinks(List<String> from, List<String> to, boolean oneWay) {
     /**
      * Returns the sites that a fault separates, or nothing if the fault acts on single nodes.

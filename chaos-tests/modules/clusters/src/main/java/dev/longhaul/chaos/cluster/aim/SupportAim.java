@@ -6,10 +6,8 @@ import dev.longhaul.chaos.fault.Which;
 import dev.longhaul.results.record.ServiceInstance;
 import java.util.List;
 import java.util.Optional;
-import org.apiguardian.api.API;
 
 /** Which faults can target supporting processes: as a service, or as a site that has no node. */
-@API(status = API.Status.INTERNAL)
 public final class SupportAim {
     private SupportAim() {
     }

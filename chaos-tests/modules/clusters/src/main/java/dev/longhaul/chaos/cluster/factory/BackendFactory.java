@@ -18,10 +18,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.stream.Stream;
-import org.apiguardian.api.API;
 
 /** Opens the backend for a value of {@code -Dcluster}: the simulation, or real nodes on a registered runtime. */
-@API(status = API.Status.INTERNAL)
 public final class BackendFactory {
     private BackendFactory() {
     }

@@ -13,7 +13,6 @@ import dev.longhaul.results.record.ServiceInstance;
 import java.util.Collection;
 import java.util.List;
 import java.util.stream.IntStream;
-import org.apiguardian.api.API;
 
 /** Where all processes of a cluster stand, by number: its nodes as its world has them, and behind them, counted on, what its system has beside them. */
 public final class Layout {
@@ -47,7 +46,6 @@ public final class Layout {
     }
 
     /** All processes, by number. */
-    @API(status = API.Status.INTERNAL)
     public List<ServiceInstance> instances() {
         return instances;
     }
@@ -89,7 +87,6 @@ public final class Layout {
     }
 
     /** The companions that a fault hits when it is aimed at these nodes. */
-    @API(status = API.Status.INTERNAL)
     public List<Integer> hitBy(Fault fault, Collection<Integer> nodes) {
         IntStream all = IntStream.range(world.nodes().size(), size());
         if (fault.target() instanceof Target.Service service) {

@@ -4,7 +4,6 @@ import dev.longhaul.chaos.cluster.ClusterFailure;
 import dev.longhaul.chaos.engine.ClockOffset;
 import java.time.Duration;
 import java.util.function.Consumer;
-import org.apiguardian.api.API;
 
 /** The process of one life of a node, wherever it runs. Moments are {@link System#nanoTime} of the harness. */
 public interface NodeProcess {
@@ -35,7 +34,6 @@ public interface NodeProcess {
     void kill();
 
     /** Sends the stop signal, kills the process after the grace period, and returns when it has exited. */
-    @API(status = API.Status.INTERNAL)
     default void stop(Duration grace) throws InterruptedException {
         throw new ClusterFailure(name() + " cannot be stopped cleanly");
     }

@@ -24,13 +24,11 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.ToIntBiFunction;
-import org.apiguardian.api.API;
 
 /**
  * A network for nodes in containers that delays and drops IP packets, so that the nodes' own TCP retransmits, backs off
  * and times out. Nodes dial each other's real addresses, and a link carries all ports and protocols between its ends.
  */
-@API(status = API.Status.INTERNAL)
 public final class PacketNetwork implements Network {
     private static final long KILOBYTE = 1000;
 

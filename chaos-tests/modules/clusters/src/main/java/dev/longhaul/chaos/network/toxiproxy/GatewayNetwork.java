@@ -12,12 +12,10 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Set;
 import java.util.function.ToIntBiFunction;
-import org.apiguardian.api.API;
 import org.awaitility.Awaitility;
 import org.awaitility.core.ConditionTimeoutException;
 
 /** A network for nodes in containers. Its proxy server runs in the gateway container of a {@link PodSet}. */
-@API(status = API.Status.INTERNAL)
 public final class GatewayNetwork extends ToxiproxyNetwork {
     private static final Duration START_TIMEOUT = Duration.ofSeconds(30);
     private static final Duration CLOSE_TIMEOUT = Duration.ofSeconds(5);

@@ -14,10 +14,8 @@ import java.util.Set;
 import java.util.function.IntSupplier;
 import java.util.function.ToIntBiFunction;
 import java.util.stream.Collectors;
-import org.apiguardian.api.API;
 
 /** A network for nodes that listen on this host's loopback address. Its proxy server runs inside this process. */
-@API(status = API.Status.INTERNAL)
 public final class LoopbackNetwork extends ToxiproxyNetwork {
     /** The {@link #description()} of every such network. */
     public static final String DESCRIPTION = "Longhaul's embedded proxy, in process";

@@ -21,13 +21,11 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.function.Consumer;
-import org.apiguardian.api.API;
 
 /**
  * A network with one TCP proxy per link and port, on a server that has Toxiproxy's API. A partition holds all bytes
  * until it ends, and a refusal disables the proxy. Subclasses define where the server runs and its proxies listen.
  */
-@API(status = API.Status.INTERNAL)
 public abstract class ToxiproxyNetwork implements Network {
     private static final int PORTS_TRIED = 5;
     private static final int DIAL_MILLIS = 1000;

@@ -13,10 +13,8 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
-import org.apiguardian.api.API;
 
 /** Writes {@code longhaul.yaml} for a Helm chart or for plain manifests, around what {@link Inference} finds. */
-@API(status = API.Status.INTERNAL)
 public final class ChartDraft {
     private static final int MAX_WORKERS = 20;
     private static final int MAX_SECRETS = 20;

@@ -10,10 +10,8 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
-import org.apiguardian.api.API;
 
 /** Finds the files that {@code docker compose} would read if it were given none. */
-@API(status = API.Status.INTERNAL)
 public final class ComposeFiles {
     private static final List<String> NAMES = List.of("compose.yaml", "compose.yml", "docker-compose.yml",
             "docker-compose.yaml");

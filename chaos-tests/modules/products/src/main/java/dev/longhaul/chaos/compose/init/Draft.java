@@ -15,10 +15,8 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.apiguardian.api.API;
 
 /** A first version of a Compose project's file. Comments mark each guess, and each gap that the user must fill. */
-@API(status = API.Status.INTERNAL)
 public final class Draft {
     /** The usual name of the file. */
     public static final String FILE = "longhaul.yaml";

@@ -11,10 +11,8 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
-import org.apiguardian.api.API;
 
 /** Reads the timing settings of the product in a Compose project, from the services that a draft would test. */
-@API(status = API.Status.INTERNAL)
 public final class ProjectSettings {
     private ProjectSettings() {
     }

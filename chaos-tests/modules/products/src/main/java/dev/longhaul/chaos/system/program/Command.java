@@ -8,13 +8,11 @@ import dev.longhaul.chaos.system.SystemDescriptor;
 import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
-import org.apiguardian.api.API;
 
 /**
  * Shell commands, such as a vendor's CLI. A command that exits with 0 answers with status 200 and its standard output.
  * Any other command answers with status 500 and all of its output.
  */
-@API(status = API.Status.INTERNAL)
 public final class Command implements Protocol {
     /** Runs in a client container, behind the links of its region. */
     public static final String IN_REGION = "RUN";

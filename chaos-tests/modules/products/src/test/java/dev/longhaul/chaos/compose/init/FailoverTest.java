@@ -73,7 +73,8 @@ class FailoverTest {
                 """.formatted(timeout));
         Release release = new Release("etcd", "default", Optional.empty(), Optional.empty(), List.of(), List.of(pods));
 
-        assertThat(new ChartDraft(release, release.render(), release.name(), Optional.empty(), Optional.empty()).text("us-eu-ap", Drafts.REGIONS, pods))
+        assertThat(new ChartDraft(release, release.render(), release.name(), Optional.empty(), Optional.empty())
+                .text("us-eu-ap", Drafts.REGIONS, pods))
                 .contains("ETCD_ELECTION_TIMEOUT=" + timeout + ".\nfailover: " + seconds + " s");
     }
 

@@ -18,10 +18,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import org.apiguardian.api.API;
 
 /** The directory with one {@link ControlSocket} for each cluster that is up. Only its owner may enter it. */
-@API(status = API.Status.INTERNAL)
 public record ControlDirectory(Path path) {
     private static final String SUFFIX = ".sock";
     private static final Set<PosixFilePermission> PRIVATE = PosixFilePermissions.fromString("rwx------");

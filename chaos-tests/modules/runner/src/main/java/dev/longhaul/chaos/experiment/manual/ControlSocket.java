@@ -14,13 +14,11 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
-import org.apiguardian.api.API;
 
 /**
  * The Unix domain socket of a cluster that is up. A connection carries one request, a JSON list of words, and then one
  * {@link Reply}.
  */
-@API(status = API.Status.INTERNAL)
 public final class ControlSocket implements Closeable {
     /** The first word of a request is the command that sends it. */
     public static final String FAULT = "fault";

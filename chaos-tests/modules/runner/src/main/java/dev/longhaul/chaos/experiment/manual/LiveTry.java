@@ -9,10 +9,8 @@ import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import org.apiguardian.api.API;
 
 /** {@code systems --try} on a cluster that is up. The secrets stay in the process of {@code up}. */
-@API(status = API.Status.INTERNAL)
 public final class LiveTry {
     static final String COMMAND = "try";
 

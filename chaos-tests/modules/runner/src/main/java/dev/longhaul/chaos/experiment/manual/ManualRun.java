@@ -35,10 +35,8 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.IntStream;
-import org.apiguardian.api.API;
 
 /** {@code longhaul up}: starts one cluster, serves its {@link ControlSocket}, and logs what happens to it. */
-@API(status = API.Status.INTERNAL)
 public final class ManualRun {
     private static final DateTimeFormatter TIME = DateTimeFormatter.ofPattern("HH:mm:ss");
     private static final long POLL_INTERVAL = TimeUnit.SECONDS.toNanos(1);

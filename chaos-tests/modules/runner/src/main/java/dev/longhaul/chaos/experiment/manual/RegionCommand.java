@@ -6,10 +6,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
-import org.apiguardian.api.API;
 
 /** The client's side of {@code longhaul exec}: runs a command with the {@code docker} program, on this terminal. */
-@API(status = API.Status.INTERNAL)
 public final class RegionCommand {
     private final String container = "longhaul-exec-" + UUID.randomUUID();
     private final Reply access;

@@ -2,7 +2,6 @@ package dev.longhaul.chaos.experiment.manual;
 
 import java.util.List;
 import java.util.Map;
-import org.apiguardian.api.API;
 
 /**
  * The response of {@code longhaul up} to a request.
@@ -12,7 +11,6 @@ import org.apiguardian.api.API;
  * @param options for {@code exec}: the last options of {@code docker run}, and the image
  * @param environment for {@code exec}: the variables of {@code docker run}, which include secrets
  */
-@API(status = API.Status.INTERNAL)
 public record Reply(int status, String text, List<String> options, Map<String, String> environment) {
     public static final int DONE = 0;
     /** The request is invalid, or no cluster can take it. */

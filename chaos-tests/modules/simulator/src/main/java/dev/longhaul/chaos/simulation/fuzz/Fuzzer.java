@@ -6,7 +6,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.stream.IntStream;
-import org.apiguardian.api.API;
 
 /** Plays cases and shrinks those that end badly. */
 public final class Fuzzer {
@@ -15,7 +14,6 @@ public final class Fuzzer {
     /** From this one on the nodes run Paxos. */
     public static final long FIRST_PAXOS_SEED = 1_000_000_000_000_000L;
     /** The first Paxos seed whose messages have the sizes of the node's encoding. */
-    @API(status = API.Status.INTERNAL)
     public static final long DEFAULT_PAXOS_SEED = 2 * FIRST_PAXOS_SEED;
     /** How many plays shrinking may take. */
     private static final int MOST_PLAYS = 1000;
