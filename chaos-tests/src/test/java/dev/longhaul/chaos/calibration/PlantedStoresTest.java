@@ -82,9 +82,9 @@ class PlantedStoresTest {
                 ProgramRun.spec(VirtualCase.Style.ENDPOINTS, "us-eu-ap", TrialKind.KILL, Plant.Symptom.REFUSAL),
                 Program.of(down(Anchor.HEAL, 0, 1, 15)), 3, 10));
 
-        assertThat(found.choice().cell().targets().faults()).hasSize(3)
+        assertThat(found.figures().result().targets().faults()).hasSize(3)
                 .allMatch(one -> Math.abs(one.writes().longest() - 15 * SECOND) < SECOND && one.afterHeal());
-        assertThat(found.choice().cell().targets().singlePoints()).isEmpty();
+        assertThat(found.figures().result().targets().singlePoints()).isEmpty();
         assertThat(analysis.exitCode()).isEqualTo(3);
         assertEveryOutputSays("3 trials had an outage after a heal");
         assertThat(console).contains("after healing the kill of s");

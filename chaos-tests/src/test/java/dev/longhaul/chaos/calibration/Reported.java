@@ -37,7 +37,7 @@ final class Reported {
         this.latency = latency;
         assertThat(trials()).as("trials with a fault, of %s", analysis.run().trials()).isNotEmpty();
         cell = trials().get(0).cell();
-        figures = FigureSet.of(analysis.figures()).get(cell);
+        figures = analysis.evaluation().figures().get(cell);
         evaluation = analysis.evaluation().of(cell);
     }
 

@@ -12,7 +12,7 @@ import dev.longhaul.chaos.scenario.TrialResult;
 import dev.longhaul.chaos.scenario.Trials;
 import dev.longhaul.results.evaluation.Status;
 import dev.longhaul.results.measure.Analysis;
-import dev.longhaul.results.measure.TargetTrial;
+import dev.longhaul.results.measure.FaultTrial;
 import dev.longhaul.results.measure.Targets;
 import dev.longhaul.results.record.Cell;
 import dev.longhaul.results.record.FaultRecord;
@@ -147,7 +147,7 @@ class RequiredFaultsTest {
     void anOutage25SecondsAfterTheHealOfAFailoverIsFound(int heal) {
         Analysis analysis = project(
                 Program.of(FAILOVER, new Episode(Program.Effect.DOWN, Anchor.HEAL, heal, 25 * SECOND, 14 * SECOND)));
-        TargetTrial worst = analysis.cells().get(0).targets().worst().orElseThrow();
+        FaultTrial worst = analysis.cells().get(0).targets().worst().orElseThrow();
 
         assertThat(worst.trial()).isEqualTo(heal == 1 ? "KILL-0" : "CUT_OFF-0");
         assertThat(worst.afterHeal()).isTrue();

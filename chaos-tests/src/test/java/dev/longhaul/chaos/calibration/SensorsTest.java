@@ -157,11 +157,11 @@ class SensorsTest {
         Set<Role> visible = SystemFiles.load(name.equals(MINIMAL) ? minimal.toString() : name).roles().log().stream()
                 .flatMap(log -> log.rules().stream()).flatMap(rule -> rule.role().stream()).collect(Collectors.toSet());
 
-        FigureSet figures = BY_ROLES.computeIfAbsent(visible, roles -> FigureSet
-                .of(Analysis.of(RUNS.get(0).withEvents(RUNS.get(0).events().stream()
+        FigureSet figures = BY_ROLES.computeIfAbsent(visible, roles -> Analysis
+                .of(RUNS.get(0).withEvents(RUNS.get(0).events().stream()
                         .filter(event -> !(event instanceof RunEvent.RoleChanged change)
                                 || roles.contains(change.role()))
-                        .toList())).figures())
+                        .toList())).evaluation().figures()
                 .values().iterator().next());
 
         assertThat(Figures.all()).allMatch(figure -> figures.has(figure.sensor()) || !figures.get(figure).measured());

@@ -79,7 +79,7 @@ class ToleranceAcceptance {
                 .of(run(recording, "suites", "Safety", "faults", "recorded").analysis().figures())) {
             assertThat(replay.trial().trial().valid()).as(replay.trial().trial().reason()).isTrue();
             Cell cell = replay.trial().trial().cell();
-            FigureSet figures = FigureSet.of(forecast.analysis().figures()).get(cell);
+            FigureSet figures = forecast.analysis().evaluation().figures().get(cell);
             Forecast expected = figures.forecast().orElseThrow();
             yearly.put(cell, replay.totalDowntime() * 365.25 / recording.days
                     + KILLS_A_YEAR * figures.writeDowntime(TrialKind.KILL).mean());

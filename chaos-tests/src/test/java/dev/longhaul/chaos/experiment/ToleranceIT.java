@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.longhaul.chaos.cluster.Containers;
 import dev.longhaul.chaos.experiment.Experiment.Finished;
 import dev.longhaul.chaos.scenario.RunProperties;
-import dev.longhaul.results.figure.FigureSet;
 import dev.longhaul.results.record.DisturbanceKind;
 import dev.longhaul.results.tolerance.Tolerance;
 import java.io.ByteArrayOutputStream;
@@ -35,7 +34,7 @@ class ToleranceIT {
                 "timeouts", "1000-2000", "suites", "ElectionFrequency", "budget", "150s", "client.rate", "2")).run(1),
                 new PrintStream(console, true, StandardCharsets.UTF_8)).run(folder);
 
-        Tolerance found = FigureSet.of(finished.analysis().figures()).values().iterator().next().tolerances()
+        Tolerance found = finished.analysis().evaluation().figures().values().iterator().next().tolerances()
                 .get(DisturbanceKind.SILENCE).orElseThrow(() -> new AssertionError(console));
         assertThat(found.threshold()).as(console.toString()).isBetween(LEASE / 3, 3 * LEASE / 2);
         assertThat(found.downtime(true).mean()).isGreaterThan(2 * found.downtime(false).mean());

@@ -17,7 +17,6 @@ import dev.longhaul.regions.Exposure.Event;
 import dev.longhaul.regions.Exposure.Kind;
 import dev.longhaul.regions.RegionPair;
 import dev.longhaul.regions.World;
-import dev.longhaul.results.figure.FigureSet;
 import dev.longhaul.results.measure.Analysis;
 import dev.longhaul.results.measure.Interval;
 import dev.longhaul.results.measure.Sample;
@@ -164,7 +163,7 @@ class RecordingAcceptance {
     }
 
     private static void check(Recorded one, Analysis searched) {
-        List<Tolerance> tolerances = FigureSet.of(searched.figures()).values().stream()
+        List<Tolerance> tolerances = searched.evaluation().figures().values().stream()
                 .filter(figures -> figures.result().cell().system().equals(one.product.system()))
                 .flatMap(figures -> figures.tolerances().reported().stream()).toList();
         double stretch = 1 + (double) CALM * one.first.episodes.size() / one.first.length;

@@ -1,5 +1,7 @@
 package dev.longhaul.results.decision;
 
+import dev.longhaul.results.measure.Failovers;
+import dev.longhaul.results.measure.RegionWait;
 import dev.longhaul.results.measure.RunFigures;
 import dev.longhaul.results.measure.CellResult;
 import dev.longhaul.results.measure.Sample;
@@ -24,12 +26,12 @@ public final class ProtocolComparison {
         OWN
     }
 
-    private record Measured(RunHeader header, Map<Cell, Calm> steady, Map<Cell, Interruptions> failures) {
+    private record Measured(RunHeader header, Map<Cell, Calm> steady, Map<Cell, Failovers> failures) {
         static Measured of(RunFigures run) {
             Map<Cell, Calm> steady = new HashMap<>();
             run.cells().stream().map(CellResult::cell)
                     .forEach(cell -> Calm.of(run, cell).ifPresent(calm -> steady.put(cell, calm)));
-            return new Measured(run.run().header(), steady, Interruptions.of(run));
+            return new Measured(run.run().header(), steady, run.failovers());
         }
     }
 
@@ -129,12 +131,12 @@ public final class ProtocolComparison {
 
     /** Returns the write downtime of one client region, as one sample for each kill trial. */
     public List<Sample> downtime(Cell cell, Keys keys, String client) {
-        return failures(cell, keys).trials().stream().filter(trial -> trial.fault() == TrialKind.KILL)
-                .flatMap(trial -> trial.gaps().stream()).filter(gap -> gap.client().equals(client) && !gap.apart())
-                .map(Gap::writes).toList();
+        return failures(cell, keys).trials(TrialKind.KILL).stream()
+                .flatMap(trial -> trial.connected().stream()).filter(wait -> wait.client().equals(client))
+                .map(RegionWait::writes).toList();
     }
 
-    private Interruptions failures(Cell cell, Keys keys) {
-        return runs.get(keys).failures.getOrDefault(cell, new Interruptions(List.of()));
+    private Failovers failures(Cell cell, Keys keys) {
+        return runs.get(keys).failures.getOrDefault(cell, Failovers.NONE);
     }
 }

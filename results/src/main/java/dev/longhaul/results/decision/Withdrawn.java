@@ -72,8 +72,7 @@ public record Withdrawn(String thing, String client, Meanwhile meanwhile, Sample
      * of other trials can miss it too, but cannot meet it.
      */
     static List<Withdrawn> of(WorldRecord world, List<Access> accesses, Map<String, TrialResult> trials, Run run,
-            List<Violation> staleReads) {
-        long limit = Goals.of(run.header().objectives()).revocation();
+            List<Violation> staleReads, long limit) {
         return of(world, accesses, trials, (trial, from, delay) -> {
             Wait wait = Timelines.of(run).bounded(trial, from, from + delay.longest());
             return wait.most() <= limit

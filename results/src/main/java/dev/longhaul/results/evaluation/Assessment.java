@@ -1,13 +1,14 @@
 package dev.longhaul.results.evaluation;
 
-import dev.longhaul.results.decision.Choice;
-import dev.longhaul.results.decision.Gap;
+import dev.longhaul.results.decision.ClientResults;
 import dev.longhaul.results.decision.Goals;
 import dev.longhaul.results.decision.ManualWork;
 import dev.longhaul.results.decision.Withdrawn;
 import dev.longhaul.results.figure.FigureSet;
+import dev.longhaul.results.measure.Failovers;
 import dev.longhaul.results.measure.MedianDifference;
 import dev.longhaul.results.measure.Quantile;
+import dev.longhaul.results.measure.RegionWait;
 import dev.longhaul.results.measure.Sample;
 import dev.longhaul.results.measure.SplitBrain;
 import dev.longhaul.results.record.Cell;
@@ -23,10 +24,8 @@ import java.util.stream.LongStream;
 import java.util.stream.Stream;
 
 /** A configuration with its evaluation and the evidence behind it. */
-public record Assessment(Choice choice, FigureSet figures, Goals goals, Confidence confidence, Evaluation evaluation,
+public record Assessment(FigureSet figures, Goals goals, Confidence confidence, Evaluation evaluation,
         Baseline baseline) {
-    /** The main faults, by which products are compared. */
-    public static final List<TrialKind> FAULTS = List.of(TrialKind.KILL, TrialKind.REGION_LOSS, TrialKind.CUT_OFF);
     /** After this many trials without a miss, a {@link Confidence.Claim} is met. */
     public static final int CONCLUSIVE_TRIALS = 59;
     private static final int MUCH_SLOWER = 2;
@@ -67,7 +66,7 @@ public record Assessment(Choice choice, FigureSet figures, Goals goals, Confiden
      * silence. If it notices all faults alike, the highest of their medians would be too high by chance.
      */
     public List<TrialKind> rankedFaults() {
-        List<TrialKind> measured = FAULTS.stream().filter(fault -> !ranked(fault).isEmpty()).toList();
+        List<TrialKind> measured = Failovers.FAULTS.stream().filter(fault -> !ranked(fault).isEmpty()).toList();
         return measured.stream()
                 .max(Comparator.comparing((TrialKind fault) -> needsOperator(fault))
                         .thenComparingLong(fault -> median(ranked(fault))))
@@ -137,52 +136,54 @@ public record Assessment(Choice choice, FigureSet figures, Goals goals, Confiden
 
     /** Returns the number of trials of each fault that was measured. */
     public IntStream trials() {
-        return FAULTS.stream().mapToInt(fault -> choice.outages(fault).size()).filter(n -> n > 0);
+        return Failovers.FAULTS.stream().mapToInt(fault -> figures.failovers().measured(fault).size())
+                .filter(n -> n > 0);
     }
 
     /** Returns the number of trials behind each claim that something never happened. */
     public IntStream sampleSizes() {
-        return IntStream.concat(trials(), IntStream.of(choice.lost().failures(), choice.withdrawals(),
-                watchedFailures())).filter(n -> n > 0);
+        ClientResults clients = figures.clients();
+        IntStream others = IntStream.of(clients.lost().failures(), clients.withdrawals(), watchedFailures());
+        return IntStream.concat(trials(), others).filter(n -> n > 0);
     }
 
     /** Returns by how many nanoseconds Longhaul's own late clients may have understated a downtime. */
     public long lateness(TrialKind fault) {
-        return choice.served(fault).mapToLong(Gap::late).max().orElse(0);
+        return figures.failovers().connected(fault).stream().mapToLong(RegionWait::late).max().orElse(0);
     }
 
     /** Returns the number of trials that were discarded because Longhaul's own clients were late. */
     public int discarded(TrialKind fault) {
-        return choice.served(fault).mapToInt(Gap::untold).max().orElse(0);
+        return figures.failovers().connected(fault).stream().mapToInt(RegionWait::lateTrials).max().orElse(0);
     }
 
     /** Returns whether this is one of the revocations that missed the objective. */
     public boolean misses(Withdrawn revocation) {
-        return evaluation.result(Criterion.REVOCATION).isPresent() && choice.judged().contains(revocation)
+        return evaluation.result(Criterion.REVOCATION).isPresent() && figures.clients().judged().contains(revocation)
                 && revocation.honoured().longest() > goals.revocation();
     }
 
     /** Returns the slowest revocation of a token, of a secret, and of a secret as local reads see it. */
     public List<Withdrawn> slowestRevocations() {
-        return Stream.of("token", "secret", "local").flatMap(thing -> choice.withdrawn().stream()
+        return Stream.of("token", "secret", "local").flatMap(thing -> figures.clients().withdrawn().stream()
                 .filter(one -> one.thing().equals(thing))
                 .max(Comparator.comparingLong(one -> one.honoured().longest())).stream()).toList();
     }
 
     /** Returns the number of leader failures that were watched for two leaders. */
     public int watchedFailures() {
-        return choice.cell().splitBrain().stream().filter(split -> split.kind().takesTheLeader())
+        return figures.result().splitBrain().stream().filter(split -> split.kind().takesTheLeader())
                 .mapToInt(SplitBrain::trials).sum();
     }
 
     /** Returns the fault that needed the most manual steps. */
     public Optional<ManualWork> mostWork() {
-        return choice.effort().work().stream().max(Comparator.comparingInt(ManualWork::most));
+        return figures.clients().effort().work().stream().max(Comparator.comparingInt(ManualWork::most));
     }
 
     /** Returns the bytes a month between the regions of an idle cluster. */
     public OptionalDouble monthlyIdleTraffic() {
-        return choice.effort().traffic().idle().stream().map(hourly -> hourly * HOURS_A_MONTH).findFirst();
+        return figures.clients().effort().traffic().idle().stream().map(hourly -> hourly * HOURS_A_MONTH).findFirst();
     }
 
     /** Returns the longest time that a fault of the run needed to take effect, in nanoseconds. */

@@ -1,10 +1,12 @@
 package dev.longhaul.results.evaluation;
 
-import dev.longhaul.results.decision.Choice;
+import dev.longhaul.results.decision.ClientResults;
 import dev.longhaul.results.decision.Goals;
 import dev.longhaul.results.decision.Lost;
 import dev.longhaul.results.evaluation.CriterionResult.Outcome;
 import dev.longhaul.results.figure.Disruptions;
+import dev.longhaul.results.figure.FigureSet;
+import dev.longhaul.results.measure.Failovers;
 import dev.longhaul.results.measure.MissRate;
 import dev.longhaul.results.measure.Sample;
 import dev.longhaul.results.measure.TrialResult;
@@ -80,7 +82,7 @@ public record Confidence(List<Claim> claims) {
 
         /** Returns whether a pass needs this claim confirmed. The RTO needs that only for the main faults. */
         public boolean needsConfidence() {
-            return objective != Criterion.RTO || Assessment.FAULTS.containsAll(kinds);
+            return objective != Criterion.RTO || Failovers.FAULTS.containsAll(kinds);
         }
 
         public Status status() {
@@ -110,9 +112,10 @@ public record Confidence(List<Claim> claims) {
      * @param revocations the revocation trials, including discarded ones
      * @param skipped the number of planned revocation trials that did not run
      */
-    static Confidence of(Choice choice, Goals goals, RunHeader.WorldRecord topology, Disruptions seen,
+    static Confidence of(FigureSet figures, Goals goals, RunHeader.WorldRecord topology,
             List<TrialResult> revocations, int skipped) {
-        List<TrialKind> faults = Assessment.FAULTS.stream()
+        Disruptions seen = figures.disruptions();
+        List<TrialKind> faults = Failovers.FAULTS.stream()
                 .filter(fault -> fault != TrialKind.REGION_LOSS || Set.copyOf(topology.nodes()).size() > 1).toList();
         long rto = goals.service();
         Map<TrialKind, List<Evidence>> trials = new TreeMap<>();
@@ -138,8 +141,8 @@ public record Confidence(List<Claim> claims) {
         List<Claim> claims = new ArrayList<>();
         Stream.concat(faults.stream(), trials.keySet().stream()).distinct()
                 .forEach(fault -> claims.add(rto(fault, trials.getOrDefault(fault, List.of()), rto)));
-        claims.add(rpo(choice, faults, goals));
-        claims.add(revocation(choice, goals.revocation(), lacksFault(revocations, skipped)));
+        claims.add(rpo(figures.clients().lost(), faults, goals));
+        claims.add(revocation(figures.clients(), goals.revocation(), lacksFault(revocations, skipped)));
         return new Confidence(claims);
     }
 
@@ -187,17 +190,17 @@ public record Confidence(List<Claim> claims) {
                 (int) trials.stream().filter(Evidence::discarded).count());
     }
 
-    private static Claim rpo(Choice choice, List<TrialKind> faults, Goals goals) {
-        Lost lost = choice.lost();
-        Choice.Status status = choice.loss(goals);
-        int misses = status != Choice.Status.MISSED
+    private static Claim rpo(Lost lost, List<TrialKind> faults, Goals goals) {
+        boolean missed = lost.writes() > 0 && (goals.loss() == 0 || lost.reach() > goals.loss());
+        int misses = !missed
                 ? 0
                 : (int) Math.max(1,
                         lost.reaches().stream().filter(reach -> goals.loss() == 0 || reach > goals.loss()).count());
         int open = lost.coverage().openTrials();
         int failures = lost.failures() - (int) lost.coverage().discarded().stream()
                 .filter(reach -> goals.loss() > 0 && reach <= goals.loss()).count();
-        int trials = status == Choice.Status.OPEN && open == 0 ? 0 : Math.max(misses, failures);
+        boolean tested = lost.writes() > 0 || lost.examined() > 0 && lost.failures() > 0;
+        int trials = tested || open > 0 ? Math.max(misses, failures) : 0;
         return new Claim(Criterion.RPO, faults, trials, misses, Math.min(open, trials - misses),
                 Sample.of(lost.reaches().stream().mapToLong(Long::longValue)));
     }
@@ -221,10 +224,10 @@ public record Confidence(List<Claim> claims) {
         return !tested.containsAll(injected) || lacksThird || tested.isEmpty() && planned > runs;
     }
 
-    private static Claim revocation(Choice choice, long limit, boolean lacksFault) {
-        Sample all = choice.revocations().stream().reduce(Sample.EMPTY, Sample::plus);
+    private static Claim revocation(ClientResults clients, long limit, boolean lacksFault) {
+        Sample all = clients.revocations().stream().reduce(Sample.EMPTY, Sample::plus);
         Stream<Sample> untested = lacksFault ? Stream.of(Sample.EMPTY) : Stream.empty();
-        return Stream.concat(choice.revocations().stream(), untested).map(delays -> revocation(delays, limit, all))
+        return Stream.concat(clients.revocations().stream(), untested).map(delays -> revocation(delays, limit, all))
                 .max(Comparator.comparing(Claim::outcome).thenComparing(Claim::status)
                         .thenComparingDouble(Claim::upperBound))
                 .orElseGet(() -> revocation(Sample.EMPTY, limit, all));

@@ -86,7 +86,7 @@ public record Contest(String topology, String category, Basis basis, List<Assess
 
     /** Returns by how much a candidate's failover is shorter than that of the best, if both are known. */
     public Optional<MedianDifference> difference(Assessment candidate) {
-        return Contests.difference(candidate, best.get(0));
+        return ProductContest.difference(candidate, best.get(0));
     }
 
     /** Returns whether every candidate that passes has a comparable forecast. */

@@ -1,16 +1,16 @@
 package dev.longhaul.results.evaluation;
 
 import dev.longhaul.results.check.CheckResult;
-import dev.longhaul.results.decision.Choice;
-import dev.longhaul.results.decision.Gap;
 import dev.longhaul.results.decision.Goals;
 import dev.longhaul.results.evaluation.Confidence.Claim;
 import dev.longhaul.results.evaluation.Criterion.Role;
 import dev.longhaul.results.evaluation.CriterionResult.Limit;
 import dev.longhaul.results.evaluation.CriterionResult.Outcome;
 import dev.longhaul.results.figure.FigureSet;
+import dev.longhaul.results.measure.FaultTrial;
 import dev.longhaul.results.measure.Interval;
 import dev.longhaul.results.measure.Proportion;
+import dev.longhaul.results.measure.RegionWait;
 import dev.longhaul.results.measure.RunFigures;
 import dev.longhaul.results.measure.Sample;
 import dev.longhaul.results.measure.Targets;
@@ -56,8 +56,8 @@ final class Criteria {
                 && analysis.cells().stream().allMatch(result -> result.cell().own());
     }
 
-    Evaluation evaluate(Choice choice, FigureSet figures, Confidence confidence) {
-        Evaluation measured = new TuningCriteria(choice.cell(), Objectives.of(run.objectives())).evaluate();
+    Evaluation evaluate(FigureSet figures, Confidence confidence) {
+        Evaluation measured = new TuningCriteria(figures.result(), Objectives.of(run.objectives())).evaluate();
         Cell cell = measured.cell();
         List<CriterionResult> results = new ArrayList<>(List.of(safety(measured)));
         schedules(cell).ifPresent(results::add);
@@ -65,15 +65,15 @@ final class Criteria {
                 .add(CriterionResult.of(Criterion.RECOVERS, Outcome.MISSED).with(Outcome.MISSED, trial.problem())));
         givenUp(cell).ifPresent(results::add);
         measured.results().stream().filter(one -> one.criterion().role() == Role.REQUIREMENT)
-                .filter(one -> tuning || !scenario && countsForProduct(one, choice, confidence)).forEach(results::add);
+                .filter(one -> tuning || !scenario && countsForProduct(one, figures, confidence)).forEach(results::add);
         if (!tuning) {
             results.add(CriterionResult.of(Criterion.DOWNTIME_OBSERVED,
                     observed(confidence) && confidence.claims().stream().noneMatch(
                             claim -> claim.discarded() > 0 && claim.outcome() == Outcome.UNDECIDED)
                                     ? Outcome.CONFIRMED
                                     : Outcome.UNDECIDED));
-            uncheckedWrites(choice).ifPresent(results::add);
-            CoverageRule.of(run, choice.cell(), goals).filter(any -> !scenario).ifPresent(results::add);
+            uncheckedWrites(figures).ifPresent(results::add);
+            CoverageRule.of(run, figures.result(), goals).filter(any -> !scenario).ifPresent(results::add);
             faultFreeFailures(figures, cell).ifPresent(results::add);
         }
         for (Criterion objective : Criterion.values()) {
@@ -81,24 +81,24 @@ final class Criteria {
             if (objective.role() == Role.SERVICE_OBJECTIVE && (chosen || isServiceDefault(objective, cell))) {
                 results.add(applied(service(objective, confidence, cell, chosen), cell));
             } else if (objective.role() == Role.TUNING_OBJECTIVE && chosen) {
-                results.add(applied(tuning(measured, objective, choice)
+                results.add(applied(tuning(measured, objective, figures)
                         .or(() -> ApplicationObjectives.judge(analysis.run(), cell, objective))
                         .or(() -> objective.figure().map(figure -> CriterionResult.of(objective,
                                 figure.estimate(figures.get(figure)), run.objectives().get(objective.key()))))
                         .orElse(CriterionResult.of(objective, Outcome.NOT_MEASURED))
                         .with(new Limit(run.objectives().get(objective.key()), true, true)), cell));
             } else if (objective.role() == Role.TUNING_OBJECTIVE && tuning) {
-                tuning(measured, objective, choice).ifPresent(results::add);
+                tuning(measured, objective, figures).ifPresent(results::add);
             }
         }
         results.replaceAll(one -> one.criterion() == Criterion.SPURIOUS_ELECTIONS ? withExposure(one, figures) : one);
         results.replaceAll(one -> withEvidence(one, figures, cell));
         results.replaceAll(one -> enforced(one, cell));
-        Targets targets = choice.cell().targets();
+        Targets targets = figures.result().targets();
         Proportion tested = targets.coverage();
         results.replaceAll(result -> scenario || targets.required().isEmpty() ? result : covered(result, tested));
         // An outage or an exit without a known cause keeps a pass provisional.
-        return new Evaluation(choice.cell(), results,
+        return new Evaluation(figures.result(), results,
                 (!tuning || measured.verdict() == Status.PASS)
                         && figures.disruptions().outages(Cause.Type.UNKNOWN).isEmpty()
                         && figures.disruptions().exits().isEmpty());
@@ -127,11 +127,11 @@ final class Criteria {
     }
 
     /** They may be lost, so they prevent a pass whether or not the user has set the RPO. */
-    private Optional<CriterionResult> uncheckedWrites(Choice choice) {
-        return choice.lost().coverage().unchecked() == 0
+    private Optional<CriterionResult> uncheckedWrites(FigureSet figures) {
+        return figures.clients().lost().coverage().unchecked() == 0
                 ? Optional.empty()
                 : Optional.of(CriterionResult.of(Criterion.WRITES_CHECKED, Outcome.UNDECIDED)
-                        .with(new Limit(0, true, goals.enforced() && !plan.isReference(choice.cell().cell()))));
+                        .with(new Limit(0, true, goals.enforced() && !plan.isReference(figures.result().cell()))));
     }
 
     private CriterionResult withEvidence(CriterionResult result, FigureSet figures, Cell cell) {
@@ -191,10 +191,10 @@ final class Criteria {
     }
 
     /** A few trials within the limit meet the p99 time to first write, but do not confirm it. */
-    private static Optional<CriterionResult> tuning(Evaluation measured, Criterion objective, Choice choice) {
+    private static Optional<CriterionResult> tuning(Evaluation measured, Criterion objective, FigureSet figures) {
         return measured.result(objective).map(result -> {
             boolean few = result.met() && result.n() < Sample.MIN_FOR_P99 && measured.verdict() != Status.PASS;
-            return objective == Criterion.TIME_TO_FIRST_WRITE && (few || boundedByDowntime(result, choice))
+            return objective == Criterion.TIME_TO_FIRST_WRITE && (few || boundedByDowntime(result, figures))
                     ? result.with(Outcome.MET, "")
                     : result;
         });
@@ -204,9 +204,11 @@ final class Criteria {
      * Longhaul may heal a fault before the farthest region has written, which censors its time to first write. Write
      * downtime follows that region to the end of the trial, and is never shorter.
      */
-    private static boolean boundedByDowntime(CriterionResult result, Choice choice) {
-        List<Gap> gaps = Stream.of(TrialKind.KILL, TrialKind.CUT_OFF).flatMap(choice::served).toList();
-        return result.outcome() == Outcome.UNDECIDED && choice.cell().targets().required().isEmpty() && !gaps.isEmpty()
+    private static boolean boundedByDowntime(CriterionResult result, FigureSet figures) {
+        List<RegionWait> gaps = Stream.of(TrialKind.KILL, TrialKind.CUT_OFF)
+                .flatMap(fault -> figures.failovers().connected(fault).stream()).toList();
+        return result.outcome() == Outcome.UNDECIDED && figures.result().targets().required().isEmpty()
+                && !gaps.isEmpty()
                 && gaps.stream().allMatch(gap -> !gap.writes().isEmpty() && gap.writes().censoredCount() == 0
                         && gap.writes().longest() + gap.late() <= result.limit().value());
     }
@@ -250,14 +252,15 @@ final class Criteria {
     }
 
     /** A product is judged by its clients. A leader that Longhaul could not see is no failure if they were served. */
-    private boolean countsForProduct(CriterionResult requirement, Choice choice, Confidence confidence) {
-        boolean invisible = !choice.seenToLead() && observed(confidence);
-        long recovered = choice.outages().stream().filter(outage -> outage.all().censoredCount() == 0).count();
+    private boolean countsForProduct(CriterionResult requirement, FigureSet figures, Confidence confidence) {
+        boolean invisible = !figures.clients().seenToLead() && observed(confidence);
+        List<FaultTrial> failovers = figures.failovers().measured();
+        long recovered = failovers.stream().filter(trial -> trial.longestWait().censoredCount() == 0).count();
         return switch (requirement.criterion()) {
             case SINGLE_POINTS -> true;
             case REGIONS_SERVED -> !requirement.open();
             case KEEPS_LEADER -> requirement.missed() && !invisible;
-            case ELECTS_LEADER -> requirement.missed() && !invisible && 2 * recovered <= choice.outages().size();
+            case ELECTS_LEADER -> requirement.missed() && !invisible && 2 * recovered <= failovers.size();
             default -> requirement.missed();
         };
     }

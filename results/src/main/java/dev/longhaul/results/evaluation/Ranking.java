@@ -81,7 +81,7 @@ public record Ranking(String topology, List<Assessment> products, List<Assessmen
 
     /** Returns whether election timeouts, and not only the products, may explain a difference in downtime. */
     public static boolean timeoutsDiffer(List<Assessment> products) {
-        List<Cell> timed = products.stream().filter(one -> !one.choice().cell().leaderless()).map(Assessment::cell)
+        List<Cell> timed = products.stream().filter(one -> !one.figures().result().leaderless()).map(Assessment::cell)
                 .toList();
         return timed.stream().map(Cell::system).distinct().count() > 1
                 && timed.stream().map(cell -> cell.timeouts().min()).distinct().count() > 1;

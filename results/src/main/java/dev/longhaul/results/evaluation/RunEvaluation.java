@@ -1,8 +1,6 @@
 package dev.longhaul.results.evaluation;
 
 import dev.longhaul.results.check.CheckResult;
-import dev.longhaul.results.decision.Choice;
-import dev.longhaul.results.decision.Decision;
 import dev.longhaul.results.decision.Goals;
 import dev.longhaul.results.figure.FigureSet;
 import dev.longhaul.results.measure.RunFigures;
@@ -34,8 +32,8 @@ public final class RunEvaluation {
         Goals goals = Goals.of(run.objectives());
         Criteria criteria = new Criteria(analysis);
 
-        for (Choice choice : Decision.everyChoice(analysis)) {
-            Cell cell = choice.cell().cell();
+        for (FigureSet figures : FigureSet.of(analysis, goals.revocation()).values()) {
+            Cell cell = figures.result().cell();
             RunHeader.WorldRecord topology = run.worlds().stream().filter(one -> one.name().equals(cell.world()))
                     .findFirst().orElseThrow();
             List<TrialResult> revocations = analysis.trials().stream()
@@ -44,16 +42,22 @@ public final class RunEvaluation {
             int skipped = run.cells().stream().filter(planned -> planned.cell().equals(cell))
                     .flatMap(planned -> planned.leftOut().stream()).filter(left -> left.kind() == TrialKind.WITHDRAWAL)
                     .mapToInt(RunHeader.LeftOut::trials).sum();
-            FigureSet figures = FigureSet.of(analysis, choice);
-            Confidence confidence = Confidence.of(choice, goals, topology, figures.disruptions(), revocations, skipped);
+            Confidence confidence = Confidence.of(figures, goals, topology, revocations, skipped);
             assessments.put(cell,
-                    new Assessment(choice, figures, goals, confidence, criteria.evaluate(choice, figures, confidence),
+                    new Assessment(figures, goals, confidence, criteria.evaluate(figures, confidence),
                             Baseline.of(run, cell)));
         }
     }
 
     public Evaluation of(Cell cell) {
         return assessment(cell).evaluation();
+    }
+
+    /** Returns the figures of each configuration, in the order of the run. */
+    public Map<Cell, FigureSet> figures() {
+        Map<Cell, FigureSet> figures = new LinkedHashMap<>();
+        assessments.forEach((cell, assessment) -> figures.put(cell, assessment.figures()));
+        return figures;
     }
 
     public Assessment assessment(Cell cell) {

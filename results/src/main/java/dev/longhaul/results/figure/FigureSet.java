@@ -1,21 +1,18 @@
 package dev.longhaul.results.figure;
 
-import dev.longhaul.results.decision.Choice;
-import dev.longhaul.results.decision.Decision;
-import dev.longhaul.results.decision.Interruptions;
+import dev.longhaul.results.decision.ClientResults;
 import dev.longhaul.results.decision.Lost;
-import dev.longhaul.results.measure.RunFigures;
-import dev.longhaul.results.measure.CellClients;
 import dev.longhaul.results.measure.CellResult;
 import dev.longhaul.results.measure.ClientView;
+import dev.longhaul.results.measure.Failovers;
+import dev.longhaul.results.measure.FaultTrial;
 import dev.longhaul.results.measure.Proportion;
-import dev.longhaul.results.measure.Quantile;
 import dev.longhaul.results.measure.Rate;
 import dev.longhaul.results.measure.Recovery;
 import dev.longhaul.results.measure.RecoveryTimes;
+import dev.longhaul.results.measure.RunFigures;
 import dev.longhaul.results.measure.Sample;
 import dev.longhaul.results.measure.SplitBrain;
-import dev.longhaul.results.measure.TargetTrial;
 import dev.longhaul.results.measure.Targets;
 import dev.longhaul.results.measure.TransferTimes;
 import dev.longhaul.results.measure.TrialResult;
@@ -58,7 +55,7 @@ public final class FigureSet {
 
     /** Empty in a sweep, which stores totals and no single trials. */
     private final Optional<RunFigures> analysis;
-    private final Optional<Choice> choice;
+    private final Optional<ClientResults> clients;
     private final CellResult result;
     private final Map<String, FigureValue> values = new HashMap<>();
     private final Map<Sensor, Boolean> sensors = new EnumMap<>(Sensor.class);
@@ -90,9 +87,9 @@ public final class FigureSet {
     /** Spurious elections in steady state, and whether the simulation counted them. */
     public record SpuriousElections(Rate rate, boolean simulated) {}
 
-    private FigureSet(Optional<RunFigures> analysis, Optional<Choice> choice, CellResult result) {
+    private FigureSet(Optional<RunFigures> analysis, Optional<ClientResults> clients, CellResult result) {
         this.analysis = analysis;
-        this.choice = choice;
+        this.clients = clients;
         this.result = result;
         // Healthy containers prove no redundancy, so such a system has only the recovery of each of its faults.
         recoveries = analysis.filter(any -> !hidesElections())
@@ -106,19 +103,25 @@ public final class FigureSet {
         return analysis.filter(run -> run.run().header().has(result.cell(), SystemTrait.HIDDEN_ELECTIONS)).isPresent();
     }
 
-    public static FigureSet of(RunFigures analysis, Choice choice) {
-        return new FigureSet(Optional.of(analysis), Optional.of(choice), choice.cell());
-    }
-
     /** Returns the figures that the totals of a sweep allow. */
     public static FigureSet ofTotals(CellResult result) {
         return new FigureSet(Optional.empty(), Optional.empty(), result);
     }
 
-    /** Returns the figures of each configuration, in the order of the run. */
-    public static Map<Cell, FigureSet> of(RunFigures analysis) {
+    /**
+     * Returns the figures of each configuration, in the order of the run.
+     *
+     * @param notableDelay the revocation delay above which discarded trials and stale reads count too, in nanoseconds
+     */
+    public static Map<Cell, FigureSet> of(RunFigures analysis, long notableDelay) {
+        ClientResults.Measures measures = new ClientResults.Measures(analysis, notableDelay);
         Map<Cell, FigureSet> all = new LinkedHashMap<>();
-        Decision.everyChoice(analysis).forEach(choice -> all.put(choice.cell().cell(), of(analysis, choice)));
+        for (CellResult result : analysis.cells()) {
+            Optional<ClientResults> clients = topology(analysis, result).map(found -> measures.of(result, found));
+            if (clients.isPresent()) {
+                all.put(result.cell(), new FigureSet(Optional.of(analysis), clients, result));
+            }
+        }
         return all;
     }
 
@@ -133,7 +136,7 @@ public final class FigureSet {
     /** Returns whether the run has this evidence. A sweep keeps only totals, of simulations that see everything. */
     public boolean has(Sensor sensor) {
         return sensors.computeIfAbsent(sensor,
-                any -> analysis.isEmpty() || sensor.isIn(analysis.get().run(), choice.orElseThrow()));
+                any -> analysis.isEmpty() || sensor.isIn(analysis.get().run(), this));
     }
 
     /** Returns the whole run, for figures that need its requests or events. */
@@ -177,7 +180,11 @@ public final class FigureSet {
     }
 
     Optional<RunHeader.WorldRecord> topology() {
-        return analysis.stream().flatMap(run -> run.run().header().worlds().stream())
+        return analysis.flatMap(run -> topology(run, result));
+    }
+
+    private static Optional<RunHeader.WorldRecord> topology(RunFigures analysis, CellResult result) {
+        return analysis.run().header().worlds().stream()
                 .filter(topology -> topology.name().equals(result.cell().world())).findFirst();
     }
 
@@ -187,7 +194,7 @@ public final class FigureSet {
 
     /** Returns how far the probes vouch for {@link #lostWrites()}. */
     public Lost.Coverage lossCoverage() {
-        return choice.map(one -> one.lost().coverage()).orElse(Lost.Coverage.NONE);
+        return clients.map(one -> one.lost().coverage()).orElse(Lost.Coverage.NONE);
     }
 
     /** Returns "lower bound", "12 unchecked" or nothing. */
@@ -210,8 +217,13 @@ public final class FigureSet {
     }
 
     /** Returns the downtime of each trial and client region. */
-    public Interruptions interruptions() {
-        return choice.map(Choice::interruptions).orElse(new Interruptions(List.of()));
+    public Failovers failovers() {
+        return analysis.map(run -> run.failovers(result.cell())).orElse(Failovers.NONE);
+    }
+
+    /** Returns the lost writes, revocation delays and effort. The totals of a sweep have none, and throw. */
+    public ClientResults clients() {
+        return clients.orElseThrow();
     }
 
     /** Returns the time to leader of all leader kills and leader partitions. Verdicts judge the same sample. */
@@ -230,33 +242,28 @@ public final class FigureSet {
                 .map(Twin.Loss::timeToLeader).reduce(Sample.EMPTY, Sample::plus);
     }
 
-    /** Returns the write downtime after a fault: see {@link Interruptions#downtime}. */
+    /** Returns the write downtime after a fault: see {@link Failovers#downtime}. */
     public Sample writeDowntime(TrialKind fault) {
         return get(Figures.writeDowntime(fault)).times();
     }
 
-    /** Returns the read downtime after a fault: see {@link Interruptions#downtime}. */
+    /** Returns the read downtime after a fault: see {@link Failovers#downtime}. */
     public Sample readDowntime(TrialKind fault) {
         return downtime(fault, false).times();
     }
 
     FigureValue downtime(TrialKind fault, boolean writes) {
-        if (choice.isEmpty()) {
-            return FigureValue.of(writes ? firstWrite(fault) : Sample.EMPTY);
+        if (analysis.isEmpty()) {
+            // Without single trials, the slowest region's time to first write gives the write downtime.
+            Sample firstWrite = result.recovery(fault).map(Recovery::slowestFirstWrite).orElse(Sample.EMPTY);
+            return FigureValue.of(writes ? firstWrite : Sample.EMPTY);
         }
-        String target = result.targets().worstTarget(fault, writes)
-                .map(worst -> "worst target: " + worst.name()).orElse(result.leaderless() ? "worst node" : "");
-        return choice.get().downtime(fault, writes).map(times -> FigureValue.of(times).with(target))
-                .orElse(FigureValue.NONE);
-    }
-
-    /** Without single trials, the client region with the highest median time to first write gives the downtime. */
-    private Sample firstWrite(TrialKind fault) {
-        return result.recovery(fault).stream().flatMap(recovery -> recovery.firstWrite().values().stream())
-                .filter(sample -> !sample.isEmpty())
-                .max(Comparator.comparing((Sample sample) -> sample.median().orElseThrow(),
-                        Comparator.comparing(Quantile::beyond).thenComparing(Quantile::value)))
-                .orElse(Sample.EMPTY);
+        Optional<Targets.TargetDowntime> worst = result.targets().worstTarget(fault, writes);
+        if (worst.isPresent()) {
+            return FigureValue.of(worst.get().times()).with("worst target: " + worst.get().name());
+        }
+        Sample times = failovers().downtime(fault, writes, result.leaderless());
+        return times.isEmpty() ? FigureValue.NONE : FigureValue.of(times).with(result.leaderless() ? "worst node" : "");
     }
 
     Sample scheduleDowntime(boolean writes) {
@@ -268,7 +275,7 @@ public final class FigureSet {
     }
 
     FigureValue recoveryTime(RecoveryTimes.Stage stage) {
-        return Optional.of(FigureValue.of(Targets.pooled(result.targets().faults(), TargetTrial::recovery)))
+        return Optional.of(FigureValue.of(Targets.pooled(result.targets().faults(), FaultTrial::recovery)))
                 .filter(any -> stage == RecoveryTimes.Stage.SERVICE && hidesElections())
                 .filter(FigureValue::measured).map(value -> value.with("all faults"))
                 .or(() -> recovery(stage).map(times -> FigureValue.of(times.times(stage))
@@ -283,19 +290,19 @@ public final class FigureSet {
                         .of(Sample.of(LongStream.of(project.splitBrain()).filter(time -> time > 0)),
                                 project.faults().size())
                         .with("by leader polls every 100 ms"))
-                .orElseGet(() -> choice.stream().allMatch(Choice::seenToLead)
+                .orElseGet(() -> clients.stream().allMatch(ClientResults::seenToLead)
                         ? FigureValue.of(twoLeaders().stale(), twoLeaders().trials())
                                 .with(twoLeaders().stale().isEmpty() ? "" : "stale leader")
                         : FigureValue.NONE);
     }
 
     Sample revocationDelay() {
-        return choice.stream().flatMap(one -> one.revocations().stream()).reduce(Sample.EMPTY, Sample::plus)
+        return clients.stream().flatMap(one -> one.revocations().stream()).reduce(Sample.EMPTY, Sample::plus)
                 .longestOfEachTrial();
     }
 
-    private Optional<CellClients> clients() {
-        return analysis.flatMap(run -> run.clients(result.cell()));
+    private SafetyCounts safetyCounts() {
+        return new SafetyCounts(analysis.flatMap(run -> run.clients(result.cell())));
     }
 
     /** Returns the recovery times after each kind of fault and each length of partition. */
@@ -372,18 +379,18 @@ public final class FigureSet {
 
     /** Returns the lost writes of all trials. */
     public LostWrites lostWrites() {
-        return new SafetyCounts(clients()).lostWrites();
+        return safetyCounts().lostWrites();
     }
 
     /** Returns the lost writes of the trials that match. */
     public LostWrites lostWrites(Predicate<TrialRecord> chosen) {
-        return new SafetyCounts(clients())
+        return safetyCounts()
                 .lostWrites(trials().map(TrialResult::trial).filter(chosen).map(TrialRecord::trial)
                         .collect(Collectors.toSet()));
     }
 
     /** Returns how many reads were stale, of all local reads and the linearizable reads that could be checked. */
     public Proportion staleReads() {
-        return new SafetyCounts(clients()).staleReads();
+        return safetyCounts().staleReads();
     }
 }

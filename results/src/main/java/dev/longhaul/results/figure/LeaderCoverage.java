@@ -1,7 +1,7 @@
 package dev.longhaul.results.figure;
 
-import dev.longhaul.results.decision.Interruption;
 import dev.longhaul.results.measure.ExactTrials;
+import dev.longhaul.results.measure.FaultTrial;
 import dev.longhaul.results.measure.LostRegions;
 import dev.longhaul.results.measure.TrialResult;
 import dev.longhaul.results.measure.WorldWrites;
@@ -38,8 +38,8 @@ public record LeaderCoverage(List<String> missing, List<String> stalled) {
                     .map(topology.nodes()::get));
         }
         return figure.scope().fault().filter(any -> Figures.WRITE_DOWNTIME.contains(figure))
-                .map(fault -> of(topology, set, List.of(fault), set.interruptions().trials().stream()
-                        .filter(trial -> trial.fault() == fault).map(Interruption::region)))
+                .map(fault -> of(topology, set, List.of(fault), set.failovers().trials(fault).stream()
+                        .map(FaultTrial::region)))
                 .orElse(COMPLETE);
     }
 

@@ -1,6 +1,5 @@
 package dev.longhaul.results.figure;
 
-import dev.longhaul.results.decision.Choice;
 import dev.longhaul.results.record.Cell;
 import dev.longhaul.results.record.Measurement;
 import dev.longhaul.results.record.Probe;
@@ -36,8 +35,8 @@ public enum Sensor {
     /** How often the topology's sites have disturbances or failures. */
     EXPOSURE;
 
-    boolean isIn(Run run, Choice choice) {
-        Cell cell = choice.cell().cell();
+    boolean isIn(Run run, FigureSet figures) {
+        Cell cell = figures.result().cell();
         List<TrialRecord> trials = run.trials().stream().filter(trial -> trial.cell().equals(cell)).toList();
         Set<String> clusters = Stream.concat(trials.stream().map(TrialRecord::cluster),
                 run.twins().stream().filter(twin -> twin.cell().equals(cell)).map(TwinRecord::cluster))
@@ -45,17 +44,17 @@ public enum Sensor {
         Predicate<RunLine> own = line -> clusters.contains(line.cluster());
         return switch (this) {
             // A built-in node reports its role itself, so the lack of a leader is an observation.
-            case LEADER -> cell.own() || choice.seenToLead() || choice.cell().targets().leaderSeen();
-            case REQUESTS -> PROBES.isIn(run, choice) || run.operations().stream().anyMatch(own)
+            case LEADER -> cell.own() || figures.clients().seenToLead() || figures.result().targets().leaderSeen();
+            case REQUESTS -> PROBES.isIn(run, figures) || run.operations().stream().anyMatch(own)
                     || run.measurements().stream().filter(Measurement.Outage.class::isInstance).anyMatch(own);
             case PROBES -> run.probes().stream().filter(Probe::measuresService).anyMatch(own);
             case READ_BACK -> run.probes().stream().filter(probe -> probe.kind() == Probe.Kind.READ_BACK).anyMatch(own)
                     || run.operations().stream().filter(request -> !request.writes()).anyMatch(own)
-                    || choice.lost().writes() > 0;
+                    || figures.clients().lost().writes() > 0;
             case REJOIN -> trials.stream().anyMatch(trial -> trial.recovery().isPresent())
-                    || !choice.cell().targets().faults().isEmpty();
+                    || !figures.result().targets().faults().isEmpty();
             case TRANSFER -> trials.stream().anyMatch(trial -> trial.transfer().isPresent());
-            case ACCESSES -> run.accesses().stream().anyMatch(own) || !choice.withdrawn().isEmpty();
+            case ACCESSES -> run.accesses().stream().anyMatch(own) || !figures.clients().withdrawn().isEmpty();
             case APPLICATION ->
                 run.measurements().stream().filter(own).anyMatch(line -> line instanceof Measurement.Latency
                         || line instanceof Measurement.LoadStep || line instanceof Measurement.Impact);

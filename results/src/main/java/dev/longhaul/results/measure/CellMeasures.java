@@ -28,7 +28,7 @@ final class CellMeasures {
     private final Cell cell;
     private final boolean expectations;
     private final boolean leaderless;
-    private final Optional<Targets.Builder> targets;
+    private final Optional<FaultTrialCollector> faultTrials;
     private final QuietTime quiet = new QuietTime();
     private final Writes writes = new Writes();
     private final List<TrialResult> results = new ArrayList<>();
@@ -47,12 +47,12 @@ final class CellMeasures {
         this.expectations = expectations;
         leaderless = header.leaderless(cell);
         // Bulk simulations keep only totals.
-        targets = expectations ? Optional.of(new Targets.Builder(header, world, cell)) : Optional.empty();
+        faultTrials = expectations ? Optional.of(new FaultTrialCollector(header, world, cell)) : Optional.empty();
     }
 
     /** @param violations includes stale local reads */
     void accept(ClusterRun run, TrialResult result, List<Violation> violations) {
-        targets.ifPresent(all -> all.accept(run, result, violations));
+        faultTrials.ifPresent(all -> all.accept(run, result, violations));
         TrialRecord trial = result.trial();
         TrialResult kept = kept(result);
         results.add(kept);
@@ -91,6 +91,10 @@ final class CellMeasures {
 
     private double leastWrite(TrialRecord trial) {
         return leaderless ? Writes.least(world) : Writes.least(world, trial.leader());
+    }
+
+    Failovers failovers() {
+        return faultTrials.map(FaultTrialCollector::failovers).orElse(Failovers.NONE);
     }
 
     void accept(TwinRecord simulated) {
@@ -174,7 +178,7 @@ final class CellMeasures {
         return new CellResult(cell, counts, seen, recoveries, splits, writes.result(), availability,
                 List.copyOf(traffic.values()), LostRegions.of(this.world, results, leaderless), clockError, measured,
                 context, leaderless, FollowerTimer.of(header, cell),
-                targets.map(Targets.Builder::build).orElse(Targets.NONE));
+                faultTrials.map(FaultTrialCollector::targets).orElse(Targets.NONE));
     }
 
     /** Whether it lost a leader or, where nobody leads, a node. */

@@ -16,7 +16,6 @@ import dev.longhaul.results.record.TrialKind;
 import dev.longhaul.results.record.TrialRecord;
 import dev.longhaul.results.timeline.Downtime;
 import dev.longhaul.results.timeline.Timelines;
-import dev.longhaul.results.timeline.Wait;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -186,13 +185,6 @@ final class ClusterRun {
 
     Downtime downtime(TrialRecord trial) {
         return Timelines.of(run).of(trial);
-    }
-
-    /** Returns a trial's write or read downtime. One region's unfinished wait makes it a lower bound. */
-    Sample sample(TrialRecord trial, Downtime downtime, boolean writes) {
-        return downtime.longest(region -> region.writes() == writes && !region.downtime().isEmpty())
-                .map(Wait::lowerBound).orElse(Sample.EMPTY)
-                .from(trial, run.header());
     }
 
     ProbeWrites probeWrites() {

@@ -1,5 +1,6 @@
 package dev.longhaul.results.measure;
 
+import java.util.Comparator;
 import java.util.Optional;
 import java.util.SortedMap;
 
@@ -23,5 +24,12 @@ public record Recovery(TrialKind kind, Sample timeToLeader, Sample detection, Sa
     /** In how many trials clients of a region meant to write after the fault, those in which they were cut off with the leader included. */
     public int trialsWith(String client) {
         return firstWrite.getOrDefault(client, Sample.EMPTY).n() + cutOffClients.getOrDefault(client, 0);
+    }
+
+    /** Returns the times to first write of the client region with the highest median. */
+    public Sample slowestFirstWrite() {
+        Comparator<Quantile> censoredLast = Comparator.comparing(Quantile::beyond).thenComparing(Quantile::value);
+        return firstWrite().values().stream().filter(sample -> !sample.isEmpty())
+                .max(Comparator.comparing(sample -> sample.median().orElseThrow(), censoredLast)).orElse(Sample.EMPTY);
     }
 }

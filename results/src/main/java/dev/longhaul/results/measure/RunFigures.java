@@ -26,14 +26,16 @@ import java.util.stream.Collectors;
  * @param safety the invariants over the whole run
  * @param links one per world and pair of nodes
  * @param clients what the clients of each cell saw, of those cells that had a cluster, in the order of the cells
+ * @param failovers the rows of each cell's failover trials
  */
 public record RunFigures(Run run, List<CellResult> cells, List<TrialResult> trials, Safety safety,
-        List<LinkCheck> links, List<CellClients> clients) {
+        List<LinkCheck> links, List<CellClients> clients, Map<Cell, Failovers> failovers) {
     public RunFigures {
         cells = List.copyOf(cells);
         trials = List.copyOf(trials);
         links = List.copyOf(links);
         clients = List.copyOf(clients);
+        failovers = Map.copyOf(failovers);
     }
 
     /**
@@ -72,8 +74,10 @@ public record RunFigures(Run run, List<CellResult> cells, List<TrialResult> tria
         cells.forEach((cell, measures) -> results.add(measures.result(
                 violations.stream().filter(v -> cell.equals(cellOfCluster.get(v.cluster()))).toList(),
                 writes.get(place(cell)), busy)));
+        Map<Cell, Failovers> failovers = new HashMap<>();
+        cells.forEach((cell, measures) -> failovers.put(cell, measures.failovers()));
         return new RunFigures(run, results, trials, safety, LinkChecks.of(run),
-                clients(cells.keySet(), clients, safety, cellOfCluster));
+                clients(cells.keySet(), clients, safety, cellOfCluster), failovers);
     }
 
     /** What a write takes depends on these. */
@@ -112,12 +116,17 @@ public record RunFigures(Run run, List<CellResult> cells, List<TrialResult> tria
 
     /** The same measurements under another header of their run. */
     public RunFigures with(RunHeader header) {
-        return new RunFigures(run.withHeader(header), cells, trials, safety, links, clients);
+        return new RunFigures(run.withHeader(header), cells, trials, safety, links, clients, failovers);
     }
 
     /** What the clients of a cell saw, if it had a cluster. */
     public Optional<CellClients> clients(Cell cell) {
         return clients.stream().filter(c -> c.cell().equals(cell)).findFirst();
+    }
+
+    /** Returns the failover trials of a configuration. */
+    public Failovers failovers(Cell cell) {
+        return failovers.getOrDefault(cell, Failovers.NONE);
     }
 
     /** The result of a cell, if the run has it. */

@@ -7,6 +7,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.TreeMap;
 import java.util.function.LongBinaryOperator;
 import java.util.stream.Collectors;
@@ -75,5 +76,10 @@ public final class Requests {
         long since = last.map(Operation::t).orElse(Long.MIN_VALUE);
         long patience = Math.max(Wait.IN_FLIGHT, last.map(request -> 2 * (request.end() - request.t())).orElse(0L));
         return due.stream().anyMatch(request -> request.t() > since && window.to() - request.t() >= patience);
+    }
+
+    /** Returns when the first successful answer arrived. */
+    static OptionalLong firstSuccess(List<Operation> requests) {
+        return requests.stream().filter(request -> !request.failed()).mapToLong(Operation::end).min();
     }
 }

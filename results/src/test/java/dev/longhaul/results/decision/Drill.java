@@ -1,5 +1,7 @@
 package dev.longhaul.results.decision;
 
+import dev.longhaul.results.evaluation.Assessment;
+import dev.longhaul.results.figure.FigureSet;
 import dev.longhaul.results.measure.Analysis;
 import dev.longhaul.results.record.Access;
 import dev.longhaul.results.record.Access.Answer;
@@ -357,11 +359,11 @@ public final class Drill {
         return all;
     }
 
-    Choice choice() {
-        return decision().choices().get(0);
+    FigureSet figures() {
+        return assessment().figures();
     }
 
-    Decision decision() {
-        return Decision.of(Analysis.of(run()).figures());
+    Assessment assessment() {
+        return Analysis.of(run()).evaluation().assessments().get(0);
     }
 }

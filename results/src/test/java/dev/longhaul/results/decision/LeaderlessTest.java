@@ -4,13 +4,14 @@ import static dev.longhaul.results.decision.Drill.MS;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.longhaul.results.decision.Interruption.Clients;
 import dev.longhaul.results.evaluation.Finding;
 import dev.longhaul.results.evaluation.Metric;
 import dev.longhaul.results.evaluation.Status;
 import dev.longhaul.results.evaluation.Tuning;
 import dev.longhaul.results.measure.Analysis;
 import dev.longhaul.results.measure.CellResult;
+import dev.longhaul.results.measure.Failovers;
+import dev.longhaul.results.measure.FaultTrial.Clients;
 import dev.longhaul.results.measure.Sample;
 import dev.longhaul.results.measure.WriteLatency;
 import dev.longhaul.results.record.FaultRecord;
@@ -20,7 +21,6 @@ import dev.longhaul.results.record.TrialKind;
 import dev.longhaul.results.record.TrialRecord;
 import java.util.EnumSet;
 import java.util.List;
-import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.LongStream;
@@ -55,7 +55,7 @@ public class LeaderlessTest {
 
     @Test
     void nothingIsSaidOfLeadersAndTheVerdictRestsOnWhatClientsSaw() {
-        CellResult cell = drill().choice().cell();
+        CellResult cell = drill().figures().result();
         assertTrue(cell.leaderless() && cell.splitBrain().isEmpty());
         assertEquals(0, cell.quiet().leaderless());
         assertEquals(0, cell.quiet().elections().nanos());
@@ -74,7 +74,7 @@ public class LeaderlessTest {
             drill.trial(TrialKind.CUT_OFF, 0).write("eu", 1010, 1200, Outcome.OK).write("ap", 1010, 9500,
                     Outcome.UNKNOWN);
         }
-        Tuning verdict = Tuning.of(drill.choice().cell());
+        Tuning verdict = Tuning.of(drill.figures().result());
         assertEquals(Status.FAIL, verdict.status());
         assertEquals("us", verdict.deciding().about());
     }
@@ -107,27 +107,27 @@ public class LeaderlessTest {
     @Test
     void withoutALostNodeNothingIsKnownOfIt() {
         assertEquals(Status.UNKNOWN,
-                Tuning.of(new Drill().leaderless().trial(TrialKind.QUIET).choice().cell()).status());
+                Tuning.of(new Drill().leaderless().trial(TrialKind.QUIET).figures().result()).status());
     }
 
     @Test
     void theRegionHitStandsApartFromTheOthersAndTheWorstNodeIsNamed() {
-        Interruptions all = drill().choice().interruptions();
+        Failovers all = drill().figures().failovers();
         assertEquals(times(200, 200, 200, 200, 3000, 3000), all.times(TrialKind.KILL, Clients.OTHERS, true));
         assertEquals(times(500, 500, 500, 500, 500, 500), all.times(TrialKind.KILL, Clients.HIT, true));
         assertEquals(times(400, 400, 400, 400, 400, 400), all.times(TrialKind.KILL, Clients.HIT, false));
-        Interruptions.Worst worst = all.worst(TrialKind.KILL, true).orElseThrow();
+        Failovers.Worst worst = all.worst(TrialKind.KILL, true).orElseThrow();
         assertEquals(List.of(1), worst.nodes().nodes());
         assertEquals("eu", worst.nodes().region());
-        assertEquals(Optional.of(worst.gap()), drill().choice().worst(TrialKind.KILL, true));
-        assertEquals(times(3000, 3000), worst.gap().writes());
-        assertEquals("ap", worst.gap().client());
+        assertEquals(worst.slowest().writes(), drill().figures().writeDowntime(TrialKind.KILL));
+        assertEquals(times(3000, 3000), worst.slowest().writes());
+        assertEquals("ap", worst.slowest().client());
     }
 
     @Test
     void aWriteIsToldByTheRegionOfItsClientAlone() {
         Drill drill = drill().trial(TrialKind.WRITES).write("eu", 1100, 1170, Outcome.OK);
-        WriteLatency writes = drill.choice().cell().writes().get(0);
+        WriteLatency writes = drill.figures().result().writes().get(0);
         assertEquals("eu", writes.client());
         assertEquals(WriteLatency.NO_LEADER, writes.leader());
         assertEquals(times(70), writes.latency());

@@ -4,7 +4,7 @@ import static dev.longhaul.results.decision.Drill.MS;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.longhaul.results.decision.Interruption.Clients;
+import dev.longhaul.results.measure.FaultTrial.Clients;
 import dev.longhaul.results.record.Operation.Outcome;
 import dev.longhaul.results.record.TrialKind;
 import org.junit.jupiter.api.Test;
@@ -20,7 +20,7 @@ class LocalReadsTest {
     }
 
     private static long longest(Drill drill) {
-        return drill.choice().interruptions().times(TrialKind.KILL, Clients.OTHERS, false).max().orElseThrow();
+        return drill.figures().failovers().times(TrialKind.KILL, Clients.OTHERS, false).max().orElseThrow();
     }
 
     /** The last reads look for what was acknowledged, when all is over. */

@@ -21,7 +21,8 @@ class MergedRevocationTest {
                 .access("token", "eu", 400, 410, Access.Answer.REFUSED).run();
         Run merged = run.withTrials(twice(run.trials(), TrialRecord.class))
                 .withAccesses(twice(run.accesses(), Access.class));
-        assertEquals(2, Decision.of(Analysis.of(merged).figures()).choices().get(0).revocations().get(0).n());
+        ClientResults clients = Analysis.of(merged).evaluation().assessments().get(0).figures().clients();
+        assertEquals(2, clients.revocations().get(0).n());
     }
 
     private static <T extends RunLine> List<T> twice(List<T> lines, Class<T> type) {

@@ -8,6 +8,7 @@ import dev.longhaul.results.decision.Goals;
 import dev.longhaul.results.evaluation.Confidence.Claim;
 import dev.longhaul.results.evaluation.Confidence.Status;
 import dev.longhaul.results.measure.Analysis;
+import dev.longhaul.results.measure.Failovers;
 import dev.longhaul.results.measure.Proportion;
 import dev.longhaul.results.measure.Sample;
 import dev.longhaul.results.record.Access.Answer;
@@ -81,7 +82,7 @@ class ConfidenceTest {
     private static Drill rounds(int rounds) {
         Drill drill = new Drill();
         for (int i = 0; i < rounds; i++) {
-            Assessment.FAULTS.forEach(fault -> drill.trial(fault).write("eu", 900, 950, Outcome.OK)
+            Failovers.FAULTS.forEach(fault -> drill.trial(fault).write("eu", 900, 950, Outcome.OK)
                     .write("eu", 1100, 3000, Outcome.OK).readBack("eu", 4000, 4010));
             drill.trial(TrialKind.WITHDRAWAL).access("token", "us", 200, 250, Answer.WITHDRAWN);
             for (String client : List.of("eu", "ap")) {

@@ -14,6 +14,7 @@ import dev.longhaul.results.testdata.SyntheticRun;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+import java.util.Map;
 import org.junit.jupiter.api.Test;
 
 class SchedulesTest {
@@ -41,7 +42,7 @@ class SchedulesTest {
     private List<Schedules> schedules(Violation... violations) {
         Safety safety = new Safety(List.of(
                 new CheckResult("x", CheckResult.Answer.ILLEGAL, 1, 0, List.of(violations))));
-        return Schedules.of(new RunFigures(RUN.run(), RUN.cells(), trials, safety, List.of(), List.of()));
+        return Schedules.of(new RunFigures(RUN.run(), RUN.cells(), trials, safety, List.of(), List.of(), Map.of()));
     }
 
     @Test

@@ -9,8 +9,9 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.longhaul.results.check.CheckResult;
-import dev.longhaul.results.decision.Choice;
-import dev.longhaul.results.decision.Decision;
+import dev.longhaul.results.evaluation.Assessment;
+import dev.longhaul.results.evaluation.Criterion;
+import dev.longhaul.results.evaluation.CriterionResult;
 import dev.longhaul.results.evaluation.Metric;
 import dev.longhaul.results.evaluation.Status;
 import dev.longhaul.results.evaluation.Tuning;
@@ -40,7 +41,7 @@ class TargetsTest {
     @Test
     void anOutageThatBeginsLongAfterTheFaultCountsInFull() {
         CellResult result = result(new ComposeRun().everyTarget().outage(CUT_OFF, "db1", 3000, 14_000));
-        TargetTrial worst = result.targets().worst().orElseThrow();
+        FaultTrial worst = result.targets().worst().orElseThrow();
         assertEquals("db1", worst.target().name());
         assertEquals(Sample.of(LongStream.of(11_100 * MS)), worst.writes());
         assertEquals(11_020 * MS, worst.reads().longest());
@@ -97,11 +98,12 @@ class TargetsTest {
 
     @Test
     void theHealDoesNotEndAnOutage() {
-        Decision decision = Decision
-                .of(Analysis.of(new ComposeRun().outage(KILL, "db2", 0, 0).stops(KILL, "db2", "eu").run()).figures());
+        Assessment project = Analysis.of(new ComposeRun().outage(KILL, "db2", 0, 0).stops(KILL, "db2", "eu").run())
+                .evaluation().assessments().get(0);
         assertEquals(Sample.of(LongStream.of(100 * MS), LongStream.of(15_000 * MS)),
-                decision.choices().get(0).downtime(KILL, true).orElseThrow());
-        assertEquals(Choice.Status.OPEN, decision.choices().get(0).service(KILL, decision.goals()));
+                project.figures().writeDowntime(KILL));
+        assertEquals(CriterionResult.Outcome.UNDECIDED,
+                project.confidence().claim(Criterion.RTO, KILL).orElseThrow().outcome());
     }
 
     @Test
@@ -123,10 +125,10 @@ class TargetsTest {
                 .outage(KILL, "db1", 0, 2000).leads("db1", -1500, 0).leads("db2", 1800, 6000)
                 .outage(CUT_OFF, "db2", 0, 2000).leads("db2", -1500, 3000).leads("db3", 1200, 6000)
                 .outage(KILL, "lb", 0, 0).leads("db3", -1500, 1100).leads("db1", 1000, 6000).run());
-        assertEquals(List.of(new TargetTrial.Leadership(List.of("db1"), Sample.of(LongStream.of(1800 * MS)), 0),
-                new TargetTrial.Leadership(List.of("db2"), Sample.of(LongStream.of(1200 * MS)), 1800 * MS),
-                new TargetTrial.Leadership(List.of("db3"), Sample.EMPTY, 0)),
-                analysis.cells().get(0).targets().faults().stream().map(TargetTrial::leadership)
+        assertEquals(List.of(new FaultTrial.Leadership(List.of("db1"), Sample.of(LongStream.of(1800 * MS)), 0),
+                new FaultTrial.Leadership(List.of("db2"), Sample.of(LongStream.of(1200 * MS)), 1800 * MS),
+                new FaultTrial.Leadership(List.of("db3"), Sample.EMPTY, 0)),
+                analysis.cells().get(0).targets().faults().stream().map(FaultTrial::leadership)
                         .toList());
         assertEquals(CheckResult.Answer.OK, analysis.safety().answer());
         assertFalse(analysis.safety().checks().stream()
@@ -137,9 +139,9 @@ class TargetsTest {
 
     @Test
     void lostWritesAreCountedOnlyWithLinearizableReads() {
-        TargetTrial lost = project(new ComposeRun().outage(KILL, "db1", 0, 0).readsFirstValue(6500)).faults().get(0);
+        FaultTrial lost = project(new ComposeRun().outage(KILL, "db1", 0, 0).readsFirstValue(6500)).faults().get(0);
         assertEquals(OptionalLong.of(13), lost.lostWrites());
-        TargetTrial local = project(new ComposeRun().localReads().outage(KILL, "db1", 0, 0).readsFirstValue(6500))
+        FaultTrial local = project(new ComposeRun().localReads().outage(KILL, "db1", 0, 0).readsFirstValue(6500))
                 .faults().get(0);
         assertEquals(OptionalLong.empty(), local.lostWrites());
         assertEquals(1, local.staleReads());

@@ -156,7 +156,7 @@ class DataSizeReportTest {
     }
 
     private static List<String> systems(List<Assessment> products) {
-        return products.stream().map(one -> one.choice().cell().cell().system()).toList();
+        return products.stream().map(one -> one.cell().system()).toList();
     }
 
     @Test

@@ -174,7 +174,8 @@ class ReportTest {
                 new CheckResult("one leader per term", CheckResult.Answer.ILLEGAL, 3, 0, List.of(violation))),
                 List.of(), List.of());
         Map<String, String> files = Report.files(new Analysis(
-                new RunFigures(a.run(), a.cells(), a.trials(), unsafe, a.figures().links(), a.figures().clients())));
+                new RunFigures(a.run(), a.cells(), a.trials(), unsafe, a.figures().links(), a.figures().clients(),
+                        a.figures().failovers())));
         assertTrue(files.get("report.html").contains("<h1>Unsafe: two leaders in one term</h1>"));
         assertTrue(files.get("report.md").contains("nodes 0 and 1 led term 7"));
         Element suites = xml(files.get("junit.xml"));

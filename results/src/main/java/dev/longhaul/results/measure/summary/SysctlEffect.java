@@ -1,7 +1,7 @@
 package dev.longhaul.results.measure.summary;
 
-import dev.longhaul.results.evaluation.Assessment;
 import dev.longhaul.results.figure.FigureSet;
+import dev.longhaul.results.measure.Failovers;
 import dev.longhaul.results.measure.Quantile;
 import dev.longhaul.results.measure.RankTest;
 import dev.longhaul.results.measure.RankTest.Pair;
@@ -34,7 +34,7 @@ public record SysctlEffect(Cell fast, Cell slow, Optional<Stage> stage, TrialKin
     public static List<SysctlEffect> of(FigureSet fast, FigureSet slow) {
         Cell first = fast.result().cell();
         Cell second = slow.result().cell();
-        Stream<SysctlEffect> downtimes = Assessment.FAULTS.stream().flatMap(fault -> {
+        Stream<SysctlEffect> downtimes = Failovers.FAULTS.stream().flatMap(fault -> {
             Pair times = new Pair(fast.writeDowntime(fault), slow.writeDowntime(fault));
             return large(times)
                     ? Stream.of(new SysctlEffect(first, second, Optional.empty(), fault, 0, times,

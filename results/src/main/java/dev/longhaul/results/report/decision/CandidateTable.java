@@ -9,8 +9,9 @@ import dev.longhaul.results.evaluation.Status;
 import dev.longhaul.results.figure.Figure;
 import dev.longhaul.results.figure.FigureValue;
 import dev.longhaul.results.figure.Figures;
+import dev.longhaul.results.measure.Failovers;
 import dev.longhaul.results.measure.Sample;
-import dev.longhaul.results.measure.TargetTrial;
+import dev.longhaul.results.measure.FaultTrial;
 import dev.longhaul.results.measure.Targets;
 import dev.longhaul.results.measure.summary.ScenarioFigures;
 import dev.longhaul.results.record.TrialKind;
@@ -101,7 +102,7 @@ record CandidateTable(Facts facts, List<Product> products) {
 
     /** The worst of fewer faults may look better than it is. */
     private String fewerFaults(Product product) {
-        List<String> lacking = Assessment.FAULTS.stream()
+        List<String> lacking = Failovers.FAULTS.stream()
                 .filter(fault -> product.assessment().applies(fault) && product.figures().writeDowntime(fault).isEmpty()
                         && !product.assessment().rankedFaults().contains(fault)
                         && products.stream().anyMatch(other -> !other.figures().writeDowntime(fault).isEmpty()))
@@ -111,7 +112,7 @@ record CandidateTable(Facts facts, List<Product> products) {
 
     /** Writes that stay down outweigh a missed RTO. */
     private static Answer withStall(Product product, Answer median) {
-        return Targets.worst(product.choice().cell().targets().lasting())
+        return Targets.worst(product.figures().result().targets().lasting())
                 .map(worst -> Words.longest(worst.writes()) + " after the " + ServiceText.fault(worst)
                         + share(Optional.of(worst)))
                 .or(() -> Figures.WRITE_DOWNTIME.stream()
@@ -119,8 +120,8 @@ record CandidateTable(Facts facts, List<Product> products) {
                 .map(text -> median.mark(Status.FAIL, text)).orElse(median);
     }
 
-    private static String share(Optional<TargetTrial> trial) {
-        return trial.flatMap(TargetTrial::partial).map(failed -> ", " + ProbeText.partial(failed)).orElse("");
+    private static String share(Optional<FaultTrial> trial) {
+        return trial.flatMap(FaultTrial::partial).map(failed -> ", " + ProbeText.partial(failed)).orElse("");
     }
 
     private static Answer withMissedRto(Product product, Answer median) {
@@ -131,7 +132,7 @@ record CandidateTable(Facts facts, List<Product> products) {
 
     private static String longestOutage(Product product, Claim rto) {
         return (isReadOutage(product, rto) ? "reads down " : "longest ") + Words.longest(rto.observed())
-                + share(ServiceText.partial(product.choice().cell().targets(), rto.kinds().get(0), rto.observed()))
+                + share(ServiceText.partial(product.figures().result().targets(), rto.kinds().get(0), rto.observed()))
                 + "; RTO " + Numbers.duration(product.assessment().goals().service());
     }
 

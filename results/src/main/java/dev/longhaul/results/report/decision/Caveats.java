@@ -125,7 +125,7 @@ final class Caveats {
             return "The advice holds at the topology’s rates of failures and disturbances.";
         }
         List<Product> led = products.stream()
-                .filter(one -> !one.choice().cell().leaderless() && !facts.header().onAnotherNetwork(one.cell()))
+                .filter(one -> !one.figures().result().leaderless() && !facts.header().onAnotherNetwork(one.cell()))
                 .toList();
         if (led.stream().filter(Product::best).anyMatch(best -> led.stream().anyMatch(
                 other -> best.competesWith(other) && best.cell().timeouts().min() < other.cell().timeouts().min()))) {
@@ -189,7 +189,7 @@ final class Caveats {
         // A miss is conclusive after one trial; only a pass needs many.
         Prose text = new Prose().figure((missRate.isEmpty() ? "Based on " : level(missRate.getAsDouble()))
                 + (n.getMin() == n.getMax() ? "" : n.getMin() + " to ") + Words.count(n.getMax(), "trial", "trials")
-                + (favorites.stream().anyMatch(one -> facts.byTarget().contains(one.choice().cell()))
+                + (favorites.stream().anyMatch(one -> facts.byTarget().contains(one.figures().result()))
                         ? " per fault, over all targets."
                         : " per fault."),
                 "limits");

@@ -89,7 +89,7 @@ record Column(String key, String head, String section, Function<Product, Answer>
     /** Returns the heading, with what a reader must know before comparing the figures of these products. */
     Value heading(Facts facts, List<Product> products) {
         boolean unlike = this == LATENCY
-                && WorldWrites.leadersDiffer(products.stream().map(product -> product.choice().cell()).toList());
+                && WorldWrites.leadersDiffer(products.stream().map(product -> product.figures().result()).toList());
         return Value.of(head(facts))
                 .note(isRecovery() ? RecoveryText.mark(facts.header()) : "")
                 .note(unlike ? Words.LEADERS_DIFFER : "");

@@ -137,7 +137,7 @@ public final class DecisionPage {
         references.forEach(reference -> grid.row(verdict(reference)));
         section.grid(grid).list(
                 facts.worlds().stream().flatMap(world -> ProductSettings.of(facts, world).stream()).toList());
-        products.forEach(product -> CoverageText.of(facts, product.choice().cell()).ifPresent(section::note));
+        products.forEach(product -> CoverageText.of(facts, product.figures().result()).ifPresent(section::note));
         SystemNotes.of(facts, RunEvent.Note.Kind.FACT).forEach(section::note);
     }
 

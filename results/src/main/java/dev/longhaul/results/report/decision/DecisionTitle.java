@@ -284,7 +284,7 @@ public final class DecisionTitle {
     }
 
     private String name(Assessment product) {
-        return new ChoiceNames(run).of(product.choice().cell().cell());
+        return new ChoiceNames(run).of(product.cell());
     }
 
     private Product product(Assessment assessment) {

@@ -1,7 +1,7 @@
 package dev.longhaul.results.report.decision;
 
 import dev.longhaul.results.chart.Numbers;
-import dev.longhaul.results.evaluation.Assessment;
+import dev.longhaul.results.measure.Failovers;
 import dev.longhaul.results.measure.Interval;
 import dev.longhaul.results.measure.MedianDifference;
 import dev.longhaul.results.measure.Quantile;
@@ -31,7 +31,7 @@ final class Differences {
     /** One product's write downtime after some faults. */
     private record Side(Product product, List<TrialKind> faults, Sample downtime) {
         Side(Product product, TrialKind fault) {
-            this(product, List.of(fault), product.choice().downtime(fault, true).orElse(Sample.EMPTY));
+            this(product, List.of(fault), product.figures().writeDowntime(fault));
         }
 
         /** Takes the figure that ranks the product. */
@@ -125,13 +125,13 @@ final class Differences {
 
     /** Adds a table with a row for each pair of products and a column for each fault. */
     void write(Section section) {
-        Grid grid = new Grid(Grid.line(Value.of("Products"), Assessment.FAULTS,
+        Grid grid = new Grid(Grid.line(Value.of("Products"), Failovers.FAULTS,
                 fault -> Value.of(Words.sentence(Words.kind(fault, facts.header())))));
         for (List<Product> group : rivals) {
             for (int i = 0; i < (group.size() <= ALL_PAIRS_UP_TO ? group.size() : 1); i++) {
                 Product first = group.get(i);
                 group.subList(i + 1, group.size()).forEach(second -> grid.row(Grid.line(
-                        Value.of(first.name() + " and " + second.name()), Assessment.FAULTS,
+                        Value.of(first.name() + " and " + second.name()), Failovers.FAULTS,
                         fault -> Pair.of(new Side(first, fault), new Side(second, fault)).map(Differences::cell)
                                 .orElse(Value.missing("–")))));
             }

@@ -5,8 +5,8 @@ import dev.longhaul.results.chart.Numbers;
 import dev.longhaul.results.chart.Picture;
 import dev.longhaul.results.chart.Table;
 import dev.longhaul.results.decision.Goals;
-import dev.longhaul.results.decision.Outage;
-import dev.longhaul.results.evaluation.Assessment;
+import dev.longhaul.results.measure.Failovers;
+import dev.longhaul.results.measure.FaultTrial;
 import dev.longhaul.results.measure.Sample;
 import dev.longhaul.results.report.page.Facts;
 import dev.longhaul.results.report.page.Words;
@@ -27,12 +27,12 @@ final class DowntimeChart {
         Table data = new Table("Product", "Fault", "Write downtime");
         for (Product product : products) {
             List<DotChart.Dot> dots = new ArrayList<>();
-            for (Outage trial : product.choice().outages()) {
-                Sample time = trial.writes();
-                if (!time.isEmpty() && Assessment.FAULTS.contains(trial.fault())) {
-                    dots.add(new DotChart.Dot(Assessment.FAULTS.indexOf(trial.fault()), time.longest() / SECOND,
+            for (FaultTrial trial : product.figures().failovers().trials()) {
+                Sample time = trial.longestWait(true);
+                if (!time.isEmpty() && Failovers.FAULTS.contains(trial.kind())) {
+                    dots.add(new DotChart.Dot(Failovers.FAULTS.indexOf(trial.kind()), time.longest() / SECOND,
                             time.censoredCount() > 0));
-                    data.row(product.name(), Words.kind(trial.fault(), facts.header(), product.cell()),
+                    data.row(product.name(), Words.kind(trial.kind(), facts.header(), product.cell()),
                             Table.Cell.of(Words.longest(time), time.longest()));
                 }
             }
@@ -48,7 +48,7 @@ final class DowntimeChart {
         String description = "Each row is a product. Each mark is the write downtime after one fault: the time during "
                 + "which clients could not write. The dashed line is the RTO.";
         String svg = DotChart.draw(id, title, description, "seconds",
-                Assessment.FAULTS.stream().map(fault -> Words.sentence(Words.kind(fault, facts.header())))
+                Failovers.FAULTS.stream().map(fault -> Words.sentence(Words.kind(fault, facts.header())))
                         .toList(),
                 new DotChart.Limit("RTO " + Numbers.duration(rto), rto / SECOND), rows);
         return Optional.of(new Picture(id, title, description, svg, true, data));

@@ -1,8 +1,7 @@
 package dev.longhaul.results.report.decision;
 
-import dev.longhaul.results.decision.Interruption;
-import dev.longhaul.results.decision.Interruptions;
-import dev.longhaul.results.evaluation.Assessment;
+import dev.longhaul.results.measure.Failovers;
+import dev.longhaul.results.measure.FaultTrial;
 import dev.longhaul.results.measure.Sample;
 import dev.longhaul.results.record.TrialKind;
 import dev.longhaul.results.report.page.Facts;
@@ -34,17 +33,17 @@ final class LeaderRegions {
 
     /** Adds each product's write downtime by the region of the leader that failed. */
     static void write(Section section, Facts facts, List<Product> ranked, List<Product> references) {
-        Grid grid = new Grid(Grid.line(Value.of("Product and leader region"), Assessment.FAULTS,
+        Grid grid = new Grid(Grid.line(Value.of("Product and leader region"), Failovers.FAULTS,
                 fault -> Value.of(Words.sentence(Words.kind(fault, facts.header()))))).compact();
         Stream.concat(ranked.stream(), references.stream())
                 .forEach(product -> regions(product).forEach(region -> grid.row(Grid.line(
-                        Value.of(product.name()).note(region), Assessment.FAULTS,
+                        Value.of(product.name()).note(region), Failovers.FAULTS,
                         fault -> cell(downtime(product, fault, region))))));
         if (grid.isEmpty()) {
             return;
         }
         section.heading("leader-regions", "Median write downtime by the failed leader’s region");
-        List<String> uneven = Assessment.FAULTS.stream()
+        List<String> uneven = Failovers.FAULTS.stream()
                 .filter(fault -> ranked.stream().anyMatch(a -> ranked.stream().anyMatch(b -> uneven(a, b, fault))))
                 .map(fault -> Words.kind(fault, facts.header())).toList();
         if (!uneven.isEmpty()) {
@@ -62,13 +61,13 @@ final class LeaderRegions {
 
     /** A leaderless system, a Compose project and a single region give no choice of leader region. */
     private static Stream<String> regions(Product product) {
-        boolean led = product.assessment().applies(TrialKind.REGION_LOSS) && !product.choice().cell().leaderless();
-        return product.choice().interruptions().trials().stream().map(Interruption::region)
+        boolean led = product.assessment().applies(TrialKind.REGION_LOSS) && !product.figures().result().leaderless();
+        return product.figures().failovers().trials().stream().map(FaultTrial::region)
                 .filter(region -> led && !region.isEmpty()).distinct().sorted();
     }
 
     private static Sample downtime(Product product, TrialKind fault, String region) {
-        return new Interruptions(product.choice().interruptions().trials().stream()
+        return new Failovers(product.figures().failovers().trials().stream()
                 .filter(trial -> trial.region().equals(region)).toList()).times(fault, true);
     }
 

@@ -1,7 +1,6 @@
 package dev.longhaul.results.report.decision;
 
 import dev.longhaul.results.chart.Numbers;
-import dev.longhaul.results.decision.Choice;
 import dev.longhaul.results.decision.Lost;
 import dev.longhaul.results.decision.ManualWork;
 import dev.longhaul.results.decision.Withdrawn;
@@ -17,7 +16,9 @@ import dev.longhaul.results.figure.FigureValue;
 import dev.longhaul.results.figure.Figures;
 import dev.longhaul.results.figure.LeaderCoverage;
 import dev.longhaul.results.measure.ClientView;
+import dev.longhaul.results.measure.Failovers;
 import dev.longhaul.results.measure.RecoveryTimes.Stage;
+import dev.longhaul.results.measure.RegionWait;
 import dev.longhaul.results.measure.Sample;
 import dev.longhaul.results.measure.Targets;
 import dev.longhaul.results.measure.WriteLatency;
@@ -44,12 +45,8 @@ import java.util.stream.Stream;
 
 /** A product in one topology, and its figures in words. */
 record Product(Facts facts, Assessment assessment, String name) {
-    Choice choice() {
-        return assessment.choice();
-    }
-
     Cell cell() {
-        return choice().cell().cell();
+        return assessment.cell();
     }
 
     Status status() {
@@ -79,7 +76,7 @@ record Product(Facts facts, Assessment assessment, String name) {
     /** Returns the faults behind that median: "leader partition", or "leader failure" if all three are alike. */
     String rankedFaults() {
         List<TrialKind> faults = assessment.rankedFaults();
-        if (faults.size() == Assessment.FAULTS.size()) {
+        if (faults.size() == Failovers.FAULTS.size()) {
             boolean hasLeader = !facts.header().leaderless(cell()) || !assessment.figures().timeToLeader().isEmpty();
             return hasLeader ? "leader failure" : "failure";
         }
@@ -142,7 +139,7 @@ record Product(Facts facts, Assessment assessment, String name) {
     }
 
     Answer singlePoints() {
-        Targets project = choice().cell().targets();
+        Targets project = figures().result().targets();
         return project.worst().map(worst -> {
             boolean found = !project.singlePoints().isEmpty();
             String untested = ServiceText.untested(project);
@@ -156,9 +153,10 @@ record Product(Facts facts, Assessment assessment, String name) {
         List<String> notes = new ArrayList<>();
         // Older runs and simulated region losses recorded no recovery, but their clients tell this much.
         if (fault == TrialKind.REGION_LOSS && !facts.header().existingCluster(cell())
-                && choice().cell().targets().faults().stream().allMatch(one -> one.recovery().isEmpty())
+                && figures().result().targets().faults().stream().allMatch(one -> one.recovery().isEmpty())
                 && figures().recoveries().stream().noneMatch(times -> times.kind() == fault)) {
-            choice().returned(true).ifPresent(gap -> notes.add(RecoveryText.marked("Clients in the lost region could "
+            RegionWait.slowest(figures().failovers().returns(), true)
+                    .ifPresent(gap -> notes.add(RecoveryText.marked("Clients in the lost region could "
                     + "write " + Answer.typical(gap.writes()) + " after the region returned",
                     facts.header().of(cell()))));
         }
@@ -221,11 +219,11 @@ record Product(Facts facts, Assessment assessment, String name) {
             if (!figures().lossCaveat().isEmpty()) {
                 return Answer.missing(figures().lossCaveat());
             }
-            return choice().cell().targets().localReads()
+            return figures().result().targets().localReads()
                     ? Answer.missing("Not checked").brief("reads are local").detail("Reads are local")
                     : Answer.missing(Answer.NOT_MEASURED);
         }
-        Lost lost = choice().lost();
+        Lost lost = figures().clients().lost();
         Optional<Claim> rpo = assessment.claims(Criterion.RPO).stream().findFirst();
         String checked = "of " + Numbers.count(writes.checked()) + " checked" + ProbeText.lossCaveat(figures());
         Answer answer = Answer.of(Numbers.count(writes.lost())).figure("lost-writes").detail(checked)
@@ -279,7 +277,7 @@ record Product(Facts facts, Assessment assessment, String name) {
 
     Answer splitBrain() {
         FigureSet.TwoLeaders two = figures().twoLeaders();
-        if (choice().cell().leaderless() || !figures().get(Figures.SPLIT_BRAIN).measured()) {
+        if (figures().result().leaderless() || !figures().get(Figures.SPLIT_BRAIN).measured()) {
             return plain(Figures.SPLIT_BRAIN)
                     .detail(two.trials() == 0 ? "" : "Longhaul never saw a node become leader");
         }
@@ -320,7 +318,7 @@ record Product(Facts facts, Assessment assessment, String name) {
         if (pairs.size() > 1) {
             String fastest = Words.middle(pairs.get(0).latency());
             // Beside systems whose leader visited every region, this worst route may not be the worst.
-            boolean unmoved = facts.byTarget().contains(choice().cell()) && facts.soleByTarget().isEmpty();
+            boolean unmoved = facts.byTarget().contains(figures().result()) && facts.soleByTarget().isEmpty();
             answer.brief("fastest " + fastest + (unmoved ? "; one leader region only" : ""))
                     .detail("Fastest: " + fastest + " " + route(pairs.get(0)))
                     .detail(unmoved ? "The leader was not moved between regions" : "");
@@ -331,7 +329,7 @@ record Product(Facts facts, Assessment assessment, String name) {
     }
 
     private Answer withFailedWrites(Answer answer) {
-        FailedWrites.of(choice().cell()).ifPresent(failed -> answer.brief(failed.note())
+        FailedWrites.of(figures().result()).ifPresent(failed -> answer.brief(failed.note())
                 .detail("On the worst route, " + Numbers.count(failed.count()) + " of " + Numbers.count(failed.total())
                         + " writes failed or timed out, and are in no median"));
         return answer;
@@ -343,9 +341,9 @@ record Product(Facts facts, Assessment assessment, String name) {
     }
 
     Answer manualSteps() {
-        List<ManualWork> all = choice().effort().work();
+        List<ManualWork> all = figures().clients().effort().work();
         if (all.isEmpty()) {
-            return choice().gaps().isEmpty() ? Answer.missing(Answer.NOT_MEASURED) : Answer.of("0");
+            return figures().failovers().trials().isEmpty() ? Answer.missing(Answer.NOT_MEASURED) : Answer.of("0");
         }
         ManualWork most = assessment.mostWork().orElseThrow();
         Answer answer = Answer.of(Numbers.count(most.most())).brief(after(most.fault()));
@@ -383,13 +381,13 @@ record Product(Facts facts, Assessment assessment, String name) {
         // The nodes of a Compose project already include its databases and proxies.
         int companions = facts.header().system(cell())
                 .map(system -> CompanionRecord.of(system, facts.world(cell().world()).orElseThrow()).size()).orElse(0);
-        return Answer.of(Numbers.count(choice().effort().machines() + companions))
+        return Answer.of(Numbers.count(figures().clients().effort().machines() + companions))
                 .detail(facts.header().existingCluster(cell()) ? "Only the nodes in its file" : "");
     }
 
     Answer traffic() {
         OptionalDouble idle = assessment.monthlyIdleTraffic();
-        OptionalDouble write = choice().effort().traffic().write();
+        OptionalDouble write = figures().clients().effort().traffic().write();
         return idle.isEmpty()
                 ? Answer.missing(Answer.NOT_MEASURED)
                 : Answer.of(Numbers.bytes(idle.getAsDouble())).detail("per month when idle")

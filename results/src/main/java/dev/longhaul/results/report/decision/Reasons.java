@@ -2,7 +2,6 @@ package dev.longhaul.results.report.decision;
 
 import dev.longhaul.results.chart.Numbers;
 import dev.longhaul.results.check.Violation;
-import dev.longhaul.results.decision.Choice;
 import dev.longhaul.results.decision.Goals;
 import dev.longhaul.results.decision.ManualWork;
 import dev.longhaul.results.decision.Withdrawn;
@@ -10,6 +9,7 @@ import dev.longhaul.results.evaluation.Confidence.Claim;
 import dev.longhaul.results.evaluation.Criterion;
 import dev.longhaul.results.evaluation.Evaluation;
 import dev.longhaul.results.evaluation.Status;
+import dev.longhaul.results.figure.FigureSet;
 import dev.longhaul.results.measure.summary.ScenarioFigures;
 import dev.longhaul.results.record.TrialKind;
 import dev.longhaul.results.report.page.ObjectiveText;
@@ -34,13 +34,13 @@ final class Reasons {
 
     /** Returns at least one sentence, the gravest first. */
     static List<String> of(Product product) {
-        Choice choice = product.choice();
+        FigureSet figures = product.figures();
         Goals goals = product.assessment().goals();
-        List<TrialKind> manual = choice.effort().work().stream().map(ManualWork::fault).toList();
+        List<TrialKind> manual = figures.clients().effort().work().stream().map(ManualWork::fault).toList();
         List<String> reasons = violations(product, manual.contains(TrialKind.CUT_OFF));
         reasons.addAll(0, DataSizeText.losses(product.facts(), product.cell()));
         if (product.status() == Status.FAIL || product.status() == Status.UNSAFE && reasons.isEmpty()) {
-            reasons.add(0, Words.sentence(VerdictWords.reason(product.facts(), choice.cell())) + ".");
+            reasons.add(0, Words.sentence(VerdictWords.reason(product.facts(), figures.result())) + ".");
         }
         product.assessment().claims(Criterion.RTO).stream().filter(claim -> claim.misses() > 0)
                 .sorted(Comparator.comparingLong(claim -> -claim.observed().longest()))
@@ -72,7 +72,7 @@ final class Reasons {
 
     private static String outage(Product product, Claim rto) {
         TrialKind fault = rto.kinds().get(0);
-        return ServiceText.partial(product.choice().cell().targets(), fault, rto.observed())
+        return ServiceText.partial(product.figures().result().targets(), fault, rto.observed())
                 .map(ServiceText::worstCase)
                 .orElseGet(() -> new TimelineText(product.facts(), product.cell()).partial(rto.observed())
                         .orElse("Clients waited " + Words.longest(rto.observed())
@@ -81,7 +81,7 @@ final class Reasons {
     }
 
     private static List<String> violations(Product product, boolean promoted) {
-        Choice choice = product.choice();
+        FigureSet figures = product.figures();
         Map<Violation.Kind, Long> found = product.facts().analysis.figures().clients(product.cell()).stream()
                 .flatMap(clients -> clients.safety().violations().stream())
                 .collect(Collectors.groupingBy(Violation::kind, Collectors.counting()));
@@ -89,13 +89,14 @@ final class Reasons {
         long returned = found.getOrDefault(Violation.Kind.DELETE_UNDONE, 0L);
         long diverged = found.getOrDefault(Violation.Kind.DIVERGED, 0L);
         // These have sentences of their own.
-        long contradictions = choice.contradictions() - found.getOrDefault(Violation.Kind.LOST_DATA, 0L) - unreadable
+        long contradictions = figures.clients().contradictions() - found.getOrDefault(Violation.Kind.LOST_DATA, 0L)
+                - unreadable
                 - returned - diverged;
         List<String> reasons = new ArrayList<>();
         if (diverged > 0) {
             reasons.add("Two primaries both acknowledged writes, and never converged.");
         }
-        long lost = choice.lost().writes();
+        long lost = figures.clients().lost().writes();
         if (lost > 0) {
             reasons.add(Words.count(lost, "acknowledged write was", "acknowledged writes were")
                     + (unreadable > 0 ? " lost or left unreadable." : " lost."));
@@ -126,7 +127,7 @@ final class Reasons {
 
     /** A busy host, or a trial that was never planned, says nothing about a product or its descriptor. */
     private static String unknown(Product product) {
-        Choice choice = product.choice();
+        FigureSet figures = product.figures();
         String kill = Words.kind(TrialKind.KILL, product.facts().header(), product.cell());
         if (product.figures().writeDowntime(TrialKind.KILL).isEmpty()
                 && !product.figures().disruptions().discarded(TrialKind.KILL).isEmpty()) {
@@ -138,13 +139,13 @@ final class Reasons {
             return Words.sentence(VerdictWords.decided(evaluation)) + ".";
         }
 
-        if (!choice.outages(TrialKind.KILL).isEmpty()) {
+        if (!figures.failovers().measured(TrialKind.KILL).isEmpty()) {
             return product.assessment().confidence().claim(Criterion.RTO, TrialKind.KILL)
                     .filter(claim -> claim.trials() > 0 && claim.observed().censoredCount() == 0).isPresent()
                             ? "The bounds of the downtime after a " + kill + " lie on both sides of the RTO."
                             : "A " + kill + " trial was too short to show whether the product meets the RTO.";
         }
-        boolean invisible = !choice.seenToLead() && !choice.cell().leaderless()
+        boolean invisible = !figures.clients().seenToLead() && !figures.result().leaderless()
                 && product.facts().analysis.trials().stream().anyMatch(t -> t.trial().cell().equals(product.cell()));
         return "No " + kill + " was measured" + product.facts().header().cells().stream()
                 .filter(planned -> planned.cell().equals(product.cell()))

@@ -152,7 +152,7 @@ public final class RecordPage {
     }
 
     private static Value worst(Assessment product, Claim claim) {
-        Lost lost = product.choice().lost();
+        Lost lost = product.figures().clients().lost();
         return Value.of(claim.trials() == 0 ? "–" : switch (claim.objective()) {
             case RPO -> Words.count(lost.writes(), "write", "writes") + " lost"
                     + (lost.writes() == 0 ? "" : ", up to " + Numbers.duration(lost.reach()) + " old")

@@ -1,6 +1,7 @@
 package dev.longhaul.results.report.distance;
 
 import dev.longhaul.results.chart.Table;
+import dev.longhaul.results.decision.Goals;
 import dev.longhaul.results.evaluation.Status;
 import dev.longhaul.results.figure.FigureSet;
 import dev.longhaul.results.measure.Analysis;
@@ -72,7 +73,7 @@ public final class DistancePage {
         simulated.cells().forEach(cell -> points.get(Setting.of(cell.cell()))
                 .add(RttFigures.simulated(cell, simulated.header().worlds())));
         for (Analysis run : runs.values()) {
-            FigureSet.of(run.figures())
+            FigureSet.of(run.figures(), Goals.of(run.run().header().objectives()).revocation())
                     .forEach((cell, figures) -> points.computeIfAbsent(Setting.of(cell), any -> new ArrayList<>())
                             .add(RttFigures.real(figures, run.run().header().worlds())));
         }

@@ -120,14 +120,14 @@ public final class MetricsJson {
                     .put("messages", t.messages()).put("bytes", t.bytes()).put("observed", t.nanos());
         }
         MetricsClients.add(node, facts.analysis.figures().clients(cell.cell()));
-        MetricsDecision.downtime(node, facts.figures(cell.cell()).interruptions());
+        MetricsDecision.downtime(node, facts.figures(cell.cell()).failovers());
         MetricsProject.add(node, cell.targets());
         RecoveryExport.addTo(node, facts, cell.cell());
         DataSizeExport.addTo(node, facts, cell.cell());
         ApplicationExport.addTo(node, facts.figures(cell.cell()).application());
         if (facts.products()) {
             facts.evaluation().assessments().stream().filter(one -> one.cell().equals(cell.cell()))
-                    .forEach(one -> MetricsDecision.add(node, one.choice()));
+                    .forEach(one -> MetricsDecision.add(node, one.figures()));
         }
         if (cell.twin().isPresent()) {
             node.set("twin", MetricsTwin.of(cell.twin().get()));

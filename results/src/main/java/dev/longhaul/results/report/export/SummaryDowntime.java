@@ -1,9 +1,8 @@
 package dev.longhaul.results.report.export;
 
-import dev.longhaul.results.decision.Interruption.Clients;
-import dev.longhaul.results.decision.Interruptions;
-import dev.longhaul.results.evaluation.Assessment;
 import dev.longhaul.results.measure.CellResult;
+import dev.longhaul.results.measure.Failovers;
+import dev.longhaul.results.measure.FaultTrial.Clients;
 import dev.longhaul.results.measure.Sample;
 import dev.longhaul.results.record.TrialKind;
 import dev.longhaul.results.report.page.Facts;
@@ -27,7 +26,7 @@ final class SummaryDowntime {
     }
 
     /** Scripts may read this text, so it does not follow the wording of the pages. */
-    private static String nodes(Interruptions.OfNodes hit) {
+    private static String nodes(Failovers.OfNodes hit) {
         String nodes = hit.nodes().size() == 1 ? "node " + hit.nodes().get(0) : hit.nodes().size() + " nodes";
         return hit.fault() == TrialKind.REGION_LOSS
                 ? hit.region()
@@ -36,7 +35,7 @@ final class SummaryDowntime {
 
     private static List<String> head() {
         List<String> head = new ArrayList<>(List.of("leaderless"));
-        for (TrialKind fault : Assessment.FAULTS) {
+        for (TrialKind fault : Failovers.FAULTS) {
             head.add(name(fault) + "_worst_node");
             for (Clients clients : Clients.values()) {
                 for (String what : List.of("no_writes", "no_reads")) {
@@ -51,11 +50,11 @@ final class SummaryDowntime {
 
     static List<String> of(Facts facts, CellResult cell) {
         List<String> row = new ArrayList<>(List.of(Boolean.toString(cell.leaderless())));
-        Interruptions all = facts.figures(cell.cell()).interruptions();
-        for (TrialKind fault : Assessment.FAULTS) {
-            Optional<Interruptions.OfNodes> worst = all.worstNodes(fault).filter(any -> cell.leaderless());
+        Failovers all = facts.figures(cell.cell()).failovers();
+        for (TrialKind fault : Failovers.FAULTS) {
+            Optional<Failovers.OfNodes> worst = all.worstNodes(fault).filter(any -> cell.leaderless());
             row.add(worst.map(SummaryDowntime::nodes).orElse(""));
-            Interruptions told = worst.map(all::only).orElse(all);
+            Failovers told = worst.map(all::only).orElse(all);
             for (Clients clients : Clients.values()) {
                 for (boolean writes : new boolean[]{true, false}) {
                     Sample times = told.times(fault, clients, writes);

@@ -1,7 +1,6 @@
 package dev.longhaul.results.report.finding;
 
 import dev.longhaul.results.chart.Numbers;
-import dev.longhaul.results.decision.Choice;
 import dev.longhaul.results.decision.Withdrawn;
 import dev.longhaul.results.evaluation.Assessment;
 import dev.longhaul.results.evaluation.Confidence;
@@ -9,7 +8,9 @@ import dev.longhaul.results.evaluation.Criterion;
 import dev.longhaul.results.evaluation.CriterionResult;
 import dev.longhaul.results.evaluation.Status;
 import dev.longhaul.results.figure.Disruptions;
+import dev.longhaul.results.figure.FigureSet;
 import dev.longhaul.results.measure.ClientView;
+import dev.longhaul.results.measure.Failovers;
 import dev.longhaul.results.measure.RecoveryTimes;
 import dev.longhaul.results.measure.Sample;
 import dev.longhaul.results.measure.SplitBrain;
@@ -42,7 +43,7 @@ import java.util.stream.Stream;
 final class Checks {
     private final Subject subject;
     private final Assessment assessment;
-    private final Choice choice;
+    private final FigureSet figures;
     private final Confidence confidence;
     private final Map<String, TrialRecord> trials = new LinkedHashMap<>();
     private final List<Check> all = new ArrayList<>();
@@ -50,7 +51,7 @@ final class Checks {
     private Checks(Subject subject) {
         this.subject = subject;
         assessment = subject.assessment();
-        choice = assessment.choice();
+        figures = assessment.figures();
         confidence = assessment.confidence();
         subject.facts().analysis.trials().stream().map(TrialResult::trial)
                 .filter(trial -> trial.cell().equals(subject.cell()))
@@ -65,14 +66,14 @@ final class Checks {
         checks.noRecovery();
         checks.verdict();
         checks.dependency();
-        Stream.concat(Assessment.FAULTS.stream(), Stream.of(TrialKind.values())).distinct().forEach(checks::rto);
+        Stream.concat(Failovers.FAULTS.stream(), Stream.of(TrialKind.values())).distinct().forEach(checks::rto);
         checks.assessment.evaluation().objectives().forEach(checks::tuningObjective);
         checks.all.addAll(TimelineChecks.of(subject));
-        Assessment.FAULTS.forEach(checks::unresumed);
+        Failovers.FAULTS.forEach(checks::unresumed);
         checks.revocation();
-        checks.choice.cell().splitBrain().forEach(checks::staleLeader);
+        checks.figures.result().splitBrain().forEach(checks::staleLeader);
         subject.facts().figures(subject.cell()).recoveries().forEach(checks::slowRecovery);
-        Assessment.FAULTS.forEach(checks::manualSteps);
+        Failovers.FAULTS.forEach(checks::manualSteps);
         return checks.all;
     }
 
@@ -91,7 +92,7 @@ final class Checks {
         if (failed && all.stream()
                 .allMatch(one -> one.problem().isEmpty() || one.name().equals(TimelineChecks.REJECTED))) {
             all.add(Check.of("verdict", Math.max(1, valid)).found("The cluster does not work in this topology",
-                    Words.sentence(VerdictWords.reason(subject.facts(), choice.cell())) + ".",
+                    Words.sentence(VerdictWords.reason(subject.facts(), figures.result())) + ".",
                     "Place the voters so that a quorum survives the loss of any region, and set the election timeout "
                             + "well above the longest RTT. “longhaul advise” recommends a timeout."));
         } else if (!failed && assessment.status() != Status.UNKNOWN) {
@@ -130,7 +131,7 @@ final class Checks {
     }
 
     private Optional<String> partial(TrialKind fault, Sample waits) {
-        return ServiceText.partial(choice.cell().targets(), fault, waits).map(ServiceText::worstCase)
+        return ServiceText.partial(figures.result().targets(), fault, waits).map(ServiceText::worstCase)
                 .or(() -> new TimelineText(subject.facts(), subject.cell()).partial(waits));
     }
 
@@ -145,7 +146,7 @@ final class Checks {
     }
 
     private Optional<String> deadPod(TrialKind fault, Sample waits) {
-        return ServiceText.partial(choice.cell().targets(), fault, waits)
+        return ServiceText.partial(figures.result().targets(), fault, waits)
                 .flatMap(worst -> DeadPod.of(subject.facts(), subject.cell(), worst)).map(DeadPod::text);
     }
 
@@ -173,7 +174,8 @@ final class Checks {
 
     /** A trial that ends before the RTO is no miss, but an outage that it never saw end must not go unmentioned. */
     private void unresumed(TrialKind fault) {
-        List<Sample> waits = choice.outages(fault).stream().map(outage -> outage.writes()).toList();
+        List<Sample> waits = figures.failovers().measured(fault).stream().map(trial -> trial.longestWait(true))
+                .toList();
         List<Sample> open = waits.stream().filter(wait -> wait.censoredCount() > 0).toList();
         Sample times = open.stream().reduce(Sample.EMPTY, Sample::plus);
         Check check = Check.of(name("no-failover", fault), waits.size());
@@ -206,7 +208,7 @@ final class Checks {
                 .anyMatch(outage -> outage.length().least() >= waits.longest())) {
             return "The longest outage did not begin at a fault. Find its cause in the nodes’ logs.";
         }
-        if (choice.effort().work().stream().anyMatch(work -> work.fault() == fault)) {
+        if (figures.clients().effort().work().stream().anyMatch(work -> work.fault() == fault)) {
             return "Shorten the manual failover, or choose a deployment that fails over automatically.";
         }
         return waits.censoredCount() > 0
@@ -218,7 +220,7 @@ final class Checks {
 
     private void revocation() {
         long limit = assessment.goals().revocation();
-        choice.judged().stream()
+        figures.clients().judged().stream()
                 .collect(Collectors.groupingBy(one -> name("revocation-" + one.thing(), one.meanwhile()), TreeMap::new,
                         Collectors.toList()))
                 .forEach((name, regions) -> {
@@ -260,9 +262,9 @@ final class Checks {
                             + Words.longest(split.windows()) + ". A stale leader is not in itself a safety violation.",
                     "Make the leader confirm its quorum before it answers, or fence it sooner than a successor can "
                             + "be elected."));
-        } else if (choice.seenToLead()) {
+        } else if (figures.clients().seenToLead()) {
             all.add(Check.of(name("stale-leader", split.kind()),
-                    Math.min(split.trials(), choice.outages(split.kind()).size())));
+                    Math.min(split.trials(), figures.failovers().measured(split.kind()).size())));
         }
     }
 
@@ -312,8 +314,8 @@ final class Checks {
     }
 
     private void manualSteps(TrialKind fault) {
-        Check check = Check.of(name("manual-steps", fault), choice.outages(fault).size());
-        all.add(choice.effort().work().stream().filter(work -> work.fault() == fault).findFirst()
+        Check check = Check.of(name("manual-steps", fault), figures.failovers().measured(fault).size());
+        all.add(figures.clients().effort().work().stream().filter(work -> work.fault() == fault).findFirst()
                 .map(work -> check.found("Operator must act: " + subject.kind(fault),
                         "Recovery needed " + (work.most() > 1 && work.trials() > 1 ? "up to " : "")
                                 + Words.count(work.most(), "manual step", "manual steps") + " in "

@@ -52,7 +52,7 @@ final class EvidenceGaps {
         all.add(condition.map(text -> Check.of("exposure", 0).found("Election frequency depends on the sites",
                 Words.sentence(text) + ".", "Measure the silences at your sites with “longhaul record”."))
                 .orElse(Check.of("exposure", subject.assessment().figures().forecast().isPresent() ? 1 : 0)));
-        Optional.of(subject.assessment().choice().cell().targets()).filter(targets -> targets.coverage().n() > 0)
+        Optional.of(subject.assessment().figures().result().targets()).filter(targets -> targets.coverage().n() > 0)
                 .map(ServiceText::untested)
                 .ifPresent(faults -> all.add(faults.isEmpty()
                         ? Check.of("untested-services", 1)

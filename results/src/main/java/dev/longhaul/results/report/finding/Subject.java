@@ -26,7 +26,7 @@ public record Subject(Facts facts, Assessment assessment, String topology, Strin
         ChoiceNames names = new ChoiceNames(facts.header());
         return rankings.stream()
                 .flatMap(ranking -> (facts.products() ? ranking.products() : ranking.references()).stream()
-                        .map(one -> new Subject(facts, one, ranking.topology(), names.of(one.choice().cell().cell())
+                        .map(one -> new Subject(facts, one, ranking.topology(), names.of(one.cell())
                                 + (rankings.size() > 1 ? " in " + ranking.topology() : ""))))
                 .toList();
     }
@@ -45,7 +45,7 @@ public record Subject(Facts facts, Assessment assessment, String topology, Strin
     }
 
     public Cell cell() {
-        return assessment.choice().cell().cell();
+        return assessment.cell();
     }
 
     /** Returns "leader kill", or "node kill" for a system without a leader. */

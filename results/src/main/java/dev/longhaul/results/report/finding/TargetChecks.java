@@ -1,6 +1,6 @@
 package dev.longhaul.results.report.finding;
 
-import dev.longhaul.results.measure.TargetTrial;
+import dev.longhaul.results.measure.FaultTrial;
 import dev.longhaul.results.measure.Targets;
 import dev.longhaul.results.report.page.DeadPod;
 import dev.longhaul.results.report.page.Facts;
@@ -14,17 +14,17 @@ final class TargetChecks {
     }
 
     static List<Check> of(Subject subject) {
-        Targets all = subject.assessment().choice().cell().targets();
+        Targets all = subject.assessment().figures().result().targets();
         Targets project = all.covered().roleFaults().isEmpty() ? all : all.byRole();
         return project.targets().stream().flatMap(target -> Targets.KINDS.stream().map(kind -> {
-            List<TargetTrial> faults = project.of(target, kind).stream().filter(TargetTrial::conclusive).toList();
-            List<TargetTrial> stopped = faults.stream().filter(TargetTrial::stoppedWrites).toList();
+            List<FaultTrial> faults = project.of(target, kind).stream().filter(FaultTrial::conclusive).toList();
+            List<FaultTrial> stopped = faults.stream().filter(FaultTrial::stoppedWrites).toList();
             Check check = Check.of("single-point-" + target.name() + "-" + Facts.slug(kind.name()), faults.size());
             return Targets.worst(stopped).map(worst -> found(subject, check, worst, stopped.size())).orElse(check);
         })).toList();
     }
 
-    private static Check found(Subject subject, Check check, TargetTrial worst, int stopped) {
+    private static Check found(Subject subject, Check check, FaultTrial worst, int stopped) {
         boolean partial = worst.partial().isPresent();
         return check.found((partial ? "Partial outage: " : "Single point of failure: ") + ServiceText.fault(worst),
                 (partial ? "Some writes failed" : "Writes stopped") + " until the heal in " + stopped + " of "
@@ -34,8 +34,8 @@ final class TargetChecks {
                         .orElseGet(() -> remedy(subject, worst.target())));
     }
 
-    private static String remedy(Subject subject, TargetTrial.Target target) {
-        if (subject.assessment().choice().cell().targets().failsWithLeader()) {
+    private static String remedy(Subject subject, FaultTrial.Target target) {
+        if (subject.assessment().figures().result().targets().failsWithLeader()) {
             return "Check that clients and load balancers drop the failed leader, and find the new one.";
         }
         return target.wholeRegion()

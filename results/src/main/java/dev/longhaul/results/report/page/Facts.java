@@ -1,6 +1,5 @@
 package dev.longhaul.results.report.page;
 
-import dev.longhaul.results.decision.Interruptions;
 import dev.longhaul.results.decision.OwnState;
 import dev.longhaul.results.evaluation.Evaluation;
 import dev.longhaul.results.evaluation.RunEvaluation;
@@ -9,6 +8,7 @@ import dev.longhaul.results.figure.FigureSet;
 import dev.longhaul.results.figure.Figures;
 import dev.longhaul.results.measure.Analysis;
 import dev.longhaul.results.measure.CellResult;
+import dev.longhaul.results.measure.Failovers;
 import dev.longhaul.results.measure.Schedules;
 import dev.longhaul.results.measure.TrialResult;
 import dev.longhaul.results.record.BackendDescription;
@@ -106,8 +106,8 @@ public final class Facts {
     }
 
     /** Returns the downtime of each trial; empty if no trial had both a failure and clients. */
-    public Optional<Interruptions> interruptions(Cell cell) {
-        return Optional.of(figures(cell).interruptions()).filter(all -> !all.trials().isEmpty());
+    public Optional<Failovers> failovers(Cell cell) {
+        return Optional.of(figures(cell).failovers()).filter(all -> !all.trials().isEmpty());
     }
 
     /** Returns the headline figures of a configuration. */
@@ -217,7 +217,7 @@ public final class Facts {
     public Optional<CellResult> bestTimeouts(String world) {
         return evaluation().contests().stream()
                 .filter(contest -> comparesTimeouts() && contest.topology().equals(world))
-                .flatMap(contest -> contest.best().stream()).findFirst().map(one -> one.choice().cell());
+                .flatMap(contest -> contest.best().stream()).findFirst().map(one -> one.figures().result());
     }
 
     /** Returns whether the run compares election timeouts of the built-in node. */
@@ -232,7 +232,7 @@ public final class Facts {
         }
         return evaluation().rankings().stream()
                 .flatMap(ranking -> (products() ? ranking.products() : ranking.references()).stream())
-                .map(one -> one.choice().cell()).toList();
+                .map(one -> one.figures().result()).toList();
     }
 
     /** Returns the recommended configuration, or else the one with the longest timeouts that did not fail. */

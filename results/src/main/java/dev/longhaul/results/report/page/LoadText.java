@@ -1,7 +1,7 @@
 package dev.longhaul.results.report.page;
 
 import dev.longhaul.results.chart.Numbers;
-import dev.longhaul.results.evaluation.Assessment;
+import dev.longhaul.results.measure.Failovers;
 import dev.longhaul.results.measure.Span;
 import dev.longhaul.results.measure.TrialResult;
 import dev.longhaul.results.record.Cell;
@@ -51,7 +51,7 @@ public record LoadText(Facts facts, Cell cell) {
     /** Counts the requests during the faults, because a run can lower its load. An application's are not recorded. */
     public OptionalDouble requestRate() {
         Run run = facts.analysis.run();
-        Map<String, Span> faults = Assessment.FAULTS.stream()
+        Map<String, Span> faults = Failovers.FAULTS.stream()
                 .flatMap(kind -> facts.trials(cell, kind).stream()).map(TrialResult::trial)
                 .filter(trial -> trial.phases().to() > trial.phases().from()).collect(Collectors.toMap(
                         TrialRecord::trial, trial -> new Span(trial.phases().from(), trial.phases().to()),

@@ -2,6 +2,7 @@ package dev.longhaul.results.report.page;
 
 import dev.longhaul.results.chart.Numbers;
 import dev.longhaul.results.evaluation.Assessment;
+import dev.longhaul.results.measure.Failovers;
 import dev.longhaul.results.record.Builds;
 import dev.longhaul.results.record.Cell;
 import dev.longhaul.results.record.EngineFacts;
@@ -74,7 +75,7 @@ public final class OriginNotes {
     }
 
     private static List<TrialKind> faults(RunHeader run, String system) {
-        return Assessment.FAULTS.stream().filter(kind -> run.cells().stream()
+        return Failovers.FAULTS.stream().filter(kind -> run.cells().stream()
                 .anyMatch(one -> one.cell().system().equals(system) && one.trials().containsKey(kind))).toList();
     }
 

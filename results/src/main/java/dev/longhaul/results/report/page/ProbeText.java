@@ -1,8 +1,8 @@
 package dev.longhaul.results.report.page;
 
 import dev.longhaul.results.chart.Numbers;
-import dev.longhaul.results.evaluation.Assessment;
 import dev.longhaul.results.figure.FigureSet;
+import dev.longhaul.results.measure.Failovers;
 import dev.longhaul.results.measure.Proportion;
 import dev.longhaul.results.measure.Sample;
 import dev.longhaul.results.measure.summary.ScenarioFigures;
@@ -98,7 +98,7 @@ public final class ProbeText {
         List<String> behindOwn = shown.stream().filter(cell -> !facts.header().services(cell).isEmpty())
                 .map(facts::name).toList();
         if (behindOwn.size() == shown.size() || shown.stream().map(facts::figures).allMatch(
-                figures -> Assessment.FAULTS.stream().map(figures::writeDowntime).allMatch(Sample::isEmpty))) {
+                figures -> Failovers.FAULTS.stream().map(figures::writeDowntime).allMatch(Sample::isEmpty))) {
             return "";
         }
         return (behindOwn.isEmpty() ? "Clients" : "Except with " + Words.list(behindOwn) + ", clients") + " find "

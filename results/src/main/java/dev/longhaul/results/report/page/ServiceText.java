@@ -6,8 +6,8 @@ import dev.longhaul.results.figure.FigureSet;
 import dev.longhaul.results.figure.Figures;
 import dev.longhaul.results.measure.Proportion;
 import dev.longhaul.results.measure.Sample;
-import dev.longhaul.results.measure.TargetTrial;
-import dev.longhaul.results.measure.TargetTrial.Target;
+import dev.longhaul.results.measure.FaultTrial;
+import dev.longhaul.results.measure.FaultTrial.Target;
 import dev.longhaul.results.measure.Targets;
 import dev.longhaul.results.record.Probe;
 import dev.longhaul.results.record.TrialKind;
@@ -48,7 +48,7 @@ public final class ServiceText {
 
     /** Returns "reads 3 s" for one target and kind of fault, or nothing. */
     public static String readDowntime(Targets project, Target target, TrialKind kind) {
-        Sample reads = Targets.pooled(project.of(target, kind), TargetTrial::reads);
+        Sample reads = Targets.pooled(project.of(target, kind), FaultTrial::reads);
         return reads.isEmpty() ? "" : "reads " + ProbeText.downtime(reads);
     }
 
@@ -87,7 +87,7 @@ public final class ServiceText {
     }
 
     /** Returns the worst trial of a fault, if its partial outage accounts for the longest of these downtimes. */
-    public static Optional<TargetTrial> partial(Targets project, TrialKind kind, Sample downtimes) {
+    public static Optional<FaultTrial> partial(Targets project, TrialKind kind, Sample downtimes) {
         return Targets.worst(project.faults().stream().filter(one -> one.kind() == kind).toList()).filter(
                 worst -> worst.partial().isPresent() && worst.writes().longest() >= SAME_OUTAGE * downtimes.longest());
     }
@@ -109,7 +109,7 @@ public final class ServiceText {
     }
 
     /** Returns "no writes for over 45 s after the kill of lb". */
-    public static String worstCase(TargetTrial worst) {
+    public static String worstCase(FaultTrial worst) {
         String where = worst.stoppedSome() ? " from " + Words.list(worst.stopped()) : "";
         String requests = ProbeText.requests(worst.outage().map(Outage::kind).orElse(Probe.Kind.WRITE));
         String writes = worst.partial()
@@ -122,7 +122,7 @@ public final class ServiceText {
     }
 
     /** Returns "kill of lb". */
-    public static String fault(TargetTrial fault) {
+    public static String fault(FaultTrial fault) {
         return kind(fault.kind()) + " of " + fault.target().name();
     }
 
@@ -138,7 +138,7 @@ public final class ServiceText {
 
     /** Returns the longest write downtime of one target and kind of fault, or why there is none. */
     public static String downtime(Targets project, Target target, TrialKind kind) {
-        List<TargetTrial> trials = project.of(target, kind);
+        List<FaultTrial> trials = project.of(target, kind);
         return Targets.worst(trials).map(worst -> ProbeText.downtime(worst.writes()))
                 .orElse(!project.applies(target, kind)
                         ? "–"
@@ -149,7 +149,7 @@ public final class ServiceText {
 
     /** Explains what a single point of failure means in this run, or returns nothing if there is none. */
     public static String lowerBound(Targets project) {
-        return project.lasting().stream().map(TargetTrial::length).max(Long::compare)
+        return project.lasting().stream().map(FaultTrial::length).max(Long::compare)
                 .map(waited -> (onlyPartial(project)
                         ? "Some writes succeeded, but others failed"
                         : "Writes stayed down")

@@ -4,6 +4,7 @@ import dev.longhaul.results.evaluation.Assessment;
 import dev.longhaul.results.evaluation.Criterion;
 import dev.longhaul.results.figure.Figure;
 import dev.longhaul.results.figure.Figures;
+import dev.longhaul.results.measure.Failovers;
 import dev.longhaul.results.measure.summary.DiskFigures;
 import dev.longhaul.results.measure.summary.ScenarioFigures;
 import dev.longhaul.results.record.Cell;
@@ -34,7 +35,7 @@ public final class Untested {
         if (ScenarioFigures.onlySchedules(facts.analysis.figures())) {
             tested.put("faults outside the schedule", any -> false);
         } else {
-            for (TrialKind fault : Assessment.FAULTS) {
+            for (TrialKind fault : Failovers.FAULTS) {
                 Predicate<Assessment> valid = one -> !one.figures().writeDowntime(fault).isEmpty();
                 Predicate<Assessment> discarded = one -> !one.figures().disruptions().discarded(fault).isEmpty();
                 tested.put(Words.kind(fault, facts.header()), valid.or(discarded));
@@ -89,7 +90,7 @@ public final class Untested {
     }
 
     private static Predicate<Assessment> ran(TrialKind kind) {
-        return one -> Optional.ofNullable(one.choice().cell().trials().get(kind)).filter(count -> count.valid() > 0)
+        return one -> Optional.ofNullable(one.figures().result().trials().get(kind)).filter(count -> count.valid() > 0)
                 .isPresent();
     }
 }

@@ -2,10 +2,10 @@ package dev.longhaul.results.report.procedure;
 
 import dev.longhaul.results.chart.Numbers;
 import dev.longhaul.results.chart.Table;
-import dev.longhaul.results.evaluation.Assessment;
 import dev.longhaul.results.figure.FigureSet;
 import dev.longhaul.results.figure.ProcedureRun;
 import dev.longhaul.results.measure.CellResult;
+import dev.longhaul.results.measure.Failovers;
 import dev.longhaul.results.measure.Sample;
 import dev.longhaul.results.record.Cell;
 import dev.longhaul.results.record.ManualStep;
@@ -109,7 +109,7 @@ public record ProcedureText(Facts facts) {
                     time(ProcedureRun.downtime(group.trials, true)), time(ProcedureRun.downtime(group.trials, false)),
                     lost(group.cell, trials::contains)));
         }
-        groups().stream().map(Group::cell).distinct().forEach(cell -> Assessment.FAULTS.forEach(kind -> {
+        groups().stream().map(Group::cell).distinct().forEach(cell -> Failovers.FAULTS.forEach(kind -> {
             Sample times = facts.figures(cell).writeDowntime(kind);
             if (!times.isEmpty()) {
                 rows.add(List.of(name(cell) + ": " + Words.sentence(Words.kind(kind, facts.header(), cell)),

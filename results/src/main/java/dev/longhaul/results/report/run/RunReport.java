@@ -61,7 +61,7 @@ public final class RunReport {
     /** A user's own service reports no leaders, and its clients record no downtime. */
     private boolean usersService() {
         return facts.nobodyLeads()
-                && facts.analysis.cells().stream().allMatch(result -> facts.interruptions(result.cell()).isEmpty());
+                && facts.analysis.cells().stream().allMatch(result -> facts.failovers(result.cell()).isEmpty());
     }
 
     private Document firstScreen() {

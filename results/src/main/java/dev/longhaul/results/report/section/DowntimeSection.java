@@ -2,15 +2,15 @@ package dev.longhaul.results.report.section;
 
 import dev.longhaul.results.chart.Picture;
 import dev.longhaul.results.chart.Table;
-import dev.longhaul.results.decision.Gap;
-import dev.longhaul.results.decision.Interruptions;
 import dev.longhaul.results.figure.Figures;
 import dev.longhaul.results.figure.LeaderCoverage;
 import dev.longhaul.results.measure.Availability;
 import dev.longhaul.results.measure.CellClients;
 import dev.longhaul.results.measure.CellResult;
+import dev.longhaul.results.measure.Failovers;
 import dev.longhaul.results.measure.Healing;
 import dev.longhaul.results.measure.Recovery;
+import dev.longhaul.results.measure.RegionWait;
 import dev.longhaul.results.measure.Sample;
 import dev.longhaul.results.record.TrialKind;
 import dev.longhaul.results.report.page.FigureText;
@@ -95,7 +95,7 @@ record DowntimeSection(Configurations run) {
             return FigureText.cell(Figures.writeDowntime(fault), run.figures(one), true);
         }
         Value value = Value.median(run.figures(one).writeDowntime(fault));
-        Interruptions all = run.figures(one).interruptions();
+        Failovers all = run.figures(one).failovers();
         all.worst(fault, true).filter(any -> one.leaderless()).ifPresent(worst -> value
                 .note("· " + failed(worst.nodes()) + (all.tried(fault) > 1 ? ", worst of " + all.tried(fault) : "")));
         Sample reads = run.figures(one).readDowntime(fault);
@@ -105,7 +105,7 @@ record DowntimeSection(Configurations run) {
                 : value;
     }
 
-    private static String failed(Interruptions.OfNodes hit) {
+    private static String failed(Failovers.OfNodes hit) {
         return (hit.nodes().size() == 1 ? "node " + hit.nodes().get(0) : hit.nodes().size() + " nodes") + " in "
                 + hit.region();
     }
@@ -114,21 +114,21 @@ record DowntimeSection(Configurations run) {
         Table table = new Table("Configuration", "Fault", "Client region", "What failed", "n", "Writes, median",
                 "Writes, longest", "Reads, median", "Reads, longest");
         for (CellResult one : run.all()) {
-            Interruptions all = run.figures(one).interruptions();
+            Failovers all = run.figures(one).failovers();
             if (one.leaderless()) {
-                all.nodes().forEach(hit -> hit.gaps().forEach(gap -> row(table, one, gap, failed(hit))));
+                all.nodes().forEach(hit -> hit.waits().forEach(gap -> row(table, one, gap, failed(hit))));
             } else {
-                all.regions().forEach(region -> row(table, one, region.gap(),
+                all.regions().forEach(region -> row(table, one, region.waits(),
                         region.hit() ? "leader in this region" : "leader elsewhere"));
             }
         }
         return table;
     }
 
-    private void row(Table table, CellResult one, Gap gap, String failed) {
+    private void row(Table table, CellResult one, RegionWait gap, String failed) {
         if (!gap.writes().isEmpty() || !gap.reads().isEmpty()) {
             table.row(run.name(one.cell()), Words.kind(gap.fault(), one.leaderless()),
-                    gap.client() + (gap.apart() ? " (isolated)" : ""), failed,
+                    gap.client() + (gap.isolated() ? " (isolated)" : ""), failed,
                     Tables.size(gap.writes().isEmpty() ? gap.reads() : gap.writes()), Tables.median(gap.writes()),
                     Tables.longest(gap.writes()), Tables.median(gap.reads()), Tables.longest(gap.reads()));
         }

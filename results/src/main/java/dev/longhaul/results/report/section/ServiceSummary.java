@@ -7,8 +7,8 @@ import dev.longhaul.results.figure.FigureSet;
 import dev.longhaul.results.measure.CellResult;
 import dev.longhaul.results.measure.Proportion;
 import dev.longhaul.results.measure.Sample;
-import dev.longhaul.results.measure.TargetTrial;
-import dev.longhaul.results.measure.TargetTrial.Target;
+import dev.longhaul.results.measure.FaultTrial;
+import dev.longhaul.results.measure.FaultTrial.Target;
 import dev.longhaul.results.measure.Targets;
 import dev.longhaul.results.measure.WriteLatency;
 import dev.longhaul.results.record.TrialKind;
@@ -72,7 +72,7 @@ public final class ServiceSummary {
                 .note("write downtime"), Value.of("Partition").note("write downtime"),
                 Value.of("Recovery").note(RecoveryText.marked("longest, after the heal", facts.header())))).compact();
         for (Target target : project.targets()) {
-            Sample recovery = Targets.pooled(project.of(target), TargetTrial::recovery);
+            Sample recovery = Targets.pooled(project.of(target), FaultTrial::recovery);
             grid.row(List.of(Value.of(target.name()).note(target.wholeRegion() ? "region" : "")
                     .indent(!target.wholeRegion()), downtime(target, ServiceText.takeDown(target)),
                     downtime(target, TrialKind.CUT_OFF),
@@ -82,7 +82,7 @@ public final class ServiceSummary {
     }
 
     private Value downtime(Target target, TrialKind kind) {
-        List<TargetTrial> trials = project.of(target, kind);
+        List<FaultTrial> trials = project.of(target, kind);
         String text = ServiceText.downtime(project, target, kind);
         List<Target> services = project.services(target.region());
         if (target.wholeRegion() && kind == TrialKind.CUT_OFF && services.size() == 1) {
@@ -94,7 +94,7 @@ public final class ServiceSummary {
                 .orElseGet(() -> Value.missing(text));
     }
 
-    private static List<String> notes(TargetTrial worst, List<TargetTrial> trials, String reads) {
+    private static List<String> notes(FaultTrial worst, List<FaultTrial> trials, String reads) {
         List<String> notes = new ArrayList<>();
         worst.partial().map(ProbeText::partial).ifPresent(notes::add);
         if (!reads.isEmpty()) {

@@ -7,7 +7,7 @@ import dev.longhaul.results.measure.Analysis;
 import dev.longhaul.results.measure.DualLeader;
 import dev.longhaul.results.measure.Span;
 import dev.longhaul.results.measure.Takeover;
-import dev.longhaul.results.measure.TargetTrial;
+import dev.longhaul.results.measure.FaultTrial;
 import dev.longhaul.results.measure.TrialResult;
 import dev.longhaul.results.record.Access;
 import dev.longhaul.results.record.FaultRecord;
@@ -59,7 +59,7 @@ final class ClusterRecorder implements RunSink {
     private final LiveFindings findings = new LiveFindings();
     private long lastUp;
     private Optional<TrialResult> latest = Optional.empty();
-    private Optional<TargetTrial> serviceFault = Optional.empty();
+    private Optional<FaultTrial> serviceFault = Optional.empty();
     private volatile boolean confirmed;
     private volatile String cluster = "";
 

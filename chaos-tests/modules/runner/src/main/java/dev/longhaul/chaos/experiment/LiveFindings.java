@@ -1,7 +1,7 @@
 package dev.longhaul.chaos.experiment;
 
 import dev.longhaul.results.check.ProbeWrites;
-import dev.longhaul.results.measure.TargetTrial;
+import dev.longhaul.results.measure.FaultTrial;
 import dev.longhaul.results.record.Probe;
 import dev.longhaul.results.record.TrialKind;
 import dev.longhaul.results.record.TrialRecord;
@@ -40,11 +40,11 @@ final class LiveFindings {
      *
      * @param fault what it hit, if it was one of several targets
      */
-    synchronized void accept(TrialRecord trial, Optional<TargetTrial> fault) {
+    synchronized void accept(TrialRecord trial, Optional<FaultTrial> fault) {
         latestKind = trial.kind();
         latestFault = " after the " + fault.map(ServiceText::fault).orElse(trial.kind().label()) + " (trial "
                 + trial.trial() + ")";
-        fault.filter(TargetTrial::stoppedWrites).ifPresent(stopped -> pending.add(new Finding(stopped.target().name(),
+        fault.filter(FaultTrial::stoppedWrites).ifPresent(stopped -> pending.add(new Finding(stopped.target().name(),
                 (stopped.partial().isPresent() ? "a lasting partial outage: " : "a single point of failure: ")
                         + ServiceText.worstCase(stopped) + " (trial " + trial.trial() + ")")));
         if (fault.isEmpty() && trial.valid() && trial.outcome() == TrialRecord.Outcome.CENSORED

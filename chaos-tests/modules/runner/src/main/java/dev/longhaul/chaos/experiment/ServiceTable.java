@@ -3,8 +3,8 @@ package dev.longhaul.chaos.experiment;
 import dev.longhaul.results.figure.FigureSet;
 import dev.longhaul.results.measure.CellResult;
 import dev.longhaul.results.measure.Sample;
-import dev.longhaul.results.measure.TargetTrial;
-import dev.longhaul.results.measure.TargetTrial.Target;
+import dev.longhaul.results.measure.FaultTrial;
+import dev.longhaul.results.measure.FaultTrial.Target;
 import dev.longhaul.results.measure.Targets;
 import dev.longhaul.results.record.TrialKind;
 import dev.longhaul.results.report.page.Facts;
@@ -29,7 +29,7 @@ final class ServiceTable {
         List<List<String>> rows = new ArrayList<>(List.of(List.of("Write downtime in " + facts.label(result.cell()),
                 "Kill or region loss", "Partition", "Longest recovery")));
         for (Target target : project.targets()) {
-            Sample recovery = Targets.pooled(project.of(target), TargetTrial::recovery);
+            Sample recovery = Targets.pooled(project.of(target), FaultTrial::recovery);
             rows.add(Stream.of((target.wholeRegion() ? "" : "  ") + target.name(),
                     downtime(project, target, ServiceText.takeDown(target)),
                     downtime(project, target, TrialKind.CUT_OFF),

@@ -21,8 +21,8 @@ import dev.longhaul.chaos.system.SystemFailure;
 import dev.longhaul.chaos.system.UserCache;
 import dev.longhaul.chaos.workload.Load;
 import dev.longhaul.chaos.workload.Workload;
-import dev.longhaul.results.decision.Choice;
-import dev.longhaul.results.decision.Decision;
+import dev.longhaul.results.figure.FigureSet;
+import dev.longhaul.results.measure.RegionWait;
 import dev.longhaul.results.record.ManualStep;
 import dev.longhaul.results.record.ManualStep.By;
 import dev.longhaul.results.record.ManualStep.Purpose;
@@ -114,11 +114,12 @@ class InstallationRunTest {
         assertEquals(List.of(By.COMMAND, By.COMMAND, By.HAND, By.COMMAND, By.HAND),
                 run.steps().stream().map(ManualStep::by).toList());
         assertEquals(1, run.steps().stream().filter(step -> step.purpose() == Purpose.RECOVERY).count());
-        Choice choice = Decision.of(finished.analysis().figures()).choices().get(0);
-        assertEquals(0, choice.worst(TrialKind.KILL, true).orElseThrow().writes().censoredCount());
-        assertEquals(0, choice.lost().writes());
-        assertEquals(0, choice.contradictions());
-        assertTrue(choice.lost().examined() > 0);
+        FigureSet figures = finished.analysis().evaluation().assessments().get(0).figures();
+        assertEquals(0, RegionWait.slowest(figures.failovers().connected(TrialKind.KILL), true)
+                .orElseThrow().writes().censoredCount());
+        assertEquals(0, figures.clients().lost().writes());
+        assertEquals(0, figures.clients().contradictions());
+        assertTrue(figures.clients().lost().examined() > 0);
         String page = Files.readString(finished.directory().resolve("decision.html"));
         assertTrue(page.contains("existing cluster") && page.contains("added no latency"),
                 "it says what the run was made on");
@@ -200,7 +201,7 @@ class InstallationRunTest {
         List<List<Operation>> runs = new ArrayList<>();
         for (int run = 0; run < 2; run++) {
             Finished finished = new Experiment(properties.run(1), NOWHERE).run(folder.resolve("runs"));
-            assertEquals(0, Decision.of(finished.analysis().figures()).choices().get(0).contradictions());
+            assertEquals(0, finished.analysis().evaluation().assessments().get(0).figures().clients().contradictions());
             runs.add(RunReader.read(finished.directory()).operations());
         }
         for (Function<Operation, String> what : List.<Function<Operation, String>>of(Operation::key,

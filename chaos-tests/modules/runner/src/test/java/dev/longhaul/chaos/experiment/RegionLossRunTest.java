@@ -5,9 +5,9 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.longhaul.chaos.experiment.Experiment.Finished;
 import dev.longhaul.chaos.scenario.RunProperties;
-import dev.longhaul.results.decision.Choice;
-import dev.longhaul.results.decision.Decision;
+import dev.longhaul.results.figure.FigureSet;
 import dev.longhaul.results.measure.Availability;
+import dev.longhaul.results.measure.RegionWait;
 import dev.longhaul.results.measure.Sample;
 import dev.longhaul.results.measure.TrialResult;
 import dev.longhaul.results.record.FaultRecord;
@@ -64,12 +64,13 @@ class RegionLossRunTest {
                 "800-1200", "suites", "TimeToLeader", "faults", "region", "trials", "3"));
         Finished finished = new Experiment(properties.run(3), new PrintStream(OutputStream.nullOutputStream()))
                 .run(folder.resolve("runs"));
-        Choice choice = Decision.of(finished.analysis().figures()).choices().get(0);
-        assertEquals(3, choice.worst(TrialKind.REGION_LOSS, true).orElseThrow().writes().n());
-        Sample back = choice.returned(true).orElseThrow().writes();
+        FigureSet figures = finished.analysis().evaluation().assessments().get(0).figures();
+        assertEquals(3, RegionWait.slowest(figures.failovers().connected(TrialKind.REGION_LOSS), true)
+                .orElseThrow().writes().n());
+        Sample back = RegionWait.slowest(figures.failovers().returns(), true).orElseThrow().writes();
         assertTrue(back.n() > 0 && back.censoredCount() == 0, back::toString);
-        assertEquals(0, choice.lost().writes());
-        assertTrue(choice.lost().examined() > 0);
+        assertEquals(0, figures.clients().lost().writes());
+        assertTrue(figures.clients().lost().examined() > 0);
     }
 
     @Test

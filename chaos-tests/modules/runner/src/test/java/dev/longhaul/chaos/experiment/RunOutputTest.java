@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.longhaul.chaos.experiment.Experiment.Finished;
 import dev.longhaul.chaos.scenario.RunProperties;
 import dev.longhaul.results.evaluation.Status;
-import dev.longhaul.results.figure.FigureSet;
 import dev.longhaul.results.measure.Comparison;
 import dev.longhaul.results.report.Report;
 import dev.longhaul.results.report.page.Facts;
@@ -48,7 +47,7 @@ class RunOutputTest {
         assertThat(lines).filteredOn(line -> line.startsWith("[")).satisfiesExactly(
                 line -> assertThat(line).contains("1/2 three-az 150-300: 2 trials"),
                 line -> assertThat(line).contains("2/2 three-az 800-1200: 2 trials"));
-        FigureSet.of(run.analysis().figures()).forEach((cell, figures) -> assertThat(lines)
+        run.analysis().evaluation().figures().forEach((cell, figures) -> assertThat(lines)
                 .filteredOn(line -> line.startsWith("  " + cell.timeouts().label())).singleElement().asString()
                 .contains(Words.middle(figures.timeToLeader()) + " n=2",
                         new Facts(run.analysis()).status(figures.result()).label()));

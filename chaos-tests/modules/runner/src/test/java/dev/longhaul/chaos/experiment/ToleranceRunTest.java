@@ -10,7 +10,6 @@ import dev.longhaul.chaos.experiment.Experiment.Finished;
 import dev.longhaul.chaos.scenario.BadChoice;
 import dev.longhaul.chaos.scenario.Plan;
 import dev.longhaul.chaos.scenario.RunProperties;
-import dev.longhaul.results.figure.FigureSet;
 import dev.longhaul.results.measure.Analysis;
 import dev.longhaul.results.record.DisturbanceKind;
 import dev.longhaul.results.record.Run;
@@ -148,7 +147,7 @@ class ToleranceRunTest {
     void theSearchMeasuresWinnersAndSilentLinks() throws IOException {
         Finished finished = run("disturbances: [{kind: pause, sites: [c], length: 900ms, perDay: 2},"
                 + " {kind: silence, between: [a, b], length: 4s, perDay: 1}]\n" + FAILURES, "timeouts=400-600/50");
-        Forecast forecast = FigureSet.of(finished.analysis().figures()).values().iterator().next().forecast()
+        Forecast forecast = finished.analysis().evaluation().figures().values().iterator().next().forecast()
                 .orElseThrow();
 
         // The leader leaves c at once, and every second kill brings it back.
