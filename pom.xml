@@ -16,6 +16,7 @@
   </licenses>
 
   <modules>
+    <module>regions/text</module>
     <module>node</module>
     <module>regions</module>
     <module>results</module>
@@ -54,6 +55,7 @@
     <xchart.version>4.0.3</xchart.version>
     <xmlgraphics.version>2.12</xmlgraphics.version>
     <commons-statistics.version>1.3</commons-statistics.version>
+    <commons-io.version>2.20.0</commons-io.version>
     <jna.version>5.18.1</jna.version>
     <junit.version>5.14.4</junit.version>
     <assertj.version>3.27.7</assertj.version>
@@ -78,6 +80,11 @@
 
   <dependencyManagement>
     <dependencies>
+      <dependency>
+        <groupId>dev.longhaul</groupId>
+        <artifactId>text</artifactId>
+        <version>${project.version}</version>
+      </dependency>
       <dependency>
         <groupId>dev.longhaul</groupId>
         <artifactId>node</artifactId>

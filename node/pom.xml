@@ -18,6 +18,10 @@
 
   <dependencies>
     <dependency>
+      <groupId>dev.longhaul</groupId>
+      <artifactId>text</artifactId>
+    </dependency>
+    <dependency>
       <!-- HTTP for people and clients; sockets between nodes -->
       <groupId>io.netty</groupId>
       <artifactId>netty-codec-http</artifactId>

@@ -13,6 +13,10 @@
 
   <dependencies>
     <dependency>
+      <groupId>dev.longhaul</groupId>
+      <artifactId>text</artifactId>
+    </dependency>
+    <dependency>
       <!-- the embedded Toxiproxy-compatible server -->
       <groupId>io.netty</groupId>
       <artifactId>netty-codec-http</artifactId>

@@ -17,6 +17,10 @@
 
   <dependencies>
     <dependency>
+      <groupId>dev.longhaul</groupId>
+      <artifactId>text</artifactId>
+    </dependency>
+    <dependency>
       <!-- the run directory is JSON lines -->
       <groupId>com.fasterxml.jackson.core</groupId>
       <artifactId>jackson-databind</artifactId>

@@ -18,6 +18,11 @@
     <dependencies>
       <dependency>
         <groupId>dev.longhaul</groupId>
+        <artifactId>text</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>dev.longhaul</groupId>
         <artifactId>node</artifactId>
         <version>${project.version}</version>
       </dependency>

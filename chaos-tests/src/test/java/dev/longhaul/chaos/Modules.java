@@ -14,7 +14,8 @@ final class Modules {
 
     /** Returns their folders in a checkout. */
     static List<Path> in(Path root) {
-        return Stream.concat(Stream.of("node", "regions", "results", "chaos-tests").map(root::resolve),
+        return Stream.concat(
+                Stream.of("regions/text", "node", "regions", "results", "chaos-tests").map(root::resolve),
                 list(root.resolve("chaos-tests/modules"), "[a-z]+"))
                 .filter(module -> Files.isDirectory(module.resolve("src/main/java"))).toList();
     }

@@ -9,7 +9,7 @@ import java.util.List;
  * @param outputs one per block of the file
  */
 record Played(ScenarioFile file, List<List<String>> outputs) {
-    private static final String REWRITE = "mvn test -pl node -Dtest=ScenariosTest -Dscenarios.rewrite";
+    private static final String REWRITE = "mvn test -pl node -am -Dtest=ScenariosTest -Dscenarios.rewrite";
 
     /** @throws BadScenario if a command cannot be understood or done, or the core is not safe */
     static Played of(ScenarioFile file) {

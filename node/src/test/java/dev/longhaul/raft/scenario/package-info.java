@@ -7,7 +7,7 @@
  * test, with file, line and the difference. After a change that is meant, one flag writes all outputs anew, to be read before they are
  * committed:
  *
- * <pre>mvn test -pl node -Dtest=ScenariosTest -Dscenarios.rewrite</pre>
+ * <pre>mvn test -pl node -am -Dtest=ScenariosTest -Dscenarios.rewrite</pre>
  *
  * <p>Time is virtual and stands still but in {@code advance}; disks and state machines take none. Messages wait on the network until
  * {@code deliver} hands them over at once, or {@code advance} when their delay is over. Nothing is random: each server always draws the

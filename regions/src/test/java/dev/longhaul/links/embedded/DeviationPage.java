@@ -26,7 +26,7 @@ final class DeviationPage {
             `DeviationsTest` generates this page from the behavior that it observes, and `mvn verify -Dlong=true` fails if the page
             is out of date. To regenerate the page, start a Toxiproxy on port 8474 of this host and run:
 
-                mvn verify -pl regions -Dlinks.server=127.0.0.1:8474 -Ddeviations.write
+                mvn verify -pl regions -am -Dlinks.server=127.0.0.1:8474 -Ddeviations.write
 
             To check the table's Toxiproxy column without rewriting the page, omit `-Ddeviations.write`. The command
             then runs all proxy tests against the Toxiproxy on port 8474. Toxiproxy and the tests must share the

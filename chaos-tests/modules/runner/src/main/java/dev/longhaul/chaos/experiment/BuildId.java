@@ -23,8 +23,8 @@ import java.util.stream.Stream;
 public final class BuildId {
     private static final String RESOURCE = "build-id";
     private static final int DIGITS = 12;
-    private static final List<String> MODULES = List.of("", "node", "regions", "results", "chaos-tests",
-            "chaos-tests/modules");
+    private static final List<String> MODULES = List.of("", "regions/text", "node", "regions", "results",
+            "chaos-tests", "chaos-tests/modules");
     /** The parts of a module that end up in a jar. */
     private static final List<String> SOURCES = List.of("pom.xml", "src/main", "systems", "profiles", "data",
             "Dockerfile", "jvm.options");
