@@ -4,6 +4,9 @@ import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.core.JsonToken;
 import com.fasterxml.jackson.dataformat.yaml.YAMLFactory;
 import com.fasterxml.jackson.dataformat.yaml.YAMLParser;
+import dev.longhaul.text.BadFile;
+import dev.longhaul.text.Nearest;
+import dev.longhaul.text.TextFile;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
@@ -17,6 +20,7 @@ import java.util.Set;
 
 /** Reads settings from a YAML file, token by token, so that each keeps the line on which it stands. */
 final class ConfigFile {
+    private static final long MAX_BYTES = 64 << 10;
     /** Those whose values on a command line have commas between them. */
     private static final Set<Key> LISTS = EnumSet.of(Key.PEERS, Key.PROTECTION, Key.PREFERRED_LEADERS);
 
@@ -29,7 +33,7 @@ final class ConfigFile {
 
     static Map<Key, GivenValue> read(Path file) {
         ConfigFile reading = new ConfigFile(file);
-        String text = ConfigText.read(file);
+        String text = text(file);
         reading.refuseTabs(text);
         // tabs behind the text of a line are blanks to YAML, though not to its parser
         try (YAMLParser parser = new YAMLFactory().createParser(text.replace('\t', ' '))) {
@@ -42,6 +46,14 @@ final class ConfigFile {
             throw new UncheckedIOException("cannot read YAML from memory", e);
         }
         return reading.settings;
+    }
+
+    private static String text(Path file) {
+        try {
+            return TextFile.read(file, MAX_BYTES);
+        } catch (BadFile unreadable) {
+            throw new BadConfig("--config " + unreadable.getMessage());
+        }
     }
 
     private void refuseTabs(String text) {

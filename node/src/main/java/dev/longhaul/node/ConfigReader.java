@@ -6,6 +6,9 @@ import dev.longhaul.raft.ElectionTimer;
 import dev.longhaul.raft.Options;
 import dev.longhaul.raft.ReadKind;
 import dev.longhaul.raft.ServerId;
+import dev.longhaul.text.Durations;
+import dev.longhaul.text.Nearest;
+import dev.longhaul.text.NumberText;
 import java.math.BigDecimal;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -196,16 +199,26 @@ final class ConfigReader {
             return new long[]{ADAPTIVE_MIN, 2 * ADAPTIVE_MIN};
         }
         GivenValue setting = get(Key.ELECTION_TIMEOUT, "800-1200");
-        String[] ends = TimeText.ends(setting.value());
-        if (ends.length != 2) {
-            throw setting.bad("invalid range", "Use MIN-MAX in milliseconds, such as 800-1200, or " + ADAPTIVE + ".");
-        }
-        long min = nanos(setting, ends[0]);
-        long max = nanos(setting, ends[1]);
+        List<String> ends = range(setting);
+        long min = nanos(setting, Durations.withUnitOf(ends.get(1), ends.get(0)));
+        long max = nanos(setting, ends.get(1));
         if (max < min) {
             throw setting.bad("the maximum is less than the minimum", "Did you mean " + ms(max) + "-" + ms(min) + "?");
         }
         return new long[]{min, max};
+    }
+
+    private static List<String> range(GivenValue setting) {
+        List<String> ends;
+        try {
+            ends = Durations.ends(setting.value());
+        } catch (IllegalArgumentException invalid) {
+            ends = List.of();
+        }
+        if (ends.size() != 2) {
+            throw setting.bad("invalid range", "Use MIN-MAX in milliseconds, such as 800-1200, or " + ADAPTIVE + ".");
+        }
+        return ends;
     }
 
     private long heartbeat(long electionTimeoutMin) {
@@ -262,15 +275,17 @@ final class ConfigReader {
     }
 
     private static long nanos(GivenValue setting, String text) {
-        BigDecimal value = TimeText.milliseconds(text);
-        if (value == null) {
+        BigDecimal value;
+        try {
+            value = BigDecimal.valueOf(Durations.nanos(text, "ms"), 6);
+        } catch (IllegalArgumentException invalid) {
             throw setting.bad("invalid duration '" + text + "'", "Use a number of milliseconds, such as 150 or 0.5.");
         }
         if (value.compareTo(LONGEST_MS) > 0 || value.signum() == 0) {
             throw setting.bad("'" + text + "' is out of range",
                     "Use a value above 0 and at most " + LONGEST_MS + " ms.");
         }
-        if (TimeText.mayBeThousands(text)) {
+        if (NumberText.thousands(text).isPresent()) {
             System.err.println("longhaul-node: " + setting.where() + " " + setting.value() + ": '" + text
                     + "' is read as " + value.stripTrailingZeros().toPlainString() + " ms. If the point is a"
                     + " thousands separator, remove it.");
@@ -318,7 +333,7 @@ final class ConfigReader {
     Path dataDir(ServerId id) {
         GivenValue setting = get(Key.DATA_DIR, "longhaul-data/node-" + id);
         if (!setting.value().isBlank()) {
-            return ConfigText.path(setting.where(), setting.value());
+            return setting.path();
         }
         throw setting.bad("the path is empty", "Use a directory such as longhaul-data/node-" + id + ".");
     }

@@ -1,6 +1,7 @@
 package dev.longhaul.node;
 
 import com.fasterxml.jackson.core.JsonGenerator;
+import dev.longhaul.text.Nearest;
 import io.netty.handler.codec.http.FullHttpResponse;
 import io.netty.handler.codec.http.HttpResponseStatus;
 import java.io.IOException;

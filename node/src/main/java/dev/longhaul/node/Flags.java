@@ -1,5 +1,6 @@
 package dev.longhaul.node;
 
+import dev.longhaul.text.Nearest;
 import java.util.ArrayList;
 import java.util.EnumMap;
 import java.util.List;
@@ -53,7 +54,7 @@ final class Flags {
         Map<Key, GivenValue> settings = new EnumMap<>(Key.class);
         if (parsed.hasMatchedOption("--config")) {
             settings.putAll(ConfigFile
-                    .read(ConfigText.path("--config", parsed.<String>matchedOptionValue("--config", ""))));
+                    .read(new GivenValue("--config", parsed.matchedOptionValue("--config", "")).path()));
         }
         if (parsed.hasMatchedPositional(0)) {
             settings.put(Key.ID, new GivenValue("ID", parsed.<String>matchedPositionalValue(0, "")));

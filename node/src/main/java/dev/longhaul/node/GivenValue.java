@@ -1,5 +1,9 @@
 package dev.longhaul.node;
 
+import dev.longhaul.text.BadFile;
+import dev.longhaul.text.UserPaths;
+import java.nio.file.Path;
+
 /**
  * A value as somebody wrote it.
  *
@@ -9,5 +13,14 @@ record GivenValue(String where, String value) {
     /** {@code problem} says what is wrong; {@code cure} what would be right. */
     BadConfig bad(String problem, String cure) {
         return new BadConfig(where + " " + value + ": " + problem + ". " + cure);
+    }
+
+    /** @throws BadConfig if no file can have this name */
+    Path path() {
+        try {
+            return UserPaths.of(value);
+        } catch (BadFile invalid) {
+            throw new BadConfig(where + " " + invalid.getMessage());
+        }
     }
 }

@@ -46,7 +46,7 @@ final class Restore {
         Path target = new ConfigReader(parsed.hasMatchedOption("--data-dir")
                 ? Map.of(Key.DATA_DIR, new GivenValue("--data-dir", parsed.matchedOptionValue("--data-dir", "")))
                 : Map.of()).dataDir(id);
-        Path backup = ConfigText.path("--from", parsed.matchedOptionValue("--from", ""));
+        Path backup = new GivenValue("--from", parsed.matchedOptionValue("--from", "")).path();
         requireEmpty(target);
         requireIntact(backup);
         out.println("longhaul-node " + id + " restored: keys " + restore(backup, id, target) + " data " + target);

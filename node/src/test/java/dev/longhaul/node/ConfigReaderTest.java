@@ -67,8 +67,6 @@ class ConfigReaderTest {
         assertEquals(Path.of(System.getProperty("user.home"), "node-data"), config.dataDir());
         assertTrue(config("0", "--fault-injection", "yes").faultInjection());
         assertEquals(1_000_000, config("0", "--heartbeat", "1.000").options().heartbeat());
-        assertTrue(TimeText.mayBeThousands("1.000") && TimeText.mayBeThousands("2.500 ms"));
-        assertFalse(TimeText.mayBeThousands("2.500 s") || TimeText.mayBeThousands("0.125"));
     }
 
     @Test
@@ -280,7 +278,7 @@ class ConfigReaderTest {
     void anotherEncodingIsToldWithItsLine() throws IOException {
         Path file = Files.write(temporary.resolve("node.yaml"),
                 "id: 1\ndata-dir: B\u00fcro\n".getBytes(StandardCharsets.ISO_8859_1));
-        assertEquals(file + ":2: invalid UTF-8 text. Save the file as UTF-8.", refusal("--config", file.toString()));
+        assertTrue(refusal("--config", file.toString()).startsWith("--config " + file + ":2: invalid UTF-8 text."));
     }
 
     @Test

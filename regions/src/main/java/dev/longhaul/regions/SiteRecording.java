@@ -1,6 +1,7 @@
 package dev.longhaul.regions;
 
 import dev.longhaul.regions.Silences.Gap;
+import dev.longhaul.text.BadFile;
 import dev.longhaul.text.TextFile;
 import java.io.IOException;
 import java.io.Reader;
@@ -49,8 +50,12 @@ final class SiteRecording {
     /** @throws ProfileException if the file is damaged or empty */
     SiteRecording(Path file) {
         this.file = file;
-        try (Reader in = ProfileException.told(() -> TextFile.openText(file))) {
+        try (Reader in = TextFile.openText(file)) {
             site = RecordingFile.read(file.toString(), in, this::add).site();
+        } catch (ProfileException damaged) {
+            throw damaged;
+        } catch (BadFile notText) {
+            throw new ProfileException(notText.getMessage());
         } catch (IOException unreadable) {
             throw new ProfileException(
                     file + ": cannot be read (" + unreadable.getMessage() + "). Copy the file again.");

@@ -1,9 +1,12 @@
 package dev.longhaul.links.embedded;
 
+import dev.longhaul.text.BadFile;
+import dev.longhaul.text.Decoder;
 import dev.longhaul.text.Durations;
 import io.netty.util.ResourceLeakDetector;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.Security;
@@ -128,7 +131,10 @@ public final class Main implements Callable<Integer> {
 
     private void populate(EmbeddedToxiproxy server) {
         try {
-            server.populate(Files.readAllBytes(config)).forEach(proxy -> print("proxy " + proxy));
+            String list = Decoder.whole(config.toString(), Files.readAllBytes(config));
+            server.populate(list.getBytes(StandardCharsets.UTF_8)).forEach(proxy -> print("proxy " + proxy));
+        } catch (BadFile notText) {
+            throw new ParameterException(spec.commandLine(), "-config " + notText.getMessage());
         } catch (IOException unreadable) {
             throw new ParameterException(spec.commandLine(), "-config " + config + " cannot be read: "
                     + (Files.exists(config)

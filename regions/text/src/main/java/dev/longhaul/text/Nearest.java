@@ -1,6 +1,8 @@
 package dev.longhaul.text;
 
 import java.util.Collection;
+import java.util.Collections;
+import java.util.Comparator;
 import java.util.Locale;
 
 /** The nearest right word to a misspelt one, by edit distance. */
@@ -21,6 +23,11 @@ public final class Nearest {
             }
         }
         return best == null ? "" : "; did you mean '" + best + "'?";
+    }
+
+    /** The choice with the fewest edits from {@code word}, however many; the first of equals. */
+    public static String of(String word, Collection<String> choices) {
+        return Collections.min(choices, Comparator.comparingInt(choice -> distance(word, choice)));
     }
 
     /** Levenshtein's distance: insertions, deletions and substitutions from {@code a} to {@code b}. */

@@ -5,5 +5,6 @@
  * {@link dev.longhaul.text.BadFile}.
  *
  * <p>Start reading at {@link dev.longhaul.text.Durations}; the units are in {@link dev.longhaul.text.TimeUnits}.
+ * {@link dev.longhaul.text.Decoder} turns bytes into text.
  */
 package dev.longhaul.text;

@@ -2,12 +2,15 @@ package dev.longhaul.text;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.io.IOException;
 import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -28,11 +31,39 @@ class TextFileTest {
                 .replace(file.toString(), "f");
     }
 
+    private static List<String> lines(Path file) {
+        List<String> lines = new ArrayList<>();
+        TextFile.forEachLine(file, lines::add);
+        return lines;
+    }
+
     @ParameterizedTest
-    @ValueSource(strings = {"UTF-8", "UTF-16LE", "UTF-16BE"})
-    void textIsReadWithAByteOrderMarkAndWithout(String charset) throws IOException {
-        assertEquals(TEXT, TextFile.read(write(TEXT.getBytes(Charset.forName(charset))), 100));
-        assertEquals(TEXT, TextFile.read(write(("\uFEFF" + TEXT).getBytes(Charset.forName(charset))), 100));
+    @ValueSource(strings = {"UTF-8", "UTF-16LE", "UTF-16BE", "UTF-32LE", "UTF-32BE"})
+    void aByteOrderMarkSelectsTheEncoding(String charset) throws IOException {
+        Path file = write(("\uFEFF" + TEXT).getBytes(Charset.forName(charset)));
+        assertEquals(TEXT, TextFile.read(file, 100));
+        assertEquals(TEXT.lines().toList(), lines(file));
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"UTF-16LE", "UTF-16BE"})
+    void utf16WithoutAMarkIsRefusedWithTheCause(String charset) throws IOException {
+        Path file = write(TEXT.getBytes(Charset.forName(charset)));
+        assertEquals("f:1: the file contains a NUL character. It may be binary, or UTF-16 without a byte-order mark."
+                + " Save it as plain text in UTF-8.", refused(file));
+        assertThrows(BadFile.class, () -> lines(file));
+    }
+
+    @Test
+    void onlyALogMayHaveInvalidBytesOrEndInNuls() throws IOException {
+        assertEquals(List.of("a\uFFFD", "\0\0"), lines(write(new byte[]{'a', (byte) 0xFC, '\n', 0, 0})));
+        assertTrue(refused(write(new byte[]{'a', '\n', 0, 0})).startsWith("f:2: the file contains a NUL character."));
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"", "a"})
+    void aFileMayBeShorterThanAMark(String text) throws IOException {
+        assertEquals(text, TextFile.read(write(text.getBytes(StandardCharsets.UTF_8)), 100));
     }
 
     @Test
@@ -56,9 +87,11 @@ class TextFileTest {
 
     @Test
     void whatIsNoTextIsToldAsWhatItIs() throws IOException {
-        assertEquals("f: this is a spreadsheet or an archive, not a text file. Export it as CSV in UTF-8.",
+        assertEquals("f: this is a spreadsheet or an archive, not a text file. Extract the archive, or export the sheet"
+                + " as CSV in UTF-8.",
                 refused(write(new byte[]{'P', 'K', 3, 4, 0, 0})));
-        assertEquals("f: this is a spreadsheet or an archive, not a text file. Export it as CSV in UTF-8.",
+        assertEquals("f: this is a spreadsheet or an archive, not a text file. Extract the archive, or export the sheet"
+                + " as CSV in UTF-8.",
                 refused(write(new byte[]{(byte) 0xD0, (byte) 0xCF, 0x11, (byte) 0xE0, 0})));
         assertEquals("f: the file is compressed with gzip. Decompress it with gunzip.",
                 refused(write(new byte[]{0x1F, (byte) 0x8B, 8, 0, 0})));

@@ -4,6 +4,7 @@ import java.io.EOFException;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.RandomAccessFile;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.AccessDeniedException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -13,6 +14,8 @@ import java.util.zip.GZIPInputStream;
 import java.util.zip.ZipException;
 
 import dev.longhaul.results.record.FileFailure;
+import dev.longhaul.text.BadFile;
+import dev.longhaul.text.Decoder;
 
 /** The file that a path names, and its text: packed by gzip or not, in the encodings that editors write. */
 final class HistoryFile {
@@ -23,6 +26,7 @@ final class HistoryFile {
     /** A line of a run is shorter, nearly always. */
     private static final int LINE = 1 << 16;
     private static final int BLANKS = 64;
+    private static final byte[] JEPSEN_STORE = "JEPSEN".getBytes(StandardCharsets.US_ASCII);
 
     private final String source;
     private final Path file;
@@ -65,20 +69,43 @@ final class HistoryFile {
 
     /** All of its text. */
     String text() throws IOException {
-        return Encoding.text(source,
-                packed(bytes(4, false)) ? bytes(Integer.MAX_VALUE, true) : Files.readAllBytes(file));
+        byte[] whole = packed(bytes(4, false)) ? bytes(Integer.MAX_VALUE, true) : Files.readAllBytes(file);
+        try {
+            return withLineFeeds(Decoder.whole(source, whole));
+        } catch (BadFile notText) {
+            throw notText(whole, notText);
+        }
     }
 
     /** Its text up to about so many bytes. */
     String head(int bytes) throws IOException {
-        return Encoding.head(source, bytes(bytes, packed(bytes(4, false))));
+        byte[] head = bytes(bytes, packed(bytes(4, false)));
+        try {
+            return withLineFeeds(Decoder.head(source, head));
+        } catch (BadFile notText) {
+            throw notText(head, notText);
+        }
+    }
+
+    private static String withLineFeeds(String text) {
+        return text.replace("\r\n", "\n").replace('\r', '\n');
+    }
+
+    private HistoryFormatException notText(byte[] bytes, BadFile cause) {
+        if (Arrays.equals(Arrays.copyOf(bytes, JEPSEN_STORE.length), JEPSEN_STORE)) {
+            return new HistoryFormatException(
+                    source + " is in Jepsen's binary store format. Pass history.edn from the same directory.");
+        }
+        return new HistoryFormatException(cause.getMessage());
     }
 
     /** Whether a reader of bytes finds lines in UTF-8 in it: not packed under another name, without a mark, and with no blank lines at its end. */
     boolean plain() throws IOException {
         boolean packed = packed(bytes(4, false));
         byte[] begin = bytes(LINE, packed);
-        return packed == file.getFileName().toString().endsWith(".gz") && !Encoding.marked(begin)
+        // No byte-order mark begins with an ASCII character.
+        boolean unmarked = begin.length == 0 || begin[0] > 0;
+        return packed == file.getFileName().toString().endsWith(".gz") && unmarked
                 && (packed || count(begin, '\n') + 1 > count(begin, '\r') && count(end(), '\n') < 2);
     }
 

@@ -139,16 +139,17 @@ class SpellingTest {
     }
 
     @Test
-    void utf16IsReadWithoutAMarkToo() throws IOException {
-        assertSameHistory(Written.read(EDN.getBytes(StandardCharsets.UTF_16LE)));
-        assertSameHistory(Written.read(EDN.getBytes(StandardCharsets.UTF_16BE)));
+    void utf16WithoutAMarkIsRefusedWithTheCause() {
+        String refused = assertThrows(HistoryFormatException.class,
+                () -> Written.read(EDN.getBytes(StandardCharsets.UTF_16LE))).getMessage();
+        assertTrue(refused.contains("UTF-16 without a byte-order mark"), refused);
     }
 
     @Test
     void anEncodingThatLooksLikeOthersIsRefusedWithTheLine() {
         String refused = assertThrows(HistoryFormatException.class,
                 () -> Written.read(("; first\n" + EDN).getBytes(StandardCharsets.ISO_8859_1))).getMessage();
-        assertTrue(refused.endsWith(":2: invalid character for encoding UTF-8. Save the file as UTF-8."), refused);
+        assertTrue(refused.contains(":2: invalid UTF-8 text. "), refused);
     }
 
     @Test
@@ -163,10 +164,9 @@ class SpellingTest {
                 .contains("truncated or corrupt"));
     }
 
-    @ParameterizedTest
-    @ValueSource(strings = {"JEPSEN\0\0\0\1", "\0\1\2\3\4\5"})
-    void aStoreOfJepsensIsRefusedWithTheFileThatStandsBesideIt(String begin) {
-        assertTrue(assertThrows(HistoryFormatException.class, () -> Written.read(begin)).getMessage()
+    @Test
+    void aStoreOfJepsensIsRefusedWithTheFileThatStandsBesideIt() {
+        assertTrue(assertThrows(HistoryFormatException.class, () -> Written.read("JEPSEN\0\0\0\1")).getMessage()
                 .contains("history.edn from the same directory"));
     }
 

@@ -2,6 +2,8 @@ package dev.longhaul.chaos.compose;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.longhaul.text.BadFile;
+import dev.longhaul.text.Decoder;
 import java.io.IOException;
 import java.nio.file.FileSystems;
 import java.nio.file.Files;
@@ -73,7 +75,7 @@ public final class ProjectDigest {
         try {
             String text = build.has("dockerfile_inline")
                     ? build.get("dockerfile_inline").asText()
-                    : Files.readString(dockerfile);
+                    : Decoder.whole(dockerfile.toString(), Files.readAllBytes(dockerfile));
             for (String copy : COPY.matcher(text.replace("\\\n", " ")).results().map(one -> one.group(1)).toList()) {
                 List<String> words = Stream.of(copy.split("[\\s\\[\\],\"]+"))
                         .filter(word -> !word.isEmpty() && !word.startsWith("--")).toList();
@@ -82,7 +84,7 @@ public final class ProjectDigest {
                             path -> digests.add(file(path)));
                 }
             }
-        } catch (IOException | IllegalArgumentException unreadable) {
+        } catch (IOException | IllegalArgumentException | BadFile unreadable) {
             digests.add(file(context));
         }
         return Digest.of(digests);

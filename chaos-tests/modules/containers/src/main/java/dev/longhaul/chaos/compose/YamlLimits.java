@@ -1,6 +1,8 @@
 package dev.longhaul.chaos.compose;
 
 import dev.longhaul.chaos.engine.EngineException;
+import dev.longhaul.text.BadFile;
+import dev.longhaul.text.Decoder;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.StringReader;
@@ -47,7 +49,9 @@ public final class YamlLimits {
         try (InputStream in = Files.newInputStream(file)) {
             byte[] bytes = in.readNBytes(MAX_BYTES + 1);
             requireSize(file.toString(), bytes.length);
-            return new String(bytes, StandardCharsets.UTF_8);
+            return Decoder.whole(file.toString(), bytes);
+        } catch (BadFile notText) {
+            throw new EngineException(notText.getMessage());
         } catch (IOException unreadable) {
             throw new EngineException(file + (Files.exists(file) ? ": not a readable text file" : ": no such file"));
         }

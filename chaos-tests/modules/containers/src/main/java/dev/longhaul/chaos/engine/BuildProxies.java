@@ -3,6 +3,8 @@ package dev.longhaul.chaos.engine;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.MissingNode;
+import dev.longhaul.text.BadFile;
+import dev.longhaul.text.Decoder;
 import dev.longhaul.text.Warnings;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -36,8 +38,9 @@ final class BuildProxies {
 
     private static JsonNode read(Path file) {
         try {
-            return new ObjectMapper().readTree(Files.exists(file) ? Files.readString(file) : "").path("proxies");
-        } catch (IOException unreadable) {
+            String text = Files.exists(file) ? Decoder.whole(file.toString(), Files.readAllBytes(file)) : "";
+            return new ObjectMapper().readTree(text).path("proxies");
+        } catch (IOException | BadFile unreadable) {
             // The parser's message could quote a password.
             Warnings.add("the build uses no proxy, because " + file + " is unreadable or is not JSON.");
             return MissingNode.getInstance();

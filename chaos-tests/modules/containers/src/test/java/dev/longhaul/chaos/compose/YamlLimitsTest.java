@@ -58,6 +58,37 @@ class YamlLimitsTest {
         assertRefused(file, " is larger than the limit of 32 MiB");
     }
 
+    /** Windows PowerShell saves redirected output in UTF-16, with a byte-order mark and CRLF. */
+    @ParameterizedTest
+    @ValueSource(strings = {"UTF-8", "UTF-16LE", "UTF-16BE", "UTF-32LE"})
+    void manifestsAreReadInTheEncodingOfTheirByteOrderMark(String charset) throws IOException {
+        String manifests = """
+                \uFEFFapiVersion: v1
+                kind: Service
+                metadata: {name: bao}
+                spec: {selector: {app: bao}, ports: [{port: 8200}]}
+                ---
+                apiVersion: apps/v1
+                kind: StatefulSet
+                metadata: {name: bao}
+                spec:
+                  replicas: 3
+                  serviceName: bao
+                  template:
+                    metadata: {labels: {app: bao}}
+                    spec:
+                      containers: [{name: bao, image: "openbao/openbao:2.4.0"}]
+                """;
+        Path file = Files.write(folder.resolve("rendered.yaml"), manifests.replace("\n", "\r\n").getBytes(charset));
+        assertThat(release(List.of(), List.of(file)).render().images()).containsExactly("openbao/openbao:2.4.0");
+    }
+
+    @Test
+    void anUndecodableFileIsRefusedWithItsLineAndTheCause() throws IOException {
+        assertRefused(Files.write(folder.resolve("a.yaml"), "a: b\nc: Z\u00fcrich\n".getBytes("windows-1252")),
+                ":2: invalid UTF-8 text. The file may use another encoding");
+    }
+
     @Test
     void ordinaryAliasesAndMergesExpand() throws IOException {
         Path file = Files.writeString(folder.resolve("a.yaml"), """

@@ -5,10 +5,11 @@ import dev.longhaul.chaos.compose.ComposeProject;
 import dev.longhaul.chaos.compose.ComposeService;
 import dev.longhaul.chaos.compose.Hazards;
 import dev.longhaul.chaos.compose.init.Workload.Kind;
+import dev.longhaul.text.BadFile;
+import dev.longhaul.text.Decoder;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
@@ -172,9 +173,8 @@ final class ServiceReader {
     /** Returns the start of a text file; nothing for a binary or an unreadable one. */
     private static String read(Path file) {
         try (InputStream content = Files.newInputStream(file)) {
-            String start = new String(content.readNBytes(Configuration.MAX_FILE_BYTES), StandardCharsets.UTF_8);
-            return start.indexOf('\0') < 0 ? start : "";
-        } catch (IOException unreadable) {
+            return Decoder.head(file.toString(), content.readNBytes(Configuration.MAX_FILE_BYTES));
+        } catch (IOException | BadFile unreadable) {
             return "";
         }
     }
