@@ -1,33 +1,28 @@
 package dev.longhaul.node;
 
 import dev.longhaul.raft.RandomSource;
+import java.util.SplittableRandom;
 
 /** A seeded stream of numbers: SplitMix64 (Steele, Lea and Flood 2014, "Fast splittable pseudorandom number generators"). */
 final class SplitMix64 implements RandomSource {
     private static final long GOLDEN_GAMMA = 0x9E3779B97F4A7C15L;
 
-    private long state;
+    private final SplittableRandom random;
 
     /** Streams of one seed differ by their {@code stream}, so that the nodes of a cluster may share the seed. */
     SplitMix64(long seed, int stream) {
-        state = mix(seed + GOLDEN_GAMMA * (stream + 1L));
+        random = new SplittableRandom(new SplittableRandom(seed + GOLDEN_GAMMA * stream).nextLong());
     }
 
+    /** The library's own method would draw other values for a power of two, and the JDK may change it. */
     @Override
     public long nextLong(long bound) {
         long draw;
         long value;
         do {
-            state += GOLDEN_GAMMA;
-            draw = mix(state) >>> 1;
+            draw = random.nextLong() >>> 1;
             value = draw % bound;
         } while (draw - value + (bound - 1) < 0);
         return value;
-    }
-
-    private static long mix(long z) {
-        long y = (z ^ (z >>> 30)) * 0xBF58476D1CE4E5B9L;
-        long x = (y ^ (y >>> 27)) * 0x94D049BB133111EBL;
-        return x ^ (x >>> 31);
     }
 }

@@ -1,6 +1,7 @@
 package dev.longhaul.regions;
 
 import java.nio.charset.StandardCharsets;
+import java.util.SplittableRandom;
 
 /**
  * A stream of random numbers that a seed and a name determine, on every JVM alike: SplitMix64 (Steele, Lea and Flood
@@ -11,26 +12,24 @@ final class SplitMix {
 
     private static final long GAMMA = 0x9E3779B97F4A7C15L;
 
-    private long state;
+    private final SplittableRandom random;
 
     SplitMix(long seed, String name) {
         long hash = 0xCBF29CE484222325L;
         for (byte b : name.getBytes(StandardCharsets.UTF_8)) {
             hash = (hash ^ (b & 0xFF)) * 0x100000001B3L;
         }
-        state = mix(seed + GAMMA) ^ mix(hash);
+        random = new SplittableRandom(mix(seed + GAMMA) ^ mix(hash));
     }
 
-    private static long mix(long z) {
-        z = (z ^ (z >>> 30)) * 0xBF58476D1CE4E5B9L;
-        z = (z ^ (z >>> 27)) * 0x94D049BB133111EBL;
-        return z ^ (z >>> 31);
+    /** Scrambles a key. The generator adds the gamma before it scrambles its state. */
+    private static long mix(long key) {
+        return new SplittableRandom(key - GAMMA).nextLong();
     }
 
     /** The next of 2^53 evenly spaced numbers in (0, 1]. */
     double uniform() {
-        state += GAMMA;
-        return ((mix(state) >>> 11) + 1) * 0x1.0p-53;
+        return random.nextDouble() + 0x1.0p-53;
     }
 
     /** Exponentially distributed. */

@@ -1,6 +1,7 @@
 package dev.longhaul.links.embedded;
 
 import java.nio.charset.StandardCharsets;
+import java.util.SplittableRandom;
 
 /**
  * Steele, Lea and Flood's SplitMix64 ("Fast splittable pseudorandom number generators", OOPSLA 2014), with streams told apart by name
@@ -10,10 +11,10 @@ final class SplitMix64 {
 
     private static final long GOLDEN_GAMMA = 0x9E3779B97F4A7C15L;
 
-    private long state;
+    private final SplittableRandom random;
 
     SplitMix64(long seed) {
-        state = seed;
+        random = new SplittableRandom(seed);
     }
 
     /** The stream of one toxic on one link: seed, proxy, number of the connection, direction and toxic name it. */
@@ -26,13 +27,12 @@ final class SplitMix64 {
     }
 
     long nextLong() {
-        state += GOLDEN_GAMMA;
-        return mix(state);
+        return random.nextLong();
     }
 
     /** Uniform in [0, 1), 53 bits. */
     double nextDouble() {
-        return (nextLong() >>> 11) * 0x1.0p-53;
+        return random.nextDouble();
     }
 
     /** Standard normal, by Box and Muller; always two draws. */
@@ -46,10 +46,9 @@ final class SplitMix64 {
         return (int) (nextDouble() * bound);
     }
 
-    private static long mix(long value) {
-        long z = (value ^ (value >>> 30)) * 0xBF58476D1CE4E5B9L;
-        z = (z ^ (z >>> 27)) * 0x94D049BB133111EBL;
-        return z ^ (z >>> 31);
+    /** Scrambles a key. The generator adds the gamma before it scrambles its state. */
+    private static long mix(long key) {
+        return new SplittableRandom(key - GOLDEN_GAMMA).nextLong();
     }
 
     /** FNV-1a, 64 bits: {@code String.hashCode} has only 32. */
