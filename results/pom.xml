@@ -26,6 +26,11 @@
       <artifactId>jackson-databind</artifactId>
     </dependency>
     <dependency>
+      <!-- Optional in those lines -->
+      <groupId>com.fasterxml.jackson.datatype</groupId>
+      <artifactId>jackson-datatype-jdk8</artifactId>
+    </dependency>
+    <dependency>
       <!-- CDFs, bars, heat maps -->
       <groupId>org.knowm.xchart</groupId>
       <artifactId>xchart</artifactId>

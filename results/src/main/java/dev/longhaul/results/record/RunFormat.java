@@ -5,22 +5,16 @@ import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonSubTypes;
 import com.fasterxml.jackson.annotation.JsonTypeInfo;
 import com.fasterxml.jackson.core.JsonGenerator;
-import com.fasterxml.jackson.core.JsonParser;
-import com.fasterxml.jackson.databind.BeanProperty;
-import com.fasterxml.jackson.databind.DeserializationContext;
 import com.fasterxml.jackson.databind.DeserializationFeature;
-import com.fasterxml.jackson.databind.JavaType;
-import com.fasterxml.jackson.databind.JsonDeserializer;
 import com.fasterxml.jackson.databind.JsonSerializer;
 import com.fasterxml.jackson.databind.PropertyNamingStrategies;
 import com.fasterxml.jackson.databind.SerializerProvider;
-import com.fasterxml.jackson.databind.annotation.JsonSerialize;
 import com.fasterxml.jackson.databind.cfg.MapperConfig;
-import com.fasterxml.jackson.databind.deser.ContextualDeserializer;
 import com.fasterxml.jackson.databind.introspect.AnnotatedClass;
 import com.fasterxml.jackson.databind.introspect.JacksonAnnotationIntrospector;
 import com.fasterxml.jackson.databind.json.JsonMapper;
 import com.fasterxml.jackson.databind.module.SimpleModule;
+import com.fasterxml.jackson.datatype.jdk8.Jdk8Module;
 import java.io.IOException;
 import java.util.List;
 import java.util.Locale;
@@ -35,9 +29,7 @@ final class RunFormat {
     static final int MAX_LINE = 4 << 20;
 
     static final JsonMapper MAPPER = JsonMapper.builder().propertyNamingStrategy(PropertyNamingStrategies.SNAKE_CASE)
-            // By type, because Jackson 2.15 ignores a deserializer that a mix-in sets on a record's field.
-            .addModule(new SimpleModule().addDeserializer(Optional.class, new OptionalReader(null))
-                    .addSerializer(String.class, new MaskedText()))
+            .addModule(new Jdk8Module()).addModule(new SimpleModule().addSerializer(String.class, new MaskedText()))
             .annotationIntrospector(new Spelling()).addMixIn(RunEvent.class, TypedEvent.class)
             .addMixIn(HistoryLine.class, TypedHistory.class).addMixIn(SystemRecord.class, SystemKeys.class)
             .addMixIn(TrialRecord.class, TrialKeys.class).addMixIn(RunHeader.class, TextSeed.class)
@@ -125,20 +117,16 @@ final class RunFormat {
     /** Only a trial that measured a recovery or a transfer has that key. */
     private abstract static class TrialKeys extends TextSeed {
         @JsonInclude(JsonInclude.Include.NON_EMPTY)
-        @JsonSerialize(using = OptionalWriter.class)
         Optional<RecoveryRecord> recovery;
         @JsonInclude(JsonInclude.Include.NON_EMPTY)
-        @JsonSerialize(using = OptionalWriter.class)
         Optional<TransferRecord> transfer;
     }
 
     /** Only a filled system has that key. */
     private abstract static class SystemKeys {
         @JsonInclude(JsonInclude.Include.NON_EMPTY)
-        @JsonSerialize(using = OptionalWriter.class)
         Optional<FillRecord> fill;
         @JsonInclude(JsonInclude.Include.NON_EMPTY)
-        @JsonSerialize(using = OptionalWriter.class)
         Optional<Routing> routing;
     }
 
@@ -152,42 +140,6 @@ final class RunFormat {
         @Override
         public void serialize(String text, JsonGenerator out, SerializerProvider provider) throws IOException {
             out.writeString("key".equals(out.getOutputContext().getCurrentName()) ? text : Masking.apply(text));
-        }
-    }
-
-    private static final class OptionalWriter extends JsonSerializer<Optional<?>> {
-        @Override
-        public boolean isEmpty(SerializerProvider provider, Optional<?> value) {
-            return value.isEmpty();
-        }
-
-        @Override
-        public void serialize(Optional<?> value, JsonGenerator out, SerializerProvider provider)
-                throws IOException {
-            provider.defaultSerializeValue(value.orElseThrow(), out);
-        }
-    }
-
-    private static final class OptionalReader extends JsonDeserializer<Optional<?>> implements ContextualDeserializer {
-        private final JavaType content;
-
-        OptionalReader(JavaType content) {
-            this.content = content;
-        }
-
-        @Override
-        public JsonDeserializer<?> createContextual(DeserializationContext context, BeanProperty property) {
-            return new OptionalReader(property.getType().containedType(0));
-        }
-
-        @Override
-        public Optional<?> getNullValue(DeserializationContext context) {
-            return Optional.empty();
-        }
-
-        @Override
-        public Optional<?> deserialize(JsonParser in, DeserializationContext context) throws IOException {
-            return Optional.of(context.readValue(in, content));
         }
     }
 
