@@ -42,7 +42,7 @@ final class Estimates {
 
     /** @param bursts whether the topology file models runs of losses itself */
     Estimates(Matrix matrix, List<String> nodes, List<String> clients, Map<String, String> sources, boolean bursts) {
-        this.shortOutages = !bursts && matrix.version().readsCurrentLogs();
+        this.shortOutages = !bursts;
         this.sources = sources;
         this.nodes = nodes;
         this.matrix = matrix;

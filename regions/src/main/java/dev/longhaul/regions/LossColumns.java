@@ -72,9 +72,6 @@ final class LossColumns {
      * @param single whether the RTT column has single pings, as far as its name says
      */
     Sample sample(RegionPair pair, TableRow row, double seconds, double millis, boolean single) {
-        if (matrix.version() == ReaderVersion.RTTS_ONLY) {
-            return Sample.value(millis);
-        }
         double counted = sent.map(name -> number(pair, row, name, MOST_PACKETS)).orElse(Double.NaN);
         double pings = counted > 0 ? counted : 1;
         double share = Double.isNaN(millis) ? 1 : isPresent() ? share(pair, row, counted) : 0;

@@ -27,18 +27,9 @@ final class Matrix {
     private final Map<RegionPair, Double> doubtful = new HashMap<>();
     private final Map<Topic, ProfileException> doubts = new LinkedHashMap<>();
     private final Set<String> withoutLoss = new HashSet<>();
-    private final ReaderVersion version;
     private long size;
 
     private record Topic(String file, String name) {}
-
-    Matrix(ReaderVersion version) {
-        this.version = version;
-    }
-
-    ReaderVersion version() {
-        return version;
-    }
 
     /** Records an ambiguous value. Only the first on a topic is kept, because a log may repeat it in each row. */
     void doubt(String file, int line, String topic, String message) {

@@ -28,14 +28,14 @@ record MatrixFile(ProfileFiles.Found found, String name, Map<String, String> opt
     }
 
     /** Reads the {@code matrix} key: a file name, a mapping with options, or a list of either. */
-    static Matrix read(ProfileFiles.Found profile, Fields fields, List<String> sites, ReaderVersion version) {
+    static Matrix read(ProfileFiles.Found profile, Fields fields, List<String> sites) {
         List<Yaml> entries = fields.value("matrix") instanceof Yaml.Sequence list
                 ? list.items()
                 : List.of(fields.value("matrix"));
         if (entries.isEmpty() || entries.size() > MOST_FILES) {
             throw fields.error("matrix", "expected 1 to " + MOST_FILES + " files");
         }
-        Matrix matrix = new Matrix(version);
+        Matrix matrix = new Matrix();
         for (Yaml entry : entries) {
             if (entry instanceof Yaml.Mapping) {
                 MatrixReader.read(withOptions(profile, Fields.of(profile.label(), "matrix", entry, KEYS), sites),

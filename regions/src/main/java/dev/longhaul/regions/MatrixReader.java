@@ -42,14 +42,14 @@ final class MatrixReader {
     }
 
     static Matrix read(ProfileFiles.Found found) {
-        Matrix matrix = new Matrix(ReaderVersion.CURRENT);
+        Matrix matrix = new Matrix();
         read(MatrixFile.plain(found, found.label(), List.of()), matrix);
         return matrix;
     }
 
     static void read(MatrixFile file, Matrix matrix) {
         matrix.addFile(file.label());
-        List<PingRun> runs = Timestamps.read(file, matrix, times -> ToolOutput.runs(file, matrix.version(), times));
+        List<PingRun> runs = Timestamps.read(file, matrix, times -> ToolOutput.runs(file, times));
         if (quotesTool(file, runs, matrix) || !ToolReader.read(file, runs, matrix)) {
             readTables(file, matrix);
         }
@@ -61,14 +61,14 @@ final class MatrixReader {
                 || (runs.isEmpty() ? !file.found().text().contains(" rtt: ") : !runs.get(0).origin.isEmpty())) {
             return false;
         }
-        boolean header = matrix.version().readsCurrentLogs() && file.found().text().lines().limit(HEADER_LINES)
+        boolean header = file.found().text().lines().limit(HEADER_LINES)
                 .filter(line -> !line.startsWith(ToolOutput.MTR_CSV))
                 .anyMatch(line -> new TableRow(0, List.of(line.split("[,;\t|]"))).isHeaderOfPairs());
         if (file.option("from").isPresent() && !header) {
             return false;
         }
         try {
-            Matrix trial = new Matrix(matrix.version());
+            Matrix trial = new Matrix();
             readTables(file, trial);
             return file.sites().stream().filter(trial::has).count() > 1;
         } catch (ProfileException noTable) {

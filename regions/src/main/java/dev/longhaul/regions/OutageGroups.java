@@ -11,10 +11,6 @@ import java.util.stream.Collectors;
 
 /** Finds the outages of different links that coincide, because those can isolate a site. */
 final class OutageGroups {
-    static final String USE = "Forecasts count them as silences, if their period is known.";
-    /** What earlier releases wrote in place of {@link #USE}. Sweep directories are still named after it. */
-    static final String RELEASED_USE = "'longhaul advise' simulates them; for a run, add a partition to a scenario.";
-
     private final List<Log> logs = new ArrayList<>();
     private final List<Outages> groups;
     private final Map<List<RegionPair>, Losses> counted = new LinkedHashMap<>();
@@ -91,6 +87,6 @@ final class OutageGroups {
         return "measured: " + groups.stream().map(Outages::text).collect(Collectors.joining("; ")) + "."
                 + (logs.stream().allMatch(log -> log.losses.isTimed()) ? "" : " Lengths assume one ping a second.")
                 + (assumed ? " The logs share no dated period, so a site's links are assumed to fail together." : "")
-                + " Outages do not count as packet loss. " + USE;
+                + " Outages do not count as packet loss. Forecasts count them as silences, if their period is known.";
     }
 }

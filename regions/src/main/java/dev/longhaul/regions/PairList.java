@@ -46,7 +46,7 @@ final class PairList {
                 .map(ColumnName::column).findFirst().orElse(table.header().width());
         unit = values.unit(rtt::unit);
         single = !rtt.isTypical() && !rtt.isSpread();
-        time.filter(name -> matrix.version().readsCurrentLogs() && !Timestamps.showsDate(first(name)))
+        time.filter(name -> !Timestamps.showsDate(first(name)))
                 .flatMap(name -> table.names(table::hasTimes).stream()
                         .filter(other -> !other.equals(name) && !first(other).contains(":")).findFirst())
                 .ifPresent(timeColumns::add);
@@ -73,10 +73,8 @@ final class PairList {
             pairs.computeIfAbsent(spellings.computeIfAbsent(Matrix.pair(pair.from(), pair.to()), key -> pair),
                     key -> new ArrayList<>()).add(row);
         }
-        if (matrix.version().readsCurrentLogs()) {
-            table.names(table::isNumeric).stream().filter(name -> HOP.matcher(name.phrase()).matches()).findFirst()
-                    .ifPresent(hop -> pairs.replaceAll((pair, rows) -> lastHops(rows, hop)));
-        }
+        table.names(table::isNumeric).stream().filter(name -> HOP.matcher(name.phrase()).matches()).findFirst()
+                .ifPresent(hop -> pairs.replaceAll((pair, rows) -> lastHops(rows, hop)));
         boolean log = time.isPresent()
                 ? pairs.values().stream().anyMatch(rows -> rows.size() > 1)
                 : pairs.values().stream().allMatch(rows -> rows.size() >= LEAST_REPEATS);

@@ -25,13 +25,13 @@ final class ProfileReader {
         this.fields = Fields.of(profile.label(), "", Yaml.parse(profile.label(), profile.text()), KEYS);
     }
 
-    static World read(ProfileFiles.Found profile, ReaderVersion version) {
+    static World read(ProfileFiles.Found profile) {
         ProfileReader reader = new ProfileReader(profile);
-        World world = PacketsReader.apply(reader.fields, LossReader.apply(reader.fields, reader.world(version)));
+        World world = PacketsReader.apply(reader.fields, LossReader.apply(reader.fields, reader.world()));
         return ExposureReader.apply(profile, reader.fields, world);
     }
 
-    private World world(ReaderVersion version) {
+    private World world() {
         String title = fields.text("title");
         List<String> nodes = fields.texts("nodes", 1, World.MOST_SITES);
         List<NodeRole> roles = NodeRoles.read(fields, nodes);
@@ -39,7 +39,7 @@ final class ProfileReader {
                 ? fields.texts("clients", 0, World.MOST_SITES)
                 : NodeRoles.defaultClients(nodes, roles);
         Recordings recordings = new Recordings(profile, fields, nodes, clients);
-        RoundTrips roundTrips = new RoundTrips(profile, fields, nodes, clients, sources, version, recordings);
+        RoundTrips roundTrips = new RoundTrips(profile, fields, nodes, clients, sources, recordings);
         Map<RegionPair, Long> oneWay = roundTrips.oneWay();
         Estimates measured = roundTrips.estimates();
         double jitter = measured.hasLogs() && !fields.has("jitter") ? measured.jitter() : jitter();

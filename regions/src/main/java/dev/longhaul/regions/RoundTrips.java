@@ -31,7 +31,6 @@ final class RoundTrips {
     private final Map<RegionPair, Double> roundTrips;
     private final Matrix matrix;
     private final Recordings recordings;
-    private final ReaderVersion version;
     private final Set<String> warnings = new LinkedHashSet<>();
     private final List<ProfileException> doubts = new ArrayList<>();
     private final List<String> nodes;
@@ -39,9 +38,8 @@ final class RoundTrips {
     private final Set<String> sites = new LinkedHashSet<>();
 
     RoundTrips(ProfileFiles.Found profile, Fields fields, List<String> nodes, List<String> clients,
-            Map<String, String> sources, ReaderVersion version, Recordings recordings) {
+            Map<String, String> sources, Recordings recordings) {
         this.recordings = recordings;
-        this.version = version;
         this.profile = profile;
         this.fields = fields;
         this.sources = sources;
@@ -49,15 +47,13 @@ final class RoundTrips {
         this.clients = clients;
         sites.addAll(nodes);
         sites.addAll(clients);
-        this.matrix = fields.has("matrix") ? MatrixFile.read(profile, fields, List.copyOf(sites), version) : null;
+        this.matrix = fields.has("matrix") ? MatrixFile.read(profile, fields, List.copyOf(sites)) : null;
         if (matrix != null) {
             sources.put("matrix", matrix.file() + ": " + matrix.provenance());
         }
         this.oneWay = inline("oneWay");
         this.roundTrips = inline("roundTrips");
-        if (version != ReaderVersion.RTTS_ONLY) {
-            dropFailedPings();
-        }
+        dropFailedPings();
         if (fields.has("source")) {
             sources.put("profile", fields.text("source"));
         } else if (!oneWay.isEmpty() || !roundTrips.isEmpty()) {
@@ -102,7 +98,7 @@ final class RoundTrips {
 
     /** What the files say about the links, apart from their RTTs. */
     Estimates estimates() {
-        Matrix measured = matrix == null || version == ReaderVersion.RTTS_ONLY ? new Matrix(version) : matrix;
+        Matrix measured = matrix == null ? new Matrix() : matrix;
         Estimates estimates = new Estimates(measured, nodes, clients, sources, PacketsReader.hasBursts(fields));
         if (estimates.hasLogs() && oneWay.isEmpty() && roundTrips.isEmpty()) {
             // Every RTT then comes from a file, so the topology's own source describes no figure.
@@ -113,9 +109,6 @@ final class RoundTrips {
 
     /** Raises the doubts and prints the warnings. Both join the sources, so that reports show them too. */
     void report() {
-        if (version != ReaderVersion.CURRENT) {
-            return;
-        }
         warnings.addAll(recordings.warnings());
         doubts.addAll(recordings.doubts());
         if (matrix != null) {
@@ -209,7 +202,7 @@ final class RoundTrips {
             sources.put("local", local.text("source"));
             return local.millis("roundTrip", MOST_MILLIS);
         }
-        Matrix zones = MatrixFile.read(profile, local, List.of(local.text("from"), local.text("to")), version);
+        Matrix zones = MatrixFile.read(profile, local, List.of(local.text("from"), local.text("to")));
         String from = local.text("from");
         String to = local.text("to");
         String note = local.has("source") ? local.text("source") + "; " : "";

@@ -70,7 +70,7 @@ final class RttValues {
         if (number.isEmpty() && (self || TableRow.isNothing(field)) || value == -1) {
             return Double.NaN;
         }
-        if (value == 0 && !self && matrix.version() != ReaderVersion.RTTS_ONLY) {
+        if (value == 0 && !self) {
             matrix.addDoubtful(pair, 0);
             return Double.NaN;
         }

@@ -26,7 +26,6 @@ final class Timestamps {
     private static final Pattern TIME = Pattern.compile(CLOCK + HALF + "(?: ?([-+]\\d\\d:?\\d\\d))?");
     private static final Pattern NUMERIC_DATE = Pattern
             .compile("(?<![\\d.])(\\d{4}|\\d\\d?)([-/.])(\\d\\d?)[-/.](\\d{4}|\\d\\d?)(?!\\.?\\d)");
-    private static final Pattern ISO_BEFORE = Pattern.compile("\\d{4}[-/.]\\d\\d[-/.]\\d\\d[T ,]+$");
     /** Two numbers with a separator, or a word beside a number. */
     private static final Pattern DATE_LIKE = Pattern
             .compile("\\d[-/]\\d|\\p{L}{3}[-/., ]+\\d|\\d[-/. ]+\\p{L}{3}|\\d{8}");
@@ -40,7 +39,6 @@ final class Timestamps {
     private static final int DAY = 86_400;
 
     private final boolean dayFirst;
-    private final boolean isoOnly;
     private final DoubleSummaryStatistics days = new DoubleSummaryStatistics();
     private int unread;
     private Example firstUnread;
@@ -49,9 +47,8 @@ final class Timestamps {
 
     private record Example(int line, String text) {}
 
-    private Timestamps(boolean dayFirst, ReaderVersion version) {
+    private Timestamps(boolean dayFirst) {
         this.dayFirst = dayFirst;
-        this.isoOnly = !version.readsCurrentLogs();
     }
 
     /**
@@ -60,11 +57,11 @@ final class Timestamps {
      */
     static <T> T read(MatrixFile file, Matrix matrix, Function<Timestamps, T> reader) {
         Optional<String> order = file.option(ORDER);
-        Timestamps times = new Timestamps(!order.equals(Optional.of(MONTH_FIRST)), matrix.version());
+        Timestamps times = new Timestamps(!order.equals(Optional.of(MONTH_FIRST)));
         T result = reader.apply(times);
         Example ordered = times.firstOrdered;
         if (ordered != null && order.isEmpty()) {
-            Timestamps other = new Timestamps(false, matrix.version());
+            Timestamps other = new Timestamps(false);
             T monthFirst = reader.apply(other);
             boolean ambiguous = other.unread == times.unread && times.days.getCount() > 0;
             if (other.unread < times.unread || ambiguous && other.period() < times.period()) {
@@ -113,7 +110,7 @@ final class Timestamps {
                 return Double.parseDouble(unix.group(1) + "." + (unix.group(2) != null ? unix.group(2) : "")
                         + (unix.group(3) != null ? unix.group(3) : ""));
             }
-            return isoOnly ? Double.NaN : midnight(line, text, text);
+            return midnight(line, text, text);
         } catch (DateTimeException invalid) {
             return unreadable(line, text);
         }
@@ -121,19 +118,17 @@ final class Timestamps {
 
     private double seconds(int line, String text, Matcher time) {
         int hour = Integer.parseInt(time.group(1));
-        if (time.group(4) != null && hour <= 12 && !isoOnly) {
+        if (time.group(4) != null && hour <= 12) {
             hour = hour % 12 + (time.group(4).equalsIgnoreCase("p") ? 12 : 0);
         }
         double seconds = 3600 * hour + 60 * Integer.parseInt(time.group(2))
                 + (time.group(3) == null ? 0 : Double.parseDouble(time.group(3).replace(',', '.')));
         String before = text.substring(0, time.start());
-        double midnight = isoOnly && !ISO_BEFORE.matcher(before).find()
-                ? Double.NaN
-                : midnight(line, text, before + "|" + text.substring(time.end()));
+        double midnight = midnight(line, text, before + "|" + text.substring(time.end()));
         if (Double.isNaN(midnight)) {
             return seconds;
         }
-        boolean zoned = time.group(5) != null && !(isoOnly && time.group(4) != null);
+        boolean zoned = time.group(5) != null;
         return midnight + seconds - (zoned ? ZoneOffset.of(time.group(5)).getTotalSeconds() : 0);
     }
 

@@ -74,17 +74,15 @@ final class ToolOutput {
     private List<String> mtrColumns = List.of();
     private PingRun lastHop;
     private int lastHopNumber;
-    private final ReaderVersion version;
     private final Timestamps times;
 
-    private ToolOutput(ReaderVersion version, Timestamps times) {
-        this.version = version;
+    private ToolOutput(Timestamps times) {
         this.times = times;
     }
 
     /** Empty if the file is not the output of a known tool. */
-    static List<PingRun> runs(MatrixFile file, ReaderVersion version, Timestamps times) {
-        ToolOutput output = new ToolOutput(version, times);
+    static List<PingRun> runs(MatrixFile file, Timestamps times) {
+        ToolOutput output = new ToolOutput(times);
         file.found().forEachLine(output::read);
         return output.runs.stream().filter(run -> run.hasPings() || run.hasCounts() || run.hasMean()).toList();
     }
@@ -242,7 +240,7 @@ final class ToolOutput {
     }
 
     private void mtrCsvHeader() {
-        mtrColumns = version.readsCurrentLogs() ? List.of(text.split("[,;]")) : List.of();
+        mtrColumns = List.of(text.split("[,;]"));
         lastHop = null;
     }
 

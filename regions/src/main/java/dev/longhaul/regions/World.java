@@ -109,20 +109,19 @@ public record World(String name, String title, List<String> nodes, List<String> 
      * @throws ProfileException if there is none, or it is wrong: with file, line, key and cure
      */
     public static World load(String nameOrPath) {
-        return load(nameOrPath, Optional.empty(), ReaderVersion.CURRENT);
+        return load(nameOrPath, Optional.empty());
     }
 
     /** The same of a path that stands in a file: it is sought beside that file, then where the command was called. */
     public static World load(String nameOrPath, Path namedBy) {
-        return ReaderVersion.CURRENT.load(nameOrPath, namedBy);
+        return load(nameOrPath, Optional.ofNullable(namedBy.toAbsolutePath().getParent()));
     }
 
-    static World load(String text, Optional<Path> folder, ReaderVersion version) {
+    private static World load(String text, Optional<Path> folder) {
         if (CloudSites.isList(text)) {
-            return version.builtIn(CloudSites.topology(text));
+            return CloudSites.topology(text);
         }
-        World world = ProfileReader.read(ProfileFiles.profile(text, folder), version);
-        return ProfileFiles.BUILT_IN.contains(text) ? version.builtIn(world) : world;
+        return ProfileReader.read(ProfileFiles.profile(text, folder));
     }
 
     /** Whether Longhaul ships this topology. A user's file may have the same name and other contents. */
@@ -333,7 +332,6 @@ public record World(String name, String title, List<String> nodes, List<String> 
     public String toString() {
         Map<String, String> origins = new LinkedHashMap<>(sources);
         origins.remove(WARNINGS);
-        origins.computeIfPresent("outages", (key, text) -> text.replace(OutageGroups.USE, OutageGroups.RELEASED_USE));
         return "World[name=" + name + ", title=" + title + ", nodes=" + nodes + ", clients=" + clients + ", oneWay="
                 + oneWay + ", jitterShare=" + jitterShare + ", drift=" + drift + ", episodes=" + episodes
                 + ", sources=" + origins + (hasRoles() ? ", roles=" + roles : "")

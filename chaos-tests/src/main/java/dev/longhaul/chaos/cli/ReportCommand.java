@@ -7,13 +7,16 @@ import dev.longhaul.chaos.scenario.BadChoice;
 import dev.longhaul.chaos.scenario.DocumentedFile;
 import dev.longhaul.chaos.scenario.Setting;
 import dev.longhaul.chaos.scenario.Settings;
+import dev.longhaul.chaos.sweep.SweepRun;
 import dev.longhaul.results.decision.Documented;
 import dev.longhaul.results.measure.Analysis;
 import dev.longhaul.results.record.RunHeader;
 import dev.longhaul.results.record.RunReader;
+import dev.longhaul.results.record.SweepDirectory;
 import dev.longhaul.results.report.Report;
 import dev.longhaul.results.report.finding.FindingList.Baseline;
 import dev.longhaul.results.report.finding.RecordInputs;
+import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Optional;
 import java.util.concurrent.Callable;
@@ -21,12 +24,12 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** {@code longhaul report DIR}: the report again, from the run directory alone. */
+/** {@code longhaul report DIR}: the report again, from the run or sweep directory alone. */
 @Command(name = "report", mixinStandardHelpOptions = true, description = {
-        "Rebuilds the report from a run directory."}, footer = {
+        "Rebuilds the report from a run or sweep directory."}, footer = {
                 "  longhaul report results/runs/RUN"})
 final class ReportCommand implements Callable<Integer> {
-    @Parameters(paramLabel = "DIR", description = "A run directory.")
+    @Parameters(paramLabel = "DIR", description = "A run or sweep directory.")
     private Path directory;
 
     @Option(names = "--documented", paramLabel = "FILE", description = "A YAML file of vendor-documented figures to "
@@ -43,6 +46,25 @@ final class ReportCommand implements Callable<Integer> {
     @Override
     public Integer call() throws Exception {
         Writable.input(directory);
+        return SweepDirectory.isOne(directory) ? reportSweep() : reportRun();
+    }
+
+    private int reportSweep() throws IOException {
+        refuseForSweep("--documented", documented);
+        refuseForSweep("--author", author);
+        refuseForSweep("--baseline", baseline);
+        Optimiser.leaveOut();
+        return SweepCommand.conclude(SweepRun.report(directory));
+    }
+
+    private void refuseForSweep(String option, Optional<?> value) {
+        if (value.isPresent()) {
+            throw new BadOption(option, value.get().toString(),
+                    directory + " holds a sweep, and this option applies only to runs. Remove it.");
+        }
+    }
+
+    private int reportRun() throws IOException {
         Optional<String> name = author.map(text -> parse(Settings.AUTHOR, text));
         Optional<Baseline> earlier = baseline.map(text -> parse(Settings.BASELINE, text));
         if (name.isPresent() || earlier.isPresent()) {

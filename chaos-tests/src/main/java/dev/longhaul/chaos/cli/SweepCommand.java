@@ -49,7 +49,11 @@ final class SweepCommand implements Callable<Integer> {
         boolean mayBeStored = out == null ? Files.isDirectory(SWEEPS) : SweepDirectory.isOne(out);
         SweepPlan plan = mayBeStored ? StoredSweeps.read(file, this::folder) : SweepPlan.read(file);
         Writable.directory("--out", folder(plan));
-        Finished finished = SparkDriver.isHere() ? onSpark(plan) : onThreads(plan);
+        return conclude(SparkDriver.isHere() ? onSpark(plan) : onThreads(plan));
+    }
+
+    /** Prints the path of the page, and returns the exit code. */
+    static int conclude(Finished finished) {
         System.out.println("sweep: " + finished.page().toAbsolutePath().normalize());
         return (finished.safe() ? ExitCode.AS_WANTED : ExitCode.UNSAFE).code();
     }

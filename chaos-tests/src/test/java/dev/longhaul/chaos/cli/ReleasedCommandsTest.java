@@ -2,17 +2,13 @@ package dev.longhaul.chaos.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
-import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.longhaul.chaos.scenario.RunProperties;
 import dev.longhaul.regions.World;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.security.MessageDigest;
-import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
@@ -53,14 +49,6 @@ class ReleasedCommandsTest {
     }
 
     @Test
-    void aChangedTableDoesNotResumeAStoredSweep() throws IOException {
-        copyInputs();
-        Path table = folder.resolve("lossy.csv");
-        Files.writeString(table, Files.readString(table).replace("24.5", "25.5"));
-        assertThat(run(2, "sweep @/lossy-sweep.yaml --out @/3f0dd075-lossy")).contains("a different sweep");
-    }
-
-    @Test
     void aLossColumnAppliesOrStopsTheRun() {
         assertThatThrownBy(() -> lossy("toxiproxy")).hasMessageContaining("does not support the packet loss");
         assertThat(lossy("longhaul").loss()).hasSize(6);
@@ -78,19 +66,6 @@ class ReleasedCommandsTest {
                 Files.copy(file, folder.resolve(STORED.relativize(file)));
             }
         }
-        // A digest covers the paths of tables, so it is stored as the text that the release hashed.
-        try (Stream<Path> files = Files.walk(folder)) {
-            for (Path hashed : files.filter(file -> file.endsWith("hashed.txt")).toList()) {
-                Path header = hashed.resolveSibling("sweep.json");
-                Files.writeString(header, Files.readString(header).replace("DIGEST",
-                        sha256(Files.readString(hashed).replace("@/", folder + "/"))));
-            }
-        }
-    }
-
-    private static String sha256(String text) {
-        return HexFormat.of().formatHex(assertDoesNotThrow(() -> MessageDigest.getInstance("SHA-256"))
-                .digest(text.getBytes(StandardCharsets.UTF_8)));
     }
 
     private String run(int exitCode, String command) {

@@ -5,7 +5,7 @@ import dev.longhaul.chaos.schedule.ScheduleChoice;
 import dev.longhaul.chaos.twin.Extent;
 import dev.longhaul.chaos.twin.NamedSchedule;
 import dev.longhaul.chaos.twin.Twin;
-import dev.longhaul.regions.ReaderVersion;
+import dev.longhaul.regions.Episodes;
 import dev.longhaul.regions.World;
 import dev.longhaul.results.record.Cell;
 import dev.longhaul.results.record.Timeouts;
@@ -28,6 +28,8 @@ final class Fingerprint {
     private static final Extent EXTENT = new Extent(Extent.KINDS,
             List.of(new NamedSchedule("flapping", new ScheduleChoice.Named("flapping"))), 2, 2, 0, 0.5, Clients.NONE,
             600_000_000_000L, 400, 1);
+    /** Not those of the built-in topologies, or a change to them would restart all stored sweeps. */
+    private static final Episodes SPIKES = new Episodes(1, 10_000_000_000L, 1.2, 4);
     private static final int DIGITS = 12;
     private static final String NOTE = "fingerprint";
 
@@ -64,8 +66,9 @@ final class Fingerprint {
     }
 
     private static String digest() {
-        // The reference must not follow the built-in topologies, or their changes would discard all stored sweeps.
-        World world = ReaderVersion.FACTOR_SPIKES.load(WORLD, Path.of(WORLD));
+        World base = World.load(WORLD);
+        World world = new World(base.name(), base.title(), base.nodes(), base.clients(), base.oneWay(),
+                base.jitterShare(), base.drift(), SPIKES, base.sources());
         String reference = Twin.measure(world, new Cell(WORLD, TIMEOUTS, "all"), EXTENT, 1).toString();
         return SweepPlan.digest(reference).substring(0, DIGITS);
     }

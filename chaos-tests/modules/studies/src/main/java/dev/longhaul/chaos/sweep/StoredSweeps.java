@@ -1,7 +1,5 @@
 package dev.longhaul.chaos.sweep;
 
-import dev.longhaul.regions.ProfileException;
-import dev.longhaul.regions.ReaderVersion;
 import dev.longhaul.results.record.SweepDirectory;
 import dev.longhaul.text.Doubts;
 import dev.longhaul.text.Warnings;
@@ -11,13 +9,11 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.util.ArrayList;
-import java.util.EnumSet;
 import java.util.List;
-import java.util.Optional;
 import java.util.function.Function;
 import java.util.stream.Stream;
 
-/** Continues sweeps that another release began, without mixing the results of two models. */
+/** Resumes stored sweeps, without mixing the results of two versions of the simulator. */
 public final class StoredSweeps {
     private static final String CELLS = "cells.ndjson";
 
@@ -31,7 +27,7 @@ public final class StoredSweeps {
      */
     public static SweepPlan read(Path file, Function<SweepPlan, Path> folder) throws IOException {
         List<RuntimeException> doubts = new ArrayList<>();
-        SweepPlan plan = resumed(Doubts.tolerating(doubts::add, () -> SweepPlan.read(file)), folder);
+        SweepPlan plan = Doubts.tolerating(doubts::add, () -> SweepPlan.read(file));
         Path directory = folder.apply(plan);
         if (isStored(plan, directory) && SweepDirectory.header(directory).version().equals(SweepRun.version(plan))) {
             doubts.forEach(doubt -> Warnings.add(doubt.getMessage()));
@@ -39,33 +35,6 @@ public final class StoredSweeps {
             doubts.forEach(Doubts::raise);
         }
         return plan;
-    }
-
-    /** Returns the plan as an earlier release read it, if only that plan has stored results. */
-    private static SweepPlan resumed(SweepPlan plan, Function<SweepPlan, Path> folder) throws IOException {
-        if (isStored(plan, folder.apply(plan))) {
-            return plan;
-        }
-        for (ReaderVersion version : EnumSet.complementOf(EnumSet.of(ReaderVersion.CURRENT))) {
-            Optional<SweepPlan> earlier = readAs(Path.of(plan.file()), version);
-            if (earlier.isPresent() && isStored(earlier.get(), folder.apply(earlier.get()))) {
-                System.err.println("longhaul: warning: " + folder.apply(earlier.get()) + " resumes with the"
-                        + " topologies as an earlier release read them: " + version.difference()
-                        + ". To apply the current rules, choose another directory with --out.");
-                return earlier.get();
-            }
-        }
-        return plan;
-    }
-
-    private static Optional<SweepPlan> readAs(Path file, ReaderVersion version) {
-        try {
-            // The current rules have raised the same doubts.
-            return Optional.of(
-                    Doubts.tolerating(repeated -> {}, () -> new SweepReader(file, SweepPlan.text(file)).plan(version)));
-        } catch (ProfileException refusedByThatRelease) {
-            return Optional.empty();
-        }
     }
 
     private static boolean isStored(SweepPlan plan, Path directory) throws IOException {

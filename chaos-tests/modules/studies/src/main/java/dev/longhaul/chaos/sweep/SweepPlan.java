@@ -2,7 +2,6 @@ package dev.longhaul.chaos.sweep;
 
 import dev.longhaul.chaos.twin.Extent;
 import dev.longhaul.regions.ProfileException;
-import dev.longhaul.regions.ReaderVersion;
 import dev.longhaul.regions.World;
 import dev.longhaul.results.record.Cell;
 import dev.longhaul.text.TextFile;
@@ -39,7 +38,7 @@ public record SweepPlan(String title, String file, String digest, long seed, Lis
      * @throws ProfileException if it cannot be read or is wrong: with file, line, column, key and cure
      */
     public static SweepPlan read(Path file) {
-        return new SweepReader(file, text(file)).plan(ReaderVersion.CURRENT);
+        return new SweepReader(file, text(file)).plan();
     }
 
     static String text(Path file) {

@@ -6,7 +6,6 @@ import dev.longhaul.chaos.scenario.TimeoutText;
 import dev.longhaul.chaos.twin.Extent;
 import dev.longhaul.raft.ElectionTimer;
 import dev.longhaul.regions.Fields;
-import dev.longhaul.regions.ReaderVersion;
 import dev.longhaul.regions.World;
 import dev.longhaul.regions.Yaml;
 import dev.longhaul.results.measure.Sample;
@@ -41,8 +40,8 @@ final class SweepReader {
         fields = Fields.of(file, "", Yaml.parse(file, text), KEYS);
     }
 
-    SweepPlan plan(ReaderVersion version) {
-        return plan(new WorldReader(path, fields, version).worlds());
+    SweepPlan plan() {
+        return plan(new WorldReader(path, fields).worlds());
     }
 
     /** @param worlds those that the file names, where their own files are not at hand */

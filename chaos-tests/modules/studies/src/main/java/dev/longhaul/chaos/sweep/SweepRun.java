@@ -90,6 +90,15 @@ public final class SweepRun {
             });
             sweep = kept.record();
         }
+        return report(sweep, measured);
+    }
+
+    /** Writes the pages of a stored sweep, finished or not. It simulates nothing, and changes no raw file. */
+    public static Finished report(Path directory) throws IOException {
+        return report(SweepDirectory.read(directory), 0);
+    }
+
+    private static Finished report(SweepRecord sweep, int measured) throws IOException {
         boolean safe = sweep.cells().stream().allMatch(cell -> cell.violations().isEmpty());
         return new Finished(SweepReport.write(sweep), measured, safe);
     }

@@ -7,7 +7,6 @@ import dev.longhaul.regions.Fields;
 import dev.longhaul.regions.NodeRole;
 import dev.longhaul.regions.NodeRoles;
 import dev.longhaul.regions.ProfileException;
-import dev.longhaul.regions.ReaderVersion;
 import dev.longhaul.regions.RegionPair;
 import dev.longhaul.regions.World;
 import dev.longhaul.regions.Yaml;
@@ -37,11 +36,9 @@ final class WorldReader {
     private final Path path;
     private final String file;
     private final Fields fields;
-    private final ReaderVersion version;
     private final Map<String, World> worlds = new LinkedHashMap<>();
 
-    WorldReader(Path path, Fields fields, ReaderVersion version) {
-        this.version = version;
+    WorldReader(Path path, Fields fields) {
         this.path = path;
         this.file = path.toString();
         this.fields = fields;
@@ -70,7 +67,7 @@ final class WorldReader {
         String name = of.text(key, item);
         World world;
         try {
-            world = version.load(name, path);
+            world = World.load(name, path);
         } catch (ProfileException wrong) {
             throw of.error(key, item.place(), wrong.getMessage());
         }

@@ -1,5 +1,0 @@
-title: S
-worlds: [gaps.yaml]
-timeouts: [800-1200]
-faults: [kill]
-failovers: {most: 5}
