@@ -48,7 +48,7 @@ final class FuzzCommand implements Callable<Integer> {
 
     @Option(names = "--from", paramLabel = "S", description = "The first seed. Use the default or a higher seed: lower "
             + "seeds inject fewer kinds of faults. Default: "
-            + Fuzzer.FIRST_SEED + " for raft, " + Fuzzer.DEFAULT_PAXOS_SEED + " for paxos")
+            + Fuzzer.FIRST_SEED + " for raft, " + Fuzzer.FIRST_PAXOS_SEED + " for paxos")
     private Long given;
 
     private long from;
@@ -94,7 +94,7 @@ final class FuzzCommand implements Callable<Integer> {
         }
         boolean paxos = protocol.equals("paxos");
         if (given == null) {
-            return paxos ? Fuzzer.DEFAULT_PAXOS_SEED : Fuzzer.FIRST_SEED;
+            return paxos ? Fuzzer.FIRST_PAXOS_SEED : Fuzzer.FIRST_SEED;
         }
         if (paxos && given < Fuzzer.FIRST_PAXOS_SEED) {
             throw new BadOption("--from", given.toString(),

@@ -137,7 +137,7 @@ final class TestSession implements AutoCloseable {
         trials.next(TrialKind.QUIET);
         nodes = new TestCluster(cluster, cap, choice.takesLoads(), recording.directory(),
                 choice.config().systems().get(0).services());
-        // A simulated test must repeat exactly in every release, and probes would change its course.
+        // Probes would slow down a simulated test, which can span hours of virtual time.
         loads = new Loads(cluster, trials, nodes,
                 backend.description().simulated() ? 0 : choice.config().get(Settings.PROBE_RATE));
         nodes.beforeGoingOn(loads::goOn);

@@ -43,7 +43,7 @@ class FuzzCommandTest {
     @Test
     void nodesOnPaxosHaveSeedsOfTheirOwn() {
         assertEquals(0, fuzz("fuzz", "--protocol", "paxos", "--seeds", "3"), () -> out + err);
-        assertTrue(out.startsWith("3 seeds from 2000000000000000, "), out);
+        assertTrue(out.startsWith("3 seeds from 1000000000000000, "), out);
         assertEquals(2, fuzz("fuzz", "--protocol", "paxos", "--from", "4"));
         assertTrue(err.contains("--from 4: with --protocol paxos, the first seed must be at least 1000000000000000"),
                 err);

@@ -62,7 +62,7 @@ record Mutant(String name, String what, String file, String snippet, String repl
 
     /** Where a search for it begins: a seed tells which protocol the nodes run. */
     long firstSeed() {
-        return file.contains("axos") ? Fuzzer.DEFAULT_PAXOS_SEED : Fuzzer.FIRST_SEED;
+        return file.contains("axos") ? Fuzzer.FIRST_PAXOS_SEED : Fuzzer.FIRST_SEED;
     }
 
     /**

@@ -3,7 +3,6 @@ package dev.longhaul.chaos.simulation;
 import dev.longhaul.node.KeyValueMachine;
 import dev.longhaul.raft.Bytes;
 import dev.longhaul.raft.Configuration;
-import dev.longhaul.raft.Entry;
 import dev.longhaul.raft.Envelope;
 import dev.longhaul.raft.Input;
 import dev.longhaul.raft.Message;
@@ -15,7 +14,9 @@ import dev.longhaul.raft.ServerView;
 import dev.longhaul.raft.Snapshot;
 import dev.longhaul.raft.SnapshotChunk;
 import java.io.ByteArrayInputStream;
+import java.io.ByteArrayOutputStream;
 import java.io.DataInputStream;
+import java.io.DataOutputStream;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.ArrayDeque;
@@ -254,7 +255,7 @@ public final class Node extends Host {
         }
         leave(out.send());
         if (!out.apply().isEmpty()) {
-            machine.apply(unwrap(out.apply()));
+            machine.apply(out.apply());
             if (simulation.setup().behaviour().snapshots()) {
                 simulation.applied(out.apply());
                 takeSnapshotIfDue();
@@ -303,7 +304,7 @@ public final class Node extends Host {
         KeyValueMachine.Frozen frozen = machine.freeze();
         simulation.schedule(1 + simulation.snapshotTime() + disk.syncTime(), () -> {
             if (owner == life()) {
-                Bytes content = simulation.payloads().of(frozen);
+                Bytes content = encode(frozen);
                 machine.thaw();
                 takingSnapshot = false;
                 arrived(new SimDisk.Stored(
@@ -321,10 +322,19 @@ public final class Node extends Host {
         return restored;
     }
 
+    private static Bytes encode(KeyValueMachine.Frozen snapshot) {
+        ByteArrayOutputStream bytes = new ByteArrayOutputStream();
+        try {
+            snapshot.write(new DataOutputStream(bytes));
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+        return Bytes.of(bytes.toByteArray());
+    }
+
     private void restore(KeyValueMachine target, Snapshot snapshot, Bytes content) {
         try {
-            target.restore(snapshot,
-                    new DataInputStream(new ByteArrayInputStream(simulation.payloads().unwrap(content).array())));
+            target.restore(snapshot, new DataInputStream(new ByteArrayInputStream(content.array())));
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
@@ -353,13 +363,8 @@ public final class Node extends Host {
         if (replay == null || replay.lastApplied() > index) {
             replay = new KeyValueMachine(MAX_SESSIONS);
         }
-        replay.apply(unwrap(disk.log().subList((int) replay.lastApplied(), (int) index)));
+        replay.apply(disk.log().subList((int) replay.lastApplied(), (int) index));
         return replay.copy();
-    }
-
-    /** Returns entries as the state machine gets them, with commands in the node's encoding. */
-    public List<Entry> unwrap(List<Entry> entries) {
-        return simulation.payloads().unwrap(entries);
     }
 
     /** Whether a key of its state machine holds what the entry at {@code index} made of it. */

@@ -1,5 +1,6 @@
 package dev.longhaul.chaos.simulation;
 
+import dev.longhaul.node.PaxosMachine;
 import dev.longhaul.paxos.Envelope;
 import dev.longhaul.paxos.Input;
 import dev.longhaul.paxos.Output;
@@ -68,8 +69,8 @@ public final class PaxosNode extends Host {
     @Override
     void begin() {
         core = new PaxosServer(new ServerId(id()), members, simulation.setup().paxos().orElseThrow(),
-                simulation.payloads().paxosMachine(), disk.begin(random), random::nextLong);
-        requests = new PaxosRest(core, simulation.payloads());
+                new PaxosMachine(), disk.begin(random), random::nextLong);
+        requests = new PaxosRest(core);
         echoes = new Echoes();
         simulation.up(this);
         late();

@@ -4,6 +4,7 @@ import dev.longhaul.chaos.workload.Answer;
 import dev.longhaul.chaos.workload.Answer.Kind;
 import dev.longhaul.chaos.workload.Transport.Call;
 import dev.longhaul.node.KeyOperation;
+import dev.longhaul.node.OperationCodec;
 import dev.longhaul.node.PaxosMachine;
 import dev.longhaul.paxos.Input;
 import dev.longhaul.paxos.PaxosServer;
@@ -23,15 +24,13 @@ final class PaxosRest {
     private static final long PATIENCE = 10_000_000_000L;
 
     private final PaxosServer core;
-    private final Payloads payloads;
     private final Map<RequestId, Asked> waiting = new LinkedHashMap<>();
     private long lastNumber;
 
     private record Asked(Bytes key, long until, Consumer<Answer> answer) {}
 
-    PaxosRest(PaxosServer core, Payloads payloads) {
+    PaxosRest(PaxosServer core) {
         this.core = core;
-        this.payloads = payloads;
     }
 
     /** What the core is to be told; null when the answer needs nobody else. */
@@ -61,7 +60,8 @@ final class PaxosRest {
         }
         RequestId request = new RequestId(++lastNumber);
         waiting.put(request, new Asked(operation.key(), now + PATIENCE, call.answer()));
-        return new Input.Ask(request, operation.key(), payloads.of(operation), operation instanceof KeyOperation.Read);
+        return new Input.Ask(request, operation.key(), OperationCodec.encode(operation),
+                operation instanceof KeyOperation.Read);
     }
 
     /** Gives up what has taken too long. */
@@ -83,7 +83,7 @@ final class PaxosRest {
             return;
         }
         if (reply instanceof Reply.Done done) {
-            asked.answer().accept(Operations.answer(PaxosMachine.decode(payloads.unwrap(done.result())), 0));
+            asked.answer().accept(Operations.answer(PaxosMachine.decode(done.result()), 0));
         } else if (reply instanceof Reply.Unknown) {
             asked.answer().accept(answer(Kind.UNKNOWN));
         } else if (reply instanceof Reply.Refused) {

@@ -5,6 +5,7 @@ import dev.longhaul.chaos.workload.Answer.Kind;
 import dev.longhaul.chaos.workload.Transport.Call;
 import dev.longhaul.node.KeyOperation;
 import dev.longhaul.node.KeyValueMachine;
+import dev.longhaul.node.OperationCodec;
 import dev.longhaul.raft.Bytes;
 import dev.longhaul.raft.Event;
 import dev.longhaul.raft.Input;
@@ -54,7 +55,7 @@ final class SimulatedRest {
     /** What the core is to be told; null when the answer needs no log. */
     Input begin(SimulatedCall call) {
         if (call.call() == null) {
-            return new Input.Propose(wait(call, OPENING), simulation.payloads().of(KeyOperation.OpenSession.INSTANCE));
+            return new Input.Propose(wait(call, OPENING), OperationCodec.encode(KeyOperation.OpenSession.INSTANCE));
         }
         if (call.call() instanceof Call.Status) {
             call.answer().accept(new Answer(Kind.DONE, term, leaderId(), 0, ""));
@@ -84,7 +85,7 @@ final class SimulatedRest {
             return null;
         }
         return new Input.Propose(wait(call, write.remaining()),
-                simulation.payloads().of(call.once() == null ? command : new KeyOperation.Once(call.once(), command)));
+                OperationCodec.encode(call.once() == null ? command : new KeyOperation.Once(call.once(), command)));
     }
 
     /** Names a request of whoever runs the cluster; nobody waits for its answer. */

@@ -40,7 +40,6 @@ public final class Simulation {
     /** Those that look at messages which leave: few of many. */
     private Invariant[] readers = new Invariant[0];
     private List<PaxosInvariant> ofPaxos = List.of();
-    private Payloads payloads = new Payloads();
     private long snapshotTime;
     private Timeline timeline = Timeline.NONE;
     private long now;
@@ -89,11 +88,6 @@ public final class Simulation {
         timeline = to;
     }
 
-    /** Gives payloads the sizes with which the fuzzer's older seeds were recorded. Call it before the run. */
-    public void useLegacyPayloads() {
-        payloads = new LegacyPayloads();
-    }
-
     /** Makes each snapshot take this many nanoseconds to write, in addition to its sync. */
     public void snapshotTime(long nanos) {
         snapshotTime = nanos;
@@ -101,10 +95,6 @@ public final class Simulation {
 
     long snapshotTime() {
         return snapshotTime;
-    }
-
-    Payloads payloads() {
-        return payloads;
     }
 
     Setup setup() {

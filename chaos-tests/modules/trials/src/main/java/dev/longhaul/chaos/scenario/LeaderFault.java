@@ -31,7 +31,7 @@ final class LeaderFault {
 
     /** The fewest that give a median its confidence interval, and two for each of three regions. */
     static final int DEFAULT_TRIALS = 6;
-    /** A simulation keeps the counts of its releases, so that their seeds repeat. */
+    /** Simulated trials are cheap, so more of them run. */
     private static final int SIMULATED_TRIALS = 10;
     private static final int SIMULATED_FOR_DECISION = 20;
 

@@ -84,7 +84,7 @@ final class RecoveryWatch {
 
     /**
      * The last active fault is about to be healed. The simulation watches only recovery trials: its links recover at
-     * once, and a probe would change the results of every released seed.
+     * once, so a probe would only slow it down.
      *
      * @param load the clients, if they are running
      */

@@ -271,7 +271,7 @@ public record Trials(Timeouts timeouts, World world, Clients clients, Workload w
 
     /** Whether the leader's region matters, and Longhaul may choose it. Some deployments and settings fix it. */
     public boolean rotatesLeader() {
-        // A simulation's seed must reproduce its trials in every release.
+        // A simulation runs more trials, and saves the time of moving the leader before each.
         return !nodesAreNear() && !traits.leaderless() && !traits.isCutByRegion() && !settings.isIn(Mode.SIMULATED)
                 && Stream.of(Settings.INSTALLATION, Settings.NODE_PREFERRED_LEADERS, Settings.NODE_TIMEOUTS)
                         .noneMatch(settings::has);

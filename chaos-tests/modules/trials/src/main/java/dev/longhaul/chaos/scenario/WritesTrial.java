@@ -44,7 +44,7 @@ record WritesTrial(Trials trials, String name, int leader, long until) implement
     /**
      * Each voter gets a window, unless Longhaul cannot move the leader, the system has none, or the nodes are so near
      * that any leader will do. Latency does not depend on the election timeout, so of the default timeouts only the
-     * longest is measured. A simulation measures all, as its releases did.
+     * longest is measured. A simulation measures all, because its windows are cheap.
      */
     private static int count(Configuration configuration) {
         SettingValues values = configuration.config().values();

@@ -163,7 +163,7 @@ public final class ScheduleReader {
         for (Fields step : withSteps && !ordered ? fields.list("schedule", 1, MOST_STEPS, STEP) : List.<Fields>of()) {
             steps.add(step(step));
             if (end(steps.get(steps.size() - 1)) > LONGEST) {
-                // Releases ran such schedules, and a simulation finishes them quickly.
+                // Only a warning, because a simulation finishes such a schedule quickly.
                 Warnings.add(step.error("at", TOO_LONG).getMessage());
             }
             if (lastsToTheEnd(step) && !fields.has("length")) {

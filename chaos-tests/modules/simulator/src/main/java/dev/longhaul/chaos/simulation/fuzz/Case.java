@@ -26,8 +26,8 @@ import java.util.random.RandomGenerator;
  */
 record Case(long seed, Setup setup, Topology topology, Workload load, long length, List<FuzzStep> steps) {
     /**
-     * From this seed on a case draws also what nodes learned to do later, from streams of its own; all else is drawn as before. The seeds below it do
-     * what they always did.
+     * From this seed on a case also draws snapshots, reads and sessions. Each higher range adds kinds of faults. The lower
+     * ranges give simpler cases, which expose some mutants sooner.
      */
     static final long LATER = 1_000_000_000_000L;
     /** From this seed on the members may change, too. */
@@ -160,11 +160,6 @@ record Case(long seed, Setup setup, Topology topology, Workload load, long lengt
         return options.lease() > 0 && step.kind() == FuzzStep.Kind.CLOCK_STEP
                 || options.lease() > options.electionTimeoutMin() / 10 * SHORT_LEASE
                         && step.kind() == FuzzStep.Kind.CLOCK_RATE;
-    }
-
-    /** Whether the seed was recorded before simulated messages had the sizes of the node's encoding. */
-    boolean hasLegacyPayloads() {
-        return seed < (setup.paxos().isPresent() ? Fuzzer.DEFAULT_PAXOS_SEED : Fuzzer.FIRST_SEED);
     }
 
     /** Returns how long a snapshot takes to write, in nanoseconds. During a slow one, many commands are applied. */

@@ -9,12 +9,10 @@ import java.util.stream.IntStream;
 
 /** Plays cases and shrinks those that end badly. */
 public final class Fuzzer {
-    /** The first whose case may draw all that nodes can do. Those below it are of an earlier version, and do what they always did. */
+    /** The first whose case may draw all that nodes can do. Lower seeds draw fewer kinds of faults. */
     public static final long FIRST_SEED = 10_000_000_000_000L;
     /** From this one on the nodes run Paxos. */
     public static final long FIRST_PAXOS_SEED = 1_000_000_000_000_000L;
-    /** The first Paxos seed whose messages have the sizes of the node's encoding. */
-    public static final long DEFAULT_PAXOS_SEED = 2 * FIRST_PAXOS_SEED;
     /** How many plays shrinking may take. */
     private static final int MOST_PLAYS = 1000;
     /** An exception that a core or the simulator threw by itself, or a heap that it filled. */

@@ -38,9 +38,6 @@ abstract class Played implements Observer {
         this.timeline = timeline;
         Streams streams = new Streams(what.seed());
         simulation = new Simulation(what.setup(), purpose -> streams.named(purpose).generator(), this);
-        if (what.hasLegacyPayloads()) {
-            simulation.useLegacyPayloads();
-        }
         simulation.trace();
         simulation.tell(timeline);
         simulation.limit(MAX_EVENTS);

@@ -38,7 +38,7 @@ final class AppliedOnce extends RaftInvariant {
         if (output.apply().isEmpty()) {
             return;
         }
-        for (Entry entry : node.unwrap(output.apply())) {
+        for (Entry entry : output.apply()) {
             SessionCommands.of(entry).map(AppliedOnce::command).ifPresent(command -> {
                 if (first.computeIfAbsent(command, any -> entry.index()) < entry.index()) {
                     own.add(entry.index());

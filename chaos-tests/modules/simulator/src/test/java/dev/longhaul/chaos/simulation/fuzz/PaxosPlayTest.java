@@ -17,7 +17,7 @@ class PaxosPlayTest {
     @Tag("long")
     @Test
     void noSeedBreaksAnInvariant() {
-        for (long seed = Fuzzer.DEFAULT_PAXOS_SEED; seed < Fuzzer.DEFAULT_PAXOS_SEED + SEEDS; seed++) {
+        for (long seed = FIRST; seed < FIRST + SEEDS; seed++) {
             Finding found = Fuzzer.play(seed);
             assertTrue(found.clean(), () -> found.reproduce() + ": " + found.text());
         }
