@@ -1,6 +1,7 @@
 package dev.longhaul.chaos.cli;
 
 import dev.longhaul.chaos.scenario.BadChoice;
+import dev.longhaul.chaos.scenario.RunProperties;
 import dev.longhaul.chaos.scenario.Setting;
 import dev.longhaul.chaos.scenario.Settings;
 import dev.longhaul.results.report.page.Words;
@@ -29,7 +30,7 @@ final class Flags implements IParameterPreprocessor {
             List<String> shown = properties().stream().map(setting -> "-D" + setting.spellings().get(0)).toList();
             given.forEach((name, value) -> {
                 if (!names.contains(Settings.releasedName(name))) {
-                    throw new BadChoice(name, value,
+                    throw new BadChoice(Settings.typedName(name), value,
                             "'longhaul " + command + "' takes only " + Words.list(shown) + "." + hint);
                 }
             });
@@ -43,9 +44,24 @@ final class Flags implements IParameterPreprocessor {
             String argument = arguments.pop();
             rewritten.add(argument.startsWith("--") ? rewrite(argument, arguments, command) : argument);
         }
+        if (command.userObject() instanceof TakesProperties) {
+            rewritten.forEach(argument -> refuseStoredName(argument, command));
+        }
         Collections.reverse(rewritten);
         arguments.addAll(rewritten);
         return false;
+    }
+
+    private static void refuseStoredName(String argument, CommandSpec command) {
+        if (!argument.startsWith("-D")) {
+            return;
+        }
+        String[] parts = argument.substring(2).split("=", 2);
+        try {
+            RunProperties.refuseStoredName(parts[0], parts.length == 2 ? parts[1] : "");
+        } catch (BadChoice wrong) {
+            throw new ParameterException(command.commandLine(), wrong.getMessage());
+        }
     }
 
     private static String rewrite(String argument, Stack<String> rest, CommandSpec command) {

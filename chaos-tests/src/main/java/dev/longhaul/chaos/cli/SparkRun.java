@@ -175,7 +175,7 @@ final class SparkRun {
         }
         List<String> words = new ArrayList<>(List.of(Main.class.getName()));
         command.words().forEach(word -> words.add(inputs.relative(word)));
-        properties.forEach((name, value) -> words.add("-D" + name + "=" + inputs.relative(value)));
+        properties.forEach((name, value) -> words.add("-D" + Settings.typedName(name) + "=" + inputs.relative(value)));
         return words;
     }
 }

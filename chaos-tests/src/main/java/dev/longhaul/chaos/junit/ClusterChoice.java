@@ -51,7 +51,7 @@ record ClusterChoice(World world, Timeouts timeouts, String protection, String b
         Map<String, String> words = new LinkedHashMap<>();
         words.put("regions", CloudSites.isList(place.topology())
                 ? place.topology()
-                : one(place, place.topologyAttribute(), place.topology(), "topology"));
+                : one(place, "topology", place.topology(), "topology"));
         words.put("systems", one(place, "system", asked.system(), "system"));
         boolean own = asked.system().equals(Cell.OWN);
         if (own || !asked.timeouts().isEmpty()) {
@@ -97,7 +97,7 @@ record ClusterChoice(World world, Timeouts timeouts, String protection, String b
         } catch (BadChoice wrong) {
             throw new ExtensionConfigurationException(told(place, context, wrong), wrong);
         } catch (ProfileException wrong) {
-            throw place.refused(place.topologyAttribute(), '"' + place.topology() + '"', wrong.getMessage(), wrong);
+            throw place.refused("topology", '"' + place.topology() + '"', wrong.getMessage(), wrong);
         }
     }
 
@@ -122,7 +122,7 @@ record ClusterChoice(World world, Timeouts timeouts, String protection, String b
         try {
             system.requireRoles(world);
         } catch (IllegalArgumentException lacking) {
-            throw place.refused(place.topologyAttribute(), '"' + place.topology() + '"', lacking.getMessage(), null);
+            throw place.refused("topology", '"' + place.topology() + '"', lacking.getMessage(), null);
         }
     }
 
@@ -146,9 +146,7 @@ record ClusterChoice(World world, Timeouts timeouts, String protection, String b
         Optional<String> override = context.getConfigurationParameter(PREFIX + name);
         String cure = wrong.cure().replace("-Dsystems", "system").replaceAll("-D(cluster|timeouts|protection)\\b",
                 "$1");
-        String attribute = name.equals("regions")
-                ? place.topologyAttribute()
-                : name.equals("systems") ? "system" : name;
+        String attribute = name.equals("regions") ? "topology" : name.equals("systems") ? "system" : name;
         return override.isPresent()
                 ? "configuration parameter " + PREFIX + name + " = " + override.get() + ": " + cure
                 : place.told(attribute, '"' + wrong.value() + '"') + ": " + cure;

@@ -64,31 +64,16 @@ public final class Faults {
 
     /** Partitions the target from the other nodes and from the clients on their side, in both directions. */
     public Effect partition(Target target) {
-        return cutOff(target);
+        return apply(new Fault.CutOff(target));
     }
 
     /** Blocks traffic from the other nodes to the target. The target can still send. */
     public Effect inboundPartition(Target target) {
-        return deaf(target);
+        return apply(new Fault.Deaf(target));
     }
 
     /** Blocks traffic from the target to the other nodes. The target can still receive. */
     public Effect outboundPartition(Target target) {
-        return mute(target);
-    }
-
-    /** The older name of {@link #partition}. */
-    public Effect cutOff(Target target) {
-        return apply(new Fault.CutOff(target));
-    }
-
-    /** The older name of {@link #inboundPartition}. */
-    public Effect deaf(Target target) {
-        return apply(new Fault.Deaf(target));
-    }
-
-    /** The older name of {@link #outboundPartition}. */
-    public Effect mute(Target target) {
         return apply(new Fault.Mute(target));
     }
 
@@ -170,11 +155,6 @@ public final class Faults {
      * @throws IllegalStateException if one of its faults did not take effect
      */
     public void execute(Path file) {
-        play(file);
-    }
-
-    /** The older name of {@link #execute}. */
-    public void play(Path file) {
         loads.goOn();
         Schedule schedule = ScheduleReader
                 .read(file, cluster.backend().name(), ProcedurePlayer.placement(cluster), Settings.IN_FILES).schedule();

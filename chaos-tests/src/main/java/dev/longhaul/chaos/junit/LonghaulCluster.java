@@ -33,10 +33,7 @@ public @interface LonghaulCluster {
      * Where the nodes and the clients are: the name of a topology, the path of a YAML file, or a list of cloud sites
      * such as {@code aws:eu-central-1,gcp:europe-west4,azure:northeurope}. Default: us-eu-ap.
      */
-    String topology() default "";
-
-    /** The older name of {@link #topology()}. Set only one of the two. */
-    String world() default Place.DEFAULT_TOPOLOGY;
+    String topology() default Place.DEFAULT_TOPOLOGY;
 
     /** How many nodes: the first so many of the world; 0 takes all that it has. */
     int nodes() default 0;

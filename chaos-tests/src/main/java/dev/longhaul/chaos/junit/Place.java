@@ -39,24 +39,11 @@ record Place(LonghaulCluster annotation, String where) {
                 : ((Class<?>) element).getName();
     }
 
-    /** The attribute by which the test names its topology, so that errors quote what the user wrote. */
-    String topologyAttribute() {
-        return annotation.topology().isEmpty() ? "world" : "topology";
-    }
-
-    /** @throws ExtensionConfigurationException if {@code topology} and {@code world} name different topologies */
     String topology() {
-        if (annotation.topology().isEmpty()) {
-            return annotation.world();
-        }
-        if (!annotation.world().equals(DEFAULT_TOPOLOGY) && !annotation.world().equals(annotation.topology())) {
-            throw refused("world", '"' + annotation.world() + '"',
-                    "'world' is the older name of 'topology', which is also set. Remove 'world'.", null);
-        }
         return annotation.topology();
     }
 
-    /** For example {@code @LonghaulCluster(world = "us-eu-pa") on com.example.LeaderLossTest}. */
+    /** For example {@code @LonghaulCluster(topology = "us-eu-pa") on com.example.LeaderLossTest}. */
     String told(String attribute, String value) {
         return "@LonghaulCluster(" + attribute + " = " + value + ") on " + where;
     }

@@ -48,11 +48,6 @@ public final class TestCluster {
 
     /** The regions of the nodes and the clients, and the latencies between them. */
     public World topology() {
-        return world();
-    }
-
-    /** The older name of {@link #topology()}. */
-    public World world() {
         return cluster.world();
     }
 
@@ -69,10 +64,10 @@ public final class TestCluster {
      * @return {@code host:port}
      */
     public String address(String region, int node) {
-        int client = ClientRegions.demand(region, world().clients());
-        if (node < 0 || node >= world().nodes().size()) {
+        int client = ClientRegions.demand(region, topology().clients());
+        if (node < 0 || node >= topology().nodes().size()) {
             throw new IllegalArgumentException("node " + node + " does not exist. The cluster has nodes 0 to "
-                    + (world().nodes().size() - 1) + ".");
+                    + (topology().nodes().size() - 1) + ".");
         }
         if (cluster.addresses().isEmpty()) {
             throw new IllegalStateException("simulated nodes have no network addresses. Use cluster = \"processes\".");

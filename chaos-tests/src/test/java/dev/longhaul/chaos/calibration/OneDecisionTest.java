@@ -106,7 +106,7 @@ class OneDecisionTest {
     @CsvSource({"off, 0", "on, 3"})
     void aLiveRunWithASettingThatFails(String enforced, int exit) throws IOException {
         Command run = execute("run", "--runs", folder.resolve("runs").toString(), "-Dcluster=simulated", "-Dseed=1",
-                "-Dregions=us-eu-ap", "-Dtimeouts=50-100,800-1200", "-Dsuites=ElectionFrequency", "-Dtwin=off",
+                "-Dregions=us-eu-ap", "-Dtimeouts=50-100,800-1200", "-Dsuites=ElectionFrequency", "-Dsimulation=off",
                 "-Dobjective.enforce=" + enforced);
 
         try (Stream<Path> runs = Files.list(folder.resolve("runs"))) {

@@ -17,7 +17,7 @@ import picocli.CommandLine;
 
 class AgreeCommandTest {
     private static final List<String> TRIALS = List.of("-Dregions=single-zone", "-Dtimeouts=150-300",
-            "-Dprotection=none", "-Dsuites=TimeToLeader", "-Dfaults=kill", "-Dtrials=20", "-Dtwin=off");
+            "-Dprotection=none", "-Dsuites=TimeToLeader", "-Dfaults=kill", "-Dtrials=20", "-Dsimulation=off");
 
     @TempDir
     Path runs;

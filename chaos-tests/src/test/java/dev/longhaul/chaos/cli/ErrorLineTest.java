@@ -36,7 +36,7 @@ class ErrorLineTest {
         Path file = Files.createFile(folder.resolve("file"));
         assertTold(file + " is not a directory; choose another directory with --runs DIR", "run", "--runs=" + file,
                 "-Dcluster=simulated",
-                "-Dregions=single-zone", "-Dtrials=1", "-Dtwin=off", "-Dtimeouts=800-1200");
+                "-Dregions=single-zone", "-Dtrials=1", "-Dsimulation=off", "-Dtimeouts=800-1200");
     }
 
     @Test
@@ -53,7 +53,7 @@ class ErrorLineTest {
         StringWriter out = new StringWriter();
         Path runs = folder.resolve("runs");
         Main.line().setOut(new PrintWriter(out)).execute("run", "--runs=" + runs, "-Dcluster=simulated",
-                "-Dregions=single-zone", "-Dtrials=1", "-Dtwin=off", "-Dtimeouts=800-1200", "-Dsuites=TimeToLeader",
+                "-Dregions=single-zone", "-Dtrials=1", "-Dsimulation=off", "-Dtimeouts=800-1200", "-Dsuites=TimeToLeader",
                 "-Dfaults=kill", "-Dseed=1");
         Path run;
         try (var all = Files.list(runs)) {

@@ -1,6 +1,7 @@
 package dev.longhaul.chaos.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.longhaul.chaos.scenario.RunProperties;
 import dev.longhaul.chaos.scenario.Setting;
@@ -11,6 +12,7 @@ import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import picocli.CommandLine.Model.CommandSpec;
 
@@ -60,6 +62,13 @@ class FlagsTest {
             assertThat(parsed("play run " + flag + " out").findOption("--stories").<Optional<Path>>getValue().get())
                     .hasFileName("out");
         }
+    }
+
+    @ParameterizedTest
+    @CsvSource({"run -Dtwin=off, simulation", "decision --options all, deployments",
+            "decision --installation=trial.yaml, existing-cluster"})
+    void aNameThatOnlyStoredFilesHaveIsRefusedWithTheRightOne(String arguments, String right) {
+        assertThatThrownBy(() -> parsed(arguments)).hasMessageContaining("did you mean -D" + right + "?");
     }
 
     @Test

@@ -102,7 +102,7 @@ class PrintedCommandsTest {
         Path topology = Files.writeString(folder.resolve("my sites.yaml"),
                 "title: T\nnodes: [a, a, a]\nlocal: {roundTrip: 1, source: assumed}");
         Path first = folder.resolve("first");
-        Main.execute("run", "-Dcluster=simulated", "-Dregions=" + topology, "-Dtimeouts=150-300", "-Dtwin=off",
+        Main.execute("run", "-Dcluster=simulated", "-Dregions=" + topology, "-Dtimeouts=150-300", "-Dsimulation=off",
                 "-Dsuites=TimeToLeader",
                 "-Dfaults=kill", "-Dtrials=1", "--runs=" + first);
         Path run = onlyRun(first);

@@ -149,7 +149,7 @@ class UnfinishedRunTest {
     @Test
     void aRunKeepsEveryOldRunThatItsCommandNames() throws IOException {
         List<String> command = new ArrayList<>(List.of("run", "--runs=" + folder, "-Dcluster=simulated",
-                "-Dregions=single-zone", "-Dtimeouts=150-300", "-Dsuites=Safety", "-Dtrials=1", "-Dtwin=off"));
+                "-Dregions=single-zone", "-Dtimeouts=150-300", "-Dsuites=Safety", "-Dtrials=1", "-Dsimulation=off"));
         List<Path> old = new ArrayList<>();
         for (int i = 10; i < 33; i++) {
             old.add(Files.createDirectory(folder.resolve("20200101-0000" + i)));

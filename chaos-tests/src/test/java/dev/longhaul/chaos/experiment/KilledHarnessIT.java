@@ -97,7 +97,7 @@ class KilledHarnessIT {
 
     private Process begin(Path runs) throws IOException {
         return longhaul("run", "--verbose", "-Dcluster=processes", "-Dregions=single-zone", "-Dtimeouts=150-300",
-                "-Dsuites=TimeToLeader", "-Dtrials=20", "-Dworkload=register", "-Dtwin=off", "--runs", runs.toString());
+                "-Dsuites=TimeToLeader", "-Dtrials=20", "-Dworkload=register", "-Dsimulation=off", "--runs", runs.toString());
     }
 
     private static Path directory(Path runs) {

@@ -30,7 +30,7 @@ class StoppedRunTest {
         run = new ProcessBuilder(ProcessHandle.current().info().command().orElse("java"), "-cp",
                 System.getProperty("java.class.path"), Main.class.getName(), "run", "--runs=" + runs,
                 "-Dcluster=simulated", "-Dregions=us-eu-ap", "-Dtimeouts=800-1200", "-Dsuites=TimeToLeader",
-                "-Dfaults=kill", "-Dtrials=1", "-Dtwin=month", "-Dseed=1").redirectErrorStream(true).start();
+                "-Dfaults=kill", "-Dtrials=1", "-Dsimulation=month", "-Dseed=1").redirectErrorStream(true).start();
         out = run.inputReader();
         for (String line = out.readLine(); !line.contains(": 1 trial run"); line = out.readLine()) {
             assertTrue(run.isAlive(), line);

@@ -11,7 +11,7 @@ import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The standard terms in the JUnit API do the same as the older names. */
+/** The standard terms in the JUnit API select the faults that stored runs know by older names. */
 class AliasesTest {
     @TempDir
     private Path runs;
@@ -64,14 +64,5 @@ class AliasesTest {
     void anErrorQuotesTheAttributeThatTheTestUsed() {
         assertThat(new Kit(Misspelled.class, runs).failure().orElseThrow())
                 .hasMessageContainingAll("@LonghaulCluster(topology = \"us-eu-pa\")", "'us-eu-ap'");
-    }
-
-    @LonghaulCluster(topology = "three-az", world = "single-zone", cluster = "simulated")
-    static class Conflicting extends Aliased {}
-
-    @Test
-    void twoDifferentTopologiesAreRejected() {
-        assertThat(new Kit(Conflicting.class, runs).failure().orElseThrow())
-                .hasMessageContainingAll("world = \"single-zone\"", "'topology'");
     }
 }

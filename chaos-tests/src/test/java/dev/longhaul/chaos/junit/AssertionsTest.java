@@ -66,7 +66,7 @@ class AssertionsTest {
                 .p99(), "but found 0", "calibration before: 0-1", "/runs/x");
     }
 
-    @LonghaulCluster(world = "us-eu-ap", timeouts = "800-1200", cluster = "simulated")
+    @LonghaulCluster(topology = "us-eu-ap", timeouts = "800-1200", cluster = "simulated")
     static class Nothing {
         @Test
         void wasDone(TestRun run) {
@@ -90,12 +90,12 @@ class AssertionsTest {
         assertEquals(Optional.empty(), new Kit(Nothing.class, runs).failure());
     }
 
-    @LonghaulCluster(world = "us-eu-ap", timeouts = "800-1200", cluster = "simulated")
+    @LonghaulCluster(topology = "us-eu-ap", timeouts = "800-1200", cluster = "simulated")
     static class Forged {
         @Test
         void lines(TestCluster cluster, Loads loads, Faults faults, TestRun run) {
             loads.start(Workload.mixed(20, "k-"));
-            faults.cutOff(LEADER);
+            faults.partition(LEADER);
             cluster.advance(Duration.ofSeconds(30));
             faults.heal();
             List<Operation> real = new ArrayList<>(run.recorded().operations());

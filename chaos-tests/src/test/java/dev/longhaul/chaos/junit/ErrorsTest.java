@@ -40,7 +40,7 @@ class ErrorsTest {
         assertEquals(0, runs.toFile().list().length, "a run directory is left");
     }
 
-    @LonghaulCluster(world = "us-eu-pa", cluster = "simulated")
+    @LonghaulCluster(topology = "us-eu-pa", cluster = "simulated")
     static class World {
         @Test
         void test() {
@@ -50,11 +50,11 @@ class ErrorsTest {
 
     @Test
     void anUnknownWorldWithTheNearest() {
-        refused(World.class, "@LonghaulCluster(world = \"us-eu-pa\") on " + World.class.getName(),
+        refused(World.class, "@LonghaulCluster(topology = \"us-eu-pa\") on " + World.class.getName(),
                 "did you mean 'us-eu-ap'?");
     }
 
-    @LonghaulCluster(world = "us-eu-ap,three-az", cluster = "simulated")
+    @LonghaulCluster(topology = "us-eu-ap,three-az", cluster = "simulated")
     static class Worlds {
         @Test
         void test() {
@@ -64,10 +64,10 @@ class ErrorsTest {
 
     @Test
     void twoWorlds() {
-        refused(Worlds.class, "world = \"us-eu-ap,three-az\"", "exactly one topology");
+        refused(Worlds.class, "topology = \"us-eu-ap,three-az\"", "exactly one topology");
     }
 
-    @LonghaulCluster(world = "no/such.yaml", cluster = "simulated")
+    @LonghaulCluster(topology = "no/such.yaml", cluster = "simulated")
     static class File {
         @Test
         void test() {
@@ -77,10 +77,10 @@ class ErrorsTest {
 
     @Test
     void aFileThatIsNotThere() {
-        refused(File.class, "world = \"no/such.yaml\"", "no/such.yaml");
+        refused(File.class, "topology = \"no/such.yaml\"", "no/such.yaml");
     }
 
-    @LonghaulCluster(world = "src/test/resources/released/commands/loss-column.yaml", cluster = "simulated")
+    @LonghaulCluster(topology = "src/test/resources/released/commands/loss-column.yaml", cluster = "simulated")
     static class Ambiguous {
         @Test
         void test() {
@@ -120,7 +120,7 @@ class ErrorsTest {
         refused(Protection.class, "protection = \"prevoet\"", "did you mean 'prevote'?");
     }
 
-    @LonghaulCluster(world = "three-az", nodes = 5, cluster = "simulated")
+    @LonghaulCluster(topology = "three-az", nodes = 5, cluster = "simulated")
     static class Nodes {
         @Test
         void test() {
@@ -256,7 +256,7 @@ class ErrorsTest {
         refused(NoConstructor.class, "service = Parametric.class", "no-argument constructor");
     }
 
-    @LonghaulCluster(world = "single-zone", timeouts = "150-300", cluster = "containers")
+    @LonghaulCluster(topology = "single-zone", timeouts = "150-300", cluster = "containers")
     static class NoContainers {
         @Test
         void test() {
@@ -285,7 +285,7 @@ class ErrorsTest {
                 NoAnnotation.class.getName() + ", test", "neither the test nor its class has @LonghaulCluster");
     }
 
-    @LonghaulCluster(world = "single-zone", timeouts = "150-300", cluster = "simulated")
+    @LonghaulCluster(topology = "single-zone", timeouts = "150-300", cluster = "simulated")
     static class TooEarly {
         private TooEarly(TestCluster cluster) {
             fail("it must not begin");
@@ -303,7 +303,7 @@ class ErrorsTest {
                 + " test runs");
     }
 
-    @LonghaulCluster(world = "single-zone", timeouts = "150-300", cluster = "simulated")
+    @LonghaulCluster(topology = "single-zone", timeouts = "150-300", cluster = "simulated")
     static class Occupied {
         @Test
         void test() {

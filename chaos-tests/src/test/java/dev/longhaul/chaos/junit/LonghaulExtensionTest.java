@@ -43,7 +43,7 @@ class LonghaulExtensionTest {
         return RunReader.read(runs.resolve(tests.getName()).resolve(directory));
     }
 
-    @LonghaulCluster(world = "three-az", timeouts = "150-300/50", cluster = "simulated")
+    @LonghaulCluster(topology = "three-az", timeouts = "150-300/50", cluster = "simulated")
     static class Losses {
         @Test
         void happen(TestCluster cluster, Loads loads, Faults faults, TestRun run) throws IOException {
@@ -53,7 +53,7 @@ class LonghaulExtensionTest {
             assertEquals(List.of(before), kill.nodes());
             assertNotEquals(before, cluster.awaitLeader());
             faults.heal();
-            faults.cutOff(LEADER);
+            faults.partition(LEADER);
             cluster.awaitLeader();
             cluster.advance(Duration.ofSeconds(1));
             faults.heal();
@@ -91,7 +91,7 @@ class LonghaulExtensionTest {
         assertFalse(Files.exists(run.directory().resolve("report.html")), "a report is for a test that failed");
     }
 
-    @LonghaulCluster(world = "three-az", timeouts = "150-300/50", cluster = "simulated")
+    @LonghaulCluster(topology = "three-az", timeouts = "150-300/50", cluster = "simulated")
     static class Refused {
         @Test
         void isNoLeader(TestCluster cluster, Faults faults) {
@@ -120,9 +120,9 @@ class LonghaulExtensionTest {
 
     static class Left {
         @Test
-        @LonghaulCluster(world = "global-5", nodes = 3, timeouts = "800-1200", cluster = "simulated")
+        @LonghaulCluster(topology = "global-5", nodes = 3, timeouts = "800-1200", cluster = "simulated")
         void inEffect(TestCluster cluster, Loads loads, Faults faults) {
-            assertEquals(3, cluster.world().nodes().size());
+            assertEquals(3, cluster.topology().nodes().size());
             loads.start(Workload.mixed(20, ""));
             faults.kill(LEADER);
             faults.pause(FOLLOWER);
@@ -137,7 +137,7 @@ class LonghaulExtensionTest {
         assertTrue(run.operations().stream().anyMatch(operation -> !operation.writes()), "keys are read back");
     }
 
-    @LonghaulCluster(world = "single-zone", timeouts = "150-300", cluster = "simulated")
+    @LonghaulCluster(topology = "single-zone", timeouts = "150-300", cluster = "simulated")
     static class Fails {
         @Test
         void atOnce(Loads loads, Faults faults) {
@@ -158,7 +158,7 @@ class LonghaulExtensionTest {
         assertTrue(run.faults().stream().allMatch(fault -> fault.healed() > 0));
     }
 
-    @LonghaulCluster(world = "single-zone", timeouts = "150-300", cluster = "simulated")
+    @LonghaulCluster(topology = "single-zone", timeouts = "150-300", cluster = "simulated")
     static class Repeated {
         private TestCluster before;
 
@@ -184,7 +184,7 @@ class LonghaulExtensionTest {
         }
     }
 
-    @LonghaulCluster(world = "us-eu-ap", timeouts = "800-1200", cluster = "simulated")
+    @LonghaulCluster(topology = "us-eu-ap", timeouts = "800-1200", cluster = "simulated")
     static class Plays {
         @Test
         void aSchedule(TestCluster cluster, Faults faults, TestRun run) throws IOException {
@@ -196,7 +196,7 @@ class LonghaulExtensionTest {
                       - {at: 1s, fault: cut_off, target: leader, for: 5s}
                       - {at: 2s, fault: slow, target: follower, delay: 50 ms, for: 1s}
                     """);
-            faults.play(file);
+            faults.execute(file);
             assertTrue(cluster.leader().isPresent());
             assertThat(run).isLinearizable().hasNoLostWrites().hasNoStaleReads().hasNoTwoLeadersInOneTerm();
             assertThrows(AssertionError.class, () -> assertThat(run).timeToLeader().median(),
@@ -214,7 +214,7 @@ class LonghaulExtensionTest {
                 run.faults().stream().map(fault -> fault.trial()).toList());
     }
 
-    @LonghaulCluster(world = "us-eu-ap", timeouts = "800-1200", cluster = "simulated")
+    @LonghaulCluster(topology = "us-eu-ap", timeouts = "800-1200", cluster = "simulated")
     static class Misses {
         @Test
         void nobody(Faults faults) {
@@ -232,7 +232,7 @@ class LonghaulExtensionTest {
         assertEquals(1, run.trials().stream().filter(trial -> !trial.valid()).count());
     }
 
-    @LonghaulCluster(world = "us-eu-ap", timeouts = "50-60/20", cluster = "simulated")
+    @LonghaulCluster(topology = "us-eu-ap", timeouts = "50-60/20", cluster = "simulated")
     static class NeverLed {
         @Test
         void begins(TestCluster cluster, TestRun run) {

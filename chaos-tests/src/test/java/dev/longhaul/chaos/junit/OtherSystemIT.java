@@ -35,7 +35,7 @@ class OtherSystemIT {
     @TempDir
     private Path runs;
 
-    @LonghaulCluster(system = DESCRIPTOR, world = "us-eu-ap", cluster = "processes")
+    @LonghaulCluster(system = DESCRIPTOR, topology = "us-eu-ap", cluster = "processes")
     static class Stranger {
         private static HttpRequest.Builder own(String node) {
             return HttpRequest.newBuilder(URI.create("http://" + node + "/kv/own"));

@@ -41,13 +41,13 @@ class OthersLibrariesIT {
 
     static class Theirs {
         @Test
-        @LonghaulCluster(world = "single-zone", timeouts = "150-300", cluster = "processes")
+        @LonghaulCluster(topology = "single-zone", timeouts = "150-300", cluster = "processes")
         void onRealNodes(Loads loads, Faults faults, TestCluster cluster, TestRun run) {
             aLostLeaderIsReplaced(loads, faults, cluster, run);
         }
 
         @Test
-        @LonghaulCluster(world = "single-zone", timeouts = "150-300", cluster = "simulated")
+        @LonghaulCluster(topology = "single-zone", timeouts = "150-300", cluster = "simulated")
         void inVirtualTime(Loads loads, Faults faults, TestCluster cluster, TestRun run) {
             aLostLeaderIsReplaced(loads, faults, cluster, run);
         }

@@ -147,15 +147,15 @@ class OwnServiceIT {
         }
     }
 
-    @LonghaulCluster(world = "three-az", service = Objects.class)
+    @LonghaulCluster(topology = "three-az", service = Objects.class)
     static class InTheJvm {
         @Test
         void linksAreCutAndProcessesAreNot(TestCluster cluster, Faults faults, TestRun run) {
-            String region = cluster.world().clients().get(0);
+            String region = cluster.topology().clients().get(0);
             assertEquals(3, Greeter.OPEN.get());
             assertEquals(List.of(1, 2), Objects.peersOfTheFirst.stream().map(OwnServiceIT::heard).toList());
             assertEquals(2, heard(cluster.address(region, 2)));
-            faults.cutOff(Target.node(2));
+            faults.partition(Target.node(2));
             assertEquals(List.of(1, -1), Objects.peersOfTheFirst.stream().map(OwnServiceIT::heard).toList());
             faults.heal();
             assertEquals(List.of(1, 2), Objects.peersOfTheFirst.stream().map(OwnServiceIT::heard).toList());
@@ -181,7 +181,7 @@ class OwnServiceIT {
         }
     }
 
-    @LonghaulCluster(world = "three-az", service = Nothing.class)
+    @LonghaulCluster(topology = "three-az", service = Nothing.class)
     static class NotThere {
         @Test
         void test() {
@@ -204,11 +204,11 @@ class OwnServiceIT {
         }
     }
 
-    @LonghaulCluster(world = "three-az", service = Programs.class)
+    @LonghaulCluster(topology = "three-az", service = Programs.class)
     static class Processes {
         @Test
         void areKilledAndPausedAndKeepTheirData(TestCluster cluster, Faults faults) {
-            String first = cluster.address(cluster.world().clients().get(0), 0);
+            String first = cluster.address(cluster.topology().clients().get(0), 0);
             assertEquals(1, heard(first));
             faults.kill(Target.node(0));
             assertEquals(-1, heard(first));
@@ -234,11 +234,11 @@ class OwnServiceIT {
         assertEquals(0, children());
     }
 
-    @LonghaulCluster(world = "three-az", service = Programs.class)
+    @LonghaulCluster(topology = "three-az", service = Programs.class)
     static class Crash {
         @Test
         void ofANode(TestCluster cluster) throws IOException {
-            String[] parts = cluster.address(cluster.world().clients().get(0), 1).split(":");
+            String[] parts = cluster.address(cluster.topology().clients().get(0), 1).split(":");
             try (Socket socket = new Socket(parts[0], Integer.parseInt(parts[1]))) {
                 socket.getOutputStream().write(1);
                 assertTrue(cluster.await(Duration.ofSeconds(20), view -> !view.node(1).up()));
@@ -264,7 +264,7 @@ class OwnServiceIT {
         }
     }
 
-    @LonghaulCluster(world = "three-az", service = Ends.class)
+    @LonghaulCluster(topology = "three-az", service = Ends.class)
     static class NeverUp {
         @Test
         void test() {

@@ -54,7 +54,7 @@ class OwnTestIT {
         assertEquals(0, nodes().count());
     }
 
-    @LonghaulCluster(world = "single-zone", timeouts = "150-300", cluster = "processes")
+    @LonghaulCluster(topology = "single-zone", timeouts = "150-300", cluster = "processes")
     static class Fails {
         @Test
         void beforeAnyAssertion(Faults faults) {
@@ -73,7 +73,7 @@ class OwnTestIT {
         assertTrue(RunReader.read(directory).faults().get(0).healed() > 0);
     }
 
-    @LonghaulCluster(world = "single-zone", timeouts = "150-300", cluster = "processes")
+    @LonghaulCluster(topology = "single-zone", timeouts = "150-300", cluster = "processes")
     static class Lasts {
         @Test
         @Timeout(2)
@@ -92,7 +92,7 @@ class OwnTestIT {
         assertTrue(RunReader.read(runs.resolve(Lasts.class.getName()).resolve("tooLong")).faults().get(0).healed() > 0);
     }
 
-    @LonghaulCluster(world = "single-zone", timeouts = "150-300", cluster = "processes")
+    @LonghaulCluster(topology = "single-zone", timeouts = "150-300", cluster = "processes")
     static class Waits {
         @Test
         void toBeEnded(TestCluster cluster, Faults faults) {

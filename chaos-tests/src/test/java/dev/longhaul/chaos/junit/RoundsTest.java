@@ -29,7 +29,7 @@ class RoundsTest {
     @TempDir
     private Path runs;
 
-    @LonghaulCluster(world = "three-az", cluster = "simulated")
+    @LonghaulCluster(topology = "three-az", cluster = "simulated")
     static class Rounds {
         @Test
         void eachIsExamined(TestCluster cluster, Loads loads, Faults faults, TestRun run) {
@@ -57,7 +57,7 @@ class RoundsTest {
         assertEquals(Optional.empty(), new Kit(Rounds.class, runs).failure());
     }
 
-    @LonghaulCluster(world = "three-az", cluster = "simulated")
+    @LonghaulCluster(topology = "three-az", cluster = "simulated")
     static class Repeated {
         private static final Set<Long> TIMES = new HashSet<>();
 
@@ -90,7 +90,7 @@ class RoundsTest {
         return RunReader.header(runs.resolve(Repeated.class.getName()).resolve(test)).seed();
     }
 
-    @LonghaulCluster(world = "three-az", cluster = "simulated")
+    @LonghaulCluster(topology = "three-az", cluster = "simulated")
     static class Flaky {
         private static final AtomicBoolean TRIED = new AtomicBoolean();
 
@@ -115,7 +115,7 @@ class RoundsTest {
         assertFalse(Files.exists(tries.resolve("flaky-2/report.html")));
     }
 
-    @LonghaulCluster(world = "three-az", cluster = "simulated")
+    @LonghaulCluster(topology = "three-az", cluster = "simulated")
     static class Skipped {
         @Test
         void onlyOnFridays(TestCluster cluster) {

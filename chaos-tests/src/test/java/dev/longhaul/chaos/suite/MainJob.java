@@ -107,6 +107,7 @@ final class MainJob {
         Map<String, String> properties = new LinkedHashMap<>();
         System.getProperties().stringPropertyNames().stream().sorted()
                 .forEach(name -> properties.put(name, System.getProperty(name)));
+        properties.forEach(RunProperties::refuseStoredName);
         RunProperties chosen = new RunProperties(properties);
         Optional<String> help = chosen.help();
         help.ifPresent(System.out::println);

@@ -19,7 +19,7 @@ import java.util.stream.Stream;
  * @param packed their names
  */
 public record ProjectFiles(String folder, List<String> packed) {
-    /** What {@code -Doptions} can name. */
+    /** What {@code -Ddeployments} can name. */
     public static final ProjectFiles OPTIONS = new ProjectFiles("options", List.of("far-copy", "one-database",
             "patroni-database", "replica", "snapshots", "stretched", "stretched-tuned", "strict-database",
             "synchronous-database", "two-region-database", "witness"));

@@ -131,7 +131,7 @@ final class MergeRules {
                 run.cells().stream().map(cell -> cell.cell().label()).collect(Collectors.joining(", ")));
         same(part, "the number of shards" + plan, Shard.of(run).map(shard -> "" + shard.count()).orElse("none"));
         for (Setting<?> setting : PLAN) {
-            same(part, "-D" + setting.name() + plan,
+            same(part, "-D" + setting.typedName() + plan,
                     FOLDER.matcher(run.settings().getOrDefault(setting.name(), "unset")).replaceAll(""));
         }
     }

@@ -75,8 +75,9 @@ public record DistancePlan(List<Long> distances, List<Long> measured, List<Syste
         List<String> taken = SETTINGS.stream().map(Setting::name).toList();
         all.forEach((name, value) -> {
             if (takes(name) && !taken.contains(name)) {
-                throw new BadChoice(name, value, "'longhaul distance' does not support this property, because it "
-                        + "sets its own topologies and faults. It accepts -D" + String.join(", -D", taken));
+                throw new BadChoice(Settings.typedName(name), value, "'longhaul distance' does not support this "
+                        + "property, because it sets its own topologies and faults. It accepts -D"
+                        + String.join(", -D", taken));
             }
         });
         Map<String, String> chosen = new TreeMap<>(all);

@@ -62,6 +62,14 @@ class PropertyAliasesTest {
         assertThat(given.run(7).command()).isEqualTo("mvn verify -Pcross-region -Dregions=three-az -Dseed=7");
     }
 
+    @Test
+    void theRecordedCommandHasOnlyNamesThatUsersMayType() {
+        String command = selection(Map.of("simulation", "off", "deployments", "stretched")).command();
+
+        assertThat(command).endsWith(" -Ddeployments=stretched -Dsimulation=off -Dseed=7");
+        assertThat(TrialSettings.given(command)).containsOnlyKeys("options", "twin", "seed");
+    }
+
     @ParameterizedTest
     @CsvSource(quoteCharacter = '"', value = {"faults, partion, 'partition'?", "suites, Failovr, 'Failover'?",
             "topolgy, three-az, -Dtopology?", "simulation, maybe, -Dsimulation=maybe:",

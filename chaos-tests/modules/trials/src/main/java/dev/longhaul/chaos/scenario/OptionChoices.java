@@ -13,9 +13,9 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 
-/** What {@code -Doptions} takes: files that say which system, with which settings, in which regions; explained in {@code docs/guides/compare-systems.md}. */
+/** What {@code -Ddeployments} takes: files that say which system, with which settings, in which regions; explained in {@code docs/guides/compare-systems.md}. */
 final class OptionChoices {
-    static final String PROPERTY = "options";
+    static final String PROPERTY = "deployments";
     private static final String ALL = "all";
     private static final List<String> KEYS = List.of("title", "system", "timeouts", "nodes", SysctlForms.KEY);
     private static final int MOST_NODES = 100;

@@ -39,7 +39,7 @@ public final class RunProperties {
 
     private RunProperties(Map<String, String> all, boolean maven) {
         this.maven = maven;
-        all.keySet().forEach(name -> spellings.put(Settings.releasedName(name), name));
+        all.keySet().forEach(name -> spellings.put(Settings.releasedName(name), Settings.typedName(name)));
         withReleasedNames(all).forEach((name, value) -> {
             if (Settings.named(name).isPresent() || PropertyHints.asksForObjectives(name, value)) {
                 given.put(name, value);
@@ -72,6 +72,18 @@ public final class RunProperties {
             }
         });
         return values;
+    }
+
+    /**
+     * Checks a property as the user typed it. Longhaul itself passes properties on under their stored names.
+     *
+     * @throws BadChoice if only stored files have this name
+     */
+    public static void refuseStoredName(String name, String value) {
+        String typed = Settings.typedName(name);
+        if (!typed.equals(name)) {
+            throw new BadChoice(name, value, "unknown property; did you mean -D" + typed + "?");
+        }
     }
 
     /** Whether the user asked for one line per trial. */
@@ -142,7 +154,7 @@ public final class RunProperties {
                 throw new BadChoice(Settings.ADD.name(), given.get(Settings.ADD.name()), "the earlier run used -Dlinks="
                         + wrong.value() + ", and " + wrong.cure().split("\\. ")[0] + ". Remove -Dadd.");
             }
-            String typed = spellings.getOrDefault(wrong.property(), wrong.property());
+            String typed = spellings.getOrDefault(wrong.property(), Settings.typedName(wrong.property()));
             throw typed.equals(wrong.property()) ? wrong : new BadChoice(typed, wrong.value(), wrong.cure());
         }
     }
@@ -160,7 +172,7 @@ public final class RunProperties {
                 // A list of sites means the same without spaces and brackets, which a shell would interpret.
                 boolean sites = name.equals(Settings.SITES.name())
                         || name.equals(Settings.REGIONS.name()) && CloudSites.isList(value);
-                line.append(" -D").append(name).append('=')
+                line.append(" -D").append(Settings.typedName(name)).append('=')
                         .append(sites ? value.replaceAll("[\\s\\[\\]]", "") : quoted(value));
             }
         });

@@ -13,7 +13,7 @@ import java.util.stream.Stream;
  * @param <T> the type of the parsed value
  * @param group the heading under which help lists the setting
  * @param name the released name, which output files use
- * @param spellings the name and its aliases; help shows the first one
+ * @param spellings the names that users may type; help shows the first one
  * @param label the placeholder for the value in help; empty for a switch that needs no value
  * @param defaultText the value that applies if the user gives none; {@link #UNSET} if there is no such value
  * @param shownDefault the default as help shows it
@@ -62,7 +62,7 @@ public record Setting<T>(String group, String name, List<String> spellings, Stri
         return new Setting<>(group, name, spellings, label, parser, defaultText, text, markdown, details, rules);
     }
 
-    /** Lists all names in the order of preference, the released name included. */
+    /** Lists the names that users may type, in the order of preference. */
     Setting<T> spelled(String... names) {
         return new Setting<>(group, name, List.of(names), label, parser, defaultText, shownDefault, markdown, details,
                 rules);
@@ -100,6 +100,16 @@ public record Setting<T>(String group, String name, List<String> spellings, Stri
     private Setting<T> with(Rule rule) {
         return new Setting<>(group, name, spellings, label, parser, defaultText, shownDefault, markdown, details,
                 Stream.concat(rules.stream(), Stream.of(rule)).toList());
+    }
+
+    /** The stored name if users may type it, and otherwise the preferred one. */
+    public String typedName() {
+        return spellings.contains(name) ? name : spellings.get(0);
+    }
+
+    boolean hasAlias(String spelling) {
+        return spellings.stream().filter(known -> !known.equals(name))
+                .anyMatch(alias -> Choices.plain(alias).equals(Choices.plain(spelling)));
     }
 
     /** Whether the setting has an effect in a mode. */

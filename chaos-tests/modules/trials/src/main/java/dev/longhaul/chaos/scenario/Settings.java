@@ -96,7 +96,7 @@ public final class Settings {
                     + "instead."));
     public static final Setting<List<String>> OPTIONS = add(SETUP, Setting
             .of(SUBJECT, "options", "NAMES", Parsers::words)
-            .spelled("deployments", "options", "deployment").refusedIn(EXISTING_CLUSTER, FIXED_BY_CLUSTER)
+            .spelled("deployments", "deployment").refusedIn(EXISTING_CLUSTER, FIXED_BY_CLUSTER)
             .listing(OptionChoices::names)
             .help("[Deployments](../guides/compare-systems.md#compare-deployments) to compare: names, YAML files or "
                     + "`all`. A deployment is a system with specific settings and node placement. To test Longhaul's "
@@ -106,7 +106,7 @@ public final class Settings {
                     + "[Compose services](compose.md#safety) that could take control of the host, such as "
                     + "privileged containers or those that mount the Docker socket."));
     public static final Setting<InstalledSystem> INSTALLATION = add(SETUP, Setting
-            .of(SUBJECT, "installation", "FILE", Parsers::existingCluster).spelled("existing-cluster", "installation")
+            .of(SUBJECT, "installation", "FILE", Parsers::existingCluster).spelled("existing-cluster")
             .refusedIn(CHAOS, "chaos mode" + OWN_NODES).refusedIn(SCENARIO, "a scenario" + OWN_NODES)
             .help("A YAML file that describes [a running cluster](../guides/existing-cluster.md) to test. Use this "
                     + "property instead of `-Dsystems` and `-Dregions`."));
@@ -197,7 +197,7 @@ public final class Settings {
                     + "results."));
     /** The value is the length of the simulated steady state; 0 turns the simulations off. */
     public static final Setting<Long> TWIN = add(POOLED, Setting.of(TRIAL, "twin", "MODE", Settings::simulatedTime)
-            .spelled("simulation", "twin").byDefault("on").defaultIn(DECISION, "off").defaultIn(CHAOS, "off")
+            .spelled("simulation").byDefault("on").defaultIn(DECISION, "off").defaultIn(CHAOS, "off")
             .defaultIn(Mode.COMPOSE, "off").defaultIn(SCENARIO, "off").defaultIn(EXISTING_CLUSTER, "off")
             .ignoredIn(EXISTING_CLUSTER)
             .help("Whether to [simulate each configuration](../guides/simulate.md#add-simulations-to-a-real-run) after "
@@ -339,15 +339,20 @@ public final class Settings {
                 .toList();
     }
 
-    /** The setting with this name or alias. Case, {@code -} and {@code _} do not matter in an alias. */
+    /** The setting with this stored name or alias. Case, {@code -} and {@code _} do not matter in an alias. */
     public static Optional<Setting<?>> named(String spelling) {
-        return all().stream().filter(setting -> setting.spellings().stream().anyMatch(known -> known.equals(spelling)
-                || !known.equals(setting.name()) && Choices.plain(known).equals(Choices.plain(spelling)))).findFirst();
+        return all().stream().filter(setting -> setting.name().equals(spelling) || setting.hasAlias(spelling))
+                .findFirst();
     }
 
     /** The released name for an alias. Any other name stays as it is. */
     public static String releasedName(String spelling) {
         return named(spelling).map(Setting::name).orElse(spelling);
+    }
+
+    /** The given name, or the one that users type if only stored files have the given one. */
+    public static String typedName(String name) {
+        return named(name).filter(setting -> setting.name().equals(name)).map(Setting::typedName).orElse(name);
     }
 
     static Pooling pooling(Setting<?> setting) {

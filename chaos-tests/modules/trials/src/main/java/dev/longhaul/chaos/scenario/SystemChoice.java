@@ -31,7 +31,7 @@ import java.util.stream.Stream;
  *
  * @param described what stands in the nodes' place; empty: Longhaul's own node
  * @param timeouts in the order given; of another system as it can have them
- * @param option of {@code -Doptions}: regions of its nodes, none: as the world has them; empty: it was chosen by itself
+ * @param option of {@code -Ddeployments}: regions of its nodes, none: as the world has them; empty: it was chosen by itself
  * @param timer of Longhaul's own node
  * @param timersOnly whether the built-in node runs in place of the described product, with that product's timers
  * @param fill the data to load before the trials

@@ -94,11 +94,11 @@ public record TrialSettings(Map<String, String> values, Set<String> explicit) {
         return select(given);
     }
 
-    /** Returns the properties on a recorded command line. */
+    /** Returns the properties on a recorded command line, by their stored names. */
     static Map<String, String> given(String command) {
         Map<String, String> given = new TreeMap<>();
         PROPERTY.matcher(command).results()
-                .forEach(found -> given.put(found.group(1), found.group(2).replace("'", "")));
+                .forEach(found -> given.put(Settings.releasedName(found.group(1)), found.group(2).replace("'", "")));
         return given;
     }
 
