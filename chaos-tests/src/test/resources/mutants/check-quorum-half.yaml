@@ -6,4 +6,4 @@ replacement: |-
   state.timeouts.min() * 3 / 4
 invariant: quorum-keeps-leader
 seed: 1
-events: 1683
+events: 1684

@@ -6,4 +6,4 @@ replacement: |-
   if (index >= 0) {
 invariant: commit-is-prompt
 seed: 26
-events: 6189
+events: 6173

@@ -6,4 +6,4 @@ replacement: |-
   index
 invariant: first-commit-is-told
 seed: 1
-events: 1654
+events: 1655

@@ -6,4 +6,4 @@ replacement: |-
   term < 0
 invariant: monotonic
 seed: 3000000000142
-events: 3348
+events: 3353

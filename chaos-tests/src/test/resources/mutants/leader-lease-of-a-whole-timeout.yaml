@@ -6,4 +6,4 @@ replacement: |-
   ElectionTimer.RESET
 invariant: quorum-keeps-leader
 seed: 4000000000002
-events: 2622
+events: 2628

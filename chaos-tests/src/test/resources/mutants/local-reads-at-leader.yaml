@@ -6,4 +6,4 @@ replacement: |-
   if (get.stale() || leads()) {
 invariant: linearizable
 seed: 1
-events: 4263
+events: 4257

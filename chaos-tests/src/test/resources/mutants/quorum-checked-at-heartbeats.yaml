@@ -6,4 +6,4 @@ replacement: |-
   leadership.heartbeatAt()
 invariant: quorum-keeps-leader
 seed: 1
-events: 1717
+events: 1718

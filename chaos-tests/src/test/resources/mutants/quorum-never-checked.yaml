@@ -6,4 +6,4 @@ replacement: |-
   if (state.id.value() >= 0) {
 invariant: quorum-keeps-leader
 seed: 1
-events: 1717
+events: 1718

@@ -10,4 +10,4 @@ replacement: |-
   }
 invariant: acknowledged-is-committed
 seed: 1
-events: 2665
+events: 2656

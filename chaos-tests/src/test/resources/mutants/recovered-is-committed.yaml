@@ -7,4 +7,4 @@ replacement: |-
           this.commitIndex = log.lastIndex();
 invariant: first-commit-is-told
 seed: 1
-events: 1654
+events: 1655

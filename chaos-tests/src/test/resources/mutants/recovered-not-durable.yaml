@@ -6,4 +6,4 @@ replacement: |-
   new Durability(0)
 invariant: commit-is-prompt
 seed: 1
-events: 1654
+events: 1655

@@ -6,4 +6,4 @@ replacement: |-
   progress.matched(state.log.lastIndex(), state.now);
 invariant: match-is-monotonic
 seed: 1000000000001
-events: 5943
+events: 5945

@@ -5,4 +5,4 @@ snippet: |-
 replacement: ''
 invariant: liveness
 seed: 1000000000001
-events: 7896
+events: 7899

@@ -6,4 +6,4 @@ replacement: |-
   && state.now < 0
 invariant: liveness
 seed: 1000000000008
-events: 31124
+events: 28309

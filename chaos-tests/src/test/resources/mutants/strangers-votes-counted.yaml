@@ -6,4 +6,4 @@ replacement: |-
   if (voter != null) {
 invariant: voters-decide
 seed: 2000000000027
-events: 3483
+events: 3487

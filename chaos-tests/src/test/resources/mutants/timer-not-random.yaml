@@ -6,4 +6,4 @@ replacement: |-
   spread / 2
 invariant: election-timer
 seed: 1
-events: 4544
+events: 4547

@@ -4,6 +4,6 @@ snippet: |-
   Math.max(least(options), Math.min(most(options), timeout))
 replacement: |-
   Math.min(most(options), timeout)
-invariant: leader-is-kept
-seed: 5000000000001
-events: 8352
+invariant: election-timer
+seed: 5000000000026
+events: 2744

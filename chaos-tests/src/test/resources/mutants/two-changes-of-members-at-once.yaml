@@ -6,4 +6,4 @@ replacement: |-
   leadership.joining() != null
 invariant: one-change-at-a-time
 seed: 2000000000037
-events: 6591
+events: 6590

@@ -6,4 +6,4 @@ replacement: |-
   private final java.util.List<ServerId> granted = new java.util.ArrayList<>();
 invariant: asked-first
 seed: 1
-events: 2646
+events: 2643

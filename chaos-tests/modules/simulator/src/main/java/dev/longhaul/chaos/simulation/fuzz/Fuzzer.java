@@ -2,6 +2,8 @@ package dev.longhaul.chaos.simulation.fuzz;
 
 import dev.longhaul.chaos.simulation.Timeline;
 import dev.longhaul.chaos.simulation.invariant.Violation;
+import java.lang.management.ManagementFactory;
+import java.lang.management.ThreadMXBean;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
@@ -77,5 +79,24 @@ public final class Fuzzer {
     public static List<String> steps(long seed, Optional<List<Integer>> kept) {
         Case what = kept.map(Case.of(seed)::keeping).orElseGet(() -> Case.of(seed));
         return what.steps().stream().map(FuzzStep::text).toList();
+    }
+
+    /**
+     * Plays seeds one after the other until one is violated. The tests of mutants call this by reflection.
+     *
+     * @param forNanos no seed is begun after so much processor time of this thread: on a busy machine others have the rest
+     * @return null if none was, else {@code seed=.. invariant=.. events=.. text=..}
+     */
+    public static String firstViolation(long fromSeed, int seeds, long forNanos) {
+        ThreadMXBean times = ManagementFactory.getThreadMXBean();
+        long begun = times.getCurrentThreadCpuTime();
+        for (int i = 0; i < seeds && times.getCurrentThreadCpuTime() - begun < forNanos; i++) {
+            Finding found = play(fromSeed + i);
+            if (!found.clean()) {
+                return "seed=" + found.seed() + " invariant=" + found.invariant() + " events=" + found.events()
+                        + " text=" + found.text();
+            }
+        }
+        return null;
     }
 }
