@@ -77,14 +77,12 @@ public record Phase(List<Block> blocks) {
         return blocks.stream().mapToLong(block -> block.estimate(false)).sum() / blocks.size();
     }
 
-    /** Returns the only phase of a simulation. Trial names follow its order, which released seeds depend on. */
+    /** Returns the only phase of a simulation. */
     public static List<Phase> simulated(Plan plan) {
         List<Block> blocks = new ArrayList<>();
-        for (int topology = 0; topology < plan.inTurn().size(); topology++) {
-            for (WorldPlan world : plan.inTurn().get(topology)) {
-                List<CellPlan> cells = new ArrayList<>(world.cells());
-                Collections.rotate(cells, -topology);
-                cells.stream().filter(cell -> !cell.trials().isEmpty())
+        for (List<WorldPlan> worlds : plan.inTurn()) {
+            for (WorldPlan world : worlds) {
+                world.cells().stream().filter(cell -> !cell.trials().isEmpty())
                         .forEach(cell -> blocks.add(new Blocks(cell, world.world()).simulated()));
             }
         }

@@ -137,21 +137,13 @@ public record ToleranceTrial(Trials trials, String name, DisturbanceKind kind, i
                 sink.accept(one);
             });
         }
-        for (DisturbanceKind each : lastingKinds(cluster)) {
-            ThresholdSearch limits = search(each, trials);
-            long made = seen.stream().filter(one -> one.disturbance() == each && limits.isLargest(one.size())).count();
-            for (; made < LONG_INJECTIONS && disturber.canContinue(); made++) {
-                disturber.inject(each, limits.largest()).ifPresent(sink::accept);
-            }
+        if (kind == DisturbanceKind.LOSS || cluster.world().exposure().disturbances().isEmpty()) {
+            return;
         }
-    }
-
-    /** A simulated seed must repeat the searches of earlier releases, so all its long injections follow the last. */
-    private List<DisturbanceKind> lastingKinds(Cluster cluster) {
-        List<DisturbanceKind> kinds = trials.settings().find(Settings.DISTURBANCES)
-                .filter(all -> all.contains(kind) && trials.settings().isIn(Mode.SIMULATED)).orElse(List.of(kind));
-        return cluster.world().exposure().disturbances().isEmpty() || kind != kinds.get(kinds.size() - 1)
-                ? List.of()
-                : kinds.stream().filter(each -> each != DisturbanceKind.LOSS).toList();
+        ThresholdSearch limits = search(kind, trials);
+        long made = seen.stream().filter(one -> one.disturbance() == kind && limits.isLargest(one.size())).count();
+        for (; made < LONG_INJECTIONS && disturber.canContinue(); made++) {
+            disturber.inject(kind, limits.largest()).ifPresent(sink::accept);
+        }
     }
 }
