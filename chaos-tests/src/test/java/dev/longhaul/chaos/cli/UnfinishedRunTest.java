@@ -147,7 +147,7 @@ class UnfinishedRunTest {
     }
 
     @Test
-    void aRunKeepsEveryOldRunThatItsCommandNames() throws IOException {
+    void aRunKeepsEveryOldRun() throws IOException {
         List<String> command = new ArrayList<>(List.of("run", "--runs=" + folder, "-Dcluster=simulated",
                 "-Dregions=single-zone", "-Dtimeouts=150-300", "-Dsuites=Safety", "-Dtrials=1", "-Dsimulation=off"));
         List<Path> old = new ArrayList<>();
@@ -165,6 +165,6 @@ class UnfinishedRunTest {
 
         run(0, command.toArray(String[]::new));
 
-        assertThat(old.subList(0, 5)).map(Files::exists).containsExactly(true, true, false, false, true);
+        assertThat(old).allMatch(Files::exists);
     }
 }
