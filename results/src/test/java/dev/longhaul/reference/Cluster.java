@@ -3,6 +3,7 @@ package dev.longhaul.reference;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * The raw lines of one cluster. Each list but the history is in order of time.
@@ -31,6 +32,13 @@ record Cluster(Line topology, Line system, List<Line> trials, List<Line> faults,
 
     List<Line> stalls(String... places) {
         return events.stream().filter(event -> event.is("event", "stall") && event.is("where", places)).toList();
+    }
+
+    /** Returns by how much a measured RTT of a trial was off, beyond its tolerance. */
+    static long linkError(Line trial) {
+        return Stream.concat(trial.objects("before").stream(), trial.objects("after").stream())
+                .filter(pair -> !pair.flag("ok") && pair.number("measured") >= 0)
+                .mapToLong(pair -> Math.abs(pair.number("measured") - pair.number("configured"))).max().orElse(0);
     }
 
     /** Returns the region of each node. */

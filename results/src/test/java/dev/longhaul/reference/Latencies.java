@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.IntStream;
 
 /** "Write latency" in methodology.md. */
 final class Latencies {
@@ -36,10 +37,33 @@ final class Latencies {
     private static List<Line> measuredWrites(Cluster cluster) {
         List<Line> writes = new ArrayList<>();
         for (Line trial : cluster.validTrials("writes")) {
+            if (10 * Cluster.linkError(trial) > fastestCommit(cluster, trial)) {
+                continue;
+            }
             cluster.operations().stream().filter(operation -> operation.writes() && operation.ok())
                     .filter(write -> write.t() >= trial.phase("from") && write.t() < trial.phase("to"))
                     .forEach(writes::add);
         }
         return writes;
+    }
+
+    /** Returns the quorum RTT of the trial's leader, or of the best node, and 2 ms for processing. */
+    private static long fastestCommit(Cluster cluster, Line trial) {
+        List<Integer> nodes = IntStream.range(0, cluster.regions().size()).boxed().toList();
+        List<Integer> voters = nodes.stream().filter(id -> !cluster.topology().nodes("non_voters").contains(id))
+                .toList();
+        long fastest = Long.MAX_VALUE;
+        for (int leader : cluster.hasTargets() ? nodes : List.of((int) trial.number("leader"))) {
+            long[] rtts = voters.stream().mapToLong(voter -> rtt(cluster, leader, voter)).sorted().toArray();
+            fastest = Math.min(fastest, rtts[rtts.length / 2]);
+        }
+        return fastest + 2_000_000;
+    }
+
+    private static long rtt(Cluster cluster, long a, long b) {
+        return cluster.topology().objects("links").stream()
+                .filter(link -> link.number("from") == a && link.number("to") == b
+                        || link.number("from") == b && link.number("to") == a)
+                .mapToLong(link -> link.number("delay")).sum();
     }
 }

@@ -57,19 +57,11 @@ final class TimeToLeader {
 
     /** Returns the most that the three errors can add up to. */
     private static long error(Cluster cluster, Line trial, Line fault, long time) {
-        long link = 0;
-        for (String when : List.of("before", "after")) {
-            for (Line pair : trial.objects(when)) {
-                if (!pair.flag("ok") && pair.number("measured") >= 0) {
-                    link = Math.max(link, Math.abs(pair.number("measured") - pair.number("configured")));
-                }
-            }
-        }
         long start = fault.number("in_effect");
         long earliest = start - cluster.timeouts().number("max") - 2 * Cluster.SECOND;
         long stalled = cluster.stalls("wakeup", "step", "links").stream()
                 .filter(stall -> stall.t() < start + time && stall.t() + stall.number("length") > earliest)
                 .mapToLong(stall -> stall.number("length")).sum();
-        return ROUND_TRIPS_OF_AN_ELECTION * link + start - fault.t() + stalled;
+        return ROUND_TRIPS_OF_AN_ELECTION * Cluster.linkError(trial) + start - fault.t() + stalled;
     }
 }

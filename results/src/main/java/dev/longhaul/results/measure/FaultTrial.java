@@ -80,8 +80,12 @@ public record FaultTrial(String trial, TrialKind kind, Target target, List<Integ
         return longestMeasured(connected().stream().flatMap(wait -> Stream.of(wait.writes(), wait.reads())));
     }
 
-    /** Returns the same for writes alone, or for reads alone. */
+    /** Returns the same for writes alone, or for reads alone. One region's unfinished wait makes it a lower bound. */
     public Sample longestWait(boolean ofWrites) {
+        Sample ofAll = ofWrites ? writes : reads;
+        if (ofAll.censoredCount() > 0) {
+            return ofAll;
+        }
         return longestMeasured(connected().stream().map(wait -> wait.times(ofWrites)));
     }
 

@@ -10,12 +10,13 @@ import java.util.Optional;
  *
  * @param kind {@code READ} unless only old secrets were affected, and {@code WRITE} for the creation of keys
  * @param span from when the first affected probe was due until service resumed, or until the probes stopped
+ * @param since when the measured wait began
  * @param length the longest wait, or the whole span of a partial outage
  * @param failed the probes of the span that failed, and the updates and deletes that failed along with them
  * @param partial the share of probes that failed or hung, unless all did
  * @param reason the commonest among the failed probes; empty if the run did not record any
  */
-public record Outage(String client, Probe.Kind kind, Span span, Wait length, long failed,
+public record Outage(String client, Probe.Kind kind, Span span, long since, Wait length, long failed,
         Optional<Proportion> partial, Cause cause, String reason) {
     public boolean writes() {
         return kind.changesData();
@@ -32,11 +33,11 @@ public record Outage(String client, Probe.Kind kind, Span span, Wait length, lon
     }
 
     Outage including(Outage other) {
-        return new Outage(client, kind, span, length, failed + other.failed, partial, cause, reason);
+        return new Outage(client, kind, span, since, length, failed + other.failed, partial, cause, reason);
     }
 
     Outage with(Wait other, Cause why) {
-        return new Outage(client, kind, span, other, failed, partial, why, reason);
+        return new Outage(client, kind, span, since, other, failed, partial, why, reason);
     }
 
     public boolean is(Cause.Type type) {

@@ -50,7 +50,7 @@ final class ProbeDowntime {
     Wait length(Outage outage, List<Operation> probes) {
         Wait wait = outage.length();
         if (countsFromWindowStart(outage, probes)) {
-            wait = wait.plus(outage.span().from() - window.span.from());
+            wait = wait.plus(outage.since() - window.span.from());
         }
         // Nobody knows how long an outage would have lasted without the heal.
         boolean endedByHeal = healMayHaveHelped() && lastsUntilHeal(outage, probes);
@@ -61,12 +61,12 @@ final class ProbeDowntime {
         return outages.stream().map(outage -> length(outage, probes)).reduce(Wait::orLonger);
     }
 
-    /** An earlier outage is cut off at the start. One that begins with a failover's first probe is extended to it. */
+    /** An earlier wait is cut off at the start. One that begins with a failover's first probe is extended to it. */
     private boolean countsFromWindowStart(Outage outage, List<Operation> probes) {
-        if (outage.span().from() < window.span.from()) {
+        if (outage.since() < window.span.from()) {
             return true;
         }
-        return window.failover.isPresent() && sawFault(probes) && outage.span().from() == probes.get(0).t();
+        return window.failover.isPresent() && sawFault(probes) && outage.since() == probes.get(0).t();
     }
 
     private boolean healMayHaveHelped() {
@@ -122,9 +122,13 @@ final class ProbeDowntime {
         boolean failover = hasLeader && window.failover.isPresent();
         Wait longest = outage;
         // The failure of a leader interrupts the service, even if it is too brief for a probe to fail.
-        if (failover && window.trial.kind().takesTheLeader() && !probes.get(0).failed()) {
+        if (failover && window.trial.kind().takesTheLeader() && Requests.firstSuccess(probes).isPresent()) {
             Wait untilServed = untilFirstSuccess(probes);
-            if (untilServed.most() >= outage.most()) {
+            // Failed probes may be Longhaul's own fault, which only the outage knows.
+            boolean longer = probes.get(0).failed()
+                    ? untilServed.most() > outage.most() && !outage.untold()
+                    : untilServed.most() >= outage.most();
+            if (longer) {
                 longest = untilServed.censoredIf(!outage.over());
             }
         }

@@ -290,7 +290,7 @@ public final class Timeline {
                 .within(lower, seen.upper(measured, cause.planned() ? cause.t() : Long.MIN_VALUE));
         // An application would have logged in again, but Longhaul has no login or no valid credential.
         boolean ours = logins.excuses(seen.reason(), found.span().from(), found.over());
-        return new Outage(series.client, seen.kind, found.span(), ours ? length.doubtful() : length,
+        return new Outage(series.client, seen.kind, found.span(), measured.from(), ours ? length.doubtful() : length,
                 probes.stream().filter(Operation::failed).count(), seen.partial(), cause, seen.reason());
     }
 

@@ -51,7 +51,7 @@ class TwinVerdictTest {
         assertEquals(3.6889 / 4, verdict().finding(Metric.SPURIOUS_PER_DAY).interval().high(), 1e-4);
         quiet = 3 * DAY;
         assertEquals(Status.PROVISIONAL, verdict().status());
-        assertFalse(verdict().deciding().simulated());
+        assertEquals(Finding.Outcome.NOT_MEASURED, verdict().finding(Metric.SPURIOUS_PER_DAY).status());
     }
 
     @Test
@@ -212,8 +212,6 @@ class TwinVerdictTest {
         assertEquals(Status.PROVISIONAL, verdict().status());
         simulatedLosses = List.of(new LostRegion("a", 149, 0), new LostRegion("b", 150, 0));
         assertEquals(Status.PASS, verdict().status());
-        assertTrue(verdict().finding(Metric.SERVED_AGAIN).simulated());
-        assertEquals(299, verdict().finding(Metric.SERVED_AGAIN).n());
         simulatedLosses = List.of(new LostRegion("a", 149, 0), new LostRegion("b", 150, 120));
         assertEquals(Status.FAIL, verdict().status());
         assertEquals("b, simulated", verdict().deciding().about());

@@ -3,13 +3,17 @@ package dev.longhaul.results.timeline;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import dev.longhaul.results.decision.Drill;
+import dev.longhaul.results.measure.Analysis;
+import dev.longhaul.results.measure.Sample;
 import dev.longhaul.results.record.Probe;
 import dev.longhaul.results.record.Run;
 import dev.longhaul.results.record.TrialKind;
 import dev.longhaul.results.record.TrialRecord;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Collectors;
 import java.util.stream.LongStream;
-import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -48,16 +52,53 @@ class DowntimeTest {
             "412, -50:-38 50:422 150:412 250:441 350:453 450:502"})
     void anOutageEndsWithTheFirstSuccessAlthoughEarlierProbesStillWait(long expected, String writes) {
         Run run = new Drill().trial(TrialKind.KILL).run();
+
+        assertEquals(expected * MS, downtime(run.withProbes(probes(run, "eu", writes))));
+    }
+
+    @Test
+    void aLaterWaitIsNotCountedFromTheFault() {
+        Run run = new Drill().trial(TrialKind.KILL).run();
+        String writes = "-142:-138 -42:-12 58:1167 158:1285 258:1285! 358:1285! 458:1285! 558:1285! 658:1285! 758:1285!"
+                + " 858:1285! 958:1285! 1058:1285! 1158:1285 1258:1290 1358:1360 1458:1460 1558:1560";
+
+        assertEquals(1167 * MS, downtime(run.withProbes(probes(run, "eu", writes))));
+    }
+
+    @Test
+    void oneRegionThatNeverRecoversMakesTheDowntimeALowerBound() {
+        Run run = new Drill().trial(TrialKind.KILL).run();
+        List<Probe> probes = new ArrayList<>(probes(run, "eu", failing(0, 5000)));
+        probes.addAll(probes(run, "ap", failing(4000, 7000)));
+        Analysis analysis = Analysis.of(run.withProbes(probes));
+
+        Sample downtime = analysis.evaluation().assessments().get(0).figures().writeDowntime(TrialKind.KILL);
+
+        assertEquals(1, downtime.censoredCount());
+    }
+
+    /** Returns writes every 100 ms until 7 s, which fail between two instants. */
+    private static String failing(long from, long to) {
+        return LongStream.iterate(-950, due -> due < 7000, due -> due + 100)
+                .mapToObj(due -> due + ":" + (due + 10) + (due >= from && due < to ? "!" : ""))
+                .collect(Collectors.joining(" "));
+    }
+
+    private static long downtime(Run run) {
+        return Timelines.of(run).of(run.trials().get(0)).longest(any -> true).orElseThrow().least();
+    }
+
+    /** @param writes pairs of DUE:END in ms since the fault; an exclamation mark follows a failed one */
+    private static List<Probe> probes(Run run, String client, String writes) {
         TrialRecord trial = run.trials().get(0);
         long fault = run.faults().get(0).inEffect();
-        List<Probe> probes = Stream.of(writes.split(" ")).map(write -> write.split(":"))
-                .map(times -> new Probe(fault + Long.parseLong(times[0]) * MS, trial.cluster(), trial.trial(), "eu",
-                        Probe.Kind.WRITE, "k" + times[0], false, Probe.Result.OK,
-                        fault + Long.parseLong(times[1]) * MS, 1))
-                .toList();
-
-        Downtime downtime = Timelines.of(run.withProbes(probes)).of(trial);
-
-        assertEquals(expected * MS, downtime.longest(any -> true).orElseThrow().least());
+        List<Probe> probes = new ArrayList<>();
+        for (String write : writes.split(" ")) {
+            String[] times = write.split("[:!]");
+            probes.add(new Probe(fault + Long.parseLong(times[0]) * MS, trial.cluster(), trial.trial(), client,
+                    Probe.Kind.WRITE, client + times[0], false, write.endsWith("!") ? Probe.Result.FAILED : Probe.Result.OK,
+                    fault + Long.parseLong(times[1]) * MS, 1));
+        }
+        return probes;
     }
 }

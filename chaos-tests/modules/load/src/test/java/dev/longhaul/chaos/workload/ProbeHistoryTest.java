@@ -25,7 +25,7 @@ class ProbeHistoryTest {
         history.rejoined(30 * SECOND);
         history.rejoined(90 * SECOND);
         return history.hadLateOutage(
-                List.of(new Outage(client, Probe.Kind.WRITE, new Span(from * SECOND, (from + 3) * SECOND),
+                List.of(new Outage(client, Probe.Kind.WRITE, new Span(from * SECOND, (from + 3) * SECOND), from * SECOND,
                         new Wait(3 * SECOND, 3 * SECOND, true), 15, Optional.empty(),
                         new Cause(Cause.Type.HEAL, "t1", 20 * SECOND, Optional.empty()), "")),
                 NODES);
