@@ -4,6 +4,7 @@ import dev.longhaul.chaos.cluster.Backend;
 import dev.longhaul.chaos.cluster.Calibration;
 import dev.longhaul.chaos.cluster.Cluster;
 import dev.longhaul.chaos.cluster.ClusterFailure;
+import dev.longhaul.chaos.cluster.factory.BackendFactory;
 import dev.longhaul.chaos.engine.EngineException;
 import dev.longhaul.chaos.engine.LinkServer;
 import dev.longhaul.chaos.experiment.ExitCode;
@@ -112,8 +113,8 @@ final class TestSession implements AutoCloseable {
     private static Backend backend(ClusterChoice choice) {
         try {
             return !choice.cell().own() && choice.backend().equals(Backend.PROCESSES)
-                    ? Backend.processesOfOthers()
-                    : Backend.open(choice.backend(), choice.images());
+                    ? BackendFactory.processesOfOthers()
+                    : BackendFactory.open(choice.backend(), choice.images());
         } catch (EngineException | ClusterFailure missing) {
             boolean packets = choice.images().choosesPackets();
             throw choice.place().refused(packets ? "links" : "cluster",

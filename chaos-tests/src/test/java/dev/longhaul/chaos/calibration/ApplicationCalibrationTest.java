@@ -30,6 +30,7 @@ import dev.longhaul.results.record.TrialKind;
 import dev.longhaul.results.report.Report;
 import dev.longhaul.results.report.application.ApplicationText;
 import dev.longhaul.results.report.page.Facts;
+import dev.longhaul.results.report.page.PageFiles;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -193,7 +194,7 @@ class ApplicationCalibrationTest {
         assertThat(analysis.exitCode()).isEqualTo(exitCode);
         assertThat(Summary.of(analysis)).contains("s: " + outcome);
         assertThat(report).content().contains("<small>" + outcome + "</small>");
-        assertThat(report.resolveSibling(Report.DECISION)).content().contains("<small>" + outcome + "</small>");
+        assertThat(report.resolveSibling(PageFiles.DECISION)).content().contains("<small>" + outcome + "</small>");
         assertThat(Files.readString(report.resolveSibling("junit.xml")).contains("<failure")).isEqualTo(exitCode == 3);
     }
 

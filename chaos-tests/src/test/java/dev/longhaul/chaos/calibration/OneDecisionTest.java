@@ -14,7 +14,7 @@ import dev.longhaul.results.evaluation.Status;
 import dev.longhaul.results.record.RunReader;
 import dev.longhaul.results.record.Shard;
 import dev.longhaul.results.record.TrialKind;
-import dev.longhaul.results.report.Report;
+import dev.longhaul.results.report.page.PageFiles;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.PrintStream;
@@ -145,12 +145,12 @@ class OneDecisionTest {
                 .toList();
         assertThat(summary(run)).isEqualTo(verdicts);
 
-        boolean products = Files.exists(run.resolve(Report.DECISION));
+        boolean products = Files.exists(run.resolve(PageFiles.DECISION));
         String junit = Files.readString(run.resolve("junit.xml"));
         assertThat(junit.contains("<failure")).as(junit).isEqualTo(exit == 1 || exit == 3
                 || cells.stream().anyMatch(cell -> products && cell.get("status").asText().equals("fail")));
         assertThat(exit == 1 || exit == 3 || junit.contains("<error") == (exit != 0)).as(junit).isTrue();
-        String report = Files.readString(run.resolve(Report.PAGE));
+        String report = Files.readString(run.resolve(PageFiles.REPORT));
         assertThat(report).containsPattern("Exit code</dt>\\s*<dd>" + exit);
         if (products) {
             assertPagesAgree(run, report, cells);
@@ -159,7 +159,7 @@ class OneDecisionTest {
     }
 
     private static void assertPagesAgree(Path run, String report, List<JsonNode> cells) throws IOException {
-        String page = Files.readString(run.resolve(Report.DECISION));
+        String page = Files.readString(run.resolve(PageFiles.DECISION));
         long winners = cells.stream().filter(cell -> cell.get("recommended").asBoolean()).count();
         assertThat(RECOMMENDED.matcher(page).results().count()).isEqualTo(winners);
         Matcher advice = Pattern.compile("<title>Longhaul: (Run [^.]*)").matcher(page);
@@ -171,7 +171,7 @@ class OneDecisionTest {
         }
         for (JsonNode cell : cells) {
             String label = Status.valueOf(cell.get("status").asText().toUpperCase(Locale.ROOT)).label();
-            assertThat(List.of(page, report, Files.readString(run.resolve(Report.RECORD))))
+            assertThat(List.of(page, report, Files.readString(run.resolve(PageFiles.RECORD))))
                     .allMatch(text -> text.contains(label), label);
         }
     }

@@ -17,6 +17,7 @@ import dev.longhaul.results.record.RunLine;
 import dev.longhaul.results.record.RunReader;
 import dev.longhaul.results.record.TrialKind;
 import dev.longhaul.results.report.Report;
+import dev.longhaul.results.report.page.PageFiles;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.io.PrintStream;
@@ -115,7 +116,7 @@ class RandomEndingsTest {
             assertThat(folder.resolve("junit.xml")).as(name).content().contains("<failure");
             assertThat(folder.resolve("findings.json")).as(name).content()
                     .contains(lost ? "Lost writes: " : "RTO missed: ");
-            assertThat(folder.resolve(Report.RECORD)).as(name).content()
+            assertThat(folder.resolve(PageFiles.RECORD)).as(name).content()
                     .contains(lost ? "Lost writes: " : "RTO missed: ");
         } else if (longestSeen(recorded, true) > RTO + MARGIN) {
             assertThat(found.passes()).as(name).isFalse();

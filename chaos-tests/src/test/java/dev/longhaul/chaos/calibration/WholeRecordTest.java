@@ -26,6 +26,7 @@ import dev.longhaul.results.record.TrialKind;
 import dev.longhaul.results.record.TrialRecord;
 import dev.longhaul.results.record.WholeRecord;
 import dev.longhaul.results.report.Report;
+import dev.longhaul.results.report.page.PageFiles;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.io.PrintStream;
@@ -285,7 +286,7 @@ class WholeRecordTest {
         assertThat(console).contains("Unsafe", "deleted keys returned");
         assertThat(folder.resolve("findings.json")).content().contains("Deleted keys returned: ")
                 .doesNotContain("Lost writes: ");
-        assertThat(folder.resolve(Report.DECISION)).content().contains("deleted keys returned.")
+        assertThat(folder.resolve(PageFiles.DECISION)).content().contains("deleted keys returned.")
                 .doesNotContain("were lost");
     }
 

@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import dev.longhaul.chaos.cluster.factory.BackendFactory;
 import dev.longhaul.chaos.cluster.real.RealCluster;
 import dev.longhaul.chaos.random.Streams;
 import dev.longhaul.chaos.system.DescribedSystem;
@@ -75,7 +76,7 @@ class ClientProgramIT {
             int leader = nodes.view().recognisedLeader().getAsInt();
             InstalledSystem system = described(descriptor,
                     ((RealCluster) nodes).nodes().stream().map(node -> node.rest()).toList());
-            try (Backend backend = Backend.at(system.installation(),
+            try (Backend backend = BackendFactory.at(system.installation(),
                     new Operator(Optional.empty(), new PrintStream(OutputStream.nullOutputStream())))) {
                 backend.keepIn(folder);
                 Cluster cluster = backend.cluster(system.installation().world(), system,

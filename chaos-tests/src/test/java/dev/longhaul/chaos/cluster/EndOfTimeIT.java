@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.longhaul.chaos.NeedsLinux;
+import dev.longhaul.chaos.cluster.factory.BackendFactory;
 import dev.longhaul.chaos.engine.ImageNames;
 import dev.longhaul.chaos.fault.Fault;
 import dev.longhaul.chaos.fault.Target;
@@ -26,7 +27,7 @@ class EndOfTimeIT {
 
     @Test
     void itWaitsForNothingMoreAndItsFaultEndsWithItsCluster() {
-        try (Backend backend = Backend.open("processes", ImageNames.DEFAULTS)) {
+        try (Backend backend = BackendFactory.open("processes", ImageNames.DEFAULTS)) {
             World world = World.load("single-zone");
             try (Cluster cluster = Cluster.open(backend, world, OPTIONS, new Streams(1), line -> {})) {
                 assertTrue(cluster.await(Long.MAX_VALUE, view -> view.recognisedLeader().isPresent()));

@@ -1,5 +1,6 @@
 package dev.longhaul.chaos.cluster;
 
+import dev.longhaul.chaos.cluster.factory.BackendFactory;
 import dev.longhaul.chaos.cluster.real.ClusterNode;
 import dev.longhaul.chaos.cluster.real.RealBackend;
 import dev.longhaul.chaos.cluster.real.RealCluster;
@@ -23,7 +24,7 @@ final class HarnessUnderTest {
     public static void main(String[] args) throws InterruptedException {
         RealBackend backend = (RealBackend) (args[1].equals("packets")
                 ? SharedBackend.ofContainers(LinkServer.PACKETS)
-                : Backend.open(args[1], ImageNames.DEFAULTS));
+                : BackendFactory.open(args[1], ImageNames.DEFAULTS));
         RealCluster cluster = (RealCluster) Cluster.open(backend, World.load("single-zone"),
                 new NodeOptions(new Timeouts(150 * MILLI, 300 * MILLI, 75 * MILLI), "all"), new Streams(3),
                 line -> {});

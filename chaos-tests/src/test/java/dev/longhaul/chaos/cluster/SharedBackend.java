@@ -3,6 +3,7 @@ package dev.longhaul.chaos.cluster;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import dev.longhaul.chaos.NeedsLinux;
+import dev.longhaul.chaos.cluster.factory.BackendFactory;
 import dev.longhaul.chaos.engine.Host;
 import dev.longhaul.chaos.engine.ImageNames;
 import dev.longhaul.chaos.engine.LinkServer;
@@ -26,7 +27,7 @@ public final class SharedBackend {
     public static synchronized Backend ofProcesses() {
         assumeTrue(Host.isLinux(), NeedsLinux.REASON);
         if (processes == null) {
-            processes = Backend.open("processes", ImageNames.DEFAULTS);
+            processes = BackendFactory.open("processes", ImageNames.DEFAULTS);
         }
         return processes;
     }
@@ -42,7 +43,7 @@ public final class SharedBackend {
     /** Containers with this proxy between the nodes of every system; ends the test where there is no engine. */
     public static synchronized Backend ofContainers(LinkServer proxy) {
         Containers.setup();
-        return BY_PROXY.computeIfAbsent(proxy, first -> Backend.open("containers",
+        return BY_PROXY.computeIfAbsent(proxy, first -> BackendFactory.open("containers",
                 new ImageNames(Optional.empty(), Optional.empty(), Optional.empty(), Optional.of(proxy))));
     }
 }

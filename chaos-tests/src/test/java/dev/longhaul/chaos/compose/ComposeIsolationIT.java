@@ -8,6 +8,7 @@ import dev.longhaul.chaos.cluster.Backend;
 import dev.longhaul.chaos.cluster.Cluster;
 import dev.longhaul.chaos.cluster.ClusterFailure;
 import dev.longhaul.chaos.cluster.Containers;
+import dev.longhaul.chaos.cluster.factory.BackendFactory;
 import dev.longhaul.chaos.cluster.real.RealBackend;
 import dev.longhaul.chaos.cluster.real.RealCluster;
 import dev.longhaul.chaos.engine.Engine;
@@ -63,7 +64,7 @@ class ComposeIsolationIT {
         RunConfig run = new RunProperties(Map.of("privileged", "true"))
                 .scenario(Files.writeString(folder.resolve("longhaul.yaml"), file), 1);
         Plan.WorldPlan plan = Plan.of(run).worlds().get(0);
-        try (Backend backend = Backend.open(run.backend(), run.images())) {
+        try (Backend backend = BackendFactory.open(run.backend(), run.images())) {
             ((RealBackend) backend).notes().keepIn(folder.resolve("run"));
             try (Cluster cluster = new RunSystems(run, backend).open(plan.cells().get(0).cell(), plan.world(),
                     new Streams(1), line -> {})) {

@@ -5,9 +5,9 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.github.dockerjava.api.DockerClient;
 import com.github.dockerjava.api.model.Ulimit;
-import dev.longhaul.chaos.cluster.Backend;
 import dev.longhaul.chaos.cluster.Cluster;
 import dev.longhaul.chaos.cluster.Containers;
+import dev.longhaul.chaos.cluster.factory.BackendFactory;
 import dev.longhaul.chaos.cluster.real.RealBackend;
 import dev.longhaul.chaos.cluster.real.RealCluster;
 import dev.longhaul.chaos.experiment.RunSystems;
@@ -59,7 +59,7 @@ class ComposeParityIT {
             throws IOException {
         RunConfig run = new RunProperties(properties).scenario(write(compose), 1);
         Plan.WorldPlan plan = Plan.of(run).worlds().get(0);
-        try (RealBackend backend = (RealBackend) Backend.open(run.backend(), run.images())) {
+        try (RealBackend backend = (RealBackend) BackendFactory.open(run.backend(), run.images())) {
             prefix = "longhaul-" + backend.label().substring(0, 8);
             backend.notes().keepIn(folder.resolve("run"));
             try (Cluster cluster = new RunSystems(run, backend).open(plan.cells().get(0).cell(), plan.world(),

@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.fail;
 import dev.longhaul.chaos.NeedsLinux;
 import dev.longhaul.chaos.cluster.Backend;
 import dev.longhaul.chaos.cluster.BrokenProcesses;
+import dev.longhaul.chaos.cluster.factory.BackendFactory;
 import dev.longhaul.chaos.experiment.Experiment.Finished;
 import dev.longhaul.chaos.mutants.BrokenNode;
 import dev.longhaul.chaos.scenario.RunConfig;
@@ -104,7 +105,7 @@ class BrokenNodesIT {
         String trials = nodes().stream().map(node -> node.scheduled() ? node.schedule().toString() : node.trial().get())
                 .distinct().collect(Collectors.joining(","));
         RunConfig selection = properties("faults", trials, "protection", "none", "seed", "1").run(1);
-        Finished finished = run(selection, () -> Backend.open(selection.backend(), selection.images()));
+        Finished finished = run(selection, () -> BackendFactory.open(selection.backend(), selection.images()));
         assertEquals(Answer.OK, finished.analysis().safety().answer(), this::told);
         assertTrue(isLinearizable(finished.directory()), this::told);
         List<TrialRecord> played = finished.analysis().trials().stream().map(TrialResult::trial).toList();

@@ -3,7 +3,7 @@ package dev.longhaul.chaos.experiment;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.longhaul.chaos.NeedsLinux;
-import dev.longhaul.chaos.cluster.Backend;
+import dev.longhaul.chaos.cluster.factory.BackendFactory;
 import dev.longhaul.chaos.experiment.Experiment.Finished;
 import dev.longhaul.chaos.scenario.RunConfig;
 import dev.longhaul.chaos.scenario.RunProperties;
@@ -34,7 +34,7 @@ class ConcurrentClustersIT {
 
         // This constructor ignores the load of the host, so other tests cannot lower the limit.
         Finished finished = new Experiment(config, new PrintStream(OutputStream.nullOutputStream()),
-                () -> Backend.open(config.backend(), config.images())).run(runs);
+                () -> BackendFactory.open(config.backend(), config.images())).run(runs);
 
         List<TrialRecord> trials = finished.analysis().run().trials();
         assertThat(finished.exit()).isEqualTo(ExitCode.AS_WANTED);

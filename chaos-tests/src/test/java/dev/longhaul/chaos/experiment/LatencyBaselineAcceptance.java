@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.within;
 
 import dev.longhaul.chaos.cluster.Backend;
 import dev.longhaul.chaos.cluster.Cluster;
+import dev.longhaul.chaos.cluster.factory.BackendFactory;
 import dev.longhaul.chaos.scenario.RunConfig;
 import dev.longhaul.chaos.scenario.RunProperties;
 import dev.longhaul.results.measure.Analysis;
@@ -75,7 +76,7 @@ class LatencyBaselineAcceptance {
                 "twin", "off", "concurrency", "2"))
                 .run(1);
         Analysis analysis = new Experiment(config, System.out,
-                () -> watched(Backend.open(config.backend(), config.images()))).run(runs).analysis();
+                () -> watched(BackendFactory.open(config.backend(), config.images()))).run(runs).analysis();
 
         assertThat(analysis.run().header().harnessFailures()).isEmpty();
         assertThat(analysis.cells()).hasSize(2);

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.within;
 
 import dev.longhaul.chaos.cluster.Backend;
 import dev.longhaul.chaos.cluster.Cluster;
+import dev.longhaul.chaos.cluster.factory.BackendFactory;
 import dev.longhaul.chaos.experiment.VendorClient.Result;
 import dev.longhaul.chaos.scenario.RunConfig;
 import dev.longhaul.chaos.scenario.RunProperties;
@@ -69,7 +70,7 @@ class VendorClientsAcceptance {
                 Integer.toString(3 * VendorClient.RATE), "app.mix", "write=1", "client.rate", "1", "concurrency", "1",
                 "budget", "12m")).run(1);
         Run run = new Experiment(config, System.out,
-                () -> watched(Backend.open(config.backend(), config.images()), modes)).run(folder).analysis().run();
+                () -> watched(BackendFactory.open(config.backend(), config.images()), modes)).run(folder).analysis().run();
 
         List<TrialRecord> valid = run.trials().stream().filter(TrialRecord::valid).toList();
         SoftAssertions softly = new SoftAssertions();

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException
 import dev.longhaul.chaos.cluster.Backend;
 import dev.longhaul.chaos.cluster.Cluster;
 import dev.longhaul.chaos.cluster.NodeOptions;
+import dev.longhaul.chaos.cluster.factory.BackendFactory;
 import dev.longhaul.chaos.fault.Target;
 import dev.longhaul.chaos.random.Streams;
 import dev.longhaul.chaos.scenario.SystemChoice;
@@ -17,7 +18,7 @@ import org.junit.jupiter.api.Test;
 class ServiceTargetTest {
     @Test
     void aTestTargetsAServiceByName() {
-        try (Backend backend = Backend.simulated(nodes -> List.of())) {
+        try (Backend backend = BackendFactory.simulated(nodes -> List.of())) {
             Cluster nodes = Cluster.open(backend, World.load("three-az"),
                     new NodeOptions(SystemChoice.OWN_SHIPPED, "all"), new Streams(1), line -> {});
             TestCluster cluster = new TestCluster(nodes, 0, true, Path.of(""), List.of("db1", "db2", "lb"));

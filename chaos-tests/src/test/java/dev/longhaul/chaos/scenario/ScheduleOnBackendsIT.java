@@ -7,6 +7,7 @@ import dev.longhaul.chaos.cluster.Backend;
 import dev.longhaul.chaos.cluster.Cluster;
 import dev.longhaul.chaos.cluster.NodeOptions;
 import dev.longhaul.chaos.cluster.SharedBackend;
+import dev.longhaul.chaos.cluster.factory.BackendFactory;
 import dev.longhaul.chaos.engine.ImageNames;
 import dev.longhaul.chaos.fault.Effect;
 import dev.longhaul.chaos.fault.Fault;
@@ -112,7 +113,7 @@ class ScheduleOnBackendsIT {
         Backend backend = switch (name) {
             case "processes" -> SharedBackend.ofProcesses();
             case "containers" -> SharedBackend.ofContainers();
-            default -> Backend.open(name, ImageNames.DEFAULTS);
+            default -> BackendFactory.open(name, ImageNames.DEFAULTS);
         };
         try (Cluster cluster = Cluster.open(backend, WORLD, new NodeOptions(TIMEOUTS, "all"), new Streams(1),
                 line -> {})) {

@@ -15,6 +15,7 @@ import dev.longhaul.results.report.finding.RecordInputs;
 import dev.longhaul.results.report.page.AtomicFile;
 import dev.longhaul.results.report.page.Document;
 import dev.longhaul.results.report.page.Facts;
+import dev.longhaul.results.report.page.PageFiles;
 import dev.longhaul.results.report.run.Headline;
 import dev.longhaul.results.report.run.RunReport;
 import java.io.IOException;
@@ -27,13 +28,6 @@ import java.util.Optional;
 
 /** The report of a run, made from its directory alone: the same directory gives the same bytes. */
 public final class Report {
-    /** The page. */
-    public static final String PAGE = "report.html";
-    /** The page for whoever chooses between systems, where a run compares some. */
-    public static final String DECISION = "decision.html";
-    /** The test record alone, for printing. */
-    public static final String RECORD = "record.html";
-
     private Report() {
     }
 
@@ -59,7 +53,7 @@ public final class Report {
         for (Map.Entry<String, String> file : files.entrySet()) {
             AtomicFile.write(directory.resolve(file.getKey()), file.getValue());
         }
-        return directory.resolve(PAGE);
+        return directory.resolve(PageFiles.REPORT);
     }
 
     /** Returns the recommendation in one line, as the title of {@code report.html} gives it. */
@@ -84,15 +78,15 @@ public final class Report {
         Document page = report.page();
         List<Picture> pictures = new ArrayList<>(page.pictures());
         FailoverHeatMap.of(facts).ifPresent(pictures::add);
-        files.put(PAGE, page.html());
+        files.put(PageFiles.REPORT, page.html());
         boolean compares = facts.products() && failed.isEmpty();
         if (compares || inputs.requested()) {
             RecordPage testRecord = new RecordPage(facts, inputs);
-            files.put(RECORD, testRecord.document().html());
+            files.put(PageFiles.RECORD, testRecord.document().html());
             files.put("findings.json", testRecord.json());
             if (compares) {
                 Document decision = DecisionPage.of(facts, documented, testRecord);
-                files.put(DECISION, decision.html());
+                files.put(PageFiles.DECISION, decision.html());
                 pictures.addAll(decision.pictures());
             }
         }

@@ -10,6 +10,7 @@ import dev.longhaul.results.record.SweepRecord;
 import dev.longhaul.results.report.distance.DistancePage;
 import dev.longhaul.results.report.page.AtomicFile;
 import dev.longhaul.results.report.page.Document;
+import dev.longhaul.results.report.page.PageFiles;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.LinkedHashMap;
@@ -42,7 +43,7 @@ public final class RoundTripPage {
         }
         Map<String, Analysis> runs = new LinkedHashMap<>();
         for (Path run : new RunDirectories(directory.resolve(RUNS)).all()) {
-            runs.put(RUNS + "/" + run.getFileName() + "/" + Report.PAGE, Analysis.of(RunReader.read(run)));
+            runs.put(RUNS + "/" + run.getFileName() + "/" + PageFiles.REPORT, Analysis.of(RunReader.read(run)));
         }
         Document page = DistancePage.of(simulated, runs);
         for (Picture picture : page.pictures()) {

@@ -12,6 +12,7 @@ import dev.longhaul.results.measure.Comparison;
 import dev.longhaul.results.record.RunFormatException;
 import dev.longhaul.results.record.RunReader;
 import dev.longhaul.results.record.RunWriter;
+import dev.longhaul.results.report.page.PageFiles;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -44,12 +45,12 @@ class BackendDescriptionTest {
         String comparison = Files.readString(ComparisonReport.write(Comparison.of(compose,
                 Analysis.of(RunReader.read(OWN_NODE))), folder));
 
-        String report = new ReportParts(files.get(Report.PAGE)).text();
+        String report = new ReportParts(files.get(PageFiles.REPORT)).text();
         DecisionPageTest.assertHas(report, "as &lt;i&gt;Compose&lt;/i&gt; services", "Backend compose",
                 "Compose started &lt;i&gt;each&lt;/i&gt; service.", "Volumes are &lt;i&gt;copies&lt;/i&gt;.",
                 "All nodes shared one host");
         assertFalse(report.contains("delaying the bytes of each TCP stream"), "the backend has no proxy");
-        DecisionPageTest.assertHas(new ReportParts(files.get(Report.DECISION)).text(), "emulated on one host",
+        DecisionPageTest.assertHas(new ReportParts(files.get(PageFiles.DECISION)).text(), "emulated on one host",
                 "The trials ran as &lt;i&gt;Compose&lt;/i&gt; services.");
         DecisionPageTest.assertHas(comparison, "compose and processes runs");
         assertTrue(files.get("summary.csv").contains(",compose,"));
@@ -61,7 +62,7 @@ class BackendDescriptionTest {
     void writeLatencyIsShownWithTheMeasuredOverheadOfTheLinks() throws IOException {
         Analysis analysis = Analysis.of(RunReader.read(PRODUCT.resolveSibling("timeouts")));
 
-        DecisionPageTest.assertHas(new ReportParts(Report.files(analysis).get(Report.PAGE)).text(),
+        DecisionPageTest.assertHas(new ReportParts(Report.files(analysis).get(PageFiles.REPORT)).text(),
                 "Link overhead: " + analysis.run().header().backendFacts().get("overhead_of_links"));
     }
 

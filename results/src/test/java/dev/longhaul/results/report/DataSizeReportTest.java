@@ -26,6 +26,7 @@ import dev.longhaul.results.record.TransferRecord.Keys;
 import dev.longhaul.results.record.TrialKind;
 import dev.longhaul.results.record.TrialRecord;
 import dev.longhaul.results.report.compare.ComparisonPage;
+import dev.longhaul.results.report.page.PageFiles;
 import java.io.IOException;
 import java.util.List;
 import java.util.Map;
@@ -112,10 +113,10 @@ class DataSizeReportTest {
         assertEquals(Status.UNSAFE,
                 analysis.evaluation().rankings().get(0).products().get(0).status());
         Map<String, String> files = files(drill);
-        assertHas(firstScreen(files.get(Report.PAGE)), "Unsafe (store (fill 1MB)): stored data lost",
+        assertHas(firstScreen(files.get(PageFiles.REPORT)), "Unsafe (store (fill 1MB)): stored data lost",
                 "2 missing and 1 with a wrong value");
-        assertHas(firstScreen(files.get(Report.DECISION)), "3 of 1,000 keys were missing or wrong after a restore");
-        assertFalse(files.get(Report.DECISION).contains("consistency violation."));
+        assertHas(firstScreen(files.get(PageFiles.DECISION)), "3 of 1,000 keys were missing or wrong after a restore");
+        assertFalse(files.get(PageFiles.DECISION).contains("consistency violation."));
     }
 
     @Test
@@ -125,7 +126,7 @@ class DataSizeReportTest {
                 .trial(TrialKind.REPLACE).moved(2000, new Keys(5000, 1000, 990, 0, 0, false));
         assertEquals(List.of(), Analysis.of(drill.run()).safety().violations());
         assertEquals(1, figures(drill).times().n());
-        String page = files(drill).get(Report.PAGE);
+        String page = files(drill).get(PageFiles.REPORT);
         assertFalse(firstScreen(page).contains("did not finish"));
         assertHas(new ReportParts(page).part("data-size").text(), "990 of 1,000", "10 unanswered", "a sample of 5,000",
                 "read through the leader", "was discarded in trial t1: the host was busy");
@@ -135,7 +136,7 @@ class DataSizeReportTest {
     void anOperationThatNeverFinishedIsOnBothFirstScreensEvenIfTheMedianHidesIt() {
         Map<String, String> files = files(sized(new Drill(), "store", 1, 1000, 500).trial(TrialKind.CATCH_UP)
                 .moved(600, INTACT).trial(TrialKind.CATCH_UP).moved(-7000, UNCHECKED));
-        for (String page : List.of(Report.PAGE, Report.DECISION)) {
+        for (String page : List.of(PageFiles.REPORT, PageFiles.DECISION)) {
             assertHas(firstScreen(files.get(page)),
                     "Catch-up of store (fill 1MB) did not finish within 7 s (1 of 3 trials). See Data size");
         }
@@ -162,7 +163,7 @@ class DataSizeReportTest {
     @Test
     void theBuiltInNodeIsNamedWithItsFillAndNoFillIsRecommended() {
         Map<String, String> files = files(sized(sized(new Drill(), "longhaul", 1, 1000, 500), "longhaul", 9, 900, 800));
-        String screen = firstScreen(files.get(Report.PAGE));
+        String screen = firstScreen(files.get(PageFiles.REPORT));
         assertHas(screen, "Built-in Raft node (fill 1MB)", "Built-in Raft node (fill 9MB)");
         assertFalse(screen.contains("Recommended") || screen.contains("decision page"), screen);
         assertFalse(files.get("metrics.json").contains("\"recommended\" : true"));
@@ -174,7 +175,7 @@ class DataSizeReportTest {
         String svg = files.get("pictures/data-size-chart.svg");
         assertHas(svg, ">store<", ">other<", "Data size (log scale)", ">1 GB<", "a lower bound", "at 100 Mbit/s",
                 "stroke-dasharray");
-        assertHas(new ReportParts(files.get(Report.DECISION)).part("data-size").text(),
+        assertHas(new ReportParts(files.get(PageFiles.DECISION)).part("data-size").text(),
                 "store (fill 1000MB) 1 GB 5 s 1 over 300 s");
     }
 

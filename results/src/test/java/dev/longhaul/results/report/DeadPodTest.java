@@ -11,6 +11,7 @@ import dev.longhaul.results.record.Probe;
 import dev.longhaul.results.record.Run;
 import dev.longhaul.results.record.RunEvent;
 import dev.longhaul.results.record.TrialKind;
+import dev.longhaul.results.report.page.PageFiles;
 import dev.longhaul.results.testdata.ComposeRun;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -66,8 +67,8 @@ class DeadPodTest {
     @Test
     void everySummaryNamesTheLeaderTheDeadPodAndTheRemedy() {
         Map<String, String> files = files(3, SETS, BOTH, NOT_READY);
-        for (String text : List.of(files.get("report.md"), firstScreen(files.get(Report.PAGE)),
-                firstScreen(files.get(Report.DECISION)))) {
+        for (String text : List.of(files.get("report.md"), firstScreen(files.get(PageFiles.REPORT)),
+                firstScreen(files.get(PageFiles.DECISION)))) {
             assertHas(text, "Some writes keep failing after a kill of the leader", "34% of writes failed", CAUSE,
                     "Set publishNotReadyAddresses to false");
         }

@@ -19,6 +19,7 @@ import dev.longhaul.results.record.TrialKind;
 import dev.longhaul.results.report.decision.DecisionPage;
 import dev.longhaul.results.report.finding.RecordInputs;
 import dev.longhaul.results.report.page.Facts;
+import dev.longhaul.results.report.page.PageFiles;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -268,8 +269,8 @@ class DecisionPageTest {
     @Test
     void theReportHasTheSameTitleAndNothingThatOnlyTheBuiltInNodeHas() {
         Map<String, String> files = files(quick());
-        String decision = files.get(Report.DECISION);
-        assertHas(files.get(Report.PAGE), decision.substring(decision.indexOf("<h1>"), decision.indexOf("</h1>")));
+        String decision = files.get(PageFiles.DECISION);
+        assertHas(files.get(PageFiles.REPORT), decision.substring(decision.indexOf("<h1>"), decision.indexOf("</h1>")));
         assertFalse(files.get("report.md").contains("protections"), files.get("report.md"));
     }
 }

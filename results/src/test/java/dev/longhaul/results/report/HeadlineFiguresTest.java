@@ -13,6 +13,7 @@ import dev.longhaul.results.measure.Analysis;
 import dev.longhaul.results.record.Cell;
 import dev.longhaul.results.record.RunReader;
 import dev.longhaul.results.record.Timeouts;
+import dev.longhaul.results.report.page.PageFiles;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.HashMap;
@@ -66,7 +67,7 @@ class HeadlineFiguresTest {
             checked.add(figure.group(1));
         }));
         assertTrue(checked.containsAll(List.of(shown.split(" "))), checked.toString());
-        checkMarkdown(files.get(Report.PAGE), files.get("report.md"));
+        checkMarkdown(files.get(PageFiles.REPORT), files.get("report.md"));
         assertEquals(name.equals("lost-writes"), byLabel.values().stream().anyMatch(raw -> raw.lostWrites() > 0));
     }
 

@@ -10,6 +10,7 @@ import dev.longhaul.results.record.Cell;
 import dev.longhaul.results.record.RunReader;
 import dev.longhaul.results.report.export.SummaryCsv;
 import dev.longhaul.results.report.page.Facts;
+import dev.longhaul.results.report.page.PageFiles;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -34,7 +35,7 @@ class PublishedExampleTest {
 
     @Test
     void theReadmeHasTheFiguresOfTheDecisionPage() throws IOException {
-        String page = Files.readString(EXAMPLE.resolve(Report.DECISION));
+        String page = Files.readString(EXAMPLE.resolve(PageFiles.DECISION));
         String table = "| Deployment | " + String.join(" | ", COLUMNS) + " |\n"
                 + "| --- ".repeat(COLUMNS.size() + 1) + "|\n"
                 + row(page, "stretched", "OpenBao on Raft (`stretched`)")
@@ -55,10 +56,10 @@ class PublishedExampleTest {
         unpack(example, run);
 
         Map<String, String> files = Report.files(Analysis.of(RunReader.read(run)));
-        String current = files.get(Report.DECISION);
+        String current = files.get(PageFiles.DECISION);
 
         assertEquals(List.of(), new SummaryCheck(run, files.get("summary.csv")).differences());
-        assertEquals(claims(current), claims(Files.readString(example.resolve(Report.DECISION))),
+        assertEquals(claims(current), claims(Files.readString(example.resolve(PageFiles.DECISION))),
                 "Regenerate the pages as described in results/example/README.md.");
     }
 

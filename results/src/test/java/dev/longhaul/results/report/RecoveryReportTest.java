@@ -14,6 +14,7 @@ import dev.longhaul.results.record.Operation.Outcome;
 import dev.longhaul.results.record.TrialKind;
 import dev.longhaul.results.report.compare.ComparisonPage;
 import dev.longhaul.results.report.page.Facts;
+import dev.longhaul.results.report.page.PageFiles;
 import dev.longhaul.results.report.page.Prose;
 import dev.longhaul.results.report.recovery.KernelAdvice;
 import java.io.IOException;
@@ -62,7 +63,7 @@ class RecoveryReportTest {
     @Test
     void theHeadlineIsTheWorstLengthAndTheSectionKeepsLengthsApart() {
         Map<String, String> files = DecisionPageTest.files(backingOff().packets());
-        for (String page : List.of(Report.PAGE, Report.DECISION)) {
+        for (String page : List.of(PageFiles.REPORT, PageFiles.DECISION)) {
             assertHas(firstScreen(files.get(page)), "store needs 29 s to serve a region again after a 30 s partition",
                     "Recovery of service", "29 s n = 3", "29.5 s n = 3", "30 s partition, worst of 2 lengths");
             ReportParts section = new ReportParts(files.get(page)).part("recovery");
@@ -72,18 +73,18 @@ class RecoveryReportTest {
             assertFalse(files.get(page).contains("optimistic"));
         }
         assertHas(files.get("report.md"), "29 s (n = 3; 30 s partition, worst of 2 lengths)");
-        assertHas(new ReportParts(files.get(Report.PAGE)).part("kernel").rows().toString(),
+        assertHas(new ReportParts(files.get(PageFiles.REPORT)).part("kernel").rows().toString(),
                 "store | kernel version | 6.1.0", "store | tcp_retries2 | 15");
     }
 
     @Test
     void aFigureFromAProxyIsMarkedInEveryFile() throws IOException {
         Map<String, String> files = DecisionPageTest.files(backingOff());
-        for (String page : List.of(Report.PAGE, Report.DECISION)) {
+        for (String page : List.of(PageFiles.REPORT, PageFiles.DECISION)) {
             assertHas(firstScreen(files.get(page)), "partition (" + PROXY + ")", "Recovery of service " + PROXY,
                     "Recovery of redundancy " + PROXY, "The TCP proxy omits retransmission delays");
         }
-        assertHas(files.get(Report.PAGE), "data-column=\"Recovery of service (" + PROXY + ")\"");
+        assertHas(files.get(PageFiles.REPORT), "data-column=\"Recovery of service (" + PROXY + ")\"");
         assertHas(files.get("report.md"), PROXY);
         assertHas(files.get("pictures/recovery-service-0.svg"), "Time after the heal, s (" + PROXY + ")");
         assertHas(files.get("summary.csv"), ",recovery,true,true,30000,3,0,29000,,30000,3,0,29500,,");
@@ -97,8 +98,8 @@ class RecoveryReportTest {
     @Test
     void anUnfinishedRecoveryIsALowerBound() {
         Map<String, String> files = DecisionPageTest.files(partitions(new Drill(), 60, 2000, -90_000, -90_000));
-        assertHas(firstScreen(files.get(Report.PAGE)), "over 90 s n = 3, 2 timed out");
-        assertHas(firstScreen(files.get(Report.DECISION)), "Over 90 s n = 3, 2 timed out");
+        assertHas(firstScreen(files.get(PageFiles.REPORT)), "over 90 s n = 3, 2 timed out");
+        assertHas(firstScreen(files.get(PageFiles.DECISION)), "Over 90 s n = 3, 2 timed out");
         assertHas(files.get("pictures/recovery-service-0.svg"), "a lower bound");
         assertHas(files.get("summary.csv"), ",60000,3,2,,90000,");
     }
@@ -130,11 +131,11 @@ class RecoveryReportTest {
     @Test
     void aGoodVerdictNamesASlowRecovery() {
         Map<String, String> files = DecisionPageTest.files(partitions(passing(), 30, 1000, 2000, 31_000));
-        for (String page : List.of(Report.PAGE, Report.DECISION)) {
+        for (String page : List.of(PageFiles.REPORT, PageFiles.DECISION)) {
             assertHas(firstScreen(files.get(page)), "provisionally met",
                     ". Slow recovery: store needed up to 31.5 s after a 30 s partition was healed");
         }
-        assertHas(new ReportParts(files.get(Report.DECISION)).part("verdicts").text(),
+        assertHas(new ReportParts(files.get(PageFiles.DECISION)).part("verdicts").text(),
                 "No trial missed an objective. Recovery took up to 31.5 s");
         assertHas(Report.headline(Analysis.of(partitions(passing(), 30, 1000, 1000, -90_000).run())),
                 "needed over 90 s");
@@ -160,7 +161,7 @@ class RecoveryReportTest {
                 + " tcp_retries2=15.";
         assertEquals(finding, advice(drill));
         Map<String, String> files = DecisionPageTest.files(drill);
-        for (String page : List.of(Report.PAGE, Report.DECISION)) {
+        for (String page : List.of(PageFiles.REPORT, PageFiles.DECISION)) {
             assertHas(firstScreen(files.get(page)), finding, "from 29 s to 600 ms after a 30 s partition");
         }
     }

@@ -16,6 +16,7 @@ import dev.longhaul.results.record.RunReader;
 import dev.longhaul.results.record.TrialKind;
 import dev.longhaul.results.report.compare.ComparisonPage;
 import dev.longhaul.results.report.page.Facts;
+import dev.longhaul.results.report.page.PageFiles;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
@@ -49,7 +50,7 @@ class RegisteredFiguresTest {
             assertEquals(figure.estimate(etcd.get(figure)).value(),
                     exported.at("/" + figure.key() + "/value").asDouble());
             assertTrue(files.get("summary.csv").contains(",figure_" + figure.key().replace('-', '_')), figure.key());
-            assertTrue(files.get(Report.PAGE).contains(figure.definition()), figure.key());
+            assertTrue(files.get(PageFiles.REPORT).contains(figure.definition()), figure.key());
             assertTrue(compared.contains(figure.key()), figure.key());
         }
     }

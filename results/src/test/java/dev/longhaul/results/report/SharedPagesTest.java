@@ -12,6 +12,7 @@ import dev.longhaul.results.record.TrialRecord;
 import dev.longhaul.results.report.finding.Finding;
 import dev.longhaul.results.report.finding.FindingList;
 import dev.longhaul.results.report.finding.RecordInputs;
+import dev.longhaul.results.report.page.PageFiles;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;
@@ -107,7 +108,7 @@ class SharedPagesTest {
         header(header -> header.set("lines", counts));
         Report.write(folder);
         StringBuilder text = new StringBuilder();
-        for (String page : List.of(Report.DECISION, Report.RECORD, "findings.json")) {
+        for (String page : List.of(PageFiles.DECISION, PageFiles.RECORD, "findings.json")) {
             text.append(Files.exists(folder.resolve(page)) ? Files.readString(folder.resolve(page)) : "");
         }
         return text.toString().replaceAll("<[^>]*>", "").replace('\u00a0', ' ');
@@ -135,7 +136,7 @@ class SharedPagesTest {
         }
         lines("steps", step -> step.put("result", LINE));
         assertNothingIsQuoted();
-        assertThat(folder.resolve(Report.PAGE)).content().contains(MARKER);
+        assertThat(folder.resolve(PageFiles.REPORT)).content().contains(MARKER);
 
         Iterator<String> states = Stream.iterate(0, n -> n + 1).map(n -> n % 2 == 0 ? "none" : "other").iterator();
         lines("trials", trial -> trial.put("outcome", "not_recovered").put("cause", states.next()).put("valid",

@@ -9,6 +9,7 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.longhaul.results.measure.Analysis;
 import dev.longhaul.results.measure.Comparison;
 import dev.longhaul.results.record.RunReader;
+import dev.longhaul.results.report.page.PageFiles;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -26,7 +27,7 @@ class StoredPagesTest {
 
     private String decisionPage(String name) throws IOException {
         Report.write(stored(name), folder);
-        return Files.readString(folder.resolve(Report.DECISION)).replaceAll("<[^>]*>", "");
+        return Files.readString(folder.resolve(PageFiles.DECISION)).replaceAll("<[^>]*>", "");
     }
 
     @Test

@@ -27,6 +27,7 @@ import dev.longhaul.results.report.finding.FindingList.Entry;
 import dev.longhaul.results.report.finding.FindingList.Status;
 import dev.longhaul.results.report.finding.RecordInputs;
 import dev.longhaul.results.report.page.Facts;
+import dev.longhaul.results.report.page.PageFiles;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -67,7 +68,7 @@ class TestRecordTest {
     }
 
     private static String text(Drill drill) {
-        return plain(DecisionPageTest.files(drill).get(Report.RECORD));
+        return plain(DecisionPageTest.files(drill).get(PageFiles.RECORD));
     }
 
     @Test
@@ -206,7 +207,7 @@ class TestRecordTest {
         RecordInputs.NONE.with(Optional.of("A <b>B</b>"), Optional.of(Baseline.of(facts(kills(strict(), 3000)))))
                 .write(run);
         Report.write(Analysis.of(kills(strict(), 500, 500, 500).run()), run);
-        for (String page : List.of(Report.RECORD, Report.DECISION)) {
+        for (String page : List.of(PageFiles.RECORD, PageFiles.DECISION)) {
             assertHas(Files.readString(run.resolve(page)), "A &lt;b&gt;B&lt;/b&gt;", "[Fixed] RTO missed",
                     "1 new, 1 unchanged, 1 fixed, 0 not retested");
         }

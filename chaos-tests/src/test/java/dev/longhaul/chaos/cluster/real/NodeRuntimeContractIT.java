@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
-import dev.longhaul.chaos.cluster.Backend;
 import dev.longhaul.chaos.cluster.ClusterFailure;
 import dev.longhaul.chaos.cluster.Containers;
 import dev.longhaul.chaos.cluster.Deployment;
@@ -12,6 +11,7 @@ import dev.longhaul.chaos.cluster.NodeOptions;
 import dev.longhaul.chaos.cluster.NodeRest;
 import dev.longhaul.chaos.cluster.Remains;
 import dev.longhaul.chaos.cluster.SystemUnderTest;
+import dev.longhaul.chaos.cluster.factory.BackendFactory;
 import dev.longhaul.chaos.cluster.own.NodeClocks;
 import dev.longhaul.chaos.cluster.own.OwnSystem;
 import dev.longhaul.chaos.cluster.place.Janitor;
@@ -92,7 +92,7 @@ class NodeRuntimeContractIT {
     @Test
     void everyBackendWithRealNodesIsCovered() {
         assertThat(cases().map(arguments -> arguments.get()[0]).distinct()).containsExactlyElementsOf(
-                Backend.names().stream().filter(name -> !Set.of("auto", "simulated").contains(name)).toList());
+                BackendFactory.names().stream().filter(name -> !Set.of("auto", "simulated").contains(name)).toList());
     }
 
     @ParameterizedTest(name = "{0}, warm pool: {1}")

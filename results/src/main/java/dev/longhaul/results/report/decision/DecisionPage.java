@@ -6,7 +6,6 @@ import dev.longhaul.results.evaluation.Ranking;
 import dev.longhaul.results.figure.Figures;
 import dev.longhaul.results.record.RunEvent;
 import dev.longhaul.results.record.SystemRecord;
-import dev.longhaul.results.report.Report;
 import dev.longhaul.results.report.application.ApplicationSection;
 import dev.longhaul.results.report.finding.RecordInputs;
 import dev.longhaul.results.report.page.CoverageText;
@@ -15,6 +14,7 @@ import dev.longhaul.results.report.page.Facts;
 import dev.longhaul.results.report.page.Grid;
 import dev.longhaul.results.report.page.HarnessNotes;
 import dev.longhaul.results.report.page.ObjectiveText;
+import dev.longhaul.results.report.page.PageFiles;
 import dev.longhaul.results.report.page.ProductTerms;
 import dev.longhaul.results.report.page.Prose;
 import dev.longhaul.results.report.page.Section;
@@ -64,7 +64,7 @@ public final class DecisionPage {
     public static Document of(Facts facts, List<Documented> documented, RecordPage testRecord) {
         Document page = new DecisionPage(facts.shared(), documented).document();
         testRecord.write(page.section(RecordPage.ID, "Test record").note(Prose.of("To print the record alone, open ")
-                .link(Report.RECORD, Report.RECORD).text(". The ").link("full report", Report.PAGE)
+                .link(PageFiles.RECORD, PageFiles.RECORD).text(". The ").link("full report", PageFiles.REPORT)
                 .text(" has every confidence interval and the source of every RTT.")));
         return page;
     }

@@ -48,7 +48,7 @@ record FirstScreen(Facts facts, List<Product> products) {
         top.statements(caveats.all());
         LayoutCards cards = new LayoutCards(facts);
         products.forEach(product -> cards.add(product.cell(), product.name(), product.best()));
-        top.cards(cards).grid(new CandidateTable(facts, products).grid());
+        top.cards(!cards.isEmpty(), cards::html).grid(new CandidateTable(facts, products).grid());
         ObjectiveText.addTo(top, facts, facts.featured().stream().map(CellResult::cell).toList(), RecordPage.ID);
         Map<String, List<Prose>> lists = new LinkedHashMap<>();
         lists.put(products.stream().anyMatch(Product::best) ? "Why not the others" : "Reasons", products.stream()

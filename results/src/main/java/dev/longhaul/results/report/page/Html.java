@@ -10,7 +10,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /** Writes HTML. It escapes all text and attribute values; only charts and fixed markup go through {@link #raw}. */
-final class Html {
+public final class Html {
     private static final Pattern UNIT = Pattern.compile("(\\d) ((?:ms|s|min|h|d|kB|MB|GB|B)\\b|×)");
     private static final Pattern OPTION = Pattern.compile("(?<= )(-D|--)[a-z][a-z.-]{0,24}");
     private final StringBuilder out = new StringBuilder();

@@ -75,11 +75,11 @@ public final class LayoutCards {
         return names.collect(Collectors.groupingBy(name -> name, LinkedHashMap::new, Collectors.counting()));
     }
 
-    boolean isEmpty() {
+    public boolean isEmpty() {
         return cards.isEmpty();
     }
 
-    void html(Html html) {
+    public void html(Html html) {
         Collection<Card> shown = cards.size() <= PER_ROW
                 ? cards
                 : cards.stream().collect(Collectors.toMap(Card::sketch, card -> card, Card::join, LinkedHashMap::new))

@@ -128,8 +128,8 @@ public final class Section {
     }
 
     /** Adds small diagrams, which Markdown leaves out. */
-    public Section cards(LayoutCards cards) {
-        return add(!cards.isEmpty(), cards::html, () -> "");
+    public Section cards(boolean shown, Consumer<Html> html) {
+        return add(shown, html, () -> "");
     }
 
     /** Adds a one-line strip of results, such as the safety checks. */

@@ -5,7 +5,6 @@ import dev.longhaul.results.measure.summary.ScenarioFigures;
 import dev.longhaul.results.record.Cell;
 import dev.longhaul.results.record.FailedTest;
 import dev.longhaul.results.record.RunEvent;
-import dev.longhaul.results.report.Report;
 import dev.longhaul.results.report.application.ApplicationSection;
 import dev.longhaul.results.report.application.ApplicationText;
 import dev.longhaul.results.report.page.ChoiceNames;
@@ -13,6 +12,7 @@ import dev.longhaul.results.report.page.CommandText;
 import dev.longhaul.results.report.page.Document;
 import dev.longhaul.results.report.page.Facts;
 import dev.longhaul.results.report.page.HarnessNotes;
+import dev.longhaul.results.report.page.PageFiles;
 import dev.longhaul.results.report.page.ProductTerms;
 import dev.longhaul.results.report.page.Prose;
 import dev.longhaul.results.report.page.RunNotes;
@@ -52,7 +52,7 @@ public final class RunReport {
     /** Returns the first screen as Markdown, for a pull request. */
     public String markdown() {
         Document page = firstScreen();
-        page.top().text(new Prose().link(Report.PAGE, Report.PAGE)
+        page.top().text(new Prose().link(PageFiles.REPORT, PageFiles.REPORT)
                 .text(" has the charts and the method. This command repeats the run:"))
                 .code(CommandText.shown(facts.header().command()).replace('\n', ' '));
         return page.markdown();

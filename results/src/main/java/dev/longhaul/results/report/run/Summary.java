@@ -3,12 +3,12 @@ package dev.longhaul.results.report.run;
 import dev.longhaul.results.evaluation.Status;
 import dev.longhaul.results.measure.CellResult;
 import dev.longhaul.results.measure.Twin;
-import dev.longhaul.results.report.Report;
 import dev.longhaul.results.report.page.ChoiceNames;
 import dev.longhaul.results.report.page.Facts;
 import dev.longhaul.results.report.page.FigureText;
 import dev.longhaul.results.report.page.Grid;
 import dev.longhaul.results.report.page.ObjectiveText;
+import dev.longhaul.results.report.page.PageFiles;
 import dev.longhaul.results.report.page.ProbeText;
 import dev.longhaul.results.report.page.Prose;
 import dev.longhaul.results.report.page.RunNotes;
@@ -77,7 +77,7 @@ final class Summary {
                 .text(": " + ServiceText.headline(result.targets()) + ".")).toList());
         if (facts.products()) {
             String condition = ProbeText.loadBalancer(facts, rows.stream().map(CellResult::cell).toList());
-            top.text(Prose.of((condition + " See also the ").stripLeading()).link("decision page", Report.DECISION)
+            top.text(Prose.of((condition + " See also the ").stripLeading()).link("decision page", PageFiles.DECISION)
                     .text("."));
         }
     }

@@ -60,7 +60,7 @@ public final class ReportSections {
         List<Cell> shown = facts.featured().stream().map(CellResult::cell).toList();
         LayoutCards cards = new LayoutCards(facts);
         shown.forEach(cell -> cards.add(cell, facts.comparesTimeouts() ? cell.world() : facts.name(cell), false));
-        section.cards(cards).statements(Map.of("Not tested",
+        section.cards(!cards.isEmpty(), cards::html).statements(Map.of("Not tested",
                 Prose.of(Untested.of(facts, shown.stream().map(facts.evaluation()::assessment).toList()))));
         facts.featured().stream().filter(result -> !result.targets().covered().binding())
                 .forEach(result -> CoverageText.of(facts, result).ifPresent(section::text));

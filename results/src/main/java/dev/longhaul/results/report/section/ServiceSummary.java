@@ -5,17 +5,17 @@ import dev.longhaul.results.evaluation.Status;
 import dev.longhaul.results.figure.Figure;
 import dev.longhaul.results.figure.FigureSet;
 import dev.longhaul.results.measure.CellResult;
-import dev.longhaul.results.measure.Proportion;
-import dev.longhaul.results.measure.Sample;
 import dev.longhaul.results.measure.FaultTrial;
 import dev.longhaul.results.measure.FaultTrial.Target;
+import dev.longhaul.results.measure.Proportion;
+import dev.longhaul.results.measure.Sample;
 import dev.longhaul.results.measure.Targets;
 import dev.longhaul.results.measure.WriteLatency;
 import dev.longhaul.results.record.TrialKind;
-import dev.longhaul.results.report.Report;
 import dev.longhaul.results.report.page.Facts;
 import dev.longhaul.results.report.page.FigureText;
 import dev.longhaul.results.report.page.Grid;
+import dev.longhaul.results.report.page.PageFiles;
 import dev.longhaul.results.report.page.ProbeText;
 import dev.longhaul.results.report.page.Prose;
 import dev.longhaul.results.report.page.Section;
@@ -45,7 +45,7 @@ public final class ServiceSummary {
         Status status = facts.status(figures.result());
         Prose verdict = new Prose().strong(status.text() + ".");
         if (project.singlePoints().isEmpty()) {
-            section.text(verdict.text(" The ").link("decision page", Report.DECISION)
+            section.text(verdict.text(" The ").link("decision page", PageFiles.DECISION)
                     .text(" has the test record."));
         } else {
             section.error(verdict.text(" " + ServiceText.lowerBound(project)));

@@ -1,16 +1,10 @@
 package dev.longhaul.chaos.cluster;
 
-import dev.longhaul.chaos.cluster.factory.BackendFactory;
-import dev.longhaul.chaos.cluster.installed.InstalledBackend;
-import dev.longhaul.chaos.cluster.simulated.SimulatedBackend;
 import dev.longhaul.chaos.engine.EngineException;
-import dev.longhaul.chaos.engine.Host;
-import dev.longhaul.chaos.engine.ImageNames;
 import dev.longhaul.chaos.engine.Images;
 import dev.longhaul.chaos.engine.RemoteEngine;
 import dev.longhaul.chaos.fault.FaultKind;
 import dev.longhaul.chaos.random.Streams;
-import dev.longhaul.chaos.simulation.invariant.Invariant;
 import dev.longhaul.regions.World;
 import dev.longhaul.results.record.BackendDescription;
 import java.nio.file.Path;
@@ -19,7 +13,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
-import java.util.function.IntFunction;
 import java.util.function.Predicate;
 
 /** Where the clusters of a run live, and what they share: the run's origin of time and their names. Opened once a run. */
@@ -29,80 +22,6 @@ public interface Backend extends AutoCloseable {
     String CONTAINERS = "containers";
     String PROCESSES = "processes";
     String SIMULATED = "simulated";
-
-    /**
-     * Opens a backend.
-     *
-     * @param name one of {@link #names()}; {@code auto} takes the best real one that there is, and the simulation where there is none
-     * @param images what containers are made of; looked at only where there are containers
-     * @throws IllegalArgumentException if there is no such backend
-     * @throws EngineException if containers were asked for and cannot be had, with the cure
-     * @throws ClusterFailure if this machine cannot carry it
-     */
-    static Backend open(String name, ImageNames images) {
-        return BackendFactory.open(name, images);
-    }
-
-    /**
-     * Processes on this machine, none of which will be a node of Longhaul's own: no time is spent on making those ready.
-     *
-     * @throws ClusterFailure if this machine cannot carry it
-     */
-    static Backend processesOfOthers() {
-        return BackendFactory.processesOfOthers();
-    }
-
-    /**
-     * A system that already runs.
-     *
-     * @throws IllegalArgumentException if something has to be done by hand and nobody is there
-     */
-    static Backend at(Installation installation, Operator operator) {
-        installation.byHand().filter(action -> !operator.hasHands()).ifPresent(action -> {
-            throw new IllegalArgumentException(
-                    "the step '" + action.text() + "' must be done manually, but Longhaul has no terminal on which to"
-                            + " prompt for it. Start the run in a terminal with 'java -jar longhaul.jar decision'.");
-        });
-        if (Host.isWindows() && installation.runbooks().values().stream()
-                .flatMap(runbook -> runbook.actions().values().stream()).flatMap(List::stream)
-                .anyMatch(action -> action.command().isPresent())) {
-            throw new IllegalArgumentException("on Windows, the commands for an existing cluster need WSL2. Run"
-                    + " Longhaul in a WSL2 shell.");
-        }
-        return new InstalledBackend(installation, operator);
-    }
-
-    /**
-     * Virtual time.
-     *
-     * @param invariants that each cluster of so many nodes is held to
-     */
-    static Backend simulated(IntFunction<List<Invariant>> invariants) {
-        return simulated(invariants, Map.of());
-    }
-
-    /**
-     * The same, with links and disks that are not just as usual.
-     *
-     * @param measured by the name of a world
-     */
-    static Backend simulated(IntFunction<List<Invariant>> invariants, Map<String, Measured> measured) {
-        return simulated(invariants, measured, 0);
-    }
-
-    /**
-     * The same, as if it had had clusters already.
-     *
-     * @param clusters how many: the names of the next ones go on from there
-     */
-    static Backend simulated(IntFunction<List<Invariant>> invariants, Map<String, Measured> measured, int clusters) {
-        return new SimulatedBackend(invariants, measured, clusters);
-    }
-
-    /** What {@link #open} takes. */
-    static List<String> names() {
-        return BackendFactory.names();
-    }
 
     /** {@code processes}, {@code containers} or {@code simulated}. */
     String name();
@@ -193,16 +112,6 @@ public interface Backend extends AutoCloseable {
 
     /** The faults that its clusters can carry out. */
     Set<FaultKind> supports();
-
-    /**
-     * The faults that a backend's runtime permits, without opening the backend. The network and the system under test
-     * can restrict them further.
-     *
-     * @param name one of {@link #names()}
-     */
-    static Set<FaultKind> supports(String name) {
-        return BackendFactory.supports(name);
-    }
 
     /** See {@link Cluster#open}: one of Longhaul's own nodes. */
     Cluster cluster(World world, NodeOptions options, Streams random, RunSink sink);

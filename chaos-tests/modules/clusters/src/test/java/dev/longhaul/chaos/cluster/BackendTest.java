@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.longhaul.chaos.cluster.factory.BackendFactory;
 import dev.longhaul.chaos.cluster.place.Ports;
 import dev.longhaul.chaos.engine.ImageNames;
 import org.junit.jupiter.api.Test;
@@ -13,7 +14,7 @@ class BackendTest {
     @Test
     void anUnknownBackendIsRefusedWithThoseThereAre() {
         IllegalArgumentException seen = assertThrows(IllegalArgumentException.class,
-                () -> Backend.open("procesess", ImageNames.DEFAULTS));
+                () -> BackendFactory.open("procesess", ImageNames.DEFAULTS));
         assertEquals("unknown backend 'procesess' (valid backends: auto, containers, processes, simulated)",
                 seen.getMessage());
     }

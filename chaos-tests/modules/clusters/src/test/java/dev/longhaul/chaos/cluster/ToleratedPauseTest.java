@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.longhaul.chaos.cluster.factory.BackendFactory;
 import dev.longhaul.chaos.engine.ImageNames;
 import dev.longhaul.chaos.fault.DiskTrouble;
 import dev.longhaul.chaos.fault.Effect;
@@ -37,7 +38,7 @@ class ToleratedPauseTest {
     /** How many of some faults, each so long, cost the leader its place. */
     private static int lost(String world, Timeouts timeouts, Fault fault, long length) {
         int lost = 0;
-        try (Backend backend = Backend.open("simulated", ImageNames.DEFAULTS);
+        try (Backend backend = BackendFactory.open("simulated", ImageNames.DEFAULTS);
                 Cluster cluster = Cluster.open(backend, World.load(world), new NodeOptions(timeouts, "all"),
                         new Streams(1), line -> {})) {
             cluster.start(Workload.writes(20, "k"));

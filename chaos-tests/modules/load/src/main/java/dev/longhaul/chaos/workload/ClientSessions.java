@@ -1,6 +1,7 @@
 package dev.longhaul.chaos.workload;
 
 import dev.longhaul.results.record.Probe;
+import dev.longhaul.results.timeline.LiveProbes;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -47,7 +48,7 @@ public final class ClientSessions {
         if (!open) {
             open = true;
             Probe begun = new Probe(now, site.cluster(), site.trial().get(), site.clients().get(client).region(),
-                    Probe.Kind.SESSION, "", false, Probe.Result.FAILED, Probes.OPEN, Belief.NOBODY);
+                    Probe.Kind.SESSION, "", false, Probe.Result.FAILED, LiveProbes.OPEN, Belief.NOBODY);
             login.renew(failure -> loggedIn(begun, status, failure.isEmpty()));
         }
     }

@@ -1,6 +1,7 @@
 package dev.longhaul.chaos.workload;
 
 import dev.longhaul.results.record.Probe;
+import dev.longhaul.results.timeline.LiveProbes;
 
 /** Records the reads and writes of a check, so that the run shows all of Longhaul's load. */
 final class RecordedTransport extends ForwardingTransport {
@@ -17,7 +18,7 @@ final class RecordedTransport extends ForwardingTransport {
     Handle intercept(int node, Call call, long patience, Exchange exchange, boolean newConnection) {
         String key = call instanceof Call.Write write ? write.key() : ((Call.Get) call).key();
         Probe check = new Probe(now(), site.cluster(), site.trial().get(), region, Probe.Kind.CHECK, key,
-                newConnection, Probe.Result.FAILED, Probes.OPEN, node);
+                newConnection, Probe.Result.FAILED, LiveProbes.OPEN, node);
         return forward(node, call, patience, new ExplainedExchange() {
             @Override
             public void answered(Answer answer) {

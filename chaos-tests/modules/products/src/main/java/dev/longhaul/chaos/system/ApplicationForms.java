@@ -149,7 +149,7 @@ final class ApplicationForms {
 
     private SetUpStep step(Fields own, Set<String> known) {
         SetUpStep step = SystemReader.step(sameProtocol(own), known);
-        step.keep().keySet().forEach(name -> known.add(ClusterNames.SECRET + name));
+        step.keep().keySet().forEach(name -> known.add(Template.SECRET + name));
         return step;
     }
 

@@ -21,7 +21,7 @@ import java.util.stream.IntStream;
 import java.util.stream.LongStream;
 
 /** Sets up the named operations of one cluster. On an existing cluster, it also removes what they have created. */
-final class ApplicationSetup {
+final class ApplicationSetup implements NamedOperations {
 
     private static final int RANDOM_DIGITS = 8;
     private static final int REVOKING_THREADS = 8;
@@ -70,7 +70,8 @@ final class ApplicationSetup {
         return cluster instanceof InstalledNodes;
     }
 
-    NamedOperation operation(String name) {
+    @Override
+    public NamedOperation operation(String name) {
         return prepared.get(name);
     }
 
@@ -81,16 +82,19 @@ final class ApplicationSetup {
         return all;
     }
 
-    Map<String, String> renewed() {
+    @Override
+    public Map<String, String> renewed() {
         return cluster.names.renewed();
     }
 
-    ServerValues serverValues() {
+    @Override
+    public ServerValues serverValues() {
         return cluster.names.serverValues();
     }
 
     /** Remembers how to undo a successful request. */
-    void succeeded(NamedOperation operation, HttpAnswer response) {
+    @Override
+    public void succeeded(NamedOperation operation, HttpAnswer response) {
         if (isExisting() && operation.revoke().isPresent()
                 && !revocations.offer(new Revocation(operation.revoke().get(), operation.kept(response)))) {
             problems.add("only the first " + MAX_REVOCATIONS + " leases were revoked");

@@ -214,7 +214,7 @@ final class ClientLogin implements Login {
         }
         step.captures().forEach((name, capture) -> {
             Redaction.register(capture.from(answer));
-            kept.put(ClusterNames.SECRET + name, capture.from(answer));
+            kept.put(Template.SECRET + name, capture.from(answer));
         });
         return true;
     }

@@ -59,7 +59,7 @@ public record ClientProgram(List<String> command, Map<String, Template> environm
     public Map<String, String> variables(Map<String, String> secrets) {
         Map<String, String> variables = new HashMap<>();
         environment.forEach((name, text) -> {
-            if (text.secrets().allMatch(secret -> secrets.containsKey(ClusterNames.SECRET + secret))) {
+            if (text.secrets().allMatch(secret -> secrets.containsKey(Template.SECRET + secret))) {
                 variables.put(name, text.with(secrets));
             }
         });

@@ -20,7 +20,7 @@ record ClientSetup(Optional<Declaration> declaration, Condition expired, boolean
     static final ClientSetup NONE = new ClientSetup(Optional.empty(), Condition.of(USUAL), true);
 
     static ClientSetup read(Fields file, Fields clients, Set<String> secrets, List<SetUpStep> steps) {
-        if (clients.has(EXPIRED) && Logins.of(steps).isEmpty()) {
+        if (clients.has(EXPIRED) && SetUpStep.logins(steps).isEmpty()) {
             throw clients.error(EXPIRED, "no setup step is a login that could be repeated. Add 'every' to that step.");
         }
         return new ClientSetup(Declaration.read(file, clients, secrets), clients.has(EXPIRED)
@@ -34,7 +34,7 @@ record ClientSetup(Optional<Declaration> declaration, Condition expired, boolean
             return byDefault;
         }
         boolean wanted = Forms.yes(fields, LOGIN_PROBES);
-        if (wanted && Logins.of(steps).isEmpty()) {
+        if (wanted && SetUpStep.logins(steps).isEmpty()) {
             throw fields.error(LOGIN_PROBES,
                     "no setup step is a login that could be probed. Add 'every' to that step.");
         }

@@ -26,11 +26,6 @@ import java.util.stream.IntStream;
  * text for people.
  */
 final class ClusterNames {
-    /** Begins the names of secrets. */
-    static final String SECRET = "secret.";
-    static final String CERTIFICATE = "tls.certificate";
-    static final String KEY = "tls.key";
-    static final String IP = "ip";
     /** The ports of a node are 100 apart, and each replacement takes the next one. */
     private static final int MAX_REPLACEMENTS = 99;
     private static final Pattern IPV4 = Pattern.compile("(?<![\\d.])\\d{1,3}(?:\\.\\d{1,3}){3}(?!\\.?\\d)");
@@ -142,8 +137,8 @@ final class ClusterNames {
 
     /** The certificate that nodes show clients, and its key. */
     void keep(NodeCertificate made) {
-        secrets.put(CERTIFICATE, made.certificate());
-        secrets.put(KEY, made.key());
+        secrets.put(Template.CERTIFICATE, made.certificate());
+        secrets.put(Template.KEY, made.key());
         hide(made.certificate());
         hide(made.key());
     }
@@ -181,7 +176,7 @@ final class ClusterNames {
         return name.find() ? Integer.parseInt(name.group(1)) : -1;
     }
 
-    /** The node whose name is in the text, or else the first node whose IP address is; -1 if there is none. */
+    /** The node whose name is in the text, or else the first node whose Template.IP address is; -1 if there is none. */
     int named(String text) {
         int named = ground.names().orElse(ClusterNames::nodeIn).applyAsInt(text);
         if (named >= 0 || ground.names().isPresent()) {
@@ -194,10 +189,10 @@ final class ClusterNames {
     /** Remembers a secret that the cluster has told. */
     void keep(String name, String secret) {
         hide(secret);
-        secrets.put(SECRET + name, secret);
-        if (Logins.of(system.setUp()).stream().flatMap(List::stream)
+        secrets.put(Template.SECRET + name, secret);
+        if (SetUpStep.logins(system.setUp()).stream().flatMap(List::stream)
                 .anyMatch(step -> step.captures().containsKey(name))) {
-            renewed.put(SECRET + name, secret);
+            renewed.put(Template.SECRET + name, secret);
         }
     }
 
@@ -306,7 +301,7 @@ final class ClusterNames {
         Map<String, String> values = new HashMap<>(secrets);
         values.putAll(Map.of("node", identity(process), "number", Integer.toString(process), "nodes",
                 Integer.toString(ground.size()), "run", run, "data", ground.data(process)));
-        ground.ip(process).ifPresent(address -> values.put(IP, address));
+        ground.ip(process).ifPresent(address -> values.put(Template.IP, address));
         int nonVoters = ground.nodesWith(NodeRole.NON_VOTER).size();
         values.putAll(Map.of("voters", Integer.toString(ground.size() - nonVoters), "nonVoters",
                 Integer.toString(nonVoters), "role", roleSetup(process).text()));
@@ -319,5 +314,16 @@ final class ClusterNames {
             }
         }
         return values;
+    }
+
+    /** If a response ends a setup step, keeps its values. Only a login needs each of its JSON fields. */
+    boolean accept(SetUpStep step, HttpAnswer answer, Map<String, String> values) {
+        boolean matches = step.until().holds(answer, values) && step.captures().values().stream()
+                .allMatch(capture -> step.every() == 0 && capture.pointer().isPresent() || !capture.from(answer).isEmpty());
+        if (matches) {
+            serverValues().add(step.captures().keySet().stream().map(Template.SECRET::concat).toList());
+            step.captures().forEach((name, capture) -> keep(name, capture.from(answer)));
+        }
+        return branches.accept(step, answer, matches, values);
     }
 }

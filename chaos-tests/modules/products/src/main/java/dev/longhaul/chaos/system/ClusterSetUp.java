@@ -154,7 +154,7 @@ final class ClusterSetUp {
     void ask(SetUpStep step, List<Integer> candidates, IntFunction<Map<String, String>> variables,
             String trouble, BooleanSupplier goesOn) throws InterruptedException {
         if (names.branches().skips(step)) {
-            step.captures().keySet().stream().filter(name -> !names.secrets().containsKey(ClusterNames.SECRET + name))
+            step.captures().keySet().stream().filter(name -> !names.secrets().containsKey(Template.SECRET + name))
                     .forEach(name -> names.keep(name, ""));
             return;
         }
@@ -216,7 +216,7 @@ final class ClusterSetUp {
         try {
             HttpAnswer answer = sender.send(node, asked,
                     Duration.ofNanos(Math.min(left, step.every() > 0 ? LONGEST_LOGIN : LONGEST_REQUEST)));
-            boolean accepted = step.accept(answer, values, names);
+            boolean accepted = names.accept(step, answer, values);
             names.trace().ifPresent(trace -> trace.answered(step, labels.apply(node), asked, answer, accepted));
             return accepted ? Optional.empty() : Optional.of(answer);
         } catch (IOException silent) {

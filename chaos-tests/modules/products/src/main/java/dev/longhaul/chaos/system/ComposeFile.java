@@ -7,6 +7,7 @@ import dev.longhaul.chaos.compose.ProjectDigest;
 import dev.longhaul.chaos.compose.RunningPlatform;
 import dev.longhaul.chaos.compose.ServiceRoles;
 import dev.longhaul.chaos.engine.EngineException;
+import dev.longhaul.chaos.system.ComposeFile.Endpoint;
 import dev.longhaul.regions.Fields;
 import dev.longhaul.regions.World;
 import dev.longhaul.regions.Yaml;
@@ -153,7 +154,7 @@ public record ComposeFile(ComposeStack stack, String topology, long failover, Ma
 
     @Override
     public void checkStep(Fields step, List<Integer> nodes) {
-        stack.platform().ifPresent(any -> KubernetesOperator.refuseConfiguration(step));
+        stack.platform().ifPresent(any -> refusePodConfiguration(step));
         Stream.of("files", "change").filter(step::has).findFirst().ifPresent(key -> {
             throw step.error(key, "a Compose service does not take this key. To edit a file on a writable mount, use a"
                     + " 'run' step before the stop.");
@@ -207,5 +208,13 @@ public record ComposeFile(ComposeStack stack, String topology, long failover, Ma
     @Override
     public String toString() {
         return stack.names().toString();
+    }
+
+    /** Kubernetes would undo a change to a single pod. */
+    static void refusePodConfiguration(Fields step) {
+        Stream.of("image", "arguments", "environment", "files", "change", "wipe").filter(step::has).findFirst()
+                .ifPresent(key -> {
+                    throw step.error(key, "a pod does not take this key. Use the step 'helm_upgrade' with 'values'.");
+                });
     }
 }

@@ -223,7 +223,7 @@ final class ComposePlacement implements ServicePlacement {
     /** Call this after all endpoints have been read. */
     @Override
     public ComposeStack stack(Function<ComposeService, String> image) {
-        if (RequestSession.allowsDrafts()) {
+        if (DraftMode.isOn()) {
             // A step that the user adds later may address a server behind the load balancer.
             IntStream.range(0, regions.size()).forEach(
                     node -> otherPorts.computeIfAbsent(node, first -> new TreeSet<>()).addAll(clientPorts.values()));

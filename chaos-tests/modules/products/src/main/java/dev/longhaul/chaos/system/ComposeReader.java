@@ -9,7 +9,6 @@ import dev.longhaul.chaos.kubernetes.Kubernetes;
 import dev.longhaul.chaos.system.ComposeFile.Endpoint;
 import dev.longhaul.chaos.system.Operation.Kind;
 import dev.longhaul.chaos.system.SystemDescriptor.RoleSources;
-import dev.longhaul.chaos.system.program.Command;
 import dev.longhaul.regions.Fields;
 import dev.longhaul.regions.ProfileException;
 import dev.longhaul.regions.World;
@@ -69,7 +68,7 @@ final class ComposeReader {
         Stream.concat(SECRET.matcher(document.toString()).results().map(match -> match.group(1)),
                 CurlCommand.variablesIn(document))
                 .filter(project.values()::containsKey).forEach(name -> values.put(name, project.values().get(name)));
-        project.values().keySet().forEach(name -> secrets.add(ClusterNames.SECRET + name));
+        project.values().keySet().forEach(name -> secrets.add(Template.SECRET + name));
     }
 
     /** @throws ProfileException with the place of the mistake and its fix */
@@ -220,17 +219,17 @@ final class ComposeReader {
 
     private Optional<ClientProgram> program(Set<String> methods) {
         if (methods.contains("PROGRAM")) {
-            if (methods.contains(Command.IN_REGION)) {
+            if (methods.contains(Protocol.IN_REGION)) {
                 throw file.error("clients", "a file cannot have both PROGRAM and RUN requests. Use EXEC in steps.");
             }
             require("program", "PROGRAM", "{command: [python3, client.py], images: [python:3]}");
             return Optional.of(new ProgramForms(clients.fields("program", ProgramForms.KEYS), secrets, Map.of())
                     .read(spots, true));
         }
-        if (!methods.contains(Command.IN_REGION)) {
+        if (!methods.contains(Protocol.IN_REGION)) {
             return Optional.empty();
         }
-        require("image", Command.IN_REGION, "the name of a service whose image has the command");
+        require("image", Protocol.IN_REGION, "the name of a service whose image has the command");
         List<String> images = project.named(clients.text("image")).stream().findFirst().map(this::images)
                 .orElseGet(() -> replaced(clients.text("image")));
         return Optional.of(new ClientProgram(List.of("/bin/sh"), Forms.templatesByName(clients, "environment", secrets),

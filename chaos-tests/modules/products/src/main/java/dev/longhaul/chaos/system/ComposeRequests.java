@@ -5,7 +5,6 @@ import dev.longhaul.chaos.compose.ComposeStack;
 import dev.longhaul.chaos.system.ComposeFile.Endpoint;
 import dev.longhaul.chaos.system.Condition.Statuses;
 import dev.longhaul.chaos.system.Operation.Kind;
-import dev.longhaul.chaos.system.program.Command;
 import dev.longhaul.chaos.workload.Answer;
 import dev.longhaul.regions.Fields;
 import java.util.ArrayList;
@@ -87,11 +86,11 @@ final class ComposeRequests {
                 Forms.yes(step, "restored"), RequestForms.step(step, known), success(step, known),
                 step.has("within") ? Forms.within(step) : STEP_TIMEOUT, keep, SetUpStep.interval(step),
                 RequestForms.when(step, steps.isEmpty(), List.of())));
-        keep.keySet().forEach(name -> secrets.add(ClusterNames.SECRET + name));
+        keep.keySet().forEach(name -> secrets.add(Template.SECRET + name));
     }
 
     static boolean runsInService(Fields request) {
-        return !RequestForms.isCurl(request) && request.text("ask").startsWith(Command.IN_SERVICE + " ");
+        return !RequestForms.isCurl(request) && request.text("ask").startsWith(Protocol.IN_SERVICE + " ");
     }
 
     /** Commands and client programs find a service by its node id. */
@@ -148,7 +147,7 @@ final class ComposeRequests {
 
     /** A draft's missing request gets a stand-in, which {@link ComposeProof} never sends. */
     private boolean isTodo(String key) {
-        return !file.has(key) && RequestSession.allowsDrafts();
+        return !file.has(key) && DraftMode.isOn();
     }
 
     Operation read() {

@@ -20,7 +20,7 @@ final class Connectors implements Connector {
 
     Connectors(Contact cluster) {
         all = cluster.system().protocols().stream()
-                .collect(Collectors.toMap(protocol -> protocol, protocol -> protocol.connector(cluster)));
+                .collect(Collectors.toMap(protocol -> protocol, protocol -> Driver.of(protocol).connector(cluster)));
         system = cluster.system();
     }
 

@@ -265,12 +265,12 @@ final class CurlCommand {
     private Template template(String text) {
         return Template.of(VARIABLE.matcher(text).replaceAll(found -> {
             String name = found.group(1);
-            if (!known.contains(name) && !known.contains(ClusterNames.SECRET + name)) {
+            if (!known.contains(name) && !known.contains(Template.SECRET + name)) {
                 throw new IllegalArgumentException("the variable $" + name + " has no value. Write the value, keep it"
                         + " in an earlier step with 'keep: {" + name + ": /FIELD}', or use ${secret.NAME}"
                         + Nearest.hint(name, known));
             }
-            return known.contains(name) ? "$0" : "\\${" + ClusterNames.SECRET + name;
+            return known.contains(name) ? "$0" : "\\${" + Template.SECRET + name;
         }), known);
     }
 

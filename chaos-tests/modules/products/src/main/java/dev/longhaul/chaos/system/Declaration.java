@@ -1,17 +1,11 @@
 package dev.longhaul.chaos.system;
 
-import dev.longhaul.chaos.cluster.ClusterFailure;
-import dev.longhaul.chaos.workload.DeclaredKeys;
 import dev.longhaul.regions.Fields;
-import java.util.Comparator;
-import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.UUID;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -21,7 +15,7 @@ import java.util.stream.Stream;
  */
 record Declaration(SetUpStep step, Template each, String separator) {
     static final String KEY = "declare";
-    private static final String KEYS = "keys";
+    static final String KEYS = "keys";
     private static final String EACH = "each";
     private static final String SEPARATOR = "separator";
     private static final long TIMEOUT = 300_000_000_000L;
@@ -48,30 +42,5 @@ record Declaration(SetUpStep step, Template each, String separator) {
                 RequestForms.condition(request, SystemReader.GOOD, secrets),
                 request.has("within") ? Forms.within(request) : TIMEOUT, Map.of()), each,
                 request.has(SEPARATOR) ? Forms.whole(request, SEPARATOR) : "\n"));
-    }
-
-    /** Returns the keys of one cluster. A batch goes first to the endpoint that has been the fastest. */
-    DeclaredKeys keysOf(DescribedNodes cluster) {
-        Map<Integer, Long> durations = new HashMap<>();
-        // Not from the seed, so that a repeated run on an existing cluster never meets its old keys.
-        return new DeclaredKeys("longhaul-" + UUID.randomUUID().toString().substring(0, 8) + "-", batch -> {
-            List<Integer> endpoints = cluster.clientEndpoints().stream()
-                    .sorted(Comparator.comparingLong(node -> durations.getOrDefault(node, 0L))).toList();
-            long begun = System.nanoTime();
-            send(cluster, batch, endpoints);
-            durations.put(endpoints.get(0), System.nanoTime() - begun);
-        });
-    }
-
-    private void send(DescribedNodes cluster, List<String> batch, List<Integer> endpoints) {
-        String list = batch.stream().map(key -> each.with(Map.of("key", key))).collect(Collectors.joining(separator));
-        ClusterFailure.whileDoing("declaring keys", () -> {
-            cluster.setUp.ask(step, endpoints, node -> {
-                Map<String, String> values = new HashMap<>(cluster.names.secrets());
-                values.put(KEYS, list);
-                return values;
-            }, "did not accept " + cluster.system.spots().at(KEY), () -> true);
-            return batch;
-        });
     }
 }

@@ -61,7 +61,7 @@ abstract class DescribedNodes implements Deployment {
         setUp = new ClusterSetUp(system, names, nodes, connector);
         store = new DescribedStore(this);
         token = system.tokens().map(tokens -> new DescribedToken(tokens, this));
-        keys = system.procedures().clients().declaration().map(declaration -> declaration.keysOf(this));
+        keys = system.procedures().clients().declaration().map(declaration -> KeyDeclarer.of(declaration, this));
     }
 
     /** Returns the watch of a node's latest process, or nothing if Longhaul did not start the node. */
@@ -210,8 +210,8 @@ abstract class DescribedNodes implements Deployment {
 
     @Override
     public Map<String, String> secrets() {
-        return names.secrets().entrySet().stream().filter(secret -> secret.getKey().startsWith(ClusterNames.SECRET))
-                .collect(Collectors.toMap(secret -> secret.getKey().substring(ClusterNames.SECRET.length()),
+        return names.secrets().entrySet().stream().filter(secret -> secret.getKey().startsWith(Template.SECRET))
+                .collect(Collectors.toMap(secret -> secret.getKey().substring(Template.SECRET.length()),
                         Map.Entry::getValue));
     }
 
@@ -272,7 +272,7 @@ abstract class DescribedNodes implements Deployment {
 
     @Override
     public synchronized Optional<Login> login() {
-        List<List<SetUpStep>> steps = Logins.of(system.setUp());
+        List<List<SetUpStep>> steps = SetUpStep.logins(system.setUp());
         if (login == null && !steps.isEmpty() && ClientLogin.hasCredentials(this, steps)) {
             login = ClusterFailure.whileDoing("checking the login", () -> new ClientLogin(this, steps));
         }

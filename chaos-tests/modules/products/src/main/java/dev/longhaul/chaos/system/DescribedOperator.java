@@ -70,7 +70,7 @@ class DescribedOperator implements OperatorRequests {
     public void check(Fields step) {
         Map<String, String> values = variables(members().get(0), any -> true);
         promised.forEach(values::putIfAbsent);
-        read(cluster.system, step, values).forEach(name -> promised.put(ClusterNames.SECRET + name, ""));
+        read(cluster.system, step, values).forEach(name -> promised.put(Template.SECRET + name, ""));
         Stream.of("environment", "headers").forEach(key -> texts(step, key, values).forEach((name, value) -> {
             if ((Secrets.isName(name) || name.matches("(?i).*(auth|licen).*")) && value.length() >= MIN_SECRET) {
                 names.hide(value);
@@ -157,7 +157,7 @@ class DescribedOperator implements OperatorRequests {
             throws InterruptedException {
         try {
             HttpAnswer answer = ask(node, names.request(step.ask(), values), timeout);
-            if (step.accept(answer, values, names)) {
+            if (names.accept(step, answer, values)) {
                 return Optional.empty();
             }
             // A response that the step would keep may have a secret that Longhaul does not know yet.

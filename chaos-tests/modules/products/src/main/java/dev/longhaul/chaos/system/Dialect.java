@@ -20,7 +20,7 @@ public final class Dialect {
     private final Map<Kind, Operation> operations;
     private final Map<String, String> values;
     private final ToIntFunction<String> nodes;
-    private final Optional<ApplicationSetup> named;
+    private final Optional<NamedOperations> named;
     private final RememberedValues memory;
     private final ServerValues serverValues;
 
@@ -33,10 +33,10 @@ public final class Dialect {
     }
 
     Dialect(Map<Kind, Operation> operations, Map<String, String> values, ToIntFunction<String> nodes,
-            Optional<ApplicationSetup> named, RememberedValues memory) {
+            Optional<NamedOperations> named, RememberedValues memory) {
         this.memory = memory;
         this.named = named;
-        serverValues = named.map(ApplicationSetup::serverValues).orElseGet(ServerValues::new);
+        serverValues = named.map(NamedOperations::serverValues).orElseGet(ServerValues::new);
         this.operations = operations;
         this.values = Map.copyOf(values);
         this.nodes = nodes;

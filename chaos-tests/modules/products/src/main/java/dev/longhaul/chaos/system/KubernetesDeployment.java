@@ -7,7 +7,6 @@ import dev.longhaul.chaos.compose.RunningPlatform;
 import dev.longhaul.chaos.engine.EngineException;
 import dev.longhaul.chaos.system.Ask.HttpAsked;
 import dev.longhaul.chaos.system.ComposeFile.Endpoint;
-import dev.longhaul.chaos.system.program.Command;
 import dev.longhaul.results.record.RunEvent;
 import java.io.IOException;
 import java.time.Duration;
@@ -82,7 +81,7 @@ final class KubernetesDeployment extends ProjectDeployment implements RunningPla
             throws InterruptedException {
         long begun = System.nanoTime();
         for (String name : file.values().keySet()) {
-            for (; needed.test(ClusterNames.SECRET + name) && platform.secret(name).isEmpty(); Thread
+            for (; needed.test(Template.SECRET + name) && platform.secret(name).isEmpty(); Thread
                     .sleep(POLL_MILLIS)) {
                 if (!goesOn.getAsBoolean() || System.nanoTime() - begun > timeout || names.givesUp(begun, 0)) {
                     throw new SystemFailure(system.name() + " " + trouble + ": the cluster has no Secret for ${secret."
@@ -160,7 +159,7 @@ final class KubernetesDeployment extends ProjectDeployment implements RunningPla
 
     /** After a fault, a connection may lead to a pod that is gone. It must not use up the step's whole time. */
     private Duration limit(HttpAsked asked, Duration left) {
-        return isUsable() && !asked.method().equals(Command.IN_SERVICE) && left.compareTo(ATTEMPT) > 0 ? ATTEMPT : left;
+        return isUsable() && !asked.method().equals(Protocol.IN_SERVICE) && left.compareTo(ATTEMPT) > 0 ? ATTEMPT : left;
     }
 
     /** A request to a pod enters at the pod's own node, so it crosses no link. */
@@ -172,7 +171,7 @@ final class KubernetesDeployment extends ProjectDeployment implements RunningPla
                     : "the pod is not running");
         }
         try {
-            if (asked.method().equals(Command.IN_SERVICE)) {
+            if (asked.method().equals(Protocol.IN_SERVICE)) {
                 String script = platform.inPod(target.pod(), target.container(), List.of("/bin/sh", "-c", asked.path()))
                         .stream().map(Template::shellWord).collect(Collectors.joining(" "));
                 return send(target.node(), new HttpAsked(asked.method(), script, asked.headers(), asked.body()),

@@ -14,7 +14,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.IntPredicate;
-import java.util.stream.Stream;
 
 /** Operator steps on Kubernetes, where a step's target is a worker, and means the product's pod on it. */
 final class KubernetesOperator extends DescribedOperator {
@@ -23,14 +22,6 @@ final class KubernetesOperator extends DescribedOperator {
     KubernetesOperator(KubernetesDeployment cluster) {
         super(cluster, Map.of());
         this.cluster = cluster;
-    }
-
-    /** Kubernetes would undo a change to a single pod. */
-    static void refuseConfiguration(Fields step) {
-        Stream.of("image", "arguments", "environment", "files", "change", "wipe").filter(step::has).findFirst()
-                .ifPresent(key -> {
-                    throw step.error(key, "a pod does not take this key. Use the step 'helm_upgrade' with 'values'.");
-                });
     }
 
     /** Reads a {@code helm_upgrade} step. Its paths are relative to the system's file. */
@@ -48,7 +39,7 @@ final class KubernetesOperator extends DescribedOperator {
 
     @Override
     public void check(Fields step) {
-        refuseConfiguration(step);
+        ComposeFile.refusePodConfiguration(step);
         super.check(step);
     }
 

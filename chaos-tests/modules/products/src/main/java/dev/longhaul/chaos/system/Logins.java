@@ -2,7 +2,6 @@ package dev.longhaul.chaos.system;
 
 import dev.longhaul.chaos.cluster.ClusterFailure;
 import dev.longhaul.text.Warnings;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
@@ -22,7 +21,7 @@ final class Logins {
     }
 
     void start(DescribedNodes cluster) {
-        of(cluster.system.setUp()).forEach(login -> inBackground(() -> repeat(cluster, login)));
+        SetUpStep.logins(cluster.system.setUp()).forEach(login -> inBackground(() -> repeat(cluster, login)));
     }
 
     /** Runs a task until it ends, or the cluster does. */
@@ -39,22 +38,6 @@ final class Logins {
         thread.setDaemon(true);
         threads.add(thread);
         thread.start();
-    }
-
-    /** Adjacent steps with one interval are one login if the later ones depend on the earlier ones. */
-    static List<List<SetUpStep>> of(List<SetUpStep> steps) {
-        List<List<SetUpStep>> all = new ArrayList<>();
-        for (SetUpStep step : steps) {
-            List<SetUpStep> last = all.isEmpty() ? List.of() : all.get(all.size() - 1);
-            if (step.when().isPresent() && (step.every() == 0 || last.get(0).every() > 0)
-                    || last.stream().anyMatch(earlier -> earlier.every() == step.every()
-                            && step.ask().secrets().anyMatch(earlier.captures()::containsKey))) {
-                last.add(step);
-            } else {
-                all.add(new ArrayList<>(List.of(step)));
-            }
-        }
-        return all.stream().filter(login -> login.get(0).every() > 0).toList();
     }
 
     /** Returns why a login has failed, without any text of the response. */

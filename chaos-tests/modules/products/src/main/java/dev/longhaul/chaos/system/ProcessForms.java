@@ -102,7 +102,7 @@ final class ProcessForms {
                 List.of("node", "number", "nodes", VOTERS, "nonVoters", "role", "run", "data"));
         // Traffic to a process's own address would bypass a proxy.
         if (fields.has("links")) {
-            known.add(ClusterNames.IP);
+            known.add(Template.IP);
         }
         for (Port port : ports.get(kind)) {
             known.addAll(List.of("listen." + port.name(), "port." + port.name()));

@@ -33,7 +33,7 @@ final class ProgramForms {
         known.addAll(lists.keySet());
         List<String> command = program.texts(COMMAND, 1, MOST_WORDS);
         for (String word : command) {
-            if (word.contains("${" + ClusterNames.SECRET)) {
+            if (word.contains("${" + Template.SECRET)) {
                 refuseSecret(word);
             }
         }

@@ -9,12 +9,17 @@ import javax.net.ssl.SSLContext;
 
 /**
  * In which nodes are asked: how a descriptor spells requests, and what carries them. A further protocol is a package beside {@code http} and
- * {@code sql}, and a line in {@link Protocols}.
+ * {@code sql}, and a line in {@code META-INF/services}.
  *
  * <p>Descriptors read every answer as a status and a body that may be JSON; a protocol without these says how its own answers become them, as SQL does
  * in {@code docs/reference/descriptor.md}. Values that it has to quote are a spelling of {@link Template}.
  */
 public interface Protocol {
+    /** Runs in a client container, behind the links of its region. */
+    String IN_REGION = "RUN";
+    /** Runs inside the node's own container. */
+    String IN_SERVICE = "EXEC";
+
     /** For people. */
     String name();
 
@@ -83,9 +88,6 @@ public interface Protocol {
     default boolean isServedWithoutTls(SSLContext trust, InetSocketAddress node) throws IOException {
         return true;
     }
-
-    /** Made for each cluster, before its nodes answer. */
-    Connector connector(Contact cluster);
 
     /** Whether a new connection starts a process, in the client or in the server. */
     default boolean connectsSlowly() {

@@ -1,19 +1,13 @@
 package dev.longhaul.chaos.system;
 
-import dev.longhaul.chaos.system.http.Http;
-import dev.longhaul.chaos.system.program.Command;
-import dev.longhaul.chaos.system.program.Program;
-import dev.longhaul.chaos.system.sql.Sql;
 import java.util.List;
+import java.util.ServiceLoader;
 import java.util.stream.Collectors;
 
-/** Those that there are. */
+/** The protocols that {@code META-INF/services} registers, so that descriptors need not know their code. */
 final class Protocols {
-    private static final List<Protocol> ALL = List.of(
-            new Http(),
-            new Sql(),
-            new Program(),
-            new Command());
+    private static final List<Protocol> ALL = ServiceLoader.load(Protocol.class, Protocol.class.getClassLoader())
+            .stream().map(ServiceLoader.Provider::get).toList();
 
     private Protocols() {
     }

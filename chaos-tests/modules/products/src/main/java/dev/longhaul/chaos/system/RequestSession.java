@@ -47,7 +47,7 @@ public final class RequestSession implements AutoCloseable {
     private RequestSession(Optional<Consumer<String>> shown) {
         editable = shown.isEmpty();
         out = shown.orElse(startLines::add);
-        CURRENT.set(this);
+        makeCurrent(this);
     }
 
     /** Shows the requests of a cluster's start. */
@@ -62,10 +62,6 @@ public final class RequestSession implements AutoCloseable {
 
     static Optional<RequestSession> current() {
         return Optional.ofNullable(CURRENT.get());
-    }
-
-    static boolean allowsDrafts() {
-        return current().filter(session -> session.editable).isPresent();
     }
 
     /** @param others makes a deployment that sends another file's requests to the same nodes */
@@ -121,11 +117,11 @@ public final class RequestSession implements AutoCloseable {
 
     private SystemDescriptor read(String file) {
         RequestSession outer = CURRENT.get();
-        CURRENT.set(this);
+        makeCurrent(this);
         try {
             return SystemFiles.load(file);
         } finally {
-            CURRENT.set(outer);
+            makeCurrent(outer);
         }
     }
 
@@ -178,6 +174,11 @@ public final class RequestSession implements AutoCloseable {
 
     @Override
     public void close() {
-        CURRENT.remove();
+        makeCurrent(null);
+    }
+
+    private static void makeCurrent(RequestSession session) {
+        CURRENT.set(session);
+        DraftMode.set(session != null && session.editable);
     }
 }

@@ -2,6 +2,7 @@ package dev.longhaul.chaos.system;
 
 import com.fasterxml.jackson.core.JsonPointer;
 import dev.longhaul.regions.Fields;
+import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -51,17 +52,6 @@ public record SetUpStep(At at, boolean restart, boolean restored, Ask ask, Condi
         return step.has("every") ? step.duration("every", 1_000_000_000, 86_400_000_000_000L) : 0;
     }
 
-    /** If a response ends this step, keeps its values. Released files may rely on a JSON field being optional. */
-    boolean accept(HttpAnswer answer, Map<String, String> values, ClusterNames names) {
-        boolean matches = until.holds(answer, values) && captures.values().stream()
-                .allMatch(capture -> every == 0 && capture.pointer().isPresent() || !capture.from(answer).isEmpty());
-        if (matches) {
-            names.serverValues().add(captures.keySet().stream().map(ClusterNames.SECRET::concat).toList());
-            captures.forEach((name, capture) -> names.keep(name, capture.from(answer)));
-        }
-        return names.branches().accept(this, answer, matches, values);
-    }
-
     /** Describes a response without its body, which may have a secret that Longhaul does not know yet. */
     String outline(HttpAnswer answer) {
         List<String> missing = captures.keySet().stream()
@@ -105,5 +95,21 @@ public record SetUpStep(At at, boolean restart, boolean restored, Ask ask, Condi
     /** Returns the position of this very step, or -1. Equal steps may have different targets. */
     int indexIn(List<SetUpStep> steps) {
         return IntStream.range(0, steps.size()).filter(index -> steps.get(index) == this).findFirst().orElse(-1);
+    }
+
+    /** Adjacent steps with one interval are one login if the later ones depend on the earlier ones. */
+    static List<List<SetUpStep>> logins(List<SetUpStep> steps) {
+        List<List<SetUpStep>> all = new ArrayList<>();
+        for (SetUpStep step : steps) {
+            List<SetUpStep> last = all.isEmpty() ? List.of() : all.get(all.size() - 1);
+            if (step.when().isPresent() && (step.every() == 0 || last.get(0).every() > 0)
+                    || last.stream().anyMatch(earlier -> earlier.every() == step.every()
+                            && step.ask().secrets().anyMatch(earlier.captures()::containsKey))) {
+                last.add(step);
+            } else {
+                all.add(new ArrayList<>(List.of(step)));
+            }
+        }
+        return all.stream().filter(login -> login.get(0).every() > 0).toList();
     }
 }

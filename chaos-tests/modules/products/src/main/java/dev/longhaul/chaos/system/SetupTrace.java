@@ -77,7 +77,7 @@ final class SetupTrace {
     /** Ends a step with its earlier response, if that meets the step's present conditions. */
     boolean replays(SetUpStep step, String recipient, Supplier<Map<String, String>> values) {
         HttpAnswer earlier = step.every() > 0 ? null : responses.get(key(step, recipient));
-        if (earlier == null || !step.accept(earlier, values.get(), names)) {
+        if (earlier == null || !names.accept(step, earlier, values.get())) {
             return false;
         }
         if (step.captures().isEmpty()) {

@@ -86,7 +86,7 @@ final class SnapshotForms {
 
     private SetUpStep step(Fields fields) {
         SetUpStep step = SystemReader.step(fields, known);
-        step.keep().keySet().forEach(name -> known.add(ClusterNames.SECRET + name));
+        step.keep().keySet().forEach(name -> known.add(Template.SECRET + name));
         return step;
     }
 }

@@ -63,7 +63,7 @@ public final class StepRules {
         Stream.concat(system.setUp().stream(), system.tokens().map(Tokens::grant).stream())
                 .forEach(step -> step.keep().keySet().forEach(this::promise));
         if (system.requirements().tls()) {
-            List.of(ClusterNames.CERTIFICATE, ClusterNames.KEY).forEach(name -> values.put(name, ""));
+            List.of(Template.CERTIFICATE, Template.KEY).forEach(name -> values.put(name, ""));
         }
         List<String> texts = new ArrayList<>(List.of(system.procedures().text(true)));
         system.nodes().files().values().forEach(file -> texts.add(file.with(values)));
@@ -75,7 +75,7 @@ public final class StepRules {
 
     /** Lets later steps use a secret that some step keeps. */
     public void promise(String secret) {
-        values.putIfAbsent(ClusterNames.SECRET + secret, "");
+        values.putIfAbsent(Template.SECRET + secret, "");
     }
 
     /** Whether Longhaul can tell which node is the leader. */

@@ -167,7 +167,7 @@ final class SystemReader {
         Fields clients = fields.fields("clients", CLIENTS);
         boolean tls = Forms.yes(clients, "tls");
         if (tls) {
-            secrets.addAll(List.of(ClusterNames.CERTIFICATE, ClusterNames.KEY));
+            secrets.addAll(List.of(Template.CERTIFICATE, Template.KEY));
         }
         return new Requirements(new Libraries(
                 clients.has("libraries") ? clients.texts("libraries", 1, MOST_WORDS) : List.of(), Optional.empty(),

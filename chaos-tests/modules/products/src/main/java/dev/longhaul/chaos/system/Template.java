@@ -22,6 +22,11 @@ import java.util.stream.Stream;
  * @param text as the descriptor has it
  */
 public record Template(String text, List<Part> parts) {
+    /** Begins the names of secrets. */
+    static final String SECRET = "secret.";
+    static final String CERTIFICATE = "tls.certificate";
+    static final String KEY = "tls.key";
+    static final String IP = "ip";
     /** The filter that puts a server's value into a request unchanged. */
     static final String RAW = "raw";
     private static final Pattern NAME = Pattern.compile("\\$\\{([^}|]*)(?:\\|([^}]*))?}");
@@ -82,7 +87,7 @@ public record Template(String text, List<Part> parts) {
     }
 
     private static String known(String name, Collection<String> known) {
-        if (!known.contains(name) && name.equals(ClusterNames.IP)) {
+        if (!known.contains(name) && name.equals(IP)) {
             throw new IllegalArgumentException("${ip} needs 'links: packets' at the top level, and is available only"
                     + " under 'processes', 'lists', 'nodeRoles' and 'steps'. With a proxy, use ${at.PORT}.");
         }
@@ -192,8 +197,8 @@ public record Template(String text, List<Part> parts) {
 
     /** The secrets in it, by name. */
     Stream<String> secrets() {
-        return names().filter(name -> name.startsWith(ClusterNames.SECRET))
-                .map(name -> name.substring(ClusterNames.SECRET.length()));
+        return names().filter(name -> name.startsWith(SECRET))
+                .map(name -> name.substring(SECRET.length()));
     }
 
     /** Quotes a text as one word of a POSIX shell. */

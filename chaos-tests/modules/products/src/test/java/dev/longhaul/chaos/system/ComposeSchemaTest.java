@@ -44,7 +44,7 @@ class ComposeSchemaTest {
         Fields file = Fields.of("f", "", Yaml.parse("f", text), ComposeReader.KEYS);
         Fields clients = file.fields("clients", ComposeReader.CLIENTS);
         Set<String> secrets = new HashSet<>();
-        project.values().keySet().forEach(name -> secrets.add(ClusterNames.SECRET + name));
+        project.values().keySet().forEach(name -> secrets.add(Template.SECRET + name));
         ComposePlacement placement = new ComposePlacement(file, project, World.load(file.text("topology")));
         ComposeRequests requests = new ComposeRequests(file, clients, placement, secrets,
                 placement.connect(clients).get(ComposeFile.ANY_REGION));

@@ -63,7 +63,7 @@ class CurlCommandTest {
             exchange.close();
         });
         server.start();
-        try (Connector connector = Protocols.of("GET")
+        try (Connector connector = Driver.of(Protocols.of("GET"))
                 .connector(new Contact(null, List.of(), Map::of, Optional.empty()))) {
             Files.writeString(folder.resolve("payload.json"), PAYLOAD);
             Files.writeString(folder.resolve("command"), command);

@@ -163,7 +163,7 @@ class PlantedSecretsTest {
     @CsvSource({"'/a?b=fig tree', c", "/a, 'fig\ntree'"})
     void aPollThatCannotBeSentIsNotQuoted(String path, String header) throws IOException {
         try (ServerSocket node = new ServerSocket(0, 1, InetAddress.getLoopbackAddress());
-                Connector http = Protocols.of("GET")
+                Connector http = Driver.of(Protocols.of("GET"))
                         .connector(new Contact(null, List.of(), Map::of, Optional.empty()))) {
             assertThat(catchThrowable(() -> http.poll((InetSocketAddress) node.getLocalSocketAddress(),
                     new Ask.HttpAsked("GET", path, Map.of("X-A", header), ""), Duration.ofSeconds(1))))

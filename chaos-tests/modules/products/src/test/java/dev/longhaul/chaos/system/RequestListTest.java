@@ -120,7 +120,7 @@ class RequestListTest {
                 """, "200 a", "404 .", "200 first", "404 .", "200 b", "200 second", "404 .");
         safe.setUp(Map.of());
         safe.get("k");
-        List<List<SetUpStep>> logins = Logins.of(safe.cluster.system.setUp());
+        List<List<SetUpStep>> logins = SetUpStep.logins(safe.cluster.system.setUp());
 
         assertThat(logins).hasSize(1);
         assertThat(Logins.renew(safe.cluster, logins.get(0))).isTrue();

@@ -2,8 +2,10 @@ package dev.longhaul.chaos.experiment;
 
 import dev.longhaul.chaos.scenario.BadChoice;
 import dev.longhaul.chaos.scenario.LoadLevel;
+import dev.longhaul.chaos.scenario.Plan;
 import dev.longhaul.chaos.scenario.RunConfig;
 import dev.longhaul.chaos.scenario.TrialSettings;
+import dev.longhaul.regions.World;
 import dev.longhaul.results.record.Access;
 import dev.longhaul.results.record.Cell;
 import dev.longhaul.results.record.EarlierVariant;
@@ -11,6 +13,7 @@ import dev.longhaul.results.record.FailedTest;
 import dev.longhaul.results.record.FaultRecord;
 import dev.longhaul.results.record.HarnessFailure;
 import dev.longhaul.results.record.ManualStep;
+import dev.longhaul.results.record.Measurement;
 import dev.longhaul.results.record.Measurement.SustainedLoad;
 import dev.longhaul.results.record.Operation;
 import dev.longhaul.results.record.Origin;
@@ -39,7 +42,9 @@ import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
+import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.function.ToLongFunction;
 import java.util.function.UnaryOperator;
@@ -87,12 +92,12 @@ record EarlierTrials(Path directory, RunHeader header, long end, int clusters, i
     }
 
     /** Gives a configuration the load that its earlier trials had, if the later ones will be pooled with them. */
-    void keepLoad(Backlog backlog, RunHeader later) {
+    void keepLoad(Plan.CellPlan plan, World topology, RunHeader later, Consumer<Optional<Measurement.SustainedLoad>> settle) {
         UnaryOperator<Cell> renamed = renaming(later);
-        Predicate<Cell> same = cell -> renamed.apply(cell).equals(backlog.plan().cell());
+        Predicate<Cell> same = cell -> renamed.apply(cell).equals(plan.cell());
         if (header.cells().stream().map(PlannedCell::cell).anyMatch(same)
-                && LoadLevel.choices(backlog.plan().in(backlog.topology())).size() > 1) {
-            backlog.settleLoad(loads.stream().filter(load -> same.test(load.cell())).findFirst());
+                && LoadLevel.choices(plan.in(topology)).size() > 1) {
+            settle.accept(loads.stream().filter(load -> same.test(load.cell())).findFirst());
         }
     }
 

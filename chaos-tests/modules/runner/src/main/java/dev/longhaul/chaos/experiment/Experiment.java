@@ -2,6 +2,7 @@ package dev.longhaul.chaos.experiment;
 
 import dev.longhaul.chaos.cluster.Backend;
 import dev.longhaul.chaos.cluster.Operator;
+import dev.longhaul.chaos.cluster.factory.BackendFactory;
 import dev.longhaul.chaos.engine.EngineException;
 import dev.longhaul.chaos.engine.EngineSize;
 import dev.longhaul.chaos.engine.Host;
@@ -64,8 +65,8 @@ public final class Experiment {
     /** @param operator carries out what has to be done at a system that already runs */
     public Experiment(RunConfig config, PrintStream out, Operator operator) {
         this(config, out, () -> config.installation().isPresent()
-                ? Backend.at(config.installation().get().installation(), operator)
-                : Backend.open(config.backend(), config.images()), RunWriter::create,
+                ? BackendFactory.at(config.installation().get().installation(), operator)
+                : BackendFactory.open(config.backend(), config.images()), RunWriter::create,
                 !config.backend().equals(Backend.SIMULATED));
     }
 
@@ -76,7 +77,7 @@ public final class Experiment {
      */
     public static Experiment simulatedBeside(RunConfig config, PrintStream out, Finished real) {
         List<World> worlds = Plan.of(config).worlds().stream().map(WorldPlan::world).toList();
-        return new Experiment(config, out, () -> Backend.simulated(Invariants::cheap,
+        return new Experiment(config, out, () -> BackendFactory.simulated(Invariants::cheap,
                 MeasuredPlaces.of(worlds, real.analysis().run().trials(), real.analysis().run().events())));
     }
 
@@ -311,7 +312,7 @@ public final class Experiment {
             }
         }
         config.warnings().stream().limit(Warnings.MAX).map(RunEvent.Note::input).forEach(writer::accept);
-        earlier.ifPresent(before -> runner.backlogs().forEach(backlog -> before.keepLoad(backlog, header.own())));
+        earlier.ifPresent(before -> runner.backlogs().forEach(backlog -> before.keepLoad(backlog.plan(), backlog.topology(), header.own(), backlog::settleLoad)));
         int named = earlier.map(EarlierTrials::trials).orElse(0);
         TrialLog log = new TrialLog(writer, console, config.suites(), runner::progress);
         log.goOn(named);

@@ -18,6 +18,7 @@ import dev.longhaul.results.record.Shard;
 import dev.longhaul.results.report.Report;
 import dev.longhaul.results.report.finding.FindingList.Baseline;
 import dev.longhaul.results.report.page.OriginNotes;
+import dev.longhaul.results.report.page.PageFiles;
 import dev.longhaul.results.report.page.TerminalText;
 import java.io.IOException;
 import java.io.PrintStream;
@@ -139,7 +140,7 @@ public final class Merge {
         } catch (IOException failed) {
             throw FileFailure.at(directory, failed);
         }
-        out.println(System.lineSeparator() + Summary.ending(ended, directory.resolve(Report.PAGE)));
+        out.println(System.lineSeparator() + Summary.ending(ended, directory.resolve(PageFiles.REPORT)));
         return ExitCode.ofStored(ended);
     }
 

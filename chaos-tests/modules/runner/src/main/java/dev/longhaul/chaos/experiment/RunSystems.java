@@ -51,8 +51,6 @@ import java.util.stream.Stream;
 
 /** The systems of a run as they can be had on a backend: what stands in the nodes' place of each cell. */
 public final class RunSystems {
-    static final String OWN_TITLE = "Built-in Raft node";
-
     private final Backend backend;
     private final List<SystemRecord> earlier;
     private final NodeTuning tuning;
@@ -146,7 +144,7 @@ public final class RunSystems {
 
     private SystemRecord builtIn(String name, String variant, ElectionTimer timer, Timeouts shipped,
             Map<String, String> settings) {
-        return new SystemRecord(name, OWN_TITLE + variant, Machine.versions().get("longhaul"), "Apache-2.0",
+        return new SystemRecord(name, SameKind.OWN_TITLE + variant, Machine.versions().get("longhaul"), "Apache-2.0",
                 backend.facts().getOrDefault("node_image", ""), backend.links(true), shipped, false,
                 timer == ElectionTimer.RESET ? FollowerTimer.RESET : FollowerTimer.LAST_CONTACT, settings, false)
                 .withCategory(SystemRecord.BUILT_IN_CATEGORY);

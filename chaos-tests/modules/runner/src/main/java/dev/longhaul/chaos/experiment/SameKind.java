@@ -19,6 +19,7 @@ import java.util.stream.Stream;
 
 /** Whether trials of two runs are of one kind, so that their figures may be taken together. */
 final class SameKind {
+    static final String OWN_TITLE = "Built-in Raft node";
     /** Of Longhaul's own nodes. */
     private static final String NODE_IMAGE = "node_image";
     /** Facts that tell what nodes and links were made of, where both runs have them. */
@@ -95,7 +96,7 @@ final class SameKind {
         // Format 5 lists no systems, and has only the built-in node.
         if (there.isEmpty()) {
             return other(now.name() + "'s version", before.versions().get(Cell.OWN), now.version())
-                    .or(() -> other(now.name() + "'s kind", RunSystems.OWN_TITLE, now.title()));
+                    .or(() -> other(now.name() + "'s kind", OWN_TITLE, now.title()));
         }
         return SYSTEM.stream()
                 .flatMap(part -> other(now.name() + "'s " + part.getKey(), part.getValue().apply(there.get()),
@@ -106,7 +107,7 @@ final class SameKind {
 
     /** Earlier versions recorded the same node and the same proxies in other words. */
     private static String reworded(String recorded) {
-        return recorded.replace("Longhaul's own node, on Raft", RunSystems.OWN_TITLE)
+        return recorded.replace("Longhaul's own node, on Raft", OWN_TITLE)
                 .replace("Longhaul's own link server, in the harness", "Longhaul's embedded proxy, in process")
                 .replace("none of Longhaul's", "not emulated")
                 .replaceFirst("^none between nodes, for clients (.*)",

@@ -16,13 +16,13 @@ import dev.longhaul.results.record.Run;
 import dev.longhaul.results.record.RunEvent;
 import dev.longhaul.results.record.RunHeader;
 import dev.longhaul.results.record.SystemTrait;
-import dev.longhaul.results.report.Report;
 import dev.longhaul.results.report.application.ApplicationTables;
 import dev.longhaul.results.report.application.ApplicationText;
 import dev.longhaul.results.report.page.EndingText;
 import dev.longhaul.results.report.page.Facts;
 import dev.longhaul.results.report.page.FigureText;
 import dev.longhaul.results.report.page.ObjectiveText;
+import dev.longhaul.results.report.page.PageFiles;
 import dev.longhaul.results.report.page.ProbeText;
 import dev.longhaul.results.report.page.SystemNotes;
 import dev.longhaul.results.report.page.TerminalText;
@@ -101,11 +101,11 @@ public final class Summary {
         SystemNotes.of(facts, RunEvent.Note.Kind.WARNING)
                 .forEach(note -> lines.add(TerminalText.paragraph("Warning: " + note)));
         exitReason(facts).ifPresent(lines::add);
-        Path decision = report.resolveSibling(Report.DECISION);
+        Path decision = report.resolveSibling(PageFiles.DECISION);
         if (Files.exists(decision)) {
             lines.add("decision page: " + decision.toAbsolutePath().normalize());
         }
-        Path testRecord = report.resolveSibling(Report.RECORD);
+        Path testRecord = report.resolveSibling(PageFiles.RECORD);
         if (Files.exists(testRecord)) {
             lines.add("test record: " + testRecord.toAbsolutePath().normalize());
         }

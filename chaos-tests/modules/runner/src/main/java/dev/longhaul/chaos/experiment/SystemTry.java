@@ -4,6 +4,7 @@ import dev.longhaul.chaos.cluster.Backend;
 import dev.longhaul.chaos.cluster.Cluster;
 import dev.longhaul.chaos.cluster.ClusterView;
 import dev.longhaul.chaos.cluster.Service;
+import dev.longhaul.chaos.cluster.factory.BackendFactory;
 import dev.longhaul.chaos.fault.Effect;
 import dev.longhaul.chaos.fault.Fault;
 import dev.longhaul.chaos.fault.Target;
@@ -57,7 +58,7 @@ public final class SystemTry {
      * @return what does not fit, with the place in the descriptor where that is known; empty if all does
      */
     public Optional<String> run() {
-        try (Backend backend = Backend.open(config.backend(), config.images())) {
+        try (Backend backend = BackendFactory.open(config.backend(), config.images())) {
             // after a signal, the containers are gone before the process is
             Thread hook = new Thread(backend::abort, "longhaul-interrupted");
             StopSignal.add(hook);

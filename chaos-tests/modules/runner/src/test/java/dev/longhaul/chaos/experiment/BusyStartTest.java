@@ -3,6 +3,7 @@ package dev.longhaul.chaos.experiment;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.longhaul.chaos.cluster.Backend;
+import dev.longhaul.chaos.cluster.factory.BackendFactory;
 import dev.longhaul.chaos.engine.ImageNames;
 import dev.longhaul.chaos.scenario.Plan;
 import dev.longhaul.chaos.scenario.RunConfig;
@@ -25,7 +26,7 @@ class BusyStartTest {
     @Test
     void aReportOnProductsWarnsOfABusyHost(@TempDir Path folder) throws IOException {
         RunConfig config = new RunProperties(Map.of("regions", "us-eu-ap")).decision(1);
-        try (Backend backend = Backend.open("simulated", ImageNames.DEFAULTS)) {
+        try (Backend backend = BackendFactory.open("simulated", ImageNames.DEFAULTS)) {
             Header header = new Header(config, Plan.of(config), backend, List.of(), "run", Instant.EPOCH);
             header.startsOnBusyHost(LOAD);
             Report.write(Analysis.of(Run.of(folder, header.running())), folder);

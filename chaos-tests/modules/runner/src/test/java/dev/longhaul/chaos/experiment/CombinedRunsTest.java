@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import dev.longhaul.chaos.cluster.Backend;
+import dev.longhaul.chaos.cluster.factory.BackendFactory;
 import dev.longhaul.chaos.scenario.RunConfig;
 import dev.longhaul.chaos.scenario.RunProperties;
 import dev.longhaul.results.decision.Documented;
@@ -58,7 +58,7 @@ class CombinedRunsTest {
             properties.remove("cluster");
         }
         RunConfig config = new RunProperties(properties).run(1);
-        return new Experiment(config, new PrintStream(console), () -> Backend.open("simulated", config.images()))
+        return new Experiment(config, new PrintStream(console), () -> BackendFactory.open("simulated", config.images()))
                 .run(folder).directory();
     }
 

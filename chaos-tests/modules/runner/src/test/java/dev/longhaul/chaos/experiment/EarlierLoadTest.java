@@ -3,6 +3,7 @@ package dev.longhaul.chaos.experiment;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.longhaul.chaos.cluster.Backend;
+import dev.longhaul.chaos.cluster.factory.BackendFactory;
 import dev.longhaul.chaos.engine.ImageNames;
 import dev.longhaul.chaos.scenario.Plan;
 import dev.longhaul.chaos.scenario.RunConfig;
@@ -22,12 +23,12 @@ class EarlierLoadTest {
         RunConfig config = new RunProperties(Map.of("systems", "etcd,openbao")).decision(1);
         Plan plan = Plan.of(config);
         List<Backlog> backlogs = List.copyOf(new PlanRunner(plan, false, phase -> 1, () -> 0, 0).backlogs());
-        try (Backend backend = Backend.open("simulated", ImageNames.DEFAULTS)) {
+        try (Backend backend = BackendFactory.open("simulated", ImageNames.DEFAULTS)) {
             RunHeader header = new Header(config, plan, backend, List.of(), "run", Instant.EPOCH).running();
             EarlierTrials earlier = new EarlierTrials(Path.of("earlier"), header, 0, 0, 0, 0,
                     List.of(new SustainedLoad(0, "c2", "", backlogs.get(1).plan().cell(), "", 1, 0.2, List.of())),
                     List.of());
-            backlogs.forEach(backlog -> earlier.keepLoad(backlog, header));
+            backlogs.forEach(backlog -> earlier.keepLoad(backlog.plan(), backlog.topology(), header, backlog::settleLoad));
         }
 
         List<Trials> trials = backlogs.stream().map(backlog -> backlog.load().orElseThrow()).toList();

@@ -5,7 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.longhaul.chaos.cluster.Backend;
+import dev.longhaul.chaos.cluster.factory.BackendFactory;
 import dev.longhaul.chaos.experiment.Experiment.Finished;
 import dev.longhaul.chaos.scenario.RunConfig;
 import dev.longhaul.chaos.scenario.RunProperties;
@@ -35,7 +35,7 @@ class FullDiskTest {
 
     private Finished run(RunConfig selection, RunWriter.Opener files) throws IOException {
         return new Experiment(selection, new PrintStream(told, true, StandardCharsets.UTF_8),
-                () -> Backend.open(selection.backend(), selection.images()), files).run(runs);
+                () -> BackendFactory.open(selection.backend(), selection.images()), files).run(runs);
     }
 
     private static RunConfig trials() {

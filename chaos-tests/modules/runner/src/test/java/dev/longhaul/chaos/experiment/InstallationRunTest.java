@@ -9,6 +9,7 @@ import dev.longhaul.chaos.cluster.Backend;
 import dev.longhaul.chaos.cluster.Cluster;
 import dev.longhaul.chaos.cluster.NodeOptions;
 import dev.longhaul.chaos.cluster.Operator;
+import dev.longhaul.chaos.cluster.factory.BackendFactory;
 import dev.longhaul.chaos.experiment.Experiment.Finished;
 import dev.longhaul.chaos.fault.Fault;
 import dev.longhaul.chaos.fault.Target;
@@ -266,7 +267,7 @@ class InstallationRunTest {
                 new TreeMap<>(Map.of("watch", "1s", "installation", file.toString(), "faults", "kill",
                         "suites", "TimeToLeader", "trials", "1")));
         InstalledSystem believed = chosen.run(1).installation().orElseThrow();
-        try (Backend backend = Backend.at(believed.installation(), new Operator(Optional.empty(), NOWHERE))) {
+        try (Backend backend = BackendFactory.at(believed.installation(), new Operator(Optional.empty(), NOWHERE))) {
             Cluster cluster = open(backend, believed);
             Load load = cluster.start(Workload.mixed(2, "k"));
             assertTrue(cluster.await(cluster.now() + LONG, view -> load.everyClientAcknowledgedSince(0)));
@@ -274,7 +275,7 @@ class InstallationRunTest {
 
         Files.writeString(file, secure);
         InstalledSystem doubted = chosen.run(1).installation().orElseThrow();
-        try (Backend backend = Backend.at(doubted.installation(), new Operator(Optional.empty(), NOWHERE))) {
+        try (Backend backend = BackendFactory.at(doubted.installation(), new Operator(Optional.empty(), NOWHERE))) {
             String message = assertThrows(SystemFailure.class, () -> open(backend, doubted)).getMessage();
             assertTrue(message.contains("certificate: ca.pem"), message);
         }
@@ -299,7 +300,7 @@ class InstallationRunTest {
                     faults: {kill: {begin: touch $LONGHAUL_NODE, end: rm $LONGHAUL_NODE}}
                     """.formatted(like, databases.port(0), databases.port(1), secret));
             InstalledSystem system = InstallationFile.read(file, name -> Optional.of(StandingDatabases.PASSWORD));
-            try (Backend backend = Backend.at(system.installation(), new Operator(Optional.empty(), NOWHERE))) {
+            try (Backend backend = BackendFactory.at(system.installation(), new Operator(Optional.empty(), NOWHERE))) {
                 Cluster cluster = open(backend, system);
                 Load load = cluster.start(Workload.mixed(20, "k"));
                 assertTrue(cluster.await(cluster.now() + LONG, view -> load.everyClientAcknowledgedSince(0)));
@@ -313,7 +314,7 @@ class InstallationRunTest {
             }
 
             InstalledSystem shut = InstallationFile.read(file, name -> Optional.of("another"));
-            try (Backend backend = Backend.at(shut.installation(), new Operator(Optional.empty(), NOWHERE))) {
+            try (Backend backend = BackendFactory.at(shut.installation(), new Operator(Optional.empty(), NOWHERE))) {
                 String message = assertThrows(SystemFailure.class, () -> open(backend, shut)).getMessage();
                 assertTrue(message.contains("password authentication failed for user \"postgres\". Check the variable"),
                         message);
@@ -330,7 +331,7 @@ class InstallationRunTest {
     void aFaultThatLastsWhenTheRunIsBrokenOffIsTakenAway() throws IOException {
         InstalledSystem system = properties("kill: {begin: touch $LONGHAUL_NODE, end: rm $LONGHAUL_NODE}", "kill")
                 .run(1).installation().orElseThrow();
-        try (Backend backend = Backend.at(system.installation(), new Operator(Optional.empty(), NOWHERE))) {
+        try (Backend backend = BackendFactory.at(system.installation(), new Operator(Optional.empty(), NOWHERE))) {
             Cluster cluster = open(backend, system);
             assertTrue(cluster.await(cluster.now() + LONG, view -> view.recognisedLeader().isPresent()));
             assertTrue(cluster.apply(new Fault.Kill(Target.LEADER)).tookEffect());

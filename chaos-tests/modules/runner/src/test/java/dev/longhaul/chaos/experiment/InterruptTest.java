@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import dev.longhaul.chaos.cluster.Backend;
 import dev.longhaul.chaos.cluster.Cluster;
 import dev.longhaul.chaos.cluster.NodeOptions;
+import dev.longhaul.chaos.cluster.factory.BackendFactory;
 import dev.longhaul.chaos.engine.ImageNames;
 import dev.longhaul.chaos.random.Streams;
 import dev.longhaul.chaos.scenario.Plan;
@@ -33,7 +34,7 @@ class InterruptTest {
     private final RunConfig config = new RunProperties(
             Map.of("cluster", "simulated", "regions", "us-eu-ap", "timeouts", "800-1200")).run(1);
     private final Plan plan = Plan.of(config);
-    private final Backend simulation = Backend.open("simulated", ImageNames.DEFAULTS);
+    private final Backend simulation = BackendFactory.open("simulated", ImageNames.DEFAULTS);
     private final Header header = new Header(config, plan, simulation, List.of(), "run", Instant.EPOCH);
     private RunWriter writer;
 

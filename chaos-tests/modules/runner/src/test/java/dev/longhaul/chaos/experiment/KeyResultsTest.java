@@ -13,6 +13,7 @@ import dev.longhaul.results.record.TrialKind;
 import dev.longhaul.results.record.TrialRecord;
 import dev.longhaul.results.report.Report;
 import dev.longhaul.results.report.finding.RecordInputs;
+import dev.longhaul.results.report.page.PageFiles;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.io.PrintStream;
@@ -91,7 +92,7 @@ class KeyResultsTest {
     @Test
     void threeChartsWithEverySettingFollowTheResult() throws IOException {
         report(any -> true, 0);
-        List<String> charts = Pattern.compile("<figure id=\"([^\"]+)\"").matcher(text(Report.PAGE)).results()
+        List<String> charts = Pattern.compile("<figure id=\"([^\"]+)\"").matcher(text(PageFiles.REPORT)).results()
                 .map(found -> found.group(1)).toList();
         assertThat(charts).startsWith("election-frequency", "time-to-leader", "longest-split-brain")
                 .doesNotHaveDuplicates();
@@ -111,7 +112,7 @@ class KeyResultsTest {
     void zeroElectionsMeetTheLimitOnlyOnACondition() throws IOException {
         assertThat(ExitCode.of(report(any -> true, 0), false)).isEqualTo(ExitCode.AS_WANTED);
         assertThat(console.replaceAll("\\s+", " ")).containsPattern(CONDITION).contains("Result: Use 800-1200 ms");
-        for (String file : List.of(Report.PAGE, Report.RECORD, "report.md", "metrics.json", "junit.xml")) {
+        for (String file : List.of(PageFiles.REPORT, PageFiles.RECORD, "report.md", "metrics.json", "junit.xml")) {
             assertThat(text(file)).as(file).containsPattern(CONDITION);
         }
         assertThat(spurious(LONGEST).get("outcome").asText()).isEqualTo("conditional");
@@ -131,7 +132,7 @@ class KeyResultsTest {
     void onlyTheToleranceSectionHasABreakEvenPointForARejectedSetting() throws IOException {
         report(any -> true, 0);
         assertThat(text("report.md") + console).doesNotContain("if silences");
-        assertThat(text(Report.PAGE)).contains("In three-az, 150-300 ms is fragile, but has less downtime");
+        assertThat(text(PageFiles.REPORT)).contains("In three-az, 150-300 ms is fragile, but has less downtime");
     }
 
     @Test
@@ -166,7 +167,7 @@ class KeyResultsTest {
                 .hasSizeLessThanOrEqualTo(23).last().asString().startsWith("report: ");
         assertThat(console).doesNotContain("Time to leader:", "write latency was not measured")
                 .containsPattern("800-1200 .* from 0.[678]\\d? s .*Provisional pass");
-        assertThat(Summary.ending(analysis, folder.resolve(Report.PAGE), true)).contains("Time to leader: median",
+        assertThat(Summary.ending(analysis, folder.resolve(PageFiles.REPORT), true)).contains("Time to leader: median",
                 "Read downtime", "Elections start at", "Probes measure downtime");
     }
 }

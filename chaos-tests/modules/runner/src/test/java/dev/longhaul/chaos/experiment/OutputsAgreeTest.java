@@ -17,6 +17,7 @@ import dev.longhaul.results.record.TrialKind;
 import dev.longhaul.results.record.TrialRecord;
 import dev.longhaul.results.report.Report;
 import dev.longhaul.results.report.finding.RecordInputs;
+import dev.longhaul.results.report.page.PageFiles;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.PrintStream;
@@ -208,8 +209,8 @@ class OutputsAgreeTest {
     /** Returns the plain text of the console and of each page, without the legend and the single safety checks. */
     private static Map<String, String> outputs(Path run, String console) throws IOException {
         Map<String, String> outputs = new TreeMap<>(Map.of("console", console));
-        for (String page : List.of(Report.PAGE, Report.DECISION, Report.RECORD, "report.md")) {
-            if (!page.equals(Report.DECISION) || Files.exists(run.resolve(page))) {
+        for (String page : List.of(PageFiles.REPORT, PageFiles.DECISION, PageFiles.RECORD, "report.md")) {
+            if (!page.equals(PageFiles.DECISION) || Files.exists(run.resolve(page))) {
                 outputs.put(page, Files.readString(run.resolve(page))
                         .replaceAll("(?s)Symbols\".*?</table| id=\"safety\".*?</section", "")
                         .replaceAll("<[^>]*>", " "));

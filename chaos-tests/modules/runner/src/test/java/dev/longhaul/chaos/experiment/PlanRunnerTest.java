@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import dev.longhaul.chaos.cluster.Backend;
+import dev.longhaul.chaos.cluster.factory.BackendFactory;
 import dev.longhaul.chaos.engine.EngineSize;
 import dev.longhaul.chaos.engine.ImageNames;
 import dev.longhaul.chaos.scenario.Block;
@@ -45,7 +46,7 @@ class PlanRunnerTest {
     private Path runs;
 
     private TrialLog run(Consumer<Slot> worker) throws Exception {
-        try (Backend backend = Backend.open("simulated", ImageNames.DEFAULTS);
+        try (Backend backend = BackendFactory.open("simulated", ImageNames.DEFAULTS);
                 RunWriter writer = new RunWriter(runs.resolve("run"),
                         new Header(config, plan, backend, List.of(), "run", Instant.EPOCH).running())) {
             TrialLog log = new TrialLog(writer, new Console(new PrintStream(OutputStream.nullOutputStream())),
@@ -117,7 +118,7 @@ class PlanRunnerTest {
         Plan product = Plan.of(new RunProperties(Map.of("systems", "etcd")).decision(1));
         PlanRunner pool = new PlanRunner(product, false, phase -> 1, () -> 0, Long.MAX_VALUE);
         List<Long> left = new ArrayList<>();
-        try (Backend backend = Backend.open("simulated", ImageNames.DEFAULTS);
+        try (Backend backend = BackendFactory.open("simulated", ImageNames.DEFAULTS);
                 RunWriter writer = new RunWriter(runs.resolve("run"),
                         new Header(config, product, backend, List.of(), "run", Instant.EPOCH).running())) {
             pool.run(product, new TrialLog(writer, new Console(new PrintStream(OutputStream.nullOutputStream())),

@@ -3,6 +3,7 @@ package dev.longhaul.chaos.experiment;
 import dev.longhaul.chaos.cluster.Backend;
 import dev.longhaul.chaos.cluster.Cluster;
 import dev.longhaul.chaos.cluster.ClusterFailure;
+import dev.longhaul.chaos.cluster.factory.BackendFactory;
 import dev.longhaul.chaos.experiment.Experiment.Finished;
 import dev.longhaul.chaos.fault.Fault;
 import dev.longhaul.chaos.scenario.RunConfig;
@@ -45,7 +46,7 @@ public final class PlantedFailures {
 
     /** Runs to the end. */
     public Finished run(Path runs) throws IOException {
-        Backend backend = Backend.open("simulated", selection.images());
+        Backend backend = BackendFactory.open("simulated", selection.images());
         Backend failingBackend = (Backend) Proxy.newProxyInstance(getClass().getClassLoader(),
                 new Class<?>[]{Backend.class}, (self, method, arguments) -> {
                     Object result = call(backend, method, arguments);

@@ -17,6 +17,7 @@ import dev.longhaul.results.record.Run;
 import dev.longhaul.results.record.RunReader;
 import dev.longhaul.results.record.SystemRecord;
 import dev.longhaul.results.report.Report;
+import dev.longhaul.results.report.page.PageFiles;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.PrintStream;
@@ -68,7 +69,7 @@ class ProductTimersTest {
         assertTrue(Files.readString(finished.report()).contains(NOTICE));
         assertTrue(Files.readString(finished.directory().resolve("report.md")).contains("not measurements of etcd"));
         assertTrue(FilmPages.page(run, run.trials().get(0).trial()).contains("built-in node with the timers of etcd"));
-        assertFalse(Files.exists(finished.directory().resolve(Report.DECISION)), "no product is judged");
+        assertFalse(Files.exists(finished.directory().resolve(PageFiles.DECISION)), "no product is judged");
 
         for (String file : List.of("run.json", "trials.ndjson")) {
             Path older = finished.directory().resolve(file);
@@ -94,7 +95,7 @@ class ProductTimersTest {
 
         assertEquals("timers-of-etcd", run.trials().get(0).cell().system());
         assertFalse(run.trials().get(0).cell().own());
-        assertFalse(Files.readString(run.directory().resolve(Report.PAGE)).contains(NOTICE));
+        assertFalse(Files.readString(run.directory().resolve(PageFiles.REPORT)).contains(NOTICE));
         String message = assertThrows(BadChoice.class, () -> both.run(1)).getMessage();
         assertTrue(message.contains("the simulation of etcd has the same name"), message);
     }

@@ -9,6 +9,7 @@ import dev.longhaul.results.record.HarnessFailure;
 import dev.longhaul.results.record.RunReader;
 import dev.longhaul.results.record.TrialKind;
 import dev.longhaul.results.report.Report;
+import dev.longhaul.results.report.page.PageFiles;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -78,7 +79,7 @@ class RetryTest {
         Finished run = new PlantedFailures(Set.of(2, 3), Map.of("systems", "longhaul,longhaul-paxos", "twin", "off"))
                 .run(runs);
 
-        assertThat(Files.readString(run.directory().resolve(Report.DECISION))).contains("<h1>The harness failed in ",
+        assertThat(Files.readString(run.directory().resolve(PageFiles.DECISION))).contains("<h1>The harness failed in ",
                 PlantedFailures.CAUSE + "</h1>");
     }
 

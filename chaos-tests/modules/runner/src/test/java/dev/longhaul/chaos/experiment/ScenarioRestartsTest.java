@@ -11,6 +11,7 @@ import dev.longhaul.results.record.RunEvent.Recovered;
 import dev.longhaul.results.record.RunReader;
 import dev.longhaul.results.record.TrialRecord;
 import dev.longhaul.results.report.Report;
+import dev.longhaul.results.report.page.PageFiles;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -63,7 +64,7 @@ class ScenarioRestartsTest {
         Files.writeString(folder.resolve("run.json"), Files.readString(run.directory().resolve("run.json"))
                 .replaceFirst("(\"rto\" ?: ?)5", "$160"));
         Report.write(Analysis.of(run.withHeader(RunReader.header(folder))), folder);
-        assertThat(folder.resolve(Report.DECISION)).content().contains(": longest downtime 21.1", "(schedule, 1 trial)")
+        assertThat(folder.resolve(PageFiles.DECISION)).content().contains(": longest downtime 21.1", "(schedule, 1 trial)")
                 .doesNotContain("No valid trial measured a fault", "No failover was measured");
     }
 

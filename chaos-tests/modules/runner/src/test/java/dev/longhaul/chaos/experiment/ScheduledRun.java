@@ -5,6 +5,7 @@ import dev.longhaul.chaos.cluster.Backend;
 import dev.longhaul.chaos.cluster.Cluster;
 import dev.longhaul.chaos.cluster.NodeOptions;
 import dev.longhaul.chaos.cluster.RunSink;
+import dev.longhaul.chaos.cluster.factory.BackendFactory;
 import dev.longhaul.chaos.engine.ImageNames;
 import dev.longhaul.chaos.experiment.CpuStarvation.Totals;
 import dev.longhaul.chaos.random.Streams;
@@ -136,7 +137,7 @@ final class ScheduledRun {
         RunConfig config = decision ? new RunProperties(properties).decision(1) : new RunProperties(properties).run(1);
         Plan plan = new Plan(Plan.of(config).worlds().stream()
                 .map(world -> new WorldPlan(world.world(), world.cells().stream().map(cells).toList())).toList());
-        try (Backend backend = backends.apply(Backend.open("simulated", ImageNames.DEFAULTS))) {
+        try (Backend backend = backends.apply(BackendFactory.open("simulated", ImageNames.DEFAULTS))) {
             Header header = new Header(config, plan, backend, List.of(), "run", Instant.EPOCH);
             RunWriter writer = new RunWriter(directory, header.running());
             PlanRunner runner = new PlanRunner(plan, config.backend().equals(Backend.SIMULATED), phase -> 1,

@@ -4,7 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.longhaul.chaos.cluster.Backend;
+import dev.longhaul.chaos.cluster.factory.BackendFactory;
 import dev.longhaul.chaos.experiment.Experiment.Finished;
 import dev.longhaul.chaos.scenario.RunProperties;
 import dev.longhaul.chaos.simulation.Node;
@@ -125,7 +125,7 @@ class SimulatedExperimentTest {
         ByteArrayOutputStream told = new ByteArrayOutputStream();
         Finished finished = new Experiment(new RunProperties(chosen).run(1),
                 new PrintStream(told, true, StandardCharsets.UTF_8),
-                () -> Backend.simulated(nodes -> List.of(never))).run(runs);
+                () -> BackendFactory.simulated(nodes -> List.of(never))).run(runs);
         assertEquals(ExitCode.UNSAFE, finished.exit());
         assertTrue(finished.analysis().safety().violations().stream()
                 .anyMatch(found -> found.detail().contains("nobody leads")), told::toString);

@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.longhaul.chaos.cluster.Backend;
+import dev.longhaul.chaos.cluster.factory.BackendFactory;
 import dev.longhaul.chaos.engine.ImageNames;
 import dev.longhaul.chaos.scenario.Clients;
 import dev.longhaul.chaos.scenario.Plan;
@@ -60,7 +61,7 @@ class TwinsTest {
         Plan plan = Plan.of(selection);
         Cell real = plan.cells().get(0).cell();
         Path directory = runs.resolve("run");
-        try (Backend backend = Backend.open("simulated", ImageNames.DEFAULTS);
+        try (Backend backend = BackendFactory.open("simulated", ImageNames.DEFAULTS);
                 RunWriter writer = new RunWriter(directory,
                         new Header(selection, plan, backend, List.of(), "run", Instant.EPOCH).running())) {
             writer.accept(new TrialRecord(1, "c1", "t1", real, "processes", TrialKind.QUIET, List.of(), 1, 0,
@@ -81,7 +82,7 @@ class TwinsTest {
                 .run(1);
         Plan plan = Plan.of(config);
         Path directory = runs.resolve("run");
-        try (Backend backend = Backend.open("simulated", ImageNames.DEFAULTS);
+        try (Backend backend = BackendFactory.open("simulated", ImageNames.DEFAULTS);
                 RunWriter writer = new RunWriter(directory,
                         new Header(config, plan, backend, List.of(), "run", Instant.EPOCH).running())) {
             new Twins(plan, 1, 0, ElectionTimer.RESET, writer, new Console(System.out)).run(8, 0);

@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.longhaul.chaos.cluster.Backend;
+import dev.longhaul.chaos.cluster.factory.BackendFactory;
 import dev.longhaul.chaos.engine.ImageNames;
 import dev.longhaul.chaos.scenario.Plan;
 import dev.longhaul.chaos.scenario.RunConfig;
@@ -47,7 +48,7 @@ class UnmeasuredTest {
     }
 
     private Analysis analysis() {
-        try (Backend backend = Backend.open("simulated", ImageNames.DEFAULTS)) {
+        try (Backend backend = BackendFactory.open("simulated", ImageNames.DEFAULTS)) {
             return Analysis.of(Run.of(Path.of("run"),
                     new Header(selection, plan, backend, List.of(), "run", Instant.EPOCH).running())
                     .withTrials(trials));

@@ -5,7 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.longhaul.chaos.random.Streams;
-import dev.longhaul.chaos.simulation.invariant.paxos.PaxosInvariant;
+import dev.longhaul.chaos.simulation.invariant.paxos.PaxosInvariants;
 import dev.longhaul.chaos.workload.Answer;
 import dev.longhaul.chaos.workload.Answer.Kind;
 import dev.longhaul.chaos.workload.Transport.Call;
@@ -45,7 +45,7 @@ class PaxosNodeTest {
                 simulation.delay(LinkId.nodes(b, a), APART[a + b - 1] * MILLI / 2, 0);
             }
         }
-        simulation.checkPaxos(PaxosInvariant.all());
+        simulation.checkPaxos(PaxosInvariants.all());
         simulation.hosts().forEach(Host::start);
         run(5000);
         assertTrue(simulation.hosts().stream().allMatch(Host::takesPart));

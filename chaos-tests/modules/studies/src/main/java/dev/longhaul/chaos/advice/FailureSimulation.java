@@ -7,6 +7,7 @@ import dev.longhaul.chaos.advice.TunedProduct.Choice;
 import dev.longhaul.chaos.cluster.Backend;
 import dev.longhaul.chaos.cluster.Cluster;
 import dev.longhaul.chaos.cluster.NodeOptions;
+import dev.longhaul.chaos.cluster.factory.BackendFactory;
 import dev.longhaul.chaos.random.Streams;
 import dev.longhaul.chaos.simulation.invariant.Invariants;
 import dev.longhaul.regions.RegionPair;
@@ -136,7 +137,7 @@ final class FailureSimulation {
         Streams streams = random.named(timers.words()).named(leader).named("trial " + number);
         List<Operation> history = new ArrayList<>();
         NodeOptions options = new NodeOptions(timers.timeouts(), "all").timedBy(timers.timer());
-        try (Backend backend = Backend.simulated(Invariants::cheap)) {
+        try (Backend backend = BackendFactory.simulated(Invariants::cheap)) {
             Cluster cluster = backend.cluster(simulated, options, streams, line -> {
                 if (line instanceof Operation operation) {
                     history.add(operation);

@@ -4,6 +4,7 @@ import dev.longhaul.chaos.cluster.Backend;
 import dev.longhaul.chaos.cluster.Cluster;
 import dev.longhaul.chaos.cluster.Measured;
 import dev.longhaul.chaos.cluster.NodeOptions;
+import dev.longhaul.chaos.cluster.factory.BackendFactory;
 import dev.longhaul.chaos.random.Streams;
 import dev.longhaul.chaos.scenario.Clients;
 import dev.longhaul.chaos.scenario.ToleranceTrial;
@@ -38,7 +39,7 @@ public final class SimulatedTolerance {
         Streams random = new Streams(seed).named(cell.label() + " " + kind);
         Trials trials = new Trials(cell.timeouts(), world, clients).timedBy(timer).withProbes(PROBE_RATE);
         List<Injection> injections = new ArrayList<>();
-        try (Backend backend = Backend.simulated(Invariants::cheap, Map.of(world.name(), measured));
+        try (Backend backend = BackendFactory.simulated(Invariants::cheap, Map.of(world.name(), measured));
                 Cluster cluster = backend.cluster(world,
                         new NodeOptions(cell.timeouts(), cell.protection()).timedBy(timer), random.named("cluster"),
                         line -> {})) {

@@ -3,6 +3,7 @@ package dev.longhaul.chaos.twin;
 import dev.longhaul.chaos.cluster.Backend;
 import dev.longhaul.chaos.cluster.Measured;
 import dev.longhaul.chaos.cluster.SystemUnderTest;
+import dev.longhaul.chaos.cluster.factory.BackendFactory;
 import dev.longhaul.chaos.random.Streams;
 import dev.longhaul.chaos.scenario.Plan.CellPlan;
 import dev.longhaul.chaos.scenario.Trials;
@@ -127,7 +128,7 @@ public final class Twin {
             throw new IllegalArgumentException(
                     "The configuration " + cell.label() + " does not belong to the topology " + world.name());
         }
-        try (Backend backend = Backend.simulated(Invariants::cheap, Map.of(world.name(), measured))) {
+        try (Backend backend = BackendFactory.simulated(Invariants::cheap, Map.of(world.name(), measured))) {
             Twin twin = new Twin(world, cell, extent, seed, backend, Stretch.WHOLE);
             twin.rotation = rotation;
             return twin.measure(seed);
@@ -140,7 +141,7 @@ public final class Twin {
      * @param plan of the cell; its clients do what they do there
      */
     public static SimulatedCell measure(World world, Measured measured, CellPlan plan, Extent extent, long seed) {
-        try (Backend backend = Backend.simulated(Invariants::cheap, Map.of(world.name(), measured))) {
+        try (Backend backend = BackendFactory.simulated(Invariants::cheap, Map.of(world.name(), measured))) {
             return new Twin(world, plan.cell(), extent, seed, backend, Stretch.WHOLE, plan.system().described(),
                     plan.in(world).withProbes(0)).measure(seed);
         }
@@ -152,7 +153,7 @@ public final class Twin {
      * @return empty if the trials before it may have ended the cell's measurement early, or it does: the cell has to be measured whole
      */
     public static Optional<SimulatedCell> measure(World world, Cell cell, Extent extent, long seed, Stretch stretch) {
-        try (Backend backend = Backend.simulated(Invariants::cheap, Map.of(), stretch.clusters())) {
+        try (Backend backend = BackendFactory.simulated(Invariants::cheap, Map.of(), stretch.clusters())) {
             Twin twin = new Twin(world, cell, extent, seed, backend, stretch);
             SimulatedCell part = twin.measure(seed);
             // as many in vain as end it are at least half on one side of any cut

@@ -7,6 +7,7 @@ import dev.longhaul.chaos.cluster.Cluster;
 import dev.longhaul.chaos.cluster.ClusterView;
 import dev.longhaul.chaos.cluster.Measured;
 import dev.longhaul.chaos.cluster.NodeOptions;
+import dev.longhaul.chaos.cluster.factory.BackendFactory;
 import dev.longhaul.chaos.fault.Effect;
 import dev.longhaul.chaos.fault.Fault;
 import dev.longhaul.chaos.fault.Target;
@@ -248,7 +249,7 @@ class ForecastCoverageTest {
 
     private static long replay(World world, ElectionTimer timer, List<Hit> hits, long seed) {
         AtomicLong elections = new AtomicLong();
-        try (Backend backend = Backend.simulated(Invariants::cheap, Map.of());
+        try (Backend backend = BackendFactory.simulated(Invariants::cheap, Map.of());
                 Cluster cluster = backend.cluster(world, new NodeOptions(TIMEOUTS, "all").timedBy(timer),
                         new Streams(seed), line -> elections
                                 .addAndGet(line instanceof RoleChanged won && won.role() == Role.Leader ? 1 : 0))) {

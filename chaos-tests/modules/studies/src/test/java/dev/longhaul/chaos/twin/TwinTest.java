@@ -5,7 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.longhaul.chaos.cluster.Backend;
+import dev.longhaul.chaos.cluster.factory.BackendFactory;
 import dev.longhaul.chaos.scenario.Clients;
 import dev.longhaul.chaos.schedule.ScheduleChoice;
 import dev.longhaul.regions.World;
@@ -159,7 +159,7 @@ class TwinTest {
         World five = World.load("global-5");
         Cell cell = new Cell("global-5", new Timeouts(800 * MILLI, 1600 * MILLI, 200 * MILLI), "all");
         for (String fault : ScheduleChoice.words()) {
-            if (!Backend.supports("simulated").contains(new ScheduleChoice.Named(fault).kind())) {
+            if (!BackendFactory.supports("simulated").contains(new ScheduleChoice.Named(fault).kind())) {
                 continue;
             }
             SimulatedCell twin = Twin.measure(five, cell, under(fault, 3, 0, Clients.WORKING), 13);

@@ -24,6 +24,7 @@ import java.util.stream.Stream;
 
 /** Finds the mistakes in operator steps that need no cluster. Each is a {@link ProfileException} with its place. */
 public final class ProcedureCheck {
+    public static final String UNSUPPORTED = "operator steps need a product that Longhaul starts itself";
 
     private static final int MAX_NODES = 101;
     /** The targets that mean running nodes, and need a known leader. */

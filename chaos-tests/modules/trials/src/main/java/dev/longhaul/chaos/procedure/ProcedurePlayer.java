@@ -30,7 +30,6 @@ import java.util.stream.IntStream;
 /** Runs one {@link Procedure} on the trial's thread. Every method throws {@link StepFailure} if a step fails. */
 public final class ProcedurePlayer {
 
-    public static final String UNSUPPORTED = "operator steps need a product that Longhaul starts itself";
     private static final long SECOND = 1_000_000_000;
     private static final long RETRY = SECOND / 2;
     /** A wait repeats a request that hangs for this long. */
@@ -62,7 +61,7 @@ public final class ProcedurePlayer {
         this.procedure = procedure;
         this.faults = faults;
         this.random = random;
-        control = cluster.control().orElseThrow(() -> StepFailure.mistake(UNSUPPORTED));
+        control = cluster.control().orElseThrow(() -> StepFailure.mistake(ProcedureCheck.UNSUPPORTED));
         timers = new Timers(cluster);
         log = new StepLog(cluster, control, title);
         calls = new Calls(control.requests()::procedure, placement(cluster));

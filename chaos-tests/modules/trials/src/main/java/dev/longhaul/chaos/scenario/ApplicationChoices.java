@@ -24,6 +24,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 
 /** Checks the {@link ApplicationSettings} against the run, and applies them to each system's application. */
@@ -57,7 +58,7 @@ final class ApplicationChoices {
         if (isUsed(values)) {
             values.defaultTo(Settings.CONCURRENCY, "1");
             values.defaultTo(Settings.TWIN, "off");
-            if (values.has(ObjectiveSettings.LATENCY) && values.get(ObjectiveSettings.LATENCY) <= 60 * Trials.SECOND) {
+            if (values.has(ObjectiveSettings.LATENCY) && values.get(ObjectiveSettings.LATENCY) <= TimeUnit.SECONDS.toNanos(60)) {
                 values.defaultTo(P99, values.text(ObjectiveSettings.LATENCY));
             }
             Stream.of(P99, ERRORS, STEP, TTL).forEach(setting -> useShownDefault(values, setting));
@@ -130,7 +131,7 @@ final class ApplicationChoices {
         if (values.find(RATE).filter(rate -> rate.perSecond() > cap(values)).isPresent()) {
             throw values.error(RATE, "this rate is above -Dapp.max-rate=" + cap(values) + ". Lower the rate.");
         }
-        if (values.get(TTL) % Trials.SECOND != 0) {
+        if (values.get(TTL) % TimeUnit.SECONDS.toNanos(1) != 0) {
             throw values.error(TTL, "invalid TTL. Use whole seconds.");
         }
     }

@@ -19,13 +19,13 @@ import java.util.stream.Stream;
 /** Measures the latency or the throughput of an application's operations, on a host that does nothing else. */
 record ApplicationTrial(TrialKind kind, Trials trials) implements Trial {
 
-    static final TrialType OPERATIONS = type(TrialKind.OPERATIONS, Set.of(Suite.OPERATIONS, Suite.THROUGHPUT));
-    static final TrialType THROUGHPUT = type(TrialKind.THROUGHPUT, Set.of(Suite.THROUGHPUT));
+    static final TrialType OPERATIONS = type(TrialKind.OPERATIONS);
+    static final TrialType THROUGHPUT = type(TrialKind.THROUGHPUT);
 
     private static final int USUAL_STEPS = 11;
 
-    private static TrialType type(TrialKind kind, Set<Suite> suites) {
-        return new TrialType(kind, Stage.OPERATION, suites, Optional.empty(), Set.of(Need.CLIENTS), any -> 1,
+    private static TrialType type(TrialKind kind) {
+        return new TrialType(kind, Stage.OPERATION, Set.of(Need.CLIENTS), any -> 1,
                 trials -> new ApplicationTrial(kind, trials).estimate(),
                 request -> new ApplicationTrial(kind, request.trials()));
     }

@@ -32,7 +32,7 @@ final class ClientChoices {
             throw new BadChoice(Settings.WORKLOAD.name(), kind.text(),
                     lack + ". Workloads that all selected systems support: " + supported(systems));
         });
-        if (values.isIn(Mode.DEPLOYMENTS) && (values.isIn(Mode.SIMULATED) || !LoadLevel.mayAdapt(values)
+        if (values.isIn(Mode.DEPLOYMENTS) && (values.isIn(Mode.SIMULATED) || !mayAdapt(values)
                 && values.has(Settings.PROBE_RATE))) {
             // Some deployments are easily overloaded, and no search will protect them.
             values.defaultTo(Settings.CLIENT_RATE, "1");
@@ -102,5 +102,11 @@ final class ClientChoices {
             throw new BadChoice(name, text, "the client timeout can be at most 60s.");
         }
         return nanos;
+    }
+
+    /** Returns whether a run's rates may be lowered for a product that cannot sustain them. */
+    static boolean mayAdapt(SettingValues values) {
+        return values.isIn(Mode.DECISION) && !values.isIn(Mode.SIMULATED) && !values.has(Settings.INSTALLATION)
+                && values.find(Settings.PROBE_RATE).orElse(0.0) > 0;
     }
 }

@@ -5,7 +5,6 @@ import dev.longhaul.chaos.random.Streams;
 import dev.longhaul.chaos.scenario.TrialType.Need;
 import dev.longhaul.chaos.scenario.TrialType.Stage;
 import dev.longhaul.results.record.TrialKind;
-import java.util.Optional;
 import java.util.Set;
 
 /**
@@ -15,8 +14,7 @@ import java.util.Set;
  * @param lastUp when the last node answered its first request
  */
 record ColdStartTrial(Trials trials, long begun, long lastUp) implements Trial {
-    static final TrialType TYPE = new TrialType(TrialKind.COLD_START, Stage.START, Set.of(Suite.TIME_TO_LEADER),
-            Optional.of("cold-start"), Set.of(Need.LEADER, Need.COLD_START), configuration -> 1,
+    static final TrialType TYPE = new TrialType(TrialKind.COLD_START, Stage.START, Set.of(Need.LEADER, Need.COLD_START), configuration -> 1,
             trials -> 3 * Trials.SECOND + trials.timeouts().max(),
             request -> new ColdStartTrial(request.trials(), request.opened(), request.lastUp()));
 

@@ -31,20 +31,16 @@ final class DirectLinks {
                         WITHOUT + "add latency. Use -Dregions=single-zone.");
             }
         }
-        faults.stream().filter(kind -> needsProxy(TrialTypes.of(kind))).findFirst().ifPresent(kind -> {
+        faults.stream().filter(kind -> TrialChoice.forKind(kind).impairsLinks()).findFirst().ifPresent(kind -> {
             throw new BadChoice("faults", kind.name().toLowerCase(Locale.ROOT).replace('_', '-'),
                     WITHOUT + "inject network faults. Use -Dfaults=kill.");
         });
         if (!schedules.isEmpty()) {
             throw new BadChoice("faults", "SCHEDULE", WITHOUT + "inject network faults. Use -Dfaults=kill.");
         }
-        TrialTypes.all().stream().filter(type -> type.fault().isEmpty() && needsProxy(type))
+        TrialChoice.ALL.stream().filter(type -> type.fault().isEmpty() && type.impairsLinks())
                 .flatMap(type -> suites.stream().filter(type.suites()::contains)).findFirst().ifPresent(suite -> {
                     throw new BadChoice("suites", suite.text(), WITHOUT + "inject network faults. Remove this suite.");
                 });
-    }
-
-    private static boolean needsProxy(TrialType type) {
-        return type.needs().contains(TrialType.Need.NETWORK_FAULTS);
     }
 }

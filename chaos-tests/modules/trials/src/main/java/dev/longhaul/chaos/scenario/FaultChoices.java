@@ -34,7 +34,7 @@ record FaultChoices(SettingValues values, List<World> worlds, List<SystemChoice>
 
     private static Map<String, Set<TrialKind>> kindsByWord() {
         Map<String, Set<TrialKind>> faults = new LinkedHashMap<>();
-        for (TrialType type : TrialTypes.all()) {
+        for (TrialChoice type : TrialChoice.ALL) {
             type.fault().ifPresent(
                     word -> faults.computeIfAbsent(word, first -> EnumSet.noneOf(TrialKind.class)).add(type.kind()));
         }

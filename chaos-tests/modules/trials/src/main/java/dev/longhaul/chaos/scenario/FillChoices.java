@@ -16,6 +16,8 @@ import java.util.regex.Pattern;
 
 /** Reads {@code -Dfill} and {@code -Dbandwidth}. Each fill turns a system into one with a name of its own. */
 final class FillChoices {
+    /** Faster clients would overrun a log that was shortened for the trials that move data. */
+    static final double CLIENT_RATE = 5;
 
     static final String DEFAULT_BANDWIDTH = "100Mbit";
 

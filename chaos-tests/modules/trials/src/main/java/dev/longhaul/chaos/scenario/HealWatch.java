@@ -30,7 +30,7 @@ public final class HealWatch {
     static final long DEFAULT = Long.getLong("longhaul.watchSeconds", 30) * Trials.SECOND;
     /** The watch after a cluster's last heal, and after a fault that changed nothing. */
     static final long CLOSING = 10 * Trials.SECOND;
-    private static final long MAX = 3600 * Trials.SECOND;
+    private static final long MAX = TrialOptions.HOUR;
     /** How long an outage or a slow period is followed, unless the RTO needs longer. */
     private static final long PATIENCE = 120 * Trials.SECOND;
     private static final long POLL = Trials.SECOND;
@@ -53,19 +53,6 @@ public final class HealWatch {
         this.cluster = cluster;
         this.probes = probes;
         history = probes.history();
-    }
-
-    static Setting<Long> setting(String group) {
-        return Setting.of(group, "watch", "TIME", (name, text) -> {
-            long nanos = Parsers.durationOrZero(name, text);
-            if (nanos > MAX) {
-                throw new BadChoice(name, text, "too long. Use at most 1h.");
-            }
-            return nanos;
-        }).shownDefault("30s").help("How long the probes [watch](../explanation/probes.md#when-probes-run) after the "
-                + "rejoin, in the first trial of each fault. By default, a fault that causes no failover gets 10 s."
-                + " Built-in Raft nodes and simulations are watched only if "
-                + "you set it.");
     }
 
     /** Returns the watch of a cluster whose probes are running. */

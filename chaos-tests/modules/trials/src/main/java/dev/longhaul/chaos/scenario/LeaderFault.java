@@ -8,26 +8,22 @@ import dev.longhaul.chaos.scenario.TrialType.Configuration;
 import dev.longhaul.chaos.scenario.TrialType.Need;
 import dev.longhaul.chaos.scenario.TrialType.Stage;
 import dev.longhaul.results.record.TrialKind;
-import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
 
 /** The trial types that inject one fault. Each runs as a {@link FaultTrial} or a {@link ServiceFaultTrial}. */
 final class LeaderFault {
-    static final TrialType KILL = failover(TrialKind.KILL, Fault.Kill::new, "kill", Set.of(Suite.TIME_TO_LEADER));
-    static final TrialType CUT_OFF = failover(TrialKind.CUT_OFF, Fault.CutOff::new, "cut-off",
-            Set.of(Suite.TIME_TO_LEADER, Suite.SPLIT_BRAIN), Need.NETWORK_FAULTS);
-    static final TrialType REGION_LOSS = failover(TrialKind.REGION_LOSS, Fault.RegionLoss::new, "region",
-            Set.of(Suite.TIME_TO_LEADER), Need.NETWORK_FAULTS, Need.SEVERAL_REGIONS);
-    static final TrialType DEAF = asymmetric(TrialKind.DEAF, Fault.Deaf::new, "one-way", 1, Need.NETWORK_FAULTS);
-    static final TrialType MUTE = asymmetric(TrialKind.MUTE, Fault.Mute::new, "one-way", 1, Need.NETWORK_FAULTS);
-    static final TrialType BRIDGE = asymmetric(TrialKind.BRIDGE, Fault.Bridge::new, "bridge", 2, Need.NETWORK_FAULTS,
+    static final TrialType KILL = failover(TrialKind.KILL, Fault.Kill::new);
+    static final TrialType CUT_OFF = failover(TrialKind.CUT_OFF, Fault.CutOff::new);
+    static final TrialType REGION_LOSS = failover(TrialKind.REGION_LOSS, Fault.RegionLoss::new, Need.SEVERAL_REGIONS);
+    static final TrialType DEAF = asymmetric(TrialKind.DEAF, Fault.Deaf::new, 1);
+    static final TrialType MUTE = asymmetric(TrialKind.MUTE, Fault.Mute::new, 1);
+    static final TrialType BRIDGE = asymmetric(TrialKind.BRIDGE, Fault.Bridge::new, 2,
             Need.LEADER);
-    // Only sweeps run the last three types, so they belong to no suite.
-    static final TrialType PAUSE = failover(TrialKind.PAUSE, Fault.Pause::new, null, Set.of());
-    static final TrialType POWER_CUT = failover(TrialKind.POWER_CUT, Fault.PowerCut::new, null, Set.of());
+    static final TrialType PAUSE = failover(TrialKind.PAUSE, Fault.Pause::new);
+    static final TrialType POWER_CUT = failover(TrialKind.POWER_CUT, Fault.PowerCut::new);
     static final TrialType REFUSE = failover(TrialKind.REFUSE,
-            target -> new Fault.OnLinks(Which.AROUND, target, new Trouble.Refuse()), null, Set.of());
+            target -> new Fault.OnLinks(Which.AROUND, target, new Trouble.Refuse()));
 
     /** The fewest that give a median its confidence interval, and two for each of three regions. */
     static final int DEFAULT_TRIALS = 6;
@@ -38,16 +34,15 @@ final class LeaderFault {
     private LeaderFault() {
     }
 
-    private static TrialType failover(TrialKind kind, Function<Target, Fault> fault, String word, Set<Suite> suites,
-            Need... needs) {
-        return new TrialType(kind, Stage.FAILOVER, suites, Optional.ofNullable(word), Set.of(needs),
+    private static TrialType failover(TrialKind kind, Function<Target, Fault> fault, Need... needs) {
+        return new TrialType(kind, Stage.FAILOVER, Set.of(needs),
                 configuration -> failovers(kind, configuration), trials -> estimate(kind, trials),
                 request -> trial(kind, fault, request));
     }
 
-    private static TrialType asymmetric(TrialKind kind, Function<Target, Fault> fault, String word, int count,
+    private static TrialType asymmetric(TrialKind kind, Function<Target, Fault> fault, int count,
             Need... needs) {
-        return new TrialType(kind, Stage.ASYMMETRIC, Set.of(Suite.SPLIT_BRAIN), Optional.of(word), Set.of(needs),
+        return new TrialType(kind, Stage.ASYMMETRIC, Set.of(needs),
                 configuration -> configuration.middle() ? count : 0, trials -> estimate(kind, trials),
                 request -> trial(kind, fault, request));
     }

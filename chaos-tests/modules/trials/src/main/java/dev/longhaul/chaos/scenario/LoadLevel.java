@@ -10,17 +10,11 @@ public record LoadLevel(double probeRate, double clientRate) {
     private static final List<LoadLevel> CEILINGS = List.of(new LoadLevel(0.25, 0.1), new LoadLevel(0.5, 0.1),
             new LoadLevel(1, 0.2), new LoadLevel(2, 1), new LoadLevel(Double.MAX_VALUE, Double.MAX_VALUE));
 
-    /** Returns whether a run's rates may be lowered for a product that cannot sustain them. */
-    static boolean mayAdapt(SettingValues values) {
-        return values.isIn(Mode.DECISION) && !values.isIn(Mode.SIMULATED) && !values.has(Settings.INSTALLATION)
-                && values.find(Settings.PROBE_RATE).orElse(0.0) > 0;
-    }
-
     /** Returns the levels to choose from, the lowest first. Rates that the user gave are the same in all of them. */
     public static List<LoadLevel> choices(Trials trials) {
         SettingValues values = trials.settings();
         LoadLevel usual = of(trials);
-        if (!mayAdapt(values) || trials.isBuiltIn() || usual.probeRate == 0) {
+        if (!ClientChoices.mayAdapt(values) || trials.isBuiltIn() || usual.probeRate == 0) {
             return List.of(usual);
         }
         return CEILINGS.stream().map(ceiling -> new LoadLevel(

@@ -2,7 +2,6 @@ package dev.longhaul.chaos.scenario;
 
 import dev.longhaul.chaos.engine.ImageNames;
 import dev.longhaul.chaos.procedure.ProcedureCheck;
-import dev.longhaul.chaos.procedure.ProcedurePlayer;
 import dev.longhaul.chaos.schedule.Action;
 import dev.longhaul.chaos.schedule.Procedure;
 import dev.longhaul.chaos.schedule.ScheduleChoice;
@@ -114,7 +113,7 @@ final class Maintenance {
     static Optional<String> refusal(SystemChoice system, ScheduleChoice choice) {
         Procedure procedure = procedure(choice);
         if (!isOperable(system)) {
-            return Optional.of(ProcedurePlayer.UNSUPPORTED).filter(any -> !procedure.isEmpty());
+            return Optional.of(ProcedureCheck.UNSUPPORTED).filter(any -> !procedure.isEmpty());
         }
         return procedure.actions().stream()
                 .filter(action -> ProcedureCheck.missing(action, system.described().orElseThrow()).isPresent())

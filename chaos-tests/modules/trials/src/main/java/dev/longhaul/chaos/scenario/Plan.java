@@ -249,7 +249,7 @@ public record Plan(List<WorldPlan> worlds) {
                 }
             }
         }
-        never.addAll(DisturbanceChoices.skipped(configuration));
+        never.addAll(MeasuredDisturbances.skipped(configuration));
         Rounds rounds = rounds(configuration, timeouts, never);
         if (!rounds.none()) {
             counts.put(ScheduleTrial.TYPE.kind(), rounds.planned());
@@ -259,7 +259,7 @@ public record Plan(List<WorldPlan> worlds) {
         return new CellPlan(cell, system, counts, rounds, config.get(Settings.LOAD), config.workload(), never,
                 ApplicationChoices.of(system.fill().map(fill -> config.values().with(Settings.FILL, List.of(fill)))
                         .orElse(config.values()), system)
-                        .with(Settings.DISTURBANCES, DisturbanceChoices.of(configuration)));
+                        .with(Settings.DISTURBANCES, MeasuredDisturbances.of(configuration)));
     }
 
     /** Returns the schedules that the system can run, and adds the other schedules to {@code never}. */
@@ -304,7 +304,7 @@ public record Plan(List<WorldPlan> worlds) {
             return Optional.empty();
         }
         Map<TrialKind, Integer> counts = new EnumMap<>(TrialKind.class);
-        plan.types(Stage.FAILOVER).stream().filter(type -> type.suites().contains(Suite.SPLIT_BRAIN))
+        plan.types(Stage.FAILOVER).stream().filter(type -> TrialChoice.forKind(type.kind()).suites().contains(Suite.SPLIT_BRAIN))
                 .forEach(type -> counts.put(type.kind(), Math.min(2, plan.count(type.kind()))));
         return Optional.of(new CellPlan(new Cell(plan.cell().world(), plan.cell().timeouts(), "none"), plan.system(),
                 counts, plan.rounds().with(List.of()), plan.underLoad(), plan.workload(), List.of(), plan.settings()));

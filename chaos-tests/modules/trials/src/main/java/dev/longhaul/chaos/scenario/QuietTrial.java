@@ -20,8 +20,7 @@ record QuietTrial(Trials trials, long first, long length, long patience) impleme
     /** The first election may take this many maximum election timeouts. */
     private static final long FIRST_ELECTIONS = 10;
 
-    static final TrialType TYPE = new TrialType(TrialKind.QUIET, Stage.STEADY_STATE, Set.of(Suite.ELECTION_FREQUENCY),
-            Optional.empty(), Set.of(Need.LEADER), configuration -> count(configuration.config()),
+    static final TrialType TYPE = new TrialType(TrialKind.QUIET, Stage.STEADY_STATE, Set.of(Need.LEADER), configuration -> count(configuration.config()),
             QuietTrial::estimate, request -> within(request.trials(), estimate(request.trials())));
 
     /** A few seconds show whether the cluster keeps a leader, if a simulation supplies the rate of elections. */
@@ -34,7 +33,7 @@ record QuietTrial(Trials trials, long first, long length, long patience) impleme
 
     /** {@code -Dtrials} applies to these trials only if the run measures nothing else. */
     private static int count(RunConfig config) {
-        return config.suites().equals(TYPE.suites()) ? config.trials().orElse(1) : 1;
+        return config.suites().equals(TrialChoice.forKind(TYPE.kind()).suites()) ? config.trials().orElse(1) : 1;
     }
 
     /** Creates a trial that is shortened to fit {@code available} nanoseconds, but not below a useful length. */

@@ -10,7 +10,6 @@ import dev.longhaul.chaos.scenario.TrialType.Stage;
 import dev.longhaul.results.record.ManualStep;
 import dev.longhaul.results.record.TrialKind;
 import java.util.List;
-import java.util.Optional;
 import java.util.Set;
 import java.util.stream.IntStream;
 
@@ -21,26 +20,10 @@ import java.util.stream.IntStream;
  * @param index the trial's ordinal, which selects the length
  */
 record RecoveryTrial(Trials trials, String name, int index) implements Trial {
-    static final TrialType TYPE = new TrialType(TrialKind.RECOVERY, Stage.RECOVERY, Set.of(Suite.RECOVERY),
-            Optional.empty(), Set.of(Need.CLIENTS, Need.NETWORK_FAULTS), RecoveryTrial::count,
+    static final TrialType TYPE = new TrialType(TrialKind.RECOVERY, Stage.RECOVERY, Set.of(Need.CLIENTS), RecoveryTrial::count,
             trials -> (long) IntStream.range(0, lengths(trials.settings()).size())
                     .mapToLong(index -> estimate(trials, index)).average().orElseThrow(),
             request -> new RecoveryTrial(request.trials(), request.name(), request.index()));
-
-    static final String DEFAULT_LENGTHS = "10s,30s,60s,120s";
-    private static final long LONGEST = 3600 * Trials.SECOND;
-    private static final int MAX_LENGTHS = 100;
-
-    /** Parses {@code -Dpartitions} into nanoseconds. */
-    static List<Long> parse(String name, String text) {
-        List<Long> lengths = Parsers.words(name, text).stream().map(word -> Parsers.duration(name, word)).toList();
-        if (lengths.isEmpty() || lengths.size() > MAX_LENGTHS
-                || lengths.stream().anyMatch(length -> length < Trials.SECOND || length > LONGEST)) {
-            throw new BadChoice(name, text, "invalid partition lengths. List 1 to " + MAX_LENGTHS
-                    + " durations between 1s and 1h, such as 10s,30s.");
-        }
-        return lengths;
-    }
 
     /**
      * Recovery hardly depends on the election timeout, so only one of the default timeouts gets these long trials. An
@@ -51,12 +34,12 @@ record RecoveryTrial(Trials trials, String name, int index) implements Trial {
         boolean wanted = config.installation().isPresent()
                 ? config.values().has(Settings.SUITES) && config.faults().contains(TrialKind.CUT_OFF)
                 : configuration.middle() || config.values().has(Settings.TIMEOUTS);
-        int rounds = config.suites().equals(TYPE.suites()) ? config.trials().orElse(1) : 1;
+        int rounds = config.suites().equals(TrialChoice.forKind(TYPE.kind()).suites()) ? config.trials().orElse(1) : 1;
         return wanted ? rounds * lengths(config.values()).size() : 0;
     }
 
     static List<Long> lengths(SettingValues settings) {
-        return settings.find(Settings.PARTITIONS).orElseGet(() -> parse(Settings.PARTITIONS.name(), DEFAULT_LENGTHS));
+        return settings.find(Settings.PARTITIONS).orElseGet(() -> TrialOptions.partitions(Settings.PARTITIONS.name(), TrialOptions.DEFAULT_LENGTHS));
     }
 
     private static long length(Trials trials, int index) {

@@ -281,7 +281,7 @@ final class RunConfigReader {
     }
 
     private long defaultSeed(long freshSeed) {
-        return values.has(Settings.SHARD) ? Sharding.DEFAULT_SEED : freshSeed;
+        return values.has(Settings.SHARD) ? TrialOptions.SHARD_SEED : freshSeed;
     }
 
     private int rounds() {

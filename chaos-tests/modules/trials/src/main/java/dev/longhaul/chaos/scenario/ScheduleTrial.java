@@ -6,7 +6,6 @@ import dev.longhaul.chaos.scenario.TrialType.Stage;
 import dev.longhaul.chaos.schedule.Schedule;
 import dev.longhaul.chaos.workload.Workload;
 import dev.longhaul.results.record.TrialKind;
-import java.util.Optional;
 import java.util.Set;
 
 /** Plays a schedule under its load, if it has one. At the end all that is left is healed, and a leader and a write must come. */
@@ -14,8 +13,7 @@ record ScheduleTrial(Trials trials, Schedule schedule, String name, int index) i
     /** The length of a typical schedule. {@link Trials#estimate(Schedule)} uses the actual length. */
     private static final long USUAL_LENGTH = 10 * Trials.SECOND;
 
-    static final TrialType TYPE = new TrialType(TrialKind.SCHEDULE, Stage.SCHEDULE,
-            Set.of(Suite.SAFETY, Suite.REGION_LOSS, Suite.MAINTENANCE), Optional.empty(), Set.of(), configuration -> 0,
+    static final TrialType TYPE = new TrialType(TrialKind.SCHEDULE, Stage.SCHEDULE, Set.of(), configuration -> 0,
             trials -> Trials.OVERHEAD + USUAL_LENGTH,
             request -> new ScheduleTrial(request.trials(), request.schedule().orElseThrow(), request.name(),
                     request.index()));

@@ -12,7 +12,6 @@ import dev.longhaul.results.record.FaultRecord;
 import dev.longhaul.results.record.ManualStep;
 import dev.longhaul.results.record.TrialKind;
 import java.util.List;
-import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.function.Predicate;
@@ -27,8 +26,7 @@ import java.util.stream.Collectors;
 record ServiceFaultTrial(TrialKind kind, Function<Target, Fault> fault, Trials trials, String name, int index)
         implements
             Trial {
-    static final TrialType ROLE_FAULT = new TrialType(TrialKind.ROLE_FAULT, Stage.ROLE_FAULT,
-            Set.of(Suite.TIME_TO_LEADER), Optional.empty(), Set.of(), ServiceFaultTrial::roleFaults,
+    static final TrialType ROLE_FAULT = new TrialType(TrialKind.ROLE_FAULT, Stage.ROLE_FAULT, Set.of(), ServiceFaultTrial::roleFaults,
             ServiceFaultTrial::estimate, ServiceFaultTrial::roleFault);
 
     private static final long MIN_HOLD = 3 * Trials.SECOND;

@@ -13,6 +13,7 @@ import static dev.longhaul.chaos.scenario.Pooling.SETUP;
 import dev.longhaul.chaos.cluster.Backend;
 import dev.longhaul.chaos.cluster.NodeParameter;
 import dev.longhaul.chaos.cluster.Protections;
+import dev.longhaul.chaos.cluster.factory.BackendFactory;
 import dev.longhaul.chaos.engine.ImageNames;
 import dev.longhaul.chaos.engine.LinkServer;
 import dev.longhaul.chaos.engine.Sysctls;
@@ -166,7 +167,7 @@ public final class Settings {
             .help("How many times to repeat each leader failure (such as a kill), for each system, topology and "
                     + "timeout setting. With `-Dcluster=simulated`, the default is 10."));
     public static final Setting<List<Long>> PARTITIONS = add(POOLED, Setting
-            .of(TRIAL, "partitions", "TIMES", RecoveryTrial::parse).shownDefault(RecoveryTrial.DEFAULT_LENGTHS)
+            .of(TRIAL, "partitions", "TIMES", TrialOptions::partitions).shownDefault(TrialOptions.DEFAULT_LENGTHS)
             .defaultIn(DECISION, "30s").refusedIn(CHAOS, NOT_IN_CHAOS).ignoredIn(SCENARIO)
             .help("How long each network partition lasts in the [recovery tests](#suites), from 1s to 1h. Setting this "
                     + "property turns those tests on."));
@@ -232,7 +233,7 @@ public final class Settings {
             .help("Requests per second from each client while write latency is measured, 0.1 to 1000. The default is "
                     + "`-Dclient.rate`."));
     public static final Setting<Double> PROBE_RATE = add(SEPARATE, ProbeRate.setting(CLIENT));
-    public static final Setting<Long> WATCH = add(POOLED, HealWatch.setting(CLIENT));
+    public static final Setting<Long> WATCH = add(POOLED, TrialOptions.watch(CLIENT));
 
     static {
         ApplicationSettings.ALL.forEach(one -> add(one == ApplicationSettings.OPERATIONS ? POOLED : SEPARATE, one));
@@ -271,7 +272,7 @@ public final class Settings {
                             + "maximum in `-Dtimeouts`."));
 
     public static final Setting<String> CLUSTER = add(SETUP, Setting
-            .of(BACKEND, "cluster", "NAME", Parsers.oneOf(Backend::names)).byDefault(Backend.AUTO)
+            .of(BACKEND, "cluster", "NAME", Parsers.oneOf(BackendFactory::names)).byDefault(Backend.AUTO)
             .refusedIn(EXISTING_CLUSTER, FIXED_BY_CLUSTER)
             .help("Where nodes run: `containers`, `processes` or `simulated`. `auto` takes the first of these that"
                     + " the [operating system](#operating-systems) supports."));
@@ -303,7 +304,7 @@ public final class Settings {
             .refusedIn(CHAOS, "chaos mode" + NO_EARLIER_RUN).refusedIn(SCENARIO, "a scenario" + NO_EARLIER_RUN)
             .help("[Merges the results](../guides/compare-systems.md#add-more-trials) of an earlier run into this "
                     + "run's report, to add trials or [systems](../guides/compare-systems.md#add-a-system)."));
-    public static final Setting<Shard> SHARD = add(POOLED, Sharding.setting(OUTPUT, UNTIL_CONFIDENT, ADD));
+    public static final Setting<Shard> SHARD = add(POOLED, TrialOptions.shard(OUTPUT, UNTIL_CONFIDENT, ADD));
     public static final Setting<List<Documented>> DOCUMENTED = add(POOLED, Setting
             .of(OUTPUT, "documented", "FILE", (name, text) -> DocumentedFile.read(Parsers.path(name, text)))
             .ignoredIn(CHAOS, SCENARIO)

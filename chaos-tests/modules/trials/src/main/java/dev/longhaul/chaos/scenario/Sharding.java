@@ -14,9 +14,6 @@ import java.util.Map;
  * in each configuration and in all.
  */
 public final class Sharding {
-    /** All shards of a plan need the same seed, so it cannot be random. */
-    static final long DEFAULT_SEED = 1;
-
     private final Shard shard;
     private int dealt;
 
@@ -31,24 +28,6 @@ public final class Sharding {
 
     private Sharding(Shard shard) {
         this.shard = shard;
-    }
-
-    static Setting<Shard> setting(String group, Setting<?> untilConfident, Setting<?> add) {
-        return Setting.of(group, Shard.SETTING, "I/N", Sharding::parse)
-                .refusedIn(Mode.EXISTING_CLUSTER, "shards would inject faults into the existing cluster at the same"
-                        + " time. Test it from one host, without shards.")
-                .refusedIn(Mode.CHAOS, "chaos mode has no plan to divide. Run it with another seed on each host.")
-                .conflictsWith(untilConfident, "cannot be combined with --until-confident, because a shard does not"
-                        + " see the results of the others. Use -Dtrials=59 instead.")
-                .conflictsWith(add, "cannot be combined with -Dadd, because every shard would repeat the earlier"
-                        + " trials. Pass the earlier run to 'longhaul merge' instead.")
-                .help("Runs [one part of the plan](../guides/many-machines.md), such as `2/8`. `longhaul merge`"
-                        + " combines the parts. The default seed of a shard is " + DEFAULT_SEED + ".");
-    }
-
-    private static Shard parse(String name, String text) {
-        return Shard.parse(text).orElseThrow(() -> new BadChoice(name, text, "invalid shard. Use I/N, such as 2/8,"
-                + " with I from 1 to N and N at most " + Shard.MAX_COUNT + "."));
     }
 
     /** Returns the number of trials of a plan, which is also the most shards that it can have. */

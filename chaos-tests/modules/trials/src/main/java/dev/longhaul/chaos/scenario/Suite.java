@@ -46,7 +46,7 @@ public enum Suite {
 
     /** The kinds of trials whose numbers it uses. */
     public boolean uses(TrialKind kind) {
-        return TrialTypes.of(kind).suites().contains(this);
+        return TrialChoice.forKind(kind).suites().contains(this);
     }
 
     /**

@@ -24,8 +24,7 @@ import java.util.random.RandomGenerator;
  */
 public record ToleranceTrial(Trials trials, String name, DisturbanceKind kind, int injections, long limit,
         RunSink sink) implements Trial {
-    static final TrialType TYPE = new TrialType(TrialKind.TOLERANCE, Stage.TOLERANCE, Set.of(Suite.ELECTION_FREQUENCY),
-            Optional.empty(), Set.of(), configuration -> DisturbanceChoices.of(configuration).size(),
+    static final TrialType TYPE = new TrialType(TrialKind.TOLERANCE, Stage.TOLERANCE, Set.of(), configuration -> MeasuredDisturbances.of(configuration).size(),
             ToleranceTrial::estimate, ToleranceTrial::create);
 
     public static final int MAX_INJECTIONS = 24;

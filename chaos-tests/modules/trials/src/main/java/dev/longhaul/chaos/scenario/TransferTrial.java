@@ -39,8 +39,6 @@ final class TransferTrial implements Trial {
 
     /** Clients work for so long before the operation, to have something to compare with. */
     private static final long BASELINE = 3 * Trials.SECOND;
-    /** Faster clients would overrun a log that was shortened for these trials. */
-    static final double CLIENT_RATE = 5;
     private static final long LOG_DELAY = 3 * Trials.SECOND;
     private static final long POLL = 50_000_000;
     /** Above this bandwidth, TCP windows and disks limit a transfer, so its time limit shrinks no further. */
@@ -71,8 +69,8 @@ final class TransferTrial implements Trial {
     }
 
     private static TrialType type(TrialKind kind, Need procedure) {
-        return new TrialType(kind, Stage.OPERATION, Set.of(Suite.DATA_SIZE), Optional.empty(),
-                Set.of(Need.CLIENTS, Need.LEADER, Need.NETWORK_FAULTS, Need.THREE_VOTERS, procedure),
+        return new TrialType(kind, Stage.OPERATION,
+                Set.of(Need.CLIENTS, Need.LEADER, Need.THREE_VOTERS, procedure),
                 configuration -> 1, TransferTrial::estimate,
                 request -> new TransferTrial(kind, request.trials(), request.name()));
     }
@@ -224,7 +222,7 @@ final class TransferTrial implements Trial {
 
     private Workload workload(String prefix) {
         Workload usual = trials.workload();
-        double rate = trials.settings().has(Settings.CLIENT_RATE) ? usual.rate() : Math.min(usual.rate(), CLIENT_RATE);
+        double rate = trials.settings().has(Settings.CLIENT_RATE) ? usual.rate() : Math.min(usual.rate(), FillChoices.CLIENT_RATE);
         return new Workload(usual.mix(), rate, usual.keys(), usual.distribution(), usual.valueBytes(),
                 usual.opTimeout(), prefix);
     }

@@ -57,7 +57,7 @@ public record TrialSettings(Map<String, String> values, Set<String> explicit) {
                 Settings.FAULTS.name(), run.command().contains(" -Pchaos") ? ScheduleChoice.RANDOM : "");
         List<String> names = new ArrayList<>();
         if (kinds.stream().anyMatch(TrialKind::movesData) && parsed(Settings.CLIENT_RATE) instanceof Double rate
-                && rate > TransferTrial.CLIENT_RATE) {
+                && rate > FillChoices.CLIENT_RATE) {
             names.add(Settings.CLIENT_RATE.name());
         }
         if (kinds.contains(TrialKind.SCHEDULE)

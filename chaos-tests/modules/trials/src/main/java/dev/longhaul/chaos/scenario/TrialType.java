@@ -20,14 +20,12 @@ import java.util.function.ToLongFunction;
  *
  * @param kind the key of these trials in result files
  * @param stage the place of these trials in a {@link Block}
- * @param suites the suites that use these trials; a run plans the trials if it has one of the suites
- * @param fault the word that {@code -Dfaults} must also contain; empty if a suite alone selects the trials
  * @param needs what a configuration must have for these trials to run
  * @param count how many trials to plan for a configuration
  * @param duration see {@link #estimate}
  * @param factory see {@link #create}
  */
-public record TrialType(TrialKind kind, Stage stage, Set<Suite> suites, Optional<String> fault, Set<Need> needs,
+public record TrialType(TrialKind kind, Stage stage, Set<Need> needs,
         ToIntFunction<Configuration> count, ToLongFunction<Trials> duration, Function<Request, Trial> factory) {
 
     /** The groups of trials in a block. */
@@ -61,8 +59,6 @@ public record TrialType(TrialKind kind, Stage stage, Set<Suite> suites, Optional
         LEADER,
         /** Longhaul can observe the first election. */
         COLD_START,
-        /** A proxy carries the links. {@link DirectLinks} refuses such trials before a plan is made. */
-        NETWORK_FAULTS,
         /** The cluster keeps its quorum without one voter. */
         THREE_VOTERS,
         CATCH_UP_PROCEDURE,
@@ -76,7 +72,6 @@ public record TrialType(TrialKind kind, Stage stage, Set<Suite> suites, Optional
                 case LEADER -> !configuration.system().traits().leaderless();
                 case COLD_START -> configuration.system().running().isEmpty()
                         && configuration.system().fill().isEmpty();
-                case NETWORK_FAULTS -> true;
                 case THREE_VOTERS -> configuration.world().votingNodes().size() >= 3
                         && configuration.world().nodesWith(NodeRole.VOTER).size() >= 2;
                 case CATCH_UP_PROCEDURE -> has(configuration, Snapshots::catchUp);
@@ -108,7 +103,7 @@ public record TrialType(TrialKind kind, Stage stage, Set<Suite> suites, Optional
                 case CATCH_UP_PROCEDURE -> undefined(system, "catchUp");
                 case REPLACE_PROCEDURE -> undefined(system, "replace");
                 case RESTORE_PROCEDURE -> undefined(system, "restore");
-                case SEVERAL_REGIONS, NETWORK_FAULTS -> Optional.empty();
+                case SEVERAL_REGIONS -> Optional.empty();
             };
         }
     }
@@ -169,7 +164,8 @@ public record TrialType(TrialKind kind, Stage stage, Set<Suite> suites, Optional
 
     /** Returns whether the chosen suites and faults ask for this type. Schedules are chosen one by one instead. */
     boolean isSelected(RunConfig config) {
-        return stage != Stage.SCHEDULE && !Collections.disjoint(suites, config.suites())
-                && (fault.isEmpty() || config.faults().contains(kind));
+        TrialChoice choice = TrialChoice.forKind(kind);
+        return stage != Stage.SCHEDULE && !Collections.disjoint(choice.suites(), config.suites())
+                && (choice.fault().isEmpty() || config.faults().contains(kind));
     }
 }

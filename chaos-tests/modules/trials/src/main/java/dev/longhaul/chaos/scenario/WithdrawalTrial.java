@@ -37,8 +37,7 @@ record WithdrawalTrial(Trials trials, String name, Meanwhile meanwhile, long len
     /** Without a fault, with a partition and with a region loss. */
     static final int VARIANTS = 3;
 
-    static final TrialType TYPE = new TrialType(TrialKind.WITHDRAWAL, Stage.OPERATION, Set.of(Suite.REVOCATION),
-            Optional.empty(), Set.of(Need.CLIENTS, Need.LEADER, Need.NETWORK_FAULTS), WithdrawalTrial::count,
+    static final TrialType TYPE = new TrialType(TrialKind.WITHDRAWAL, Stage.OPERATION, Set.of(Need.CLIENTS, Need.LEADER), WithdrawalTrial::count,
             trials -> Trials.OVERHEAD + USUAL_LENGTH, request -> new WithdrawalTrial(request.trials(),
                     request.name(), variant(request), request.revocation() + MARGIN));
 

@@ -11,7 +11,6 @@ import dev.longhaul.regions.NodeRole;
 import dev.longhaul.results.record.TrialCause;
 import dev.longhaul.results.record.TrialKind;
 import java.util.List;
-import java.util.Optional;
 import java.util.Set;
 
 /**
@@ -37,8 +36,7 @@ record WritesTrial(Trials trials, String name, int leader, long until) implement
     /** So few that most of them have been written when the warm-up ends. */
     private static final int KEYS_OF_A_REGION = 10;
 
-    static final TrialType TYPE = new TrialType(TrialKind.WRITES, Stage.WRITE_LATENCY, Set.of(Suite.WRITE_LATENCY),
-            Optional.empty(), Set.of(Need.CLIENTS), WritesTrial::count, WritesTrial::estimate,
+    static final TrialType TYPE = new TrialType(TrialKind.WRITES, Stage.WRITE_LATENCY, Set.of(Need.CLIENTS), WritesTrial::count, WritesTrial::estimate,
             request -> new WritesTrial(request.trials(), request.name(), request.index(), Long.MAX_VALUE));
 
     /**

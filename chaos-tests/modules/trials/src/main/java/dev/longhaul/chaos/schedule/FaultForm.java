@@ -1,6 +1,6 @@
 package dev.longhaul.chaos.schedule;
 
-import dev.longhaul.chaos.cluster.Backend;
+import dev.longhaul.chaos.cluster.factory.BackendFactory;
 import dev.longhaul.chaos.fault.DiskTrouble;
 import dev.longhaul.chaos.fault.Fault;
 import dev.longhaul.chaos.fault.FaultKind;
@@ -148,7 +148,7 @@ record FaultForm(String word, FaultKind kind, String told, boolean aimed, boolea
 
     /** Why a backend cannot inject this fault, and the fix. Empty if it can. */
     Optional<String> refusal(String backend) {
-        return Backend.supports(backend).contains(kind)
+        return BackendFactory.supports(backend).contains(kind)
                 ? Optional.empty()
                 : Optional.of("the '" + backend + "' backend does not support the fault '" + word + "'. "
                         + (kind.needsPods()

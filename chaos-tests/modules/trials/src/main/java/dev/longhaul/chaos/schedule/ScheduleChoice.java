@@ -1,6 +1,7 @@
 package dev.longhaul.chaos.schedule;
 
 import dev.longhaul.chaos.cluster.Backend;
+import dev.longhaul.chaos.cluster.factory.BackendFactory;
 import dev.longhaul.chaos.engine.LinkServer;
 import dev.longhaul.chaos.fault.FaultKind;
 import dev.longhaul.chaos.network.Capability;
@@ -28,7 +29,7 @@ public sealed interface ScheduleChoice {
     static Set<FaultKind> defaultFaults(String backend) {
         Set<FaultKind> kinds = Capability
                 .faults(Capability.of(backend.equals(Backend.CONTAINERS) ? LinkServer.TOXIPROXY : LinkServer.LONGHAUL));
-        kinds.retainAll(Backend.supports(backend));
+        kinds.retainAll(BackendFactory.supports(backend));
         kinds.removeIf(FaultKind::needsProduct);
         return kinds;
     }

@@ -8,6 +8,7 @@ import dev.longhaul.chaos.cluster.Altered;
 import dev.longhaul.chaos.cluster.Backend;
 import dev.longhaul.chaos.cluster.Cluster;
 import dev.longhaul.chaos.cluster.NodeOptions;
+import dev.longhaul.chaos.cluster.factory.BackendFactory;
 import dev.longhaul.chaos.engine.ImageNames;
 import dev.longhaul.chaos.fault.Effect;
 import dev.longhaul.chaos.fault.Fault;
@@ -35,7 +36,7 @@ class AlteredTrialTest {
     };
 
     private static <T> T with(Altered altered, BiFunction<Cluster, Integer, T> use) {
-        try (Backend backend = Backend.open("simulated", ImageNames.DEFAULTS);
+        try (Backend backend = BackendFactory.open("simulated", ImageNames.DEFAULTS);
                 Cluster cluster = altered.of(Cluster.open(backend, WORLD, new NodeOptions(TIMEOUTS, "all"),
                         new Streams(1), line -> {}))) {
             assertTrue(cluster.await(60_000 * MILLI, view -> view.recognisedLeader().isPresent()));
@@ -67,7 +68,7 @@ class AlteredTrialTest {
     @Test
     void theLeaderOfSomeSystemsIsCutOffWithItsWholeRegion() {
         World world = WORLD.placed("pairs", List.of("1", "1", "2", "2", "3", "3"));
-        try (Backend backend = Backend.open("simulated", ImageNames.DEFAULTS);
+        try (Backend backend = BackendFactory.open("simulated", ImageNames.DEFAULTS);
                 Cluster cluster = Cluster.open(backend, world, new NodeOptions(TIMEOUTS, "all"), new Streams(1),
                         line -> {})) {
             TrialResult result = new Trials(TIMEOUTS, world, true).of(new Traits(true, false, false, true, true))

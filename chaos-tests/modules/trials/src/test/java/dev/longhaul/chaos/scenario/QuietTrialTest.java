@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import dev.longhaul.chaos.cluster.Backend;
 import dev.longhaul.chaos.cluster.Cluster;
 import dev.longhaul.chaos.cluster.NodeOptions;
+import dev.longhaul.chaos.cluster.factory.BackendFactory;
 import dev.longhaul.chaos.engine.ImageNames;
 import dev.longhaul.chaos.random.Streams;
 import dev.longhaul.regions.World;
@@ -27,7 +28,7 @@ class QuietTrialTest {
 
     private TrialResult watch(long min) {
         Timeouts timeouts = new Timeouts(min, 2 * min, min / 2);
-        try (Backend backend = Backend.open("simulated", ImageNames.DEFAULTS);
+        try (Backend backend = BackendFactory.open("simulated", ImageNames.DEFAULTS);
                 Cluster cluster = Cluster.open(backend, WORLD, new NodeOptions(timeouts, "none"), new Streams(1),
                         line -> {
                             if (line instanceof RunEvent.RoleChanged changed && changed.role() == Role.Leader) {

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.longhaul.chaos.cluster.Backend;
 import dev.longhaul.chaos.cluster.Cluster;
 import dev.longhaul.chaos.cluster.NodeOptions;
+import dev.longhaul.chaos.cluster.factory.BackendFactory;
 import dev.longhaul.chaos.engine.ImageNames;
 import dev.longhaul.chaos.random.Streams;
 import dev.longhaul.chaos.workload.Answer;
@@ -34,7 +35,7 @@ class RecoveryProbeTest {
     }
 
     private static int writesAtLeader(double clientRate) {
-        try (Backend backend = Backend.open("simulated", ImageNames.DEFAULTS);
+        try (Backend backend = BackendFactory.open("simulated", ImageNames.DEFAULTS);
                 Cluster cluster = Cluster.open(backend, World.load("three-az"), new NodeOptions(TIMEOUTS, "all"),
                         new Streams(1), line -> {})) {
             cluster.advanceTo(5 * SECOND);

@@ -8,6 +8,7 @@ import dev.longhaul.chaos.cluster.Altered;
 import dev.longhaul.chaos.cluster.Backend;
 import dev.longhaul.chaos.cluster.Cluster;
 import dev.longhaul.chaos.cluster.NodeOptions;
+import dev.longhaul.chaos.cluster.factory.BackendFactory;
 import dev.longhaul.chaos.engine.ImageNames;
 import dev.longhaul.chaos.fault.Effect;
 import dev.longhaul.chaos.fault.Fault;
@@ -51,7 +52,7 @@ class RecoveryTrialTest {
     }
 
     private static TrialResult run(Trials trials, Altered faults, int index) {
-        try (Backend backend = Backend.open("simulated", ImageNames.DEFAULTS);
+        try (Backend backend = BackendFactory.open("simulated", ImageNames.DEFAULTS);
                 Cluster cluster = Cluster.open(backend, WORLD, new NodeOptions(TIMEOUTS, "all"), new Streams(1),
                         line -> {})) {
             return new RecoveryTrial(trials, "t1", index).run(faults.of(cluster), new Streams(2));

@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import dev.longhaul.chaos.cluster.Backend;
 import dev.longhaul.chaos.cluster.Cluster;
 import dev.longhaul.chaos.cluster.NodeOptions;
+import dev.longhaul.chaos.cluster.factory.BackendFactory;
 import dev.longhaul.chaos.engine.ImageNames;
 import dev.longhaul.chaos.fault.Effect;
 import dev.longhaul.chaos.fault.Fault;
@@ -38,7 +39,7 @@ class ScheduleTrialTest {
     }
 
     private static TrialResult play(Schedule schedule) {
-        try (Backend backend = Backend.open("simulated", ImageNames.DEFAULTS);
+        try (Backend backend = BackendFactory.open("simulated", ImageNames.DEFAULTS);
                 Cluster cluster = Cluster.open(backend, WORLD, new NodeOptions(TIMEOUTS, "all"), new Streams(1),
                         line -> {})) {
             return new Trials(TIMEOUTS, WORLD, true).schedule(schedule, "t1").run(cluster, new Streams(9));
@@ -71,7 +72,7 @@ class ScheduleTrialTest {
     /** Returns the seconds at which faults begin, if the first wait for recovery takes 100 s and the third fails. */
     private static List<Long> starts(Schedule schedule) {
         List<Long> starts = new ArrayList<>();
-        try (Backend backend = Backend.open("simulated", ImageNames.DEFAULTS);
+        try (Backend backend = BackendFactory.open("simulated", ImageNames.DEFAULTS);
                 Cluster cluster = Cluster.open(backend, WORLD, new NodeOptions(TIMEOUTS, "all"), new Streams(1),
                         line -> {})) {
             long begun = cluster.now();

@@ -7,6 +7,7 @@ import dev.longhaul.chaos.cluster.Cluster;
 import dev.longhaul.chaos.cluster.DataStore;
 import dev.longhaul.chaos.cluster.FilledCluster;
 import dev.longhaul.chaos.cluster.NodeOptions;
+import dev.longhaul.chaos.cluster.factory.BackendFactory;
 import dev.longhaul.chaos.engine.ImageNames;
 import dev.longhaul.chaos.fault.Fault;
 import dev.longhaul.chaos.random.Streams;
@@ -99,7 +100,7 @@ class TransferTrialTest {
     }
 
     private TrialResult run(TrialKind kind) {
-        try (Backend backend = Backend.open("simulated", ImageNames.DEFAULTS);
+        try (Backend backend = BackendFactory.open("simulated", ImageNames.DEFAULTS);
                 Cluster simulated = Cluster.open(backend, WORLD, new NodeOptions(TIMEOUTS, "all"), new Streams(1),
                         line -> {})) {
             FilledCluster filled = filled();

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.longhaul.chaos.cluster.Backend;
 import dev.longhaul.chaos.cluster.Cluster;
 import dev.longhaul.chaos.cluster.NodeOptions;
+import dev.longhaul.chaos.cluster.factory.BackendFactory;
 import dev.longhaul.chaos.engine.ImageNames;
 import dev.longhaul.chaos.random.Streams;
 import dev.longhaul.chaos.scenario.TrialType.Request;
@@ -29,7 +30,7 @@ class TrialTypesTest {
     void eachKindHasExactlyOneTypeAndEachSuiteHasTrials() {
         assertThat(TrialTypes.all()).map(TrialType::kind).containsExactlyInAnyOrder(
                 TrialKind.values());
-        assertThat(TrialTypes.all()).flatMap(TrialType::suites).contains(Suite.values());
+        assertThat(TrialTypes.all()).flatMap(type -> TrialChoice.forKind(type.kind()).suites()).contains(Suite.values());
     }
 
     /** The simulation has no tokens or secrets to revoke, no data to move and no application. */
@@ -39,7 +40,7 @@ class TrialTypesTest {
     void eachTypeCreatesATrialThatRunsAndHealsTheCluster(TrialKind kind) {
         Trials trials = new Trials(TIMEOUTS, WORLD, true);
         Schedule schedule = new ScheduleChoice.Named("pause").schedule(WORLD, TIMEOUTS, new Streams(1), "simulated");
-        try (Backend backend = Backend.open("simulated", ImageNames.DEFAULTS);
+        try (Backend backend = BackendFactory.open("simulated", ImageNames.DEFAULTS);
                 Cluster cluster = Cluster.open(backend, WORLD, new NodeOptions(TIMEOUTS, "all"), new Streams(1),
                         line -> {})) {
             long now = cluster.now();

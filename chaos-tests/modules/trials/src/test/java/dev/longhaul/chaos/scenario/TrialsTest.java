@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import dev.longhaul.chaos.cluster.Backend;
 import dev.longhaul.chaos.cluster.Cluster;
 import dev.longhaul.chaos.cluster.NodeOptions;
+import dev.longhaul.chaos.cluster.factory.BackendFactory;
 import dev.longhaul.chaos.engine.ImageNames;
 import dev.longhaul.chaos.fault.Target;
 import dev.longhaul.chaos.random.Streams;
@@ -55,7 +56,7 @@ class TrialsTest {
         World world = World.load("us-eu-ap");
         Trials product = new Trials(LED.timeouts(), world, true).of(new Traits(true, false, false, false, true));
         List<RunLine> lines = new ArrayList<>();
-        try (Backend backend = Backend.open("simulated", ImageNames.DEFAULTS);
+        try (Backend backend = BackendFactory.open("simulated", ImageNames.DEFAULTS);
                 Cluster cluster = Cluster.open(backend, world, new NodeOptions(LED.timeouts(), "all"), new Streams(1),
                         lines::add)) {
             for (int trial = 0; trial < 10; trial++) {

@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import dev.longhaul.chaos.cluster.Backend;
 import dev.longhaul.chaos.cluster.Cluster;
 import dev.longhaul.chaos.cluster.NodeOptions;
+import dev.longhaul.chaos.cluster.factory.BackendFactory;
 import dev.longhaul.chaos.engine.ImageNames;
 import dev.longhaul.chaos.fault.Fault;
 import dev.longhaul.chaos.fault.FaultKind;
@@ -44,7 +45,7 @@ class DrawnScheduleTest {
 
     private static Schedule drawn(long seed, World world) {
         return DrawnSchedule.draw("random-" + seed, new Streams(seed).generator(), world, TIMEOUTS,
-                Backend.supports("simulated"), true);
+                BackendFactory.supports("simulated"), true);
     }
 
     @Test
@@ -86,7 +87,7 @@ class DrawnScheduleTest {
                 before = step.earliest();
             }
         }
-        assertEquals(FaultForm.ALL.values().stream().filter(form -> Backend.supports("simulated").contains(form.kind()))
+        assertEquals(FaultForm.ALL.values().stream().filter(form -> BackendFactory.supports("simulated").contains(form.kind()))
                 .map(FaultForm::word)
                 .collect(Collectors.toSet()), words);
         assertTrue(targets.add(Target.Between.class), "drawing two sites would change the schedule of every seed");
@@ -144,7 +145,7 @@ class DrawnScheduleTest {
     }
 
     private static TrialResult play(Schedule schedule, World world) {
-        try (Backend backend = Backend.open("simulated", ImageNames.DEFAULTS);
+        try (Backend backend = BackendFactory.open("simulated", ImageNames.DEFAULTS);
                 Cluster cluster = Cluster.open(backend, world, new NodeOptions(TIMEOUTS, "all"), new Streams(1),
                         line -> {})) {
             return new Trials(TIMEOUTS, world, true).schedule(schedule, "t1").run(cluster, new Streams(9));

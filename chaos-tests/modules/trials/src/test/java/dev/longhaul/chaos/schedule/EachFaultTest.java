@@ -8,6 +8,7 @@ import dev.longhaul.chaos.cluster.Backend;
 import dev.longhaul.chaos.cluster.Cluster;
 import dev.longhaul.chaos.cluster.ClusterView;
 import dev.longhaul.chaos.cluster.NodeOptions;
+import dev.longhaul.chaos.cluster.factory.BackendFactory;
 import dev.longhaul.chaos.engine.ImageNames;
 import dev.longhaul.chaos.fault.DiskTrouble;
 import dev.longhaul.chaos.fault.Effect;
@@ -42,7 +43,7 @@ class EachFaultTest {
     private static final Timeouts TIMEOUTS = new Timeouts(1000 * MILLI, 2000 * MILLI, 250 * MILLI);
 
     private final List<RunLine> lines = new ArrayList<>();
-    private final Backend backend = Backend.open("simulated", ImageNames.DEFAULTS);
+    private final Backend backend = BackendFactory.open("simulated", ImageNames.DEFAULTS);
     private final Cluster cluster = Cluster.open(backend, World.load("global-5"), new NodeOptions(TIMEOUTS, "all"),
             new Streams(4), lines::add);
 
@@ -53,7 +54,7 @@ class EachFaultTest {
 
     static Stream<String> words() {
         return ScheduleChoice.words().stream()
-                .filter(word -> Backend.supports("simulated").contains(new ScheduleChoice.Named(word).kind()));
+                .filter(word -> BackendFactory.supports("simulated").contains(new ScheduleChoice.Named(word).kind()));
     }
 
     private int awaitLeader() {

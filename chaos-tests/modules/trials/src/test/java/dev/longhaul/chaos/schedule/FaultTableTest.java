@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.longhaul.chaos.cluster.Backend;
+import dev.longhaul.chaos.cluster.factory.BackendFactory;
 import dev.longhaul.chaos.engine.LinkServer;
 import dev.longhaul.chaos.fault.FaultKind;
 import dev.longhaul.chaos.network.Capability;
@@ -27,12 +28,12 @@ class FaultTableTest {
     @Test
     void theBackendsSupportTheFaultsThatThePageSays() {
         Set<FaultKind> all = EnumSet.allOf(FaultKind.class);
-        assertEquals(all, Backend.supports(Backend.CONTAINERS));
+        assertEquals(all, BackendFactory.supports(Backend.CONTAINERS));
         assertEquals(all, Capability.faults(Capability.of(LinkServer.PACKETS)));
         Set<FaultKind> proxied = Capability.faults(Capability.of(LinkServer.LONGHAUL));
         proxied.removeIf(FaultKind::needsProduct);
-        assertEquals(proxied, Backend.supports(Backend.PROCESSES));
-        assertEquals(proxied, Backend.supports(Backend.SIMULATED));
+        assertEquals(proxied, BackendFactory.supports(Backend.PROCESSES));
+        assertEquals(proxied, BackendFactory.supports(Backend.SIMULATED));
     }
 
     private static String table() {

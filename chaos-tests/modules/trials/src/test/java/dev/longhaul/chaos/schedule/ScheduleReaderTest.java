@@ -5,7 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.longhaul.chaos.cluster.Backend;
+import dev.longhaul.chaos.cluster.factory.BackendFactory;
 import dev.longhaul.chaos.fault.Fault;
 import dev.longhaul.chaos.fault.Target;
 import dev.longhaul.chaos.fault.Trouble;
@@ -223,7 +223,7 @@ class ScheduleReaderTest {
         World world = World.load("global-5");
         for (long seed = 0; seed < 200; seed++) {
             Schedule drawn = DrawnSchedule.draw("random-" + seed, new Streams(seed).generator(), world, TIMEOUTS,
-                    Backend.supports("simulated"), seed % 2 == 0);
+                    BackendFactory.supports("simulated"), seed % 2 == 0);
             Path written = ScheduleWriter.write(drawn, folder);
             Schedule read = ScheduleReader.read(written, "simulated", List.of(world), SETTINGS).schedule();
             assertEquals(drawn, read, () -> drawn.name() + ":\n" + ScheduleWriter.text(drawn));

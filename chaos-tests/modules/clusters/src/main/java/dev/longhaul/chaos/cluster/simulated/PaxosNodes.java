@@ -6,7 +6,7 @@ import dev.longhaul.chaos.simulation.LinkMode;
 import dev.longhaul.chaos.simulation.Setup;
 import dev.longhaul.chaos.simulation.Simulation;
 import dev.longhaul.chaos.simulation.invariant.Invariant;
-import dev.longhaul.chaos.simulation.invariant.paxos.PaxosInvariant;
+import dev.longhaul.chaos.simulation.invariant.paxos.PaxosInvariants;
 import dev.longhaul.chaos.workload.LoadSite;
 import dev.longhaul.paxos.Options;
 import java.util.List;
@@ -28,7 +28,7 @@ record PaxosNodes(Simulated how) implements SimulatedNodes {
 
     @Override
     public void check(Simulation simulation, List<Invariant> ofRaft) {
-        simulation.checkPaxos(PaxosInvariant.all());
+        simulation.checkPaxos(PaxosInvariants.all());
     }
 
     @Override

@@ -16,6 +16,8 @@ import dev.longhaul.chaos.random.Streams;
 import dev.longhaul.chaos.simulation.invariant.Invariant;
 import dev.longhaul.regions.World;
 import dev.longhaul.results.record.BackendDescription;
+import java.util.Collections;
+import java.util.EnumSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -124,7 +126,9 @@ public final class SimulatedBackend implements Backend {
 
     @Override
     public Set<FaultKind> supports() {
-        return Backend.supports(NAME);
+        Set<FaultKind> kinds = EnumSet.allOf(FaultKind.class);
+        kinds.removeIf(kind -> kind.needsPackets() || kind.needsProduct());
+        return Collections.unmodifiableSet(kinds);
     }
 
     @Override

@@ -12,6 +12,7 @@ import dev.longhaul.chaos.cluster.ClusterContract;
 import dev.longhaul.chaos.cluster.ClusterView;
 import dev.longhaul.chaos.cluster.Measured;
 import dev.longhaul.chaos.cluster.NodeOptions;
+import dev.longhaul.chaos.cluster.factory.BackendFactory;
 import dev.longhaul.chaos.engine.ImageNames;
 import dev.longhaul.chaos.fault.Effect;
 import dev.longhaul.chaos.fault.Fault;
@@ -40,7 +41,7 @@ class SimulatedClusterTest {
     private static final long MILLI = 1_000_000;
 
     private final List<RunLine> lines = new ArrayList<>();
-    private final Backend backend = Backend.open("simulated", ImageNames.DEFAULTS);
+    private final Backend backend = BackendFactory.open("simulated", ImageNames.DEFAULTS);
     private final Cluster cluster = open(backend, 1, lines);
 
     private static Cluster open(Backend backend, long seed, List<RunLine> lines) {
@@ -123,7 +124,7 @@ class SimulatedClusterTest {
     void linksThatWereMeasuredStandInForThoseOfTheWorld() {
         LinkId link = LinkId.nodes(0, 1);
         List<RunLine> seen = new ArrayList<>();
-        try (Backend measured = Backend.simulated(nodes -> List.of(),
+        try (Backend measured = BackendFactory.simulated(nodes -> List.of(),
                 Map.of("us-eu-ap", new Measured(Map.of(link, 41 * MILLI + 7), List.of(MILLI, 2 * MILLI))))) {
             open(measured, 1, seen);
             assertTrue(measured.facts().get("links").contains("as measured"), measured.facts()::toString);
@@ -181,7 +182,7 @@ class SimulatedClusterTest {
 
     private static List<RunLine> again(long seed) {
         List<RunLine> again = new ArrayList<>();
-        try (Backend other = Backend.open("simulated", ImageNames.DEFAULTS)) {
+        try (Backend other = BackendFactory.open("simulated", ImageNames.DEFAULTS)) {
             Cluster cluster = open(other, seed, again);
             cluster.await(30 * SECOND, view -> view.recognisedLeader().isPresent());
         }

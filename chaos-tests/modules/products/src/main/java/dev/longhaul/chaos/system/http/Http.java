@@ -2,14 +2,14 @@ package dev.longhaul.chaos.system.http;
 
 import dev.longhaul.chaos.system.Connector;
 import dev.longhaul.chaos.system.Contact;
-import dev.longhaul.chaos.system.Protocol;
+import dev.longhaul.chaos.system.Driver;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.util.List;
 import javax.net.ssl.SSLContext;
 
 /** Requests with a method and a path, with headers and a body. */
-public final class Http implements Protocol {
+public final class Http implements Driver {
     @Override
     public String name() {
         return "HTTP";

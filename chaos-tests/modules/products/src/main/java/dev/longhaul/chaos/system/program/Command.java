@@ -2,8 +2,8 @@ package dev.longhaul.chaos.system.program;
 
 import dev.longhaul.chaos.system.Connector;
 import dev.longhaul.chaos.system.Contact;
+import dev.longhaul.chaos.system.Driver;
 import dev.longhaul.chaos.system.HttpAnswer;
-import dev.longhaul.chaos.system.Protocol;
 import dev.longhaul.chaos.system.SystemDescriptor;
 import java.util.Collection;
 import java.util.List;
@@ -13,12 +13,7 @@ import java.util.Optional;
  * Shell commands, such as a vendor's CLI. A command that exits with 0 answers with status 200 and its standard output.
  * Any other command answers with status 500 and all of its output.
  */
-public final class Command implements Protocol {
-    /** Runs in a client container, behind the links of its region. */
-    public static final String IN_REGION = "RUN";
-    /** Runs inside the node's own container. */
-    public static final String IN_SERVICE = "EXEC";
-
+public final class Command implements Driver {
     @Override
     public String name() {
         return "command";

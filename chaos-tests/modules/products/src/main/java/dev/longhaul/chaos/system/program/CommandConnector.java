@@ -12,6 +12,7 @@ import dev.longhaul.chaos.system.DescriptorFailure;
 import dev.longhaul.chaos.system.Dialect;
 import dev.longhaul.chaos.system.HttpAnswer;
 import dev.longhaul.chaos.system.Operation;
+import dev.longhaul.chaos.system.Protocol;
 import dev.longhaul.chaos.workload.EventLoopTransport;
 import dev.longhaul.chaos.workload.Transport;
 import dev.longhaul.chaos.workload.Transport.Call;
@@ -84,7 +85,7 @@ final class CommandConnector implements Connector {
     public HttpAnswer ask(InetSocketAddress address, HttpAsked asked, Duration within)
             throws IOException, InterruptedException {
         int node = cluster.nodes().indexOf(address);
-        if (asked.method().equals(Command.IN_REGION)) {
+        if (asked.method().equals(Protocol.IN_REGION)) {
             return await(shell("").run(asked.path(), host().addresses(cluster.nodes()).get(node)), within);
         }
         try {
@@ -114,7 +115,7 @@ final class CommandConnector implements Connector {
                 .sorted(Comparator.comparing(operation -> operation.kind() != Operation.Kind.PUT))
                 .flatMap(Operation::asks).filter(ask -> new Command().methods().contains(ask.method())).findFirst()
                 .orElseThrow();
-        if (first.method().equals(Command.IN_SERVICE)) {
+        if (first.method().equals(Protocol.IN_SERVICE)) {
             throw new DescriptorFailure(cluster.system().file() + ": clients cannot use EXEC, because no link would"
                     + " delay it. Use RUN.");
         }

@@ -5,8 +5,8 @@ import dev.longhaul.chaos.system.ClientProgram;
 import dev.longhaul.chaos.system.Condition;
 import dev.longhaul.chaos.system.Connector;
 import dev.longhaul.chaos.system.Contact;
+import dev.longhaul.chaos.system.Driver;
 import dev.longhaul.chaos.system.Meaning;
-import dev.longhaul.chaos.system.Protocol;
 import dev.longhaul.chaos.system.SystemDescriptor;
 import dev.longhaul.chaos.system.Template;
 import dev.longhaul.chaos.workload.Answer;
@@ -23,7 +23,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Lines of JSON to and from a program, which says itself what became of an operation. */
-public final class Program implements Protocol {
+public final class Program implements Driver {
     private static final Pattern WORD = Pattern.compile("[a-z][a-z_]*");
     /** Words that descriptors cannot ask for. */
     private static final List<String> OWN = List.of(StandingProgram.START, StandingProgram.ECHO);

@@ -2,14 +2,14 @@ package dev.longhaul.chaos.system.sql;
 
 import dev.longhaul.chaos.system.Connector;
 import dev.longhaul.chaos.system.Contact;
+import dev.longhaul.chaos.system.Driver;
 import dev.longhaul.chaos.system.Libraries;
-import dev.longhaul.chaos.system.Protocol;
 import dev.longhaul.chaos.system.SystemDescriptor;
 import java.util.List;
 import java.util.Optional;
 
 /** Statements, by the JDBC driver that takes {@code connect}. */
-public final class Sql implements Protocol {
+public final class Sql implements Driver {
     @Override
     public String name() {
         return "SQL";

@@ -3,6 +3,7 @@ package dev.longhaul.chaos.experiment.manual;
 import dev.longhaul.chaos.cluster.Backend;
 import dev.longhaul.chaos.cluster.Cluster;
 import dev.longhaul.chaos.cluster.ClusterView;
+import dev.longhaul.chaos.cluster.factory.BackendFactory;
 import dev.longhaul.chaos.engine.ClientPod;
 import dev.longhaul.chaos.engine.Engine;
 import dev.longhaul.chaos.engine.ImageNames;
@@ -67,7 +68,7 @@ public final class ManualRun {
     public void run() throws IOException {
         String label = name.orElse(system.name().replaceAll("[^\\w.-]", "-"));
         try (ControlSocket socket = new ControlSocket(ControlDirectory.ofUser(), label);
-                Backend backend = Backend.open(config.backend(), config.images())) {
+                Backend backend = BackendFactory.open(config.backend(), config.images())) {
             StopSignal.add(new Thread(backend::abort, "longhaul-interrupted"));
             socket.serve(request -> request.get(0).equals(LiveTry.COMMAND)
                     ? tries.handle(request, label)

@@ -7,6 +7,7 @@ import dev.longhaul.chaos.cluster.Backend;
 import dev.longhaul.chaos.cluster.Cluster;
 import dev.longhaul.chaos.cluster.ClusterView;
 import dev.longhaul.chaos.cluster.NodeOptions;
+import dev.longhaul.chaos.cluster.factory.BackendFactory;
 import dev.longhaul.chaos.fault.Fault;
 import dev.longhaul.chaos.fault.Target;
 import dev.longhaul.chaos.random.Streams;
@@ -22,7 +23,7 @@ import org.junit.jupiter.api.Test;
 class ManualFaultsTest {
     private static final long SECOND = 1_000_000_000;
 
-    private final Backend backend = Backend.simulated(nodes -> List.of());
+    private final Backend backend = BackendFactory.simulated(nodes -> List.of());
     private final Cluster cluster = Cluster.open(backend, World.load("us-eu-ap"),
             new NodeOptions(SystemChoice.OWN_SHIPPED, "all"), new Streams(1), line -> {});
     private final List<String> log = new ArrayList<>();

@@ -5,7 +5,7 @@ import dev.longhaul.chaos.simulation.Host;
 import dev.longhaul.chaos.simulation.SimTransport;
 import dev.longhaul.chaos.simulation.Timeline;
 import dev.longhaul.chaos.simulation.invariant.Violation;
-import dev.longhaul.chaos.simulation.invariant.paxos.PaxosInvariant;
+import dev.longhaul.chaos.simulation.invariant.paxos.PaxosInvariants;
 import dev.longhaul.chaos.workload.ClientGroup;
 import dev.longhaul.chaos.workload.LoadSite;
 import dev.longhaul.chaos.workload.Workload;
@@ -25,7 +25,7 @@ final class PaxosPlay extends Played {
 
     PaxosPlay(Case what, Timeline timeline) {
         super(what, timeline);
-        simulation.checkPaxos(PaxosInvariant.all());
+        simulation.checkPaxos(PaxosInvariants.all());
     }
 
     private ClientGroup clients(String name, Workload load) {

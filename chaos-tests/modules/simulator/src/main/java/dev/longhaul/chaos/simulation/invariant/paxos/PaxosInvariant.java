@@ -5,7 +5,6 @@ import dev.longhaul.chaos.simulation.invariant.Violation;
 import dev.longhaul.paxos.Held;
 import dev.longhaul.paxos.Message;
 import dev.longhaul.raft.Bytes;
-import java.util.List;
 import java.util.function.Supplier;
 
 /**
@@ -13,13 +12,6 @@ import java.util.function.Supplier;
  * durable: a decision that a power cut erased before anybody heard of it was none.
  */
 public abstract class PaxosInvariant {
-    /** All of them. */
-    public static List<PaxosInvariant> all() {
-        return List.of(new StateOnlyGrows(), new OneValuePerInstance(), new OneValuePerBallot(),
-                new RoundZeroIsTheLastWriters(), new AcceptedIsPromised(), new ToldIsDurable(),
-                new DecidedByAMajority(), new ProposesWhatMayBeDecided());
-    }
-
     /** Its name in messages, for example {@code one-value-per-instance}. */
     public abstract String name();
 

@@ -1,0 +1,16 @@
+package dev.longhaul.chaos.simulation.invariant.paxos;
+
+import java.util.List;
+
+/** The invariants of Paxos. */
+public final class PaxosInvariants {
+    private PaxosInvariants() {
+    }
+
+    /** All of them. */
+    public static List<PaxosInvariant> all() {
+        return List.of(new StateOnlyGrows(), new OneValuePerInstance(), new OneValuePerBallot(),
+                new RoundZeroIsTheLastWriters(), new AcceptedIsPromised(), new ToldIsDurable(),
+                new DecidedByAMajority(), new ProposesWhatMayBeDecided());
+    }
+}
