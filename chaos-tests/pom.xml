@@ -267,7 +267,7 @@
                 </transformer>
                 <transformer implementation="org.apache.maven.plugins.shade.resource.ServicesResourceTransformer"/>
                 <transformer implementation="org.apache.maven.plugins.shade.resource.IncludeResourceTransformer">
-                  <resource>dev/longhaul/chaos/sweep/fingerprint</resource>
+                  <resource>dev/longhaul/chaos/tool/sweep/fingerprint</resource>
                   <file>${project.build.directory}/fingerprint</file>
                 </transformer>
               </transformers>
@@ -290,7 +290,7 @@
               <arguments>
                 <argument>-classpath</argument>
                 <classpath/>
-                <argument>dev.longhaul.chaos.sweep.Fingerprint</argument>
+                <argument>dev.longhaul.chaos.tool.sweep.Fingerprint</argument>
                 <argument>${project.build.directory}/fingerprint</argument>
               </arguments>
             </configuration>

@@ -32,7 +32,7 @@
       <resource>
         <!-- the descriptors of other systems, so that a runnable jar has them -->
         <directory>../../systems</directory>
-        <targetPath>dev/longhaul/chaos/system/systems</targetPath>
+        <targetPath>dev/longhaul/chaos/product/descriptor/systems</targetPath>
         <includes>
           <include>*.yaml</include>
           <include>*/*.yaml</include>
@@ -41,7 +41,7 @@
       <resource>
         <!-- the products that have a client program, with its source -->
         <directory>../../clients</directory>
-        <targetPath>dev/longhaul/chaos/system/clients</targetPath>
+        <targetPath>dev/longhaul/chaos/product/descriptor/clients</targetPath>
         <includes>
           <include>*.yaml</include>
           <include>*Client.java</include>
@@ -55,7 +55,7 @@
       <resource>
         <!-- the options, for the same reason -->
         <directory>../../options</directory>
-        <targetPath>dev/longhaul/chaos/system/options</targetPath>
+        <targetPath>dev/longhaul/chaos/product/descriptor/options</targetPath>
         <includes>
           <include>*.yaml</include>
         </includes>
@@ -63,7 +63,7 @@
       <resource>
         <!-- the scenarios that run by name -->
         <directory>../../scenarios</directory>
-        <targetPath>dev/longhaul/chaos/system/scenarios</targetPath>
+        <targetPath>dev/longhaul/chaos/product/descriptor/scenarios</targetPath>
       </resource>
     </resources>
   </build>

@@ -46,7 +46,7 @@
               <arguments>
                 <argument>-classpath</argument>
                 <argument>${project.build.outputDirectory}</argument>
-                <argument>dev.longhaul.chaos.experiment.BuildId</argument>
+                <argument>dev.longhaul.chaos.runner.host.BuildId</argument>
                 <argument>${project.basedir}/../../..</argument>
                 <argument>${project.build.outputDirectory}</argument>
               </arguments>

@@ -1,5 +1,5 @@
 what: A client retries an unanswered command with a new sequence number.
-file: dev/longhaul/chaos/simulation/SessionTransport.java
+file: dev/longhaul/chaos/simulator/SessionTransport.java
 snippet: |-
                   line.send(node, call, once, 
 replacement: |-

@@ -1,5 +1,5 @@
 what: A leader serves reads from its own state, bypassing the log.
-file: dev/longhaul/chaos/simulation/SimulatedRest.java
+file: dev/longhaul/chaos/simulator/SimulatedRest.java
 snippet: |-
   if (get.stale()) {
 replacement: |-

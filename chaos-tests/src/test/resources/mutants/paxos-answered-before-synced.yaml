@@ -1,5 +1,5 @@
 what: A node answers a client before the result is durable.
-file: dev/longhaul/chaos/simulation/PaxosNode.java
+file: dev/longhaul/chaos/simulator/PaxosNode.java
 snippet: |-
   afterSync.addLast(new Held(disk.lastWrite(), out));
 replacement: |-

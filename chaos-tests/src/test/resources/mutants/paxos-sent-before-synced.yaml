@@ -1,5 +1,5 @@
 what: A node tells other nodes about a change of its state before that change is durable.
-file: dev/longhaul/chaos/simulation/PaxosNode.java
+file: dev/longhaul/chaos/simulator/PaxosNode.java
 snippet: |-
   afterSync.addLast(new Held(disk.lastWrite(), out));
 replacement: |-

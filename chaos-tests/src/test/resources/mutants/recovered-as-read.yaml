@@ -1,5 +1,5 @@
 what: A restarted node treats everything that it reads from disk as durable, including data whose sync failed before the restart.
-file: dev/longhaul/chaos/simulation/Node.java
+file: dev/longhaul/chaos/simulator/Node.java
 snippet: |-
   disk.writeAnew();
 replacement: |-

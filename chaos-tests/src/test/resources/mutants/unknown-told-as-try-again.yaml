@@ -1,5 +1,5 @@
 what: A node tells a client to retry elsewhere, although the entry may still be committed.
-file: dev/longhaul/chaos/simulation/SimulatedRest.java
+file: dev/longhaul/chaos/simulator/SimulatedRest.java
 snippet: |-
   } else if (reply instanceof Reply.Unknown) {
               answer(reply.request(), Kind.UNKNOWN);

@@ -2,11 +2,11 @@ package dev.longhaul.chaos;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.longhaul.chaos.scenario.DocumentedFile;
-import dev.longhaul.chaos.scenario.RunProperties;
-import dev.longhaul.chaos.sweep.SweepPlan;
-import dev.longhaul.chaos.system.InstallationFile;
-import dev.longhaul.chaos.system.SystemFiles;
+import dev.longhaul.chaos.input.DocumentedFile;
+import dev.longhaul.chaos.input.RunProperties;
+import dev.longhaul.chaos.product.cluster.InstallationFile;
+import dev.longhaul.chaos.product.descriptor.SystemFiles;
+import dev.longhaul.chaos.tool.sweep.SweepPlan;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -11,7 +11,7 @@ import org.junit.jupiter.api.condition.EnabledIf;
 @Target({ElementType.TYPE, ElementType.METHOD})
 @Retention(RetentionPolicy.RUNTIME)
 @Inherited
-@EnabledIf(value = "dev.longhaul.chaos.engine.Host#isLinux", disabledReason = NeedsLinux.REASON)
+@EnabledIf(value = "dev.longhaul.chaos.container.Host#isLinux", disabledReason = NeedsLinux.REASON)
 public @interface NeedsLinux {
     String REASON = "needs Linux: the test runs nodes as processes or reads /proc";
 }

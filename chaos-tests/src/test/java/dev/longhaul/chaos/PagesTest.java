@@ -5,10 +5,10 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.longhaul.chaos.cli.Main;
-import dev.longhaul.chaos.scenario.Settings;
-import dev.longhaul.chaos.schedule.ScheduleReader;
+import dev.longhaul.chaos.input.Settings;
+import dev.longhaul.chaos.input.schedule.ScheduleReader;
 import dev.longhaul.regions.World;
-import dev.longhaul.results.decision.Question;
+import dev.longhaul.results.figure.Question;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;
@@ -156,7 +156,7 @@ class PagesTest {
         String page = Files.readString(ROOT.resolve("CONTRIBUTING.md"));
         String map = page.substring(page.indexOf("## Source map"), page.indexOf("## Releases"))
                 .replace("`system.schema.json`", "");
-        String way = map.substring(map.indexOf("| Stage |"), map.indexOf("## Where to start"));
+        String way = map.substring(map.indexOf("| Stage |"), map.indexOf("The modules from"));
         List<String> named = CODE.matcher(way).results().map(name -> name.group(1)).sorted().toList();
         assertEquals(List.copyOf(there), named);
         assertEquals(List.of(), CODE.matcher(map).results().map(name -> name.group(1))

@@ -2,8 +2,8 @@ package dev.longhaul.chaos;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.longhaul.chaos.engine.ImageNames;
-import dev.longhaul.chaos.system.SystemFiles;
+import dev.longhaul.chaos.container.ImageNames;
+import dev.longhaul.chaos.product.descriptor.SystemFiles;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -5,7 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import dev.longhaul.chaos.cluster.NodeParameter;
 import dev.longhaul.chaos.cluster.NodeTuning;
 import dev.longhaul.chaos.cluster.Protections;
-import dev.longhaul.chaos.scenario.TimeoutText;
+import dev.longhaul.chaos.input.TimeoutText;
 import dev.longhaul.raft.ElectionTimer;
 import dev.longhaul.raft.Options;
 import dev.longhaul.raft.ReadKind;

@@ -2,7 +2,7 @@ package dev.longhaul.node;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import dev.longhaul.chaos.simulation.PaxosFrameSize;
+import dev.longhaul.chaos.simulator.PaxosFrameSize;
 import dev.longhaul.paxos.Ballot;
 import dev.longhaul.paxos.Held;
 import dev.longhaul.paxos.Message;

@@ -1,6 +1,7 @@
 package dev.longhaul.regions;
 
 import dev.longhaul.regions.TableNumber.Mark;
+import dev.longhaul.text.yaml.ProfileException;
 import java.util.List;
 import java.util.Optional;
 

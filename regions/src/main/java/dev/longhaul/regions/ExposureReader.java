@@ -7,6 +7,8 @@ import dev.longhaul.regions.Exposure.Kind;
 import dev.longhaul.regions.Exposure.Series;
 import dev.longhaul.text.Doubts;
 import dev.longhaul.text.Nearest;
+import dev.longhaul.text.yaml.Fields;
+import dev.longhaul.text.yaml.Yaml;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;

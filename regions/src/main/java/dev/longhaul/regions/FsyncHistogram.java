@@ -2,6 +2,8 @@ package dev.longhaul.regions;
 
 import dev.longhaul.regions.Exposure.Bin;
 import dev.longhaul.text.TimeUnits;
+import dev.longhaul.text.yaml.Fields;
+import dev.longhaul.text.yaml.ProfileException;
 import java.io.File;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;

@@ -1,6 +1,8 @@
 package dev.longhaul.regions;
 
 import dev.longhaul.text.Nearest;
+import dev.longhaul.text.yaml.Fields;
+import dev.longhaul.text.yaml.Yaml;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;

@@ -1,5 +1,6 @@
 package dev.longhaul.regions;
 
+import dev.longhaul.text.yaml.ProfileException;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;

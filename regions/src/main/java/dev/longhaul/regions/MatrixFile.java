@@ -1,6 +1,9 @@
 package dev.longhaul.regions;
 
 import dev.longhaul.text.TimeUnits;
+import dev.longhaul.text.yaml.Fields;
+import dev.longhaul.text.yaml.ProfileException;
+import dev.longhaul.text.yaml.Yaml;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;

@@ -1,5 +1,6 @@
 package dev.longhaul.regions;
 
+import dev.longhaul.text.yaml.Fields;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;

@@ -4,6 +4,7 @@ import dev.longhaul.text.BadFile;
 import dev.longhaul.text.Nearest;
 import dev.longhaul.text.TextFile;
 import dev.longhaul.text.UserPaths;
+import dev.longhaul.text.yaml.ProfileException;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;

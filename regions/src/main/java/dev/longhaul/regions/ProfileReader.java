@@ -1,5 +1,7 @@
 package dev.longhaul.regions;
 
+import dev.longhaul.text.yaml.Fields;
+import dev.longhaul.text.yaml.Yaml;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;

@@ -1,5 +1,6 @@
 package dev.longhaul.regions;
 
+import dev.longhaul.text.yaml.ProfileException;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.InputStreamReader;

@@ -8,6 +8,8 @@ import dev.longhaul.regions.Silences.Gap;
 import dev.longhaul.regions.Silences.Place;
 import dev.longhaul.text.Nearest;
 import dev.longhaul.text.UserPaths;
+import dev.longhaul.text.yaml.Fields;
+import dev.longhaul.text.yaml.ProfileException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;

@@ -3,6 +3,8 @@ package dev.longhaul.regions;
 import dev.longhaul.text.Doubts;
 import dev.longhaul.text.Nearest;
 import dev.longhaul.text.Warnings;
+import dev.longhaul.text.yaml.Fields;
+import dev.longhaul.text.yaml.ProfileException;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;

@@ -1,6 +1,7 @@
 package dev.longhaul.regions;
 
 import dev.longhaul.text.TimeUnits;
+import dev.longhaul.text.yaml.ProfileException;
 import java.util.Optional;
 import java.util.function.Supplier;
 import java.util.regex.Pattern;

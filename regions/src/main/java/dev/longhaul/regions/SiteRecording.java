@@ -3,6 +3,7 @@ package dev.longhaul.regions;
 import dev.longhaul.regions.Silences.Gap;
 import dev.longhaul.text.BadFile;
 import dev.longhaul.text.TextFile;
+import dev.longhaul.text.yaml.ProfileException;
 import java.io.IOException;
 import java.io.Reader;
 import java.nio.file.Path;

@@ -1,6 +1,7 @@
 package dev.longhaul.regions;
 
 import dev.longhaul.text.Nearest;
+import dev.longhaul.text.yaml.ProfileException;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashMap;

@@ -1,5 +1,6 @@
 package dev.longhaul.regions;
 
+import dev.longhaul.text.yaml.ProfileException;
 import java.io.Serializable;
 import java.nio.file.Path;
 import java.util.ArrayList;

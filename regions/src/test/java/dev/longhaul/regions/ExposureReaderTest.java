@@ -10,6 +10,7 @@ import dev.longhaul.regions.Exposure.Failure;
 import dev.longhaul.regions.Exposure.FailureRate;
 import dev.longhaul.regions.Exposure.Kind;
 import dev.longhaul.regions.Exposure.Series;
+import dev.longhaul.text.yaml.ProfileException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Locale;

@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.longhaul.regions.Exposure.Bin;
 import dev.longhaul.regions.Exposure.Series;
+import dev.longhaul.text.yaml.ProfileException;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.file.Files;

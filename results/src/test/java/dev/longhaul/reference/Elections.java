@@ -38,7 +38,8 @@ final class Elections {
     private List<Period> steadyState() {
         List<Period> periods = new ArrayList<>();
         for (Line trial : cluster.trials()) {
-            boolean imprecise = !cluster.hasTargets() && 10 * Cluster.linkError(trial) > cluster.timeouts().number("min");
+            boolean imprecise = !cluster.hasTargets()
+                    && 10 * Cluster.linkError(trial) > cluster.timeouts().number("min");
             if (!trial.flag("valid") || imprecise || trial.texts("suites").contains("Maintenance")
                     || trial.is("kind", "cold_start", "catch_up", "replace", "restore")) {
                 continue;

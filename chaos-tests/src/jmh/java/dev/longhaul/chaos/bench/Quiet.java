@@ -1,6 +1,6 @@
 package dev.longhaul.chaos.bench;
 
-import dev.longhaul.chaos.simulation.Simulation;
+import dev.longhaul.chaos.simulator.Simulation;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
 

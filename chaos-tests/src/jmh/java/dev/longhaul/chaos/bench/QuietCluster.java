@@ -1,13 +1,13 @@
 package dev.longhaul.chaos.bench;
 
 import dev.longhaul.chaos.random.Streams;
-import dev.longhaul.chaos.simulation.DiskModel;
-import dev.longhaul.chaos.simulation.LinkMode;
-import dev.longhaul.chaos.simulation.Node;
-import dev.longhaul.chaos.simulation.Observer;
-import dev.longhaul.chaos.simulation.Setup;
-import dev.longhaul.chaos.simulation.Simulation;
-import dev.longhaul.chaos.simulation.invariant.Invariants;
+import dev.longhaul.chaos.simulator.DiskModel;
+import dev.longhaul.chaos.simulator.LinkMode;
+import dev.longhaul.chaos.simulator.Node;
+import dev.longhaul.chaos.simulator.Observer;
+import dev.longhaul.chaos.simulator.Setup;
+import dev.longhaul.chaos.simulator.Simulation;
+import dev.longhaul.chaos.simulator.invariant.Invariants;
 import dev.longhaul.raft.Event;
 import dev.longhaul.raft.Options;
 import dev.longhaul.regions.LinkId;

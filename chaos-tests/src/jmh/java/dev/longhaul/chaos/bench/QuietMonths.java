@@ -1,6 +1,6 @@
 package dev.longhaul.chaos.bench;
 
-import dev.longhaul.chaos.simulation.Simulation;
+import dev.longhaul.chaos.simulator.Simulation;
 import java.util.stream.IntStream;
 
 /** Months of a {@link QuietCluster} as a program of its own, on all cores; it also runs with the classes of older versions. */

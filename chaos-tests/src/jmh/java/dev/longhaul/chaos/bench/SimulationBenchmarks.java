@@ -1,9 +1,9 @@
 package dev.longhaul.chaos.bench;
 
 import com.sun.management.OperatingSystemMXBean;
-import dev.longhaul.chaos.simulation.fuzz.Swarm;
-import dev.longhaul.chaos.sweep.SweepPlan;
-import dev.longhaul.chaos.sweep.SweepRun;
+import dev.longhaul.chaos.simulator.fuzz.Swarm;
+import dev.longhaul.chaos.tool.sweep.SweepPlan;
+import dev.longhaul.chaos.tool.sweep.SweepRun;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.io.PrintStream;

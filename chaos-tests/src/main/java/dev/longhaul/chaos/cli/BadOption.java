@@ -1,6 +1,6 @@
 package dev.longhaul.chaos.cli;
 
-import dev.longhaul.chaos.scenario.Choices;
+import dev.longhaul.chaos.input.Choices;
 import java.util.List;
 
 /** An option's value that cannot be: the message names the option, the value and what would be right. */

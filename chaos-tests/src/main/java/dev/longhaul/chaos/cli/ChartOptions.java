@@ -1,8 +1,8 @@
 package dev.longhaul.chaos.cli;
 
-import dev.longhaul.chaos.compose.init.ChartDraft;
-import dev.longhaul.chaos.kubernetes.ChartQueries;
-import dev.longhaul.chaos.kubernetes.Release;
+import dev.longhaul.chaos.container.kubernetes.ChartQueries;
+import dev.longhaul.chaos.container.kubernetes.Release;
+import dev.longhaul.chaos.product.draft.ChartDraft;
 import dev.longhaul.text.BadFile;
 import java.io.IOException;
 import java.nio.file.Files;

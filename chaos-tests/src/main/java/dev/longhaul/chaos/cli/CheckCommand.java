@@ -1,14 +1,14 @@
 package dev.longhaul.chaos.cli;
 
-import dev.longhaul.chaos.experiment.ExitCode;
-import dev.longhaul.results.check.CheckResult.Answer;
-import dev.longhaul.results.check.linearizability.Model;
-import dev.longhaul.results.history.History;
-import dev.longhaul.results.history.HistoryFormat;
-import dev.longhaul.results.history.HistoryFormatException;
-import dev.longhaul.results.history.HistoryWriter;
+import dev.longhaul.chaos.runner.console.ExitCode;
 import dev.longhaul.results.record.FileFailure;
-import dev.longhaul.results.record.GeneratedFile;
+import dev.longhaul.results.record.store.GeneratedFile;
+import dev.longhaul.results.safety.answer.CheckResult.Answer;
+import dev.longhaul.results.safety.history.History;
+import dev.longhaul.results.safety.history.HistoryFormat;
+import dev.longhaul.results.safety.history.HistoryFormatException;
+import dev.longhaul.results.safety.history.HistoryWriter;
+import dev.longhaul.results.safety.linearizability.Model;
 import dev.longhaul.text.UserPaths;
 import java.io.IOException;
 import java.io.Writer;

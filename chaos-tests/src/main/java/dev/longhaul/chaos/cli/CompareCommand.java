@@ -1,16 +1,16 @@
 package dev.longhaul.chaos.cli;
 
-import dev.longhaul.chaos.experiment.ExitCode;
-import dev.longhaul.chaos.experiment.Summary;
-import dev.longhaul.results.check.CheckResult;
+import dev.longhaul.chaos.runner.console.ExitCode;
+import dev.longhaul.chaos.runner.console.Summary;
 import dev.longhaul.results.measure.Analysis;
-import dev.longhaul.results.measure.Comparison;
+import dev.longhaul.results.page.ComparisonReport;
+import dev.longhaul.results.page.document.TerminalText;
+import dev.longhaul.results.page.study.Comparison;
+import dev.longhaul.results.page.study.ComparisonPage;
+import dev.longhaul.results.page.text.LinkNotes;
 import dev.longhaul.results.record.Run;
 import dev.longhaul.results.record.RunReader;
-import dev.longhaul.results.report.ComparisonReport;
-import dev.longhaul.results.report.compare.ComparisonPage;
-import dev.longhaul.results.report.page.LinkNotes;
-import dev.longhaul.results.report.page.TerminalText;
+import dev.longhaul.results.safety.answer.CheckResult;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.Callable;

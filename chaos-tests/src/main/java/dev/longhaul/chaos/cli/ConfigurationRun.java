@@ -1,16 +1,16 @@
 package dev.longhaul.chaos.cli;
 
-import dev.longhaul.chaos.scenario.Differences;
-import dev.longhaul.chaos.scenario.RunConfig;
-import dev.longhaul.chaos.scenario.RunProperties;
-import dev.longhaul.chaos.scenario.Settings;
-import dev.longhaul.chaos.scenario.SystemChoice;
-import dev.longhaul.chaos.system.ConfigurationFile;
-import dev.longhaul.chaos.tuning.Terms;
-import dev.longhaul.chaos.tuning.Tuning;
+import dev.longhaul.chaos.input.Differences;
+import dev.longhaul.chaos.input.RunConfig;
+import dev.longhaul.chaos.input.RunProperties;
+import dev.longhaul.chaos.input.Settings;
+import dev.longhaul.chaos.input.SystemChoice;
+import dev.longhaul.chaos.product.descriptor.ConfigurationFile;
+import dev.longhaul.chaos.product.tuning.Terms;
+import dev.longhaul.chaos.product.tuning.Tuning;
+import dev.longhaul.results.page.document.TerminalText;
 import dev.longhaul.results.record.RunEvent;
 import dev.longhaul.results.record.Timeouts;
-import dev.longhaul.results.report.page.TerminalText;
 import dev.longhaul.text.BadFile;
 import dev.longhaul.text.WordList;
 import java.util.ArrayList;

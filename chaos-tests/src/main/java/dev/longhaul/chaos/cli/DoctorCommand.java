@@ -1,7 +1,7 @@
 package dev.longhaul.chaos.cli;
 
-import dev.longhaul.chaos.experiment.Doctor;
-import dev.longhaul.chaos.experiment.ExitCode;
+import dev.longhaul.chaos.runner.console.ExitCode;
+import dev.longhaul.chaos.runner.host.Doctor;
 import java.nio.file.Path;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;

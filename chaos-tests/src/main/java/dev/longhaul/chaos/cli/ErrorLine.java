@@ -1,11 +1,11 @@
 package dev.longhaul.chaos.cli;
 
-import dev.longhaul.chaos.experiment.ExitCode;
-import dev.longhaul.chaos.published.BadTable;
-import dev.longhaul.chaos.scenario.BadChoice;
-import dev.longhaul.results.history.HistoryFormatException;
-import dev.longhaul.results.play.NothingToWatch;
+import dev.longhaul.chaos.input.BadChoice;
+import dev.longhaul.chaos.runner.console.ExitCode;
+import dev.longhaul.chaos.tool.published.BadTable;
+import dev.longhaul.results.page.animation.NothingToWatch;
 import dev.longhaul.results.record.RunFormatException;
+import dev.longhaul.results.safety.history.HistoryFormatException;
 import dev.longhaul.text.BadFile;
 import java.io.IOException;
 import java.io.UncheckedIOException;

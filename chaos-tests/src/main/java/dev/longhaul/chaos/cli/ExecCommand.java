@@ -1,6 +1,6 @@
 package dev.longhaul.chaos.cli;
 
-import dev.longhaul.chaos.experiment.manual.RegionCommand;
+import dev.longhaul.chaos.tool.manual.RegionCommand;
 import java.io.IOException;
 import java.util.List;
 import java.util.Optional;

@@ -1,8 +1,8 @@
 package dev.longhaul.chaos.cli;
 
-import dev.longhaul.chaos.experiment.manual.ControlDirectory;
-import dev.longhaul.chaos.experiment.manual.ControlSocket;
-import dev.longhaul.chaos.experiment.manual.Reply;
+import dev.longhaul.chaos.tool.manual.ControlDirectory;
+import dev.longhaul.chaos.tool.manual.ControlSocket;
+import dev.longhaul.chaos.tool.manual.Reply;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Callable;

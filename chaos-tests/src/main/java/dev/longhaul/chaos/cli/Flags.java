@@ -1,10 +1,10 @@
 package dev.longhaul.chaos.cli;
 
-import dev.longhaul.chaos.scenario.BadChoice;
-import dev.longhaul.chaos.scenario.RunProperties;
-import dev.longhaul.chaos.scenario.Setting;
-import dev.longhaul.chaos.scenario.Settings;
-import dev.longhaul.results.report.page.Words;
+import dev.longhaul.chaos.input.BadChoice;
+import dev.longhaul.chaos.input.RunProperties;
+import dev.longhaul.chaos.input.Setting;
+import dev.longhaul.chaos.input.Settings;
+import dev.longhaul.results.page.document.Words;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;

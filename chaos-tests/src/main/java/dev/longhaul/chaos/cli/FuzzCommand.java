@@ -1,13 +1,13 @@
 package dev.longhaul.chaos.cli;
 
-import dev.longhaul.chaos.experiment.ExitCode;
-import dev.longhaul.chaos.experiment.Optimiser;
-import dev.longhaul.chaos.simulation.fuzz.Finding;
-import dev.longhaul.chaos.simulation.fuzz.Fuzzer;
-import dev.longhaul.chaos.simulation.fuzz.Swarm;
-import dev.longhaul.chaos.spark.SparkDriver;
-import dev.longhaul.chaos.spark.SparkSwarm;
-import dev.longhaul.chaos.spark.SparkTasks;
+import dev.longhaul.chaos.runner.console.ExitCode;
+import dev.longhaul.chaos.runner.host.Optimiser;
+import dev.longhaul.chaos.simulator.fuzz.Finding;
+import dev.longhaul.chaos.simulator.fuzz.Fuzzer;
+import dev.longhaul.chaos.simulator.fuzz.Swarm;
+import dev.longhaul.chaos.tool.spark.SparkDriver;
+import dev.longhaul.chaos.tool.spark.SparkSwarm;
+import dev.longhaul.chaos.tool.spark.SparkTasks;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.time.Duration;

@@ -1,7 +1,7 @@
 package dev.longhaul.chaos.cli;
 
-import dev.longhaul.chaos.scenario.Setting;
-import dev.longhaul.results.report.page.TerminalText;
+import dev.longhaul.chaos.input.Setting;
+import dev.longhaul.results.page.document.TerminalText;
 import java.util.List;
 import java.util.stream.Collectors;
 import picocli.CommandLine;

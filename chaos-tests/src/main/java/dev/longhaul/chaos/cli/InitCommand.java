@@ -1,16 +1,16 @@
 package dev.longhaul.chaos.cli;
 
-import dev.longhaul.chaos.compose.ComposeProject;
-import dev.longhaul.chaos.compose.ComposeService;
-import dev.longhaul.chaos.compose.init.ChartDraft;
-import dev.longhaul.chaos.compose.init.ComposeFiles;
-import dev.longhaul.chaos.compose.init.Draft;
-import dev.longhaul.chaos.engine.EngineException;
-import dev.longhaul.chaos.scenario.BadChoice;
-import dev.longhaul.chaos.scenario.RunProperties;
-import dev.longhaul.chaos.scenario.Setting;
-import dev.longhaul.chaos.scenario.Settings;
-import dev.longhaul.chaos.system.ConfigurationFile;
+import dev.longhaul.chaos.container.EngineException;
+import dev.longhaul.chaos.container.compose.ComposeProject;
+import dev.longhaul.chaos.container.compose.ComposeService;
+import dev.longhaul.chaos.input.BadChoice;
+import dev.longhaul.chaos.input.RunProperties;
+import dev.longhaul.chaos.input.Setting;
+import dev.longhaul.chaos.input.Settings;
+import dev.longhaul.chaos.product.descriptor.ConfigurationFile;
+import dev.longhaul.chaos.product.draft.ChartDraft;
+import dev.longhaul.chaos.product.draft.ComposeFiles;
+import dev.longhaul.chaos.product.draft.Draft;
 import dev.longhaul.regions.World;
 import dev.longhaul.text.BadFile;
 import dev.longhaul.text.UserPaths;

@@ -1,8 +1,8 @@
 package dev.longhaul.chaos.cli;
 
-import dev.longhaul.chaos.experiment.Merge;
-import dev.longhaul.results.record.RunDirectories;
+import dev.longhaul.chaos.runner.Merge;
 import dev.longhaul.results.record.RunReader;
+import dev.longhaul.results.record.store.RunDirectories;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -1,14 +1,14 @@
 package dev.longhaul.chaos.cli;
 
-import dev.longhaul.results.check.linearizability.InitialValues;
-import dev.longhaul.results.check.linearizability.Limits;
-import dev.longhaul.results.check.linearizability.Model;
-import dev.longhaul.results.history.FirstValues;
-import dev.longhaul.results.history.History;
-import dev.longhaul.results.history.HistoryFormatException;
-import dev.longhaul.results.history.Keyword;
-import dev.longhaul.results.history.Op.Function;
-import dev.longhaul.results.history.Values;
+import dev.longhaul.results.safety.history.FirstValues;
+import dev.longhaul.results.safety.history.History;
+import dev.longhaul.results.safety.history.HistoryFormatException;
+import dev.longhaul.results.safety.history.Keyword;
+import dev.longhaul.results.safety.history.Op.Function;
+import dev.longhaul.results.safety.history.Values;
+import dev.longhaul.results.safety.linearizability.InitialValues;
+import dev.longhaul.results.safety.linearizability.Limits;
+import dev.longhaul.results.safety.linearizability.Model;
 
 /**
  * The object that a history is of: what the command line says, and else what the operations tell.

@@ -1,8 +1,8 @@
 package dev.longhaul.chaos.cli;
 
-import dev.longhaul.chaos.experiment.Optimiser;
-import dev.longhaul.results.play.FilmPages;
-import dev.longhaul.results.play.Stories;
+import dev.longhaul.chaos.runner.host.Optimiser;
+import dev.longhaul.results.page.animation.FilmPages;
+import dev.longhaul.results.page.animation.Stories;
 import dev.longhaul.results.record.Run;
 import dev.longhaul.results.record.RunReader;
 import java.nio.file.Path;

@@ -1,6 +1,6 @@
 package dev.longhaul.chaos.cli;
 
-import dev.longhaul.chaos.experiment.Display;
+import dev.longhaul.chaos.runner.console.Display;
 import dev.longhaul.results.record.Masking;
 import java.io.FileDescriptor;
 import java.io.FileOutputStream;

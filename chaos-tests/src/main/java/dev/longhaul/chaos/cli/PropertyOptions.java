@@ -1,8 +1,8 @@
 package dev.longhaul.chaos.cli;
 
-import dev.longhaul.chaos.scenario.RunConfig;
-import dev.longhaul.chaos.scenario.RunProperties;
-import dev.longhaul.chaos.scenario.Settings;
+import dev.longhaul.chaos.input.RunConfig;
+import dev.longhaul.chaos.input.RunProperties;
+import dev.longhaul.chaos.input.Settings;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Optional;

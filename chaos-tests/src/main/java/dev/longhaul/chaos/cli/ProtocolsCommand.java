@@ -1,10 +1,10 @@
 package dev.longhaul.chaos.cli;
 
 import dev.longhaul.results.measure.Analysis;
+import dev.longhaul.results.page.ProtocolsReport;
+import dev.longhaul.results.page.study.ProtocolsPage;
 import dev.longhaul.results.record.Run;
 import dev.longhaul.results.record.RunReader;
-import dev.longhaul.results.report.ProtocolsReport;
-import dev.longhaul.results.report.compare.ProtocolsPage;
 import java.nio.file.Path;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;

@@ -1,9 +1,9 @@
 package dev.longhaul.chaos.cli;
 
-import dev.longhaul.results.history.Assumption;
-import dev.longhaul.results.history.History;
-import dev.longhaul.results.history.HistoryFormat;
-import dev.longhaul.results.history.Recording;
+import dev.longhaul.results.safety.history.Assumption;
+import dev.longhaul.results.safety.history.History;
+import dev.longhaul.results.safety.history.HistoryFormat;
+import dev.longhaul.results.safety.history.Recording;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Arrays;

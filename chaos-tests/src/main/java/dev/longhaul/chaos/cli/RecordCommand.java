@@ -1,7 +1,7 @@
 package dev.longhaul.chaos.cli;
 
-import dev.longhaul.chaos.experiment.StopSignal;
-import dev.longhaul.chaos.recorder.Recorder;
+import dev.longhaul.chaos.runner.StopSignal;
+import dev.longhaul.chaos.tool.recorder.Recorder;
 import dev.longhaul.regions.RecordingFile;
 import dev.longhaul.regions.RecordingLine;
 import dev.longhaul.text.BadFile;

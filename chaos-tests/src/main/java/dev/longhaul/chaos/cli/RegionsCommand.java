@@ -1,7 +1,7 @@
 package dev.longhaul.chaos.cli;
 
-import dev.longhaul.chaos.experiment.TopologyText;
-import dev.longhaul.chaos.scenario.SiteHelp;
+import dev.longhaul.chaos.input.SiteHelp;
+import dev.longhaul.chaos.runner.console.TopologyText;
 import dev.longhaul.regions.CloudSites;
 import dev.longhaul.regions.World;
 import dev.longhaul.text.Doubts;

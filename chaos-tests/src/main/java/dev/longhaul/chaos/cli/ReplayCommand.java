@@ -1,8 +1,8 @@
 package dev.longhaul.chaos.cli;
 
-import dev.longhaul.chaos.experiment.ExitCode;
-import dev.longhaul.chaos.simulation.fuzz.Finding;
-import dev.longhaul.chaos.simulation.fuzz.Fuzzer;
+import dev.longhaul.chaos.runner.console.ExitCode;
+import dev.longhaul.chaos.simulator.fuzz.Finding;
+import dev.longhaul.chaos.simulator.fuzz.Fuzzer;
 import dev.longhaul.text.WordList;
 import java.io.PrintWriter;
 import java.util.List;

@@ -1,11 +1,11 @@
 package dev.longhaul.chaos.cli;
 
-import dev.longhaul.chaos.scenario.Mode;
-import dev.longhaul.chaos.scenario.RunConfig;
-import dev.longhaul.chaos.scenario.RunProperties;
-import dev.longhaul.chaos.scenario.Setting;
-import dev.longhaul.chaos.scenario.Settings;
-import dev.longhaul.chaos.system.ConfigurationFile;
+import dev.longhaul.chaos.input.Mode;
+import dev.longhaul.chaos.input.RunConfig;
+import dev.longhaul.chaos.input.RunProperties;
+import dev.longhaul.chaos.input.Setting;
+import dev.longhaul.chaos.input.Settings;
+import dev.longhaul.chaos.product.descriptor.ConfigurationFile;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;

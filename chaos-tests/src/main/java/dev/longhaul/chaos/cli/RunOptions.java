@@ -1,14 +1,14 @@
 package dev.longhaul.chaos.cli;
 
 import dev.longhaul.chaos.cluster.Operator;
-import dev.longhaul.chaos.experiment.Experiment;
-import dev.longhaul.chaos.experiment.TopologyText;
-import dev.longhaul.chaos.scenario.Plan;
-import dev.longhaul.chaos.scenario.RunConfig;
-import dev.longhaul.chaos.scenario.RunProperties;
-import dev.longhaul.chaos.spark.ShardProcess;
-import dev.longhaul.chaos.spark.SparkDriver;
-import dev.longhaul.chaos.system.ConfigurationFile;
+import dev.longhaul.chaos.input.RunConfig;
+import dev.longhaul.chaos.input.RunProperties;
+import dev.longhaul.chaos.plan.Plan;
+import dev.longhaul.chaos.product.descriptor.ConfigurationFile;
+import dev.longhaul.chaos.runner.Experiment;
+import dev.longhaul.chaos.runner.console.TopologyText;
+import dev.longhaul.chaos.tool.spark.ShardProcess;
+import dev.longhaul.chaos.tool.spark.SparkDriver;
 import dev.longhaul.results.record.FileFailure;
 import java.io.BufferedReader;
 import java.io.IOException;

@@ -1,7 +1,7 @@
 package dev.longhaul.chaos.cli;
 
-import dev.longhaul.chaos.system.SystemDescriptor;
-import dev.longhaul.chaos.system.SystemInputs;
+import dev.longhaul.chaos.product.cluster.SystemInputs;
+import dev.longhaul.chaos.product.descriptor.SystemDescriptor;
 import dev.longhaul.text.UserPaths;
 import java.io.IOException;
 import java.nio.file.Files;

@@ -1,10 +1,10 @@
 package dev.longhaul.chaos.cli;
 
-import dev.longhaul.chaos.procedure.RunbookText;
-import dev.longhaul.chaos.scenario.SystemChoice;
-import dev.longhaul.chaos.system.DescribedSystem;
-import dev.longhaul.chaos.system.RecoveryScript;
-import dev.longhaul.chaos.system.SystemDescriptor;
+import dev.longhaul.chaos.input.SystemChoice;
+import dev.longhaul.chaos.product.cluster.DescribedSystem;
+import dev.longhaul.chaos.product.cluster.RecoveryScript;
+import dev.longhaul.chaos.product.descriptor.SystemDescriptor;
+import dev.longhaul.chaos.trial.procedure.RunbookText;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Callable;

@@ -1,15 +1,15 @@
 package dev.longhaul.chaos.cli;
 
-import dev.longhaul.chaos.experiment.ExitCode;
-import dev.longhaul.chaos.experiment.Optimiser;
-import dev.longhaul.chaos.spark.SparkCells;
-import dev.longhaul.chaos.spark.SparkDriver;
-import dev.longhaul.chaos.spark.SparkTasks;
-import dev.longhaul.chaos.sweep.StoredSweeps;
-import dev.longhaul.chaos.sweep.SweepPlan;
-import dev.longhaul.chaos.sweep.SweepRun;
-import dev.longhaul.chaos.sweep.SweepRun.Finished;
-import dev.longhaul.results.record.SweepDirectory;
+import dev.longhaul.chaos.runner.console.ExitCode;
+import dev.longhaul.chaos.runner.host.Optimiser;
+import dev.longhaul.chaos.tool.spark.SparkCells;
+import dev.longhaul.chaos.tool.spark.SparkDriver;
+import dev.longhaul.chaos.tool.spark.SparkTasks;
+import dev.longhaul.chaos.tool.sweep.StoredSweeps;
+import dev.longhaul.chaos.tool.sweep.SweepPlan;
+import dev.longhaul.chaos.tool.sweep.SweepRun;
+import dev.longhaul.chaos.tool.sweep.SweepRun.Finished;
+import dev.longhaul.results.record.store.SweepDirectory;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -1,15 +1,15 @@
 package dev.longhaul.chaos.cli;
 
 import dev.longhaul.chaos.cluster.Backend;
-import dev.longhaul.chaos.engine.LinkServer;
-import dev.longhaul.chaos.experiment.ExitCode;
-import dev.longhaul.chaos.experiment.manual.LiveTry;
-import dev.longhaul.chaos.experiment.manual.ManualRun;
-import dev.longhaul.chaos.scenario.BadChoice;
-import dev.longhaul.chaos.scenario.RunConfig;
-import dev.longhaul.chaos.scenario.Setting;
-import dev.longhaul.chaos.scenario.Settings;
-import dev.longhaul.chaos.system.RequestSession;
+import dev.longhaul.chaos.container.LinkServer;
+import dev.longhaul.chaos.input.BadChoice;
+import dev.longhaul.chaos.input.RunConfig;
+import dev.longhaul.chaos.input.Setting;
+import dev.longhaul.chaos.input.Settings;
+import dev.longhaul.chaos.product.cluster.RequestSession;
+import dev.longhaul.chaos.runner.console.ExitCode;
+import dev.longhaul.chaos.tool.manual.LiveTry;
+import dev.longhaul.chaos.tool.manual.ManualRun;
 import java.io.IOException;
 import java.util.HashMap;
 import java.util.List;

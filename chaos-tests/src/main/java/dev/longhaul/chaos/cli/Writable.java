@@ -1,6 +1,6 @@
 package dev.longhaul.chaos.cli;
 
-import dev.longhaul.chaos.experiment.OutputDirectory;
+import dev.longhaul.chaos.runner.host.OutputDirectory;
 import java.nio.file.Files;
 import java.nio.file.Path;
 

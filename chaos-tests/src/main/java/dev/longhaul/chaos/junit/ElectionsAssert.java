@@ -1,8 +1,8 @@
 package dev.longhaul.chaos.junit;
 
-import dev.longhaul.results.chart.Numbers;
-import dev.longhaul.results.measure.Quiet;
-import dev.longhaul.results.measure.Rate;
+import dev.longhaul.results.figure.statistics.Numbers;
+import dev.longhaul.results.figure.statistics.Rate;
+import dev.longhaul.results.figure.trial.Quiet;
 import java.nio.file.Path;
 import java.util.Locale;
 import org.assertj.core.api.AbstractAssert;

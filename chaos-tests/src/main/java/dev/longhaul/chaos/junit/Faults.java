@@ -5,16 +5,16 @@ import dev.longhaul.chaos.cluster.ClusterView;
 import dev.longhaul.chaos.fault.Effect;
 import dev.longhaul.chaos.fault.Fault;
 import dev.longhaul.chaos.fault.Target;
-import dev.longhaul.chaos.procedure.ProcedurePlayer;
-import dev.longhaul.chaos.procedure.StepFailure;
+import dev.longhaul.chaos.input.Settings;
+import dev.longhaul.chaos.input.schedule.FaultLine;
+import dev.longhaul.chaos.input.schedule.Procedure;
+import dev.longhaul.chaos.input.schedule.Schedule;
+import dev.longhaul.chaos.input.schedule.ScheduleReader;
 import dev.longhaul.chaos.random.Streams;
-import dev.longhaul.chaos.scenario.SchedulePlayer;
-import dev.longhaul.chaos.scenario.Settings;
-import dev.longhaul.chaos.schedule.FaultLine;
-import dev.longhaul.chaos.schedule.Procedure;
-import dev.longhaul.chaos.schedule.Schedule;
-import dev.longhaul.chaos.schedule.ScheduleReader;
-import dev.longhaul.results.chart.Numbers;
+import dev.longhaul.chaos.trial.SchedulePlayer;
+import dev.longhaul.chaos.trial.procedure.ProcedurePlayer;
+import dev.longhaul.chaos.trial.procedure.StepFailure;
+import dev.longhaul.results.figure.statistics.Numbers;
 import dev.longhaul.results.record.Timeouts;
 import dev.longhaul.results.record.TrialKind;
 import dev.longhaul.results.record.TrialRecord.Outcome;
@@ -151,7 +151,7 @@ public final class Faults {
      * schedule's workload runs for its duration, unless clients are already writing. Its topology, timeouts,
      * protection and seed are ignored.
      *
-     * @throws dev.longhaul.regions.ProfileException naming file, line, column and what would be right
+     * @throws dev.longhaul.text.yaml.ProfileException naming file, line, column and what would be right
      * @throws IllegalStateException if one of its faults did not take effect
      */
     public void execute(Path file) {

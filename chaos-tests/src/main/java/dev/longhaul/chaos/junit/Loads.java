@@ -1,13 +1,13 @@
 package dev.longhaul.chaos.junit;
 
+import dev.longhaul.chaos.client.Load;
+import dev.longhaul.chaos.client.probe.Probes;
 import dev.longhaul.chaos.cluster.Cluster;
-import dev.longhaul.chaos.scenario.ProbeWatch;
-import dev.longhaul.chaos.workload.Load;
+import dev.longhaul.chaos.trial.ProbeWatch;
 import dev.longhaul.chaos.workload.LoadReport;
-import dev.longhaul.chaos.workload.Probes;
 import dev.longhaul.chaos.workload.Workload;
-import dev.longhaul.results.chart.Numbers;
-import dev.longhaul.results.measure.Span;
+import dev.longhaul.results.figure.statistics.Numbers;
+import dev.longhaul.results.figure.statistics.Span;
 import dev.longhaul.results.record.TrialKind;
 import java.util.ArrayList;
 import java.util.List;

@@ -2,7 +2,7 @@ package dev.longhaul.chaos.junit;
 
 import dev.longhaul.chaos.cluster.Calibration;
 import dev.longhaul.chaos.cluster.ClusterView;
-import dev.longhaul.chaos.scenario.TrialResult;
+import dev.longhaul.chaos.trial.TrialResult;
 import dev.longhaul.results.record.RunEvent;
 import dev.longhaul.results.record.TrialCause;
 import dev.longhaul.results.record.TrialKind;

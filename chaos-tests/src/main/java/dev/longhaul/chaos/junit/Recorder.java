@@ -1,10 +1,10 @@
 package dev.longhaul.chaos.junit;
 
-import dev.longhaul.results.history.Values;
 import dev.longhaul.results.record.HistoryLine;
 import dev.longhaul.results.record.Invocation;
 import dev.longhaul.results.record.Operation;
 import dev.longhaul.results.record.Operation.Outcome;
+import dev.longhaul.results.safety.history.Values;
 import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;

@@ -1,15 +1,15 @@
 package dev.longhaul.chaos.junit;
 
-import dev.longhaul.results.chart.Numbers;
-import dev.longhaul.results.check.CheckResult;
-import dev.longhaul.results.check.CheckResult.Answer;
-import dev.longhaul.results.check.linearizability.ContradictionText;
-import dev.longhaul.results.measure.Availability;
-import dev.longhaul.results.measure.Proportion;
-import dev.longhaul.results.measure.Recovery;
-import dev.longhaul.results.measure.Sample;
-import dev.longhaul.results.measure.TrialResult;
+import dev.longhaul.results.figure.run.Recovery;
+import dev.longhaul.results.figure.statistics.Numbers;
+import dev.longhaul.results.figure.statistics.Proportion;
+import dev.longhaul.results.figure.statistics.Sample;
+import dev.longhaul.results.figure.trial.Availability;
+import dev.longhaul.results.figure.trial.TrialResult;
 import dev.longhaul.results.record.TrialKind;
+import dev.longhaul.results.safety.answer.CheckResult;
+import dev.longhaul.results.safety.answer.CheckResult.Answer;
+import dev.longhaul.results.safety.linearizability.ContradictionText;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;

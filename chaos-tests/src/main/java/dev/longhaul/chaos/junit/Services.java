@@ -1,11 +1,11 @@
 package dev.longhaul.chaos.junit;
 
 import dev.longhaul.chaos.cluster.Backend;
+import dev.longhaul.chaos.input.BadChoice;
 import dev.longhaul.chaos.junit.service.NodeObject;
 import dev.longhaul.chaos.junit.service.NodeProgram;
 import dev.longhaul.chaos.junit.service.NodeService;
 import dev.longhaul.chaos.junit.service.ServiceSystem;
-import dev.longhaul.chaos.scenario.BadChoice;
 import dev.longhaul.results.record.Cell;
 import java.util.List;
 import java.util.Optional;

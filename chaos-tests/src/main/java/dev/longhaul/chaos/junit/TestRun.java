@@ -1,10 +1,10 @@
 package dev.longhaul.chaos.junit;
 
+import dev.longhaul.results.figure.run.CellAnalysis;
+import dev.longhaul.results.figure.run.CellResult;
+import dev.longhaul.results.figure.statistics.Span;
+import dev.longhaul.results.figure.trial.Availability;
 import dev.longhaul.results.measure.Analysis;
-import dev.longhaul.results.measure.Availability;
-import dev.longhaul.results.measure.CellAnalysis;
-import dev.longhaul.results.measure.CellResult;
-import dev.longhaul.results.measure.Span;
 import dev.longhaul.results.record.Run;
 import dev.longhaul.results.record.TrialKind;
 import dev.longhaul.results.record.TrialRecord;

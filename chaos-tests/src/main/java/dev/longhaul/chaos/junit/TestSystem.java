@@ -5,12 +5,12 @@ import dev.longhaul.chaos.cluster.Cluster;
 import dev.longhaul.chaos.cluster.NodeOptions;
 import dev.longhaul.chaos.cluster.RunSink;
 import dev.longhaul.chaos.cluster.SystemUnderTest;
-import dev.longhaul.chaos.experiment.RunSystems;
+import dev.longhaul.chaos.input.BadChoice;
 import dev.longhaul.chaos.junit.service.ServiceSystem;
+import dev.longhaul.chaos.product.cluster.DescribedSystem;
+import dev.longhaul.chaos.product.descriptor.SystemDescriptor;
 import dev.longhaul.chaos.random.Streams;
-import dev.longhaul.chaos.scenario.BadChoice;
-import dev.longhaul.chaos.system.DescribedSystem;
-import dev.longhaul.chaos.system.SystemDescriptor;
+import dev.longhaul.chaos.runner.RunSystems;
 import dev.longhaul.results.record.FollowerTimer;
 import dev.longhaul.results.record.SystemRecord;
 import java.util.List;
@@ -32,7 +32,7 @@ record TestSystem(List<SystemRecord> records, Map<String, String> notes, Start s
         Cluster open(Streams random, RunSink sink);
     }
 
-    /** @throws dev.longhaul.chaos.scenario.BadChoice if it cannot be had there */
+    /** @throws dev.longhaul.chaos.input.BadChoice if it cannot be had there */
     static TestSystem of(ClusterChoice choice, Backend backend) {
         if (choice.service().isPresent()) {
             return of(choice, choice.service().get(), backend);

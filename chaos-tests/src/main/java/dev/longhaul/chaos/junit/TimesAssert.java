@@ -1,8 +1,8 @@
 package dev.longhaul.chaos.junit;
 
-import dev.longhaul.results.chart.Numbers;
-import dev.longhaul.results.measure.Quantile;
-import dev.longhaul.results.measure.Sample;
+import dev.longhaul.results.figure.statistics.Numbers;
+import dev.longhaul.results.figure.statistics.Quantile;
+import dev.longhaul.results.figure.statistics.Sample;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.temporal.ChronoUnit;

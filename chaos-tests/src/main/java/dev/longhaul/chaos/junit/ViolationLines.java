@@ -1,10 +1,10 @@
 package dev.longhaul.chaos.junit;
 
-import dev.longhaul.results.chart.Numbers;
-import dev.longhaul.results.check.ProbeWrites;
-import dev.longhaul.results.check.Violation;
+import dev.longhaul.results.figure.statistics.Numbers;
+import dev.longhaul.results.page.section.ViolationText;
 import dev.longhaul.results.record.Operation;
-import dev.longhaul.results.report.section.ViolationText;
+import dev.longhaul.results.safety.ProbeWrites;
+import dev.longhaul.results.safety.answer.Violation;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.LinkedHashMap;

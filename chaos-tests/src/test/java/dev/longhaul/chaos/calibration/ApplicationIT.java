@@ -4,9 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.withinPercentage;
 
 import dev.longhaul.chaos.cluster.Containers;
-import dev.longhaul.chaos.experiment.Experiment;
-import dev.longhaul.chaos.scenario.RunConfig;
-import dev.longhaul.chaos.scenario.RunProperties;
+import dev.longhaul.chaos.input.RunConfig;
+import dev.longhaul.chaos.input.RunProperties;
+import dev.longhaul.chaos.runner.Experiment;
 import dev.longhaul.results.figure.ApplicationFigures;
 import dev.longhaul.results.measure.Analysis;
 import dev.longhaul.results.record.Measurement;

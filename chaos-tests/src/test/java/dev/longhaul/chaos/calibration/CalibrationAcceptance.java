@@ -2,12 +2,12 @@ package dev.longhaul.chaos.calibration;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.longhaul.chaos.input.RunProperties;
 import dev.longhaul.chaos.junit.Faults;
 import dev.longhaul.chaos.junit.Loads;
 import dev.longhaul.chaos.junit.LonghaulCluster;
 import dev.longhaul.chaos.junit.TestCluster;
 import dev.longhaul.chaos.junit.TestRun;
-import dev.longhaul.chaos.scenario.RunProperties;
 import dev.longhaul.chaos.workload.Workload;
 import dev.longhaul.results.record.Run;
 import dev.longhaul.results.record.TrialKind;

@@ -1,9 +1,9 @@
 package dev.longhaul.chaos.calibration;
 
-import dev.longhaul.results.evaluation.Criterion;
-import dev.longhaul.results.measure.Sample;
+import dev.longhaul.results.figure.statistics.Sample;
 import dev.longhaul.results.record.TrialKind;
 import dev.longhaul.results.record.TrialRecord;
+import dev.longhaul.results.verdict.Criterion;
 import java.util.ArrayList;
 import java.util.EnumMap;
 import java.util.EnumSet;

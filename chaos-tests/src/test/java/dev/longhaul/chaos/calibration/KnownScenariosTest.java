@@ -2,15 +2,15 @@ package dev.longhaul.chaos.calibration;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.longhaul.chaos.experiment.Experiment;
-import dev.longhaul.chaos.experiment.Summary;
-import dev.longhaul.chaos.scenario.RunConfig;
-import dev.longhaul.chaos.scenario.RunProperties;
+import dev.longhaul.chaos.input.RunConfig;
+import dev.longhaul.chaos.input.RunProperties;
+import dev.longhaul.chaos.runner.Experiment;
+import dev.longhaul.chaos.runner.console.Summary;
+import dev.longhaul.results.figure.ScenarioFigures;
+import dev.longhaul.results.figure.statistics.Span;
 import dev.longhaul.results.measure.Analysis;
-import dev.longhaul.results.measure.Span;
-import dev.longhaul.results.measure.summary.ScenarioFigures;
+import dev.longhaul.results.page.Report;
 import dev.longhaul.results.record.TrialCause;
-import dev.longhaul.results.report.Report;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.io.PrintStream;

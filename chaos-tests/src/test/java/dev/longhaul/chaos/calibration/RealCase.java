@@ -2,9 +2,9 @@ package dev.longhaul.chaos.calibration;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.longhaul.chaos.experiment.Experiment;
-import dev.longhaul.chaos.scenario.RunConfig;
-import dev.longhaul.chaos.scenario.RunProperties;
+import dev.longhaul.chaos.input.RunConfig;
+import dev.longhaul.chaos.input.RunProperties;
+import dev.longhaul.chaos.runner.Experiment;
 import dev.longhaul.results.measure.Analysis;
 import dev.longhaul.results.record.Run;
 import dev.longhaul.results.record.RunReader;

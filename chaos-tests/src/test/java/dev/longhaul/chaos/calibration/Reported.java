@@ -2,23 +2,23 @@ package dev.longhaul.chaos.calibration;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.longhaul.results.decision.Goals;
-import dev.longhaul.results.evaluation.Confidence;
-import dev.longhaul.results.evaluation.Criterion;
-import dev.longhaul.results.evaluation.CriterionResult;
-import dev.longhaul.results.evaluation.Evaluation;
 import dev.longhaul.results.figure.FigureSet;
 import dev.longhaul.results.figure.FigureValue;
 import dev.longhaul.results.figure.Figures;
+import dev.longhaul.results.figure.downtime.PartialOutage;
+import dev.longhaul.results.figure.statistics.Sample;
 import dev.longhaul.results.measure.Analysis;
-import dev.longhaul.results.measure.Sample;
 import dev.longhaul.results.record.Cell;
 import dev.longhaul.results.record.FaultRecord;
 import dev.longhaul.results.record.Probe;
 import dev.longhaul.results.record.SystemTrait;
 import dev.longhaul.results.record.TrialKind;
 import dev.longhaul.results.record.TrialRecord;
-import dev.longhaul.results.timeline.PartialOutage;
+import dev.longhaul.results.verdict.Confidence;
+import dev.longhaul.results.verdict.Criterion;
+import dev.longhaul.results.verdict.CriterionResult;
+import dev.longhaul.results.verdict.Evaluation;
+import dev.longhaul.results.verdict.Goals;
 import java.util.List;
 
 /** What Longhaul reports about a run with one configuration. The calibration reads figures only through this class. */

@@ -5,11 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.longhaul.chaos.calibration.Program.Anchor;
 import dev.longhaul.chaos.calibration.Program.Effect;
 import dev.longhaul.chaos.calibration.Program.Episode;
-import dev.longhaul.chaos.system.SystemFiles;
+import dev.longhaul.chaos.product.descriptor.SystemFiles;
 import dev.longhaul.chaos.workload.Workload;
-import dev.longhaul.results.evaluation.Assessment;
-import dev.longhaul.results.evaluation.Criterion;
-import dev.longhaul.results.evaluation.CriterionResult;
 import dev.longhaul.results.figure.Figure;
 import dev.longhaul.results.figure.FigureSet;
 import dev.longhaul.results.figure.Figures;
@@ -24,6 +21,9 @@ import dev.longhaul.results.record.RunHeader;
 import dev.longhaul.results.record.RunReader;
 import dev.longhaul.results.record.TrialKind;
 import dev.longhaul.results.record.TrialRecord;
+import dev.longhaul.results.verdict.Assessment;
+import dev.longhaul.results.verdict.Criterion;
+import dev.longhaul.results.verdict.CriterionResult;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -161,7 +161,8 @@ class SensorsTest {
                 .of(RUNS.get(0).withEvents(RUNS.get(0).events().stream()
                         .filter(event -> !(event instanceof RunEvent.RoleChanged change)
                                 || roles.contains(change.role()))
-                        .toList())).evaluation().figures()
+                        .toList()))
+                .evaluation().figures()
                 .values().iterator().next());
 
         assertThat(Figures.all()).allMatch(figure -> figures.has(figure.sensor()) || !figures.get(figure).measured());

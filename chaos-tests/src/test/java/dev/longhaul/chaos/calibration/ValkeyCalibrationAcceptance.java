@@ -3,11 +3,11 @@ package dev.longhaul.chaos.calibration;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.longhaul.chaos.cluster.Containers;
-import dev.longhaul.chaos.experiment.Experiment;
-import dev.longhaul.chaos.scenario.RunConfig;
-import dev.longhaul.results.evaluation.Criterion;
+import dev.longhaul.chaos.input.RunConfig;
+import dev.longhaul.chaos.runner.Experiment;
 import dev.longhaul.results.record.RunReader;
 import dev.longhaul.results.record.TrialKind;
+import dev.longhaul.results.verdict.Criterion;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

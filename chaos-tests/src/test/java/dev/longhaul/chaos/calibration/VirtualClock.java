@@ -1,6 +1,6 @@
 package dev.longhaul.chaos.calibration;
 
-import dev.longhaul.chaos.workload.Transport;
+import dev.longhaul.chaos.client.Transport;
 import java.util.TreeMap;
 import java.util.function.BooleanSupplier;
 

@@ -2,10 +2,10 @@ package dev.longhaul.chaos.calibration;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.longhaul.chaos.workload.ClientGroup;
-import dev.longhaul.chaos.workload.Load;
+import dev.longhaul.chaos.client.ClientGroup;
+import dev.longhaul.chaos.client.Load;
+import dev.longhaul.chaos.client.Transport;
 import dev.longhaul.chaos.workload.LoadReport;
-import dev.longhaul.chaos.workload.Transport;
 import dev.longhaul.chaos.workload.Workload;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicBoolean;

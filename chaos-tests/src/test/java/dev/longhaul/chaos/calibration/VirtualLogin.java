@@ -1,6 +1,6 @@
 package dev.longhaul.chaos.calibration;
 
-import dev.longhaul.chaos.workload.Login;
+import dev.longhaul.chaos.client.Login;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;

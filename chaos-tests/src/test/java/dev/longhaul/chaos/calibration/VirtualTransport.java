@@ -1,8 +1,8 @@
 package dev.longhaul.chaos.calibration;
 
+import dev.longhaul.chaos.client.Answer;
+import dev.longhaul.chaos.client.Transport;
 import dev.longhaul.chaos.cluster.ClusterView;
-import dev.longhaul.chaos.workload.Answer;
-import dev.longhaul.chaos.workload.Transport;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.OptionalLong;

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.longhaul.chaos.Schemas;
-import dev.longhaul.results.report.page.Document;
+import dev.longhaul.results.page.document.Document;
 import dev.longhaul.text.Warnings;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;

@@ -3,8 +3,8 @@ package dev.longhaul.chaos.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.abort;
 
-import dev.longhaul.chaos.compose.ComposeCli;
-import dev.longhaul.chaos.engine.EngineException;
+import dev.longhaul.chaos.container.EngineException;
+import dev.longhaul.chaos.container.compose.ComposeCli;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.longhaul.chaos.Schemas;
-import dev.longhaul.chaos.diagnosis.Fixture;
+import dev.longhaul.chaos.tool.diagnosis.Fixture;
 import dev.longhaul.regions.Exposure;
 import dev.longhaul.regions.World;
 import dev.longhaul.text.Warnings;

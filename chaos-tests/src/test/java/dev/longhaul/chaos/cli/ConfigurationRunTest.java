@@ -3,12 +3,12 @@ package dev.longhaul.chaos.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.longhaul.chaos.experiment.Experiment;
-import dev.longhaul.chaos.scenario.Differences;
-import dev.longhaul.chaos.scenario.RunConfig;
-import dev.longhaul.chaos.scenario.RunProperties;
-import dev.longhaul.chaos.system.ConfigurationFile;
-import dev.longhaul.chaos.system.SystemFiles;
+import dev.longhaul.chaos.input.Differences;
+import dev.longhaul.chaos.input.RunConfig;
+import dev.longhaul.chaos.input.RunProperties;
+import dev.longhaul.chaos.product.descriptor.ConfigurationFile;
+import dev.longhaul.chaos.product.descriptor.SystemFiles;
+import dev.longhaul.chaos.runner.Experiment;
 import dev.longhaul.results.record.RunEvent;
 import dev.longhaul.text.Warnings;
 import java.io.IOException;

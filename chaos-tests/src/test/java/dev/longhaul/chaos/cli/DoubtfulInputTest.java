@@ -2,8 +2,8 @@ package dev.longhaul.chaos.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.longhaul.chaos.sweep.SweepPlan;
-import dev.longhaul.chaos.sweep.SweepRun;
+import dev.longhaul.chaos.tool.sweep.SweepPlan;
+import dev.longhaul.chaos.tool.sweep.SweepRun;
 import dev.longhaul.text.Doubts;
 import java.io.IOException;
 import java.io.OutputStream;

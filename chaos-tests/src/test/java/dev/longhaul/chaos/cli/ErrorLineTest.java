@@ -53,7 +53,8 @@ class ErrorLineTest {
         StringWriter out = new StringWriter();
         Path runs = folder.resolve("runs");
         Main.line().setOut(new PrintWriter(out)).execute("run", "--runs=" + runs, "-Dcluster=simulated",
-                "-Dregions=single-zone", "-Dtrials=1", "-Dsimulation=off", "-Dtimeouts=800-1200", "-Dsuites=TimeToLeader",
+                "-Dregions=single-zone", "-Dtrials=1", "-Dsimulation=off", "-Dtimeouts=800-1200",
+                "-Dsuites=TimeToLeader",
                 "-Dfaults=kill", "-Dseed=1");
         Path run;
         try (var all = Files.list(runs)) {

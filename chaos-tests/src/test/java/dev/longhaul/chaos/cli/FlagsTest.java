@@ -3,9 +3,9 @@ package dev.longhaul.chaos.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.longhaul.chaos.scenario.RunProperties;
-import dev.longhaul.chaos.scenario.Setting;
-import dev.longhaul.chaos.scenario.Settings;
+import dev.longhaul.chaos.input.RunProperties;
+import dev.longhaul.chaos.input.Setting;
+import dev.longhaul.chaos.input.Settings;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;

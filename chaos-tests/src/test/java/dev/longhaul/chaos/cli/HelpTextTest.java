@@ -1,11 +1,11 @@
 package dev.longhaul.chaos.cli;
 
-import dev.longhaul.chaos.experiment.Machine;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.longhaul.chaos.experiment.ExitCode;
-import dev.longhaul.chaos.scenario.Setting;
-import dev.longhaul.chaos.scenario.Settings;
+import dev.longhaul.chaos.input.Setting;
+import dev.longhaul.chaos.input.Settings;
+import dev.longhaul.chaos.runner.console.ExitCode;
+import dev.longhaul.chaos.runner.host.Machine;
 import dev.longhaul.text.Aliases;
 import java.io.IOException;
 import java.nio.file.Files;

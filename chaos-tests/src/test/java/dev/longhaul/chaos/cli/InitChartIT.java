@@ -3,7 +3,7 @@ package dev.longhaul.chaos.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.longhaul.chaos.cluster.Containers;
-import dev.longhaul.chaos.system.SystemFiles;
+import dev.longhaul.chaos.product.descriptor.SystemFiles;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -3,8 +3,8 @@ package dev.longhaul.chaos.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import dev.longhaul.chaos.compose.ComposeProject;
-import dev.longhaul.chaos.compose.init.Drafts;
+import dev.longhaul.chaos.container.compose.ComposeProject;
+import dev.longhaul.chaos.product.draft.Drafts;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -3,9 +3,9 @@ package dev.longhaul.chaos.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.longhaul.chaos.cluster.Containers;
-import dev.longhaul.chaos.compose.ComposeProject;
-import dev.longhaul.chaos.compose.init.Drafts;
-import dev.longhaul.chaos.system.DescribedSystem;
+import dev.longhaul.chaos.container.compose.ComposeProject;
+import dev.longhaul.chaos.product.cluster.DescribedSystem;
+import dev.longhaul.chaos.product.draft.Drafts;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -2,10 +2,10 @@ package dev.longhaul.chaos.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.longhaul.chaos.scenario.Plan;
-import dev.longhaul.chaos.scenario.RunConfig;
-import dev.longhaul.chaos.scenario.RunProperties;
-import dev.longhaul.chaos.sweep.SweepPlan;
+import dev.longhaul.chaos.input.RunConfig;
+import dev.longhaul.chaos.input.RunProperties;
+import dev.longhaul.chaos.plan.Plan;
+import dev.longhaul.chaos.tool.sweep.SweepPlan;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -3,7 +3,7 @@ package dev.longhaul.chaos.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.longhaul.chaos.cluster.JavaProgram;
-import dev.longhaul.chaos.engine.Host;
+import dev.longhaul.chaos.container.Host;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;

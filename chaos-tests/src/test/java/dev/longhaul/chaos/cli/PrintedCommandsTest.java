@@ -2,9 +2,9 @@ package dev.longhaul.chaos.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.longhaul.chaos.scenario.Setting;
-import dev.longhaul.chaos.scenario.Settings;
-import dev.longhaul.results.report.page.CommandText;
+import dev.longhaul.chaos.input.Setting;
+import dev.longhaul.chaos.input.Settings;
+import dev.longhaul.results.page.text.CommandText;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -11,7 +11,7 @@ import dev.longhaul.results.record.Role;
 import dev.longhaul.results.record.RunEvent.RoleChanged;
 import dev.longhaul.results.record.RunHeader;
 import dev.longhaul.results.record.RunLine;
-import dev.longhaul.results.record.RunWriter;
+import dev.longhaul.results.record.store.RunWriter;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;

@@ -3,7 +3,7 @@ package dev.longhaul.chaos.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.longhaul.chaos.cluster.JavaProgram;
-import dev.longhaul.chaos.cluster.place.Programs;
+import dev.longhaul.chaos.cluster.runtime.Programs;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;

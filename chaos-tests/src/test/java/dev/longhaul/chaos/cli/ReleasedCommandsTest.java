@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.longhaul.chaos.scenario.RunProperties;
+import dev.longhaul.chaos.input.RunProperties;
 import dev.longhaul.regions.World;
 import java.io.IOException;
 import java.nio.file.Files;

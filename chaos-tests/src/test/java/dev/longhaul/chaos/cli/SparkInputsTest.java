@@ -2,8 +2,8 @@ package dev.longhaul.chaos.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.longhaul.chaos.scenario.RunConfig;
-import dev.longhaul.chaos.scenario.RunProperties;
+import dev.longhaul.chaos.input.RunConfig;
+import dev.longhaul.chaos.input.RunProperties;
 import dev.longhaul.text.TextFile;
 import java.io.IOException;
 import java.nio.file.Files;

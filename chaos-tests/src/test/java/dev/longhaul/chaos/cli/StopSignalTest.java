@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import dev.longhaul.chaos.cluster.JavaProgram;
-import dev.longhaul.chaos.cluster.place.Programs;
-import dev.longhaul.chaos.experiment.StopSignal;
+import dev.longhaul.chaos.cluster.runtime.Programs;
+import dev.longhaul.chaos.runner.StopSignal;
 import java.io.BufferedReader;
 import java.nio.file.Path;
 import java.util.List;

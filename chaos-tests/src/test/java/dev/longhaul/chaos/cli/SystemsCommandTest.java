@@ -3,7 +3,7 @@ package dev.longhaul.chaos.cli;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.longhaul.chaos.system.SystemFiles;
+import dev.longhaul.chaos.product.descriptor.SystemFiles;
 import java.io.ByteArrayOutputStream;
 import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;

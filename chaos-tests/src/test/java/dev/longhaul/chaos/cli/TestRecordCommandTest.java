@@ -25,7 +25,8 @@ class TestRecordCommandTest {
 
     private String simulate(String runs, String... more) {
         return execute(Stream.concat(Stream.of("run", "--runs=" + folder.resolve(runs), "-Dcluster=simulated",
-                "-Dregions=single-zone", "-Dtrials=1", "-Dsimulation=off", "-Dtimeouts=800-1200", "-Dsuites=TimeToLeader",
+                "-Dregions=single-zone", "-Dtrials=1", "-Dsimulation=off", "-Dtimeouts=800-1200",
+                "-Dsuites=TimeToLeader",
                 "-Dfaults=kill", "-Dseed=1"), Stream.of(more)).toArray(String[]::new));
     }
 

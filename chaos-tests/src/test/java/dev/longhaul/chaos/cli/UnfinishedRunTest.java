@@ -12,7 +12,7 @@ import dev.longhaul.results.record.RunEvent;
 import dev.longhaul.results.record.RunHeader;
 import dev.longhaul.results.record.RunLines;
 import dev.longhaul.results.record.RunReader;
-import dev.longhaul.results.record.RunWriter;
+import dev.longhaul.results.record.store.RunWriter;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.PrintStream;

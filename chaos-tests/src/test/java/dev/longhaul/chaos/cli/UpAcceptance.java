@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.longhaul.chaos.cluster.Containers;
 import dev.longhaul.chaos.cluster.JavaProgram;
-import dev.longhaul.chaos.cluster.place.Programs;
-import dev.longhaul.chaos.engine.Engine;
+import dev.longhaul.chaos.cluster.runtime.Programs;
+import dev.longhaul.chaos.container.Engine;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.OutputStream;

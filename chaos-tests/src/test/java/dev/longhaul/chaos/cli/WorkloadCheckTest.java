@@ -4,10 +4,10 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.longhaul.chaos.experiment.ExitCode;
-import dev.longhaul.chaos.experiment.Experiment;
-import dev.longhaul.chaos.experiment.Experiment.Finished;
-import dev.longhaul.chaos.scenario.RunProperties;
+import dev.longhaul.chaos.input.RunProperties;
+import dev.longhaul.chaos.runner.Experiment;
+import dev.longhaul.chaos.runner.Experiment.Finished;
+import dev.longhaul.chaos.runner.console.ExitCode;
 import dev.longhaul.results.record.Operation;
 import dev.longhaul.results.record.Operation.Outcome;
 import dev.longhaul.results.record.Run;

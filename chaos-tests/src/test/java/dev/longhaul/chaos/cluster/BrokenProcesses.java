@@ -1,9 +1,9 @@
 package dev.longhaul.chaos.cluster;
 
-import dev.longhaul.chaos.cluster.place.NodeClasses;
 import dev.longhaul.chaos.cluster.real.RealBackend;
-import dev.longhaul.chaos.runtime.NodeRuntimes;
-import dev.longhaul.chaos.runtime.ProcessProvider;
+import dev.longhaul.chaos.cluster.runtime.NodeClasses;
+import dev.longhaul.chaos.cluster.runtime.NodeRuntimes;
+import dev.longhaul.chaos.cluster.runtime.ProcessProvider;
 import java.nio.file.Path;
 import java.util.List;
 

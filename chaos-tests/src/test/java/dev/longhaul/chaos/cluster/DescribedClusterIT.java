@@ -5,13 +5,13 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.longhaul.chaos.client.Load;
 import dev.longhaul.chaos.fault.Effect;
 import dev.longhaul.chaos.fault.Fault;
 import dev.longhaul.chaos.fault.FaultKind;
 import dev.longhaul.chaos.fault.Target;
+import dev.longhaul.chaos.product.cluster.DescribedSystem;
 import dev.longhaul.chaos.random.Streams;
-import dev.longhaul.chaos.system.DescribedSystem;
-import dev.longhaul.chaos.workload.Load;
 import dev.longhaul.chaos.workload.Workload;
 import dev.longhaul.regions.World;
 import dev.longhaul.results.record.RunLine;

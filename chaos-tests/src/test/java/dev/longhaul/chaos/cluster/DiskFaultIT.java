@@ -2,13 +2,13 @@ package dev.longhaul.chaos.cluster;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.longhaul.chaos.client.Load;
 import dev.longhaul.chaos.fault.DiskTrouble;
 import dev.longhaul.chaos.fault.Effect;
 import dev.longhaul.chaos.fault.Fault;
 import dev.longhaul.chaos.fault.Target;
+import dev.longhaul.chaos.product.cluster.DescribedSystem;
 import dev.longhaul.chaos.random.Streams;
-import dev.longhaul.chaos.system.DescribedSystem;
-import dev.longhaul.chaos.workload.Load;
 import dev.longhaul.chaos.workload.Workload;
 import dev.longhaul.regions.World;
 import java.util.function.Predicate;

@@ -5,8 +5,8 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.longhaul.chaos.NeedsLinux;
-import dev.longhaul.chaos.cluster.factory.BackendFactory;
-import dev.longhaul.chaos.engine.ImageNames;
+import dev.longhaul.chaos.cluster.open.BackendFactory;
+import dev.longhaul.chaos.container.ImageNames;
 import dev.longhaul.chaos.fault.Fault;
 import dev.longhaul.chaos.fault.Target;
 import dev.longhaul.chaos.random.Streams;

@@ -5,9 +5,9 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.longhaul.chaos.NeedsLinux;
+import dev.longhaul.chaos.product.cluster.DescribedSystem;
+import dev.longhaul.chaos.product.descriptor.SystemFiles;
 import dev.longhaul.chaos.random.Streams;
-import dev.longhaul.chaos.system.DescribedSystem;
-import dev.longhaul.chaos.system.SystemFiles;
 import dev.longhaul.regions.World;
 import java.io.IOException;
 import java.nio.file.Files;

@@ -4,10 +4,10 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.longhaul.chaos.fault.Effect;
+import dev.longhaul.chaos.input.schedule.ScheduleReader;
 import dev.longhaul.chaos.random.Streams;
-import dev.longhaul.chaos.scenario.TrialResult;
-import dev.longhaul.chaos.scenario.Trials;
-import dev.longhaul.chaos.schedule.ScheduleReader;
+import dev.longhaul.chaos.trial.TrialResult;
+import dev.longhaul.chaos.trial.Trials;
 import dev.longhaul.regions.World;
 import dev.longhaul.results.record.Timeouts;
 import dev.longhaul.results.record.TrialRecord.Outcome;

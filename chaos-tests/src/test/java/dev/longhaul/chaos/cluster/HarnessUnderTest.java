@@ -1,11 +1,11 @@
 package dev.longhaul.chaos.cluster;
 
-import dev.longhaul.chaos.cluster.factory.BackendFactory;
+import dev.longhaul.chaos.cluster.open.BackendFactory;
 import dev.longhaul.chaos.cluster.real.ClusterNode;
 import dev.longhaul.chaos.cluster.real.RealBackend;
 import dev.longhaul.chaos.cluster.real.RealCluster;
-import dev.longhaul.chaos.engine.ImageNames;
-import dev.longhaul.chaos.engine.LinkServer;
+import dev.longhaul.chaos.container.ImageNames;
+import dev.longhaul.chaos.container.LinkServer;
 import dev.longhaul.chaos.fault.Fault;
 import dev.longhaul.chaos.fault.Target;
 import dev.longhaul.chaos.random.Streams;

@@ -2,7 +2,7 @@ package dev.longhaul.chaos.cluster;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.longhaul.chaos.runtime.ContainerSetup;
+import dev.longhaul.chaos.cluster.runtime.ContainerSetup;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;

@@ -3,6 +3,7 @@ package dev.longhaul.chaos.cluster;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.longhaul.chaos.client.Load;
 import dev.longhaul.chaos.cluster.real.RealBackend;
 import dev.longhaul.chaos.cluster.real.RealCluster;
 import dev.longhaul.chaos.cluster.real.RealLinks;
@@ -12,7 +13,6 @@ import dev.longhaul.chaos.fault.Target;
 import dev.longhaul.chaos.fault.Trouble;
 import dev.longhaul.chaos.fault.Which;
 import dev.longhaul.chaos.random.Streams;
-import dev.longhaul.chaos.workload.Load;
 import dev.longhaul.chaos.workload.Workload;
 import dev.longhaul.regions.World;
 import dev.longhaul.results.record.DelayChange;

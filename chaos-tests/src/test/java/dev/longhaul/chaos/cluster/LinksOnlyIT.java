@@ -4,9 +4,9 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.longhaul.chaos.cluster.place.ChildProcess;
 import dev.longhaul.chaos.cluster.real.ClusterNode;
 import dev.longhaul.chaos.cluster.real.RealCluster;
+import dev.longhaul.chaos.cluster.runtime.ChildProcess;
 import dev.longhaul.chaos.fault.Effect;
 import dev.longhaul.chaos.fault.Fault;
 import dev.longhaul.chaos.fault.Target;

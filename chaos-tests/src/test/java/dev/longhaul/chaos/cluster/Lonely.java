@@ -1,9 +1,9 @@
 package dev.longhaul.chaos.cluster;
 
-import dev.longhaul.chaos.engine.Images;
-import dev.longhaul.chaos.engine.Launch;
-import dev.longhaul.chaos.engine.PodSet;
-import dev.longhaul.chaos.engine.PodShape;
+import dev.longhaul.chaos.container.Images;
+import dev.longhaul.chaos.container.Launch;
+import dev.longhaul.chaos.container.PodSet;
+import dev.longhaul.chaos.container.PodShape;
 import java.util.List;
 import java.util.Map;
 

@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import dev.longhaul.chaos.client.Load;
 import dev.longhaul.chaos.cluster.real.RealBackend;
 import dev.longhaul.chaos.cluster.real.RealCluster;
 import dev.longhaul.chaos.fault.DiskTrouble;
@@ -12,7 +13,6 @@ import dev.longhaul.chaos.fault.Effect;
 import dev.longhaul.chaos.fault.Fault;
 import dev.longhaul.chaos.fault.Target;
 import dev.longhaul.chaos.random.Streams;
-import dev.longhaul.chaos.workload.Load;
 import dev.longhaul.chaos.workload.Workload;
 import dev.longhaul.regions.World;
 import dev.longhaul.results.record.Role;

@@ -5,7 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.longhaul.chaos.NeedsLinux;
-import dev.longhaul.chaos.cluster.place.Programs;
+import dev.longhaul.chaos.cluster.runtime.Programs;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.nio.file.Files;

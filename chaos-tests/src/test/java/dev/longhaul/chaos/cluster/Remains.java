@@ -1,7 +1,7 @@
 package dev.longhaul.chaos.cluster;
 
 import com.github.dockerjava.api.DockerClient;
-import dev.longhaul.chaos.engine.Engine;
+import dev.longhaul.chaos.container.Engine;
 import java.util.ArrayList;
 import java.util.List;
 import org.testcontainers.DockerClientFactory;

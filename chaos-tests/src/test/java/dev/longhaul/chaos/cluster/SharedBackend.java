@@ -3,10 +3,10 @@ package dev.longhaul.chaos.cluster;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import dev.longhaul.chaos.NeedsLinux;
-import dev.longhaul.chaos.cluster.factory.BackendFactory;
-import dev.longhaul.chaos.engine.Host;
-import dev.longhaul.chaos.engine.ImageNames;
-import dev.longhaul.chaos.engine.LinkServer;
+import dev.longhaul.chaos.cluster.open.BackendFactory;
+import dev.longhaul.chaos.container.Host;
+import dev.longhaul.chaos.container.ImageNames;
+import dev.longhaul.chaos.container.LinkServer;
 import java.util.EnumMap;
 import java.util.Map;
 import java.util.Optional;

@@ -1,7 +1,7 @@
 package dev.longhaul.chaos.cluster;
 
-import dev.longhaul.chaos.cluster.factory.BackendFactory;
-import dev.longhaul.chaos.engine.ImageNames;
+import dev.longhaul.chaos.cluster.open.BackendFactory;
+import dev.longhaul.chaos.container.ImageNames;
 
 /** Virtual time. */
 class SimulatedOverlapTest extends OverlapContract {

@@ -3,14 +3,14 @@ package dev.longhaul.chaos.cluster;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.longhaul.chaos.cluster.own.EventFeedClient;
-import dev.longhaul.chaos.cluster.own.FeedLine;
+import dev.longhaul.chaos.cluster.builtin.EventFeedClient;
+import dev.longhaul.chaos.cluster.builtin.FeedLine;
 import dev.longhaul.chaos.cluster.real.RealCluster;
 import dev.longhaul.chaos.fault.Effect;
 import dev.longhaul.chaos.fault.Fault;
 import dev.longhaul.chaos.fault.Target;
+import dev.longhaul.chaos.product.cluster.DescribedSystem;
 import dev.longhaul.chaos.random.Streams;
-import dev.longhaul.chaos.system.DescribedSystem;
 import dev.longhaul.regions.World;
 import dev.longhaul.results.record.Role;
 import dev.longhaul.results.record.RunEvent.ClockOffset;

@@ -7,7 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.longhaul.chaos.workload.Workload;
-import dev.longhaul.results.measure.Sample;
+import dev.longhaul.results.figure.statistics.Sample;
 import dev.longhaul.results.record.Operation;
 import dev.longhaul.results.record.Operation.Outcome;
 import java.nio.file.Path;

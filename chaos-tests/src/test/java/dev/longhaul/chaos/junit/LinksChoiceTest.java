@@ -3,7 +3,7 @@ package dev.longhaul.chaos.junit;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.longhaul.chaos.engine.LinkServer;
+import dev.longhaul.chaos.container.LinkServer;
 import java.lang.reflect.Proxy;
 import java.util.Map;
 import java.util.Optional;

@@ -6,10 +6,10 @@ import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException
 import dev.longhaul.chaos.cluster.Backend;
 import dev.longhaul.chaos.cluster.Cluster;
 import dev.longhaul.chaos.cluster.NodeOptions;
-import dev.longhaul.chaos.cluster.factory.BackendFactory;
+import dev.longhaul.chaos.cluster.open.BackendFactory;
 import dev.longhaul.chaos.fault.Target;
+import dev.longhaul.chaos.input.SystemChoice;
 import dev.longhaul.chaos.random.Streams;
-import dev.longhaul.chaos.scenario.SystemChoice;
 import dev.longhaul.regions.World;
 import java.nio.file.Path;
 import java.util.List;

@@ -13,7 +13,7 @@ import java.util.stream.Stream;
  * @param fuzzer its class, in a class loader of its own
  */
 record Fuzzing(Class<?> fuzzer) {
-    private static final String FUZZER = "dev.longhaul.chaos.simulation.fuzz.Fuzzer";
+    private static final String FUZZER = "dev.longhaul.chaos.simulator.fuzz.Fuzzer";
 
     /** @param mutated classes to put before the real ones; with none, this fuzzes the core as it is */
     static Fuzzing of(Map<String, byte[]> mutated) {

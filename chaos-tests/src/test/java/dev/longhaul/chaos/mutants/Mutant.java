@@ -3,7 +3,7 @@ package dev.longhaul.chaos.mutants;
 import com.fasterxml.jackson.core.JsonParser;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.dataformat.yaml.YAMLMapper;
-import dev.longhaul.chaos.simulation.fuzz.Fuzzer;
+import dev.longhaul.chaos.simulator.fuzz.Fuzzer;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -1,8 +1,8 @@
 package dev.longhaul.chaos.suite;
 
 import dev.longhaul.chaos.cli.Main;
-import dev.longhaul.chaos.distance.DistancePlan;
-import dev.longhaul.chaos.scenario.Settings;
+import dev.longhaul.chaos.input.Settings;
+import dev.longhaul.chaos.tool.distance.DistancePlan;
 import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.nio.file.Path;

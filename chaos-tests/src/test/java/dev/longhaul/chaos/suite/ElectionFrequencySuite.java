@@ -1,6 +1,6 @@
 package dev.longhaul.chaos.suite;
 
-import dev.longhaul.chaos.scenario.Suite;
+import dev.longhaul.chaos.input.Suite;
 import java.io.IOException;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.DynamicTest;

@@ -2,16 +2,16 @@ package dev.longhaul.chaos.suite;
 
 import static org.junit.jupiter.api.DynamicTest.dynamicTest;
 
-import dev.longhaul.chaos.experiment.ExitCode;
-import dev.longhaul.chaos.experiment.Experiment.Finished;
-import dev.longhaul.chaos.experiment.OutputDirectory;
-import dev.longhaul.chaos.experiment.Summary;
-import dev.longhaul.chaos.experiment.Unmeasured;
+import dev.longhaul.chaos.runner.Experiment.Finished;
+import dev.longhaul.chaos.runner.console.ExitCode;
+import dev.longhaul.chaos.runner.console.Summary;
+import dev.longhaul.chaos.runner.console.Unmeasured;
+import dev.longhaul.chaos.runner.host.OutputDirectory;
+import dev.longhaul.results.page.text.Facts;
+import dev.longhaul.results.page.text.ObjectiveText;
 import dev.longhaul.results.record.HarnessFailure;
 import dev.longhaul.results.record.RunHeader.LeftOut;
 import dev.longhaul.results.record.RunHeader.PlannedCell;
-import dev.longhaul.results.report.page.Facts;
-import dev.longhaul.results.report.page.ObjectiveText;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;

@@ -3,8 +3,8 @@ package dev.longhaul.chaos.suite;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.catchThrowable;
 
-import dev.longhaul.chaos.experiment.Experiment.Finished;
-import dev.longhaul.chaos.experiment.PlantedFailures;
+import dev.longhaul.chaos.runner.Experiment.Finished;
+import dev.longhaul.chaos.runner.PlantedFailures;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Objects;

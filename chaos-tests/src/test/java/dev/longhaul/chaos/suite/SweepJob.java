@@ -2,10 +2,10 @@ package dev.longhaul.chaos.suite;
 
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.longhaul.chaos.sweep.StoredSweeps;
-import dev.longhaul.chaos.sweep.SweepPlan;
-import dev.longhaul.chaos.sweep.SweepRun;
-import dev.longhaul.chaos.sweep.SweepRun.Finished;
+import dev.longhaul.chaos.tool.sweep.StoredSweeps;
+import dev.longhaul.chaos.tool.sweep.SweepPlan;
+import dev.longhaul.chaos.tool.sweep.SweepRun;
+import dev.longhaul.chaos.tool.sweep.SweepRun.Finished;
 import dev.longhaul.text.BadFile;
 import dev.longhaul.text.UserPaths;
 import java.io.IOException;

@@ -1,7 +1,7 @@
 package dev.longhaul.results.figure;
 
-import dev.longhaul.results.measure.CellResult;
-import dev.longhaul.results.measure.WriteLatency;
+import dev.longhaul.results.figure.run.CellResult;
+import dev.longhaul.results.figure.run.WriteLatency;
 import java.util.Comparator;
 import java.util.Optional;
 

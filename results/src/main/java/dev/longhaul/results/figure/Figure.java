@@ -1,6 +1,6 @@
 package dev.longhaul.results.figure;
 
-import dev.longhaul.results.measure.summary.Estimate;
+import dev.longhaul.results.figure.statistics.Estimate;
 import dev.longhaul.results.record.TrialKind;
 import java.util.Optional;
 import java.util.function.Function;

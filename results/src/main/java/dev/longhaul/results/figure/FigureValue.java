@@ -1,8 +1,8 @@
 package dev.longhaul.results.figure;
 
-import dev.longhaul.results.measure.summary.Estimate;
-import dev.longhaul.results.measure.Rate;
-import dev.longhaul.results.measure.Sample;
+import dev.longhaul.results.figure.statistics.Estimate;
+import dev.longhaul.results.figure.statistics.Rate;
+import dev.longhaul.results.figure.statistics.Sample;
 
 /**
  * What one configuration showed for one {@link Figure}.

@@ -1,18 +1,18 @@
 package dev.longhaul.results.figure;
 
-import java.util.Map;
-import java.util.TreeMap;
-import java.util.stream.Collectors;
-import java.util.stream.Stream;
-import dev.longhaul.results.measure.Sample;
+import dev.longhaul.results.figure.statistics.Sample;
 import dev.longhaul.results.record.Measurement.Impact;
 import dev.longhaul.results.record.Measurement.Period;
 import java.util.List;
 import java.util.LongSummaryStatistics;
+import java.util.Map;
+import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.function.ToLongFunction;
+import java.util.stream.Collectors;
 import java.util.stream.LongStream;
+import java.util.stream.Stream;
 
 /** The totals and maxima of what applications saw in several trials and regions. */
 public record Impacts(List<Impact> all) {

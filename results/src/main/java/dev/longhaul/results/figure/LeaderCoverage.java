@@ -1,10 +1,10 @@
 package dev.longhaul.results.figure;
 
-import dev.longhaul.results.measure.ExactTrials;
-import dev.longhaul.results.measure.FaultTrial;
-import dev.longhaul.results.measure.LostRegions;
-import dev.longhaul.results.measure.TrialResult;
-import dev.longhaul.results.measure.WorldWrites;
+import dev.longhaul.results.figure.run.FaultTrial;
+import dev.longhaul.results.figure.run.LostRegions;
+import dev.longhaul.results.figure.run.WorldWrites;
+import dev.longhaul.results.figure.trial.ExactTrials;
+import dev.longhaul.results.figure.trial.TrialResult;
 import dev.longhaul.results.record.LostRegion;
 import dev.longhaul.results.record.RunHeader.WorldRecord;
 import dev.longhaul.results.record.TrialKind;

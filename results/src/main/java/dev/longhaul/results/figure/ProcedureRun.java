@@ -1,11 +1,11 @@
 package dev.longhaul.results.figure;
 
-import dev.longhaul.results.measure.Sample;
+import dev.longhaul.results.figure.downtime.Downtime;
+import dev.longhaul.results.figure.statistics.Sample;
 import dev.longhaul.results.record.ManualStep;
 import dev.longhaul.results.record.ManualStep.Purpose;
 import dev.longhaul.results.record.Run;
 import dev.longhaul.results.record.TrialRecord;
-import dev.longhaul.results.timeline.Downtime;
 import java.util.Comparator;
 import java.util.List;
 

@@ -1,13 +1,12 @@
 package dev.longhaul.results.figure;
 
-import dev.longhaul.results.check.CheckResult;
-import dev.longhaul.results.check.Safety;
-import dev.longhaul.results.check.TrialCheck;
 import dev.longhaul.results.figure.FigureSet.LostWrites;
-import dev.longhaul.results.measure.CellClients;
-import dev.longhaul.results.measure.Proportion;
-import dev.longhaul.results.measure.StaleReads;
-import dev.longhaul.results.measure.summary.RunTotals;
+import dev.longhaul.results.figure.run.CellClients;
+import dev.longhaul.results.figure.run.StaleReads;
+import dev.longhaul.results.figure.statistics.Proportion;
+import dev.longhaul.results.safety.Safety;
+import dev.longhaul.results.safety.answer.CheckResult;
+import dev.longhaul.results.safety.answer.TrialCheck;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;

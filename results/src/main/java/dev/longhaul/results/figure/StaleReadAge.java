@@ -1,9 +1,8 @@
 package dev.longhaul.results.figure;
 
-import dev.longhaul.results.check.Violation;
-import dev.longhaul.results.decision.OwnState;
-import dev.longhaul.results.measure.Sample;
-import dev.longhaul.results.timeline.Downtime;
+import dev.longhaul.results.figure.downtime.Downtime;
+import dev.longhaul.results.figure.statistics.Sample;
+import dev.longhaul.results.safety.answer.Violation;
 import java.util.List;
 
 /** Measures {@link Figures#STALE_READ_AGE}. */

@@ -1,7 +1,6 @@
 /**
- * Defines each headline figure once. Tables, exports and comparisons take their columns from the registry. Nothing
- * here knows a limit or a page.
+ * Defines each figure that a page or an export shows. No figure knows a limit or a page.
  *
- * <p>Start reading at {@link dev.longhaul.results.figure.Figures}.
+ * <p>Start at {@link dev.longhaul.results.figure.Figures}.
  */
 package dev.longhaul.results.figure;

@@ -1,12 +1,15 @@
 package dev.longhaul.results.measure;
 
-import dev.longhaul.results.check.Safety;
-import dev.longhaul.results.evaluation.Assessment;
-import dev.longhaul.results.evaluation.RunEvaluation;
-import dev.longhaul.results.evaluation.Status;
+import dev.longhaul.results.figure.run.CellResult;
+import dev.longhaul.results.figure.run.RunFigures;
+import dev.longhaul.results.figure.trial.TrialResult;
 import dev.longhaul.results.record.Cell;
 import dev.longhaul.results.record.Run;
 import dev.longhaul.results.record.RunHeader;
+import dev.longhaul.results.safety.Safety;
+import dev.longhaul.results.verdict.Assessment;
+import dev.longhaul.results.verdict.RunEvaluation;
+import dev.longhaul.results.verdict.Status;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;

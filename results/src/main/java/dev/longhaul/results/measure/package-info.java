@@ -1,8 +1,6 @@
 /**
- * Computes elections, time to leader, split-brain, availability and latency, with their statistics. Downtime comes from
- * {@code results.timeline}, and tolerances from {@code results.tolerance}. Nothing here draws or writes files.
+ * The Java API for a run's figures, verdicts and recommendation. It follows the verdict in the flow.
  *
- * <p>Start reading at {@link dev.longhaul.results.measure.RunFigures}; the fold over the events is
- * {@link dev.longhaul.results.measure.ElectionObserver}.
+ * <p>Start at {@link dev.longhaul.results.measure.Analysis}.
  */
 package dev.longhaul.results.measure;

@@ -9,12 +9,12 @@ import java.util.Map;
  * A trial records its faults when it ends. So that a killed run has them too, each injection and each heal also writes
  * a provisional line.
  */
-final class FaultLines {
+public final class FaultLines {
     private FaultLines() {
     }
 
     /** Returns one final line per fault. In a trial that did not finish, that is the fault's latest line. */
-    static List<FaultRecord> settled(List<FaultRecord> lines, Collection<String> finishedTrials) {
+    public static List<FaultRecord> settled(List<FaultRecord> lines, Collection<String> finishedTrials) {
         Map<Object, FaultRecord> faults = new LinkedHashMap<>();
         for (FaultRecord line : lines) {
             if (!finishedTrials.contains(line.trial()) && !line.trial().isEmpty()) {

@@ -15,7 +15,7 @@ import dev.longhaul.results.record.RunFormat.Lines;
  * @param of file to number; empty until the run has ended, and of one that was killed
  * @param known false of directories that older versions wrote
  */
-record LineCounts(Map<String, Long> of, boolean known) {
+public record LineCounts(Map<String, Long> of, boolean known) {
     static final LineCounts NONE = new LineCounts(Map.of(), true);
     private static final String FIELD = "lines";
 
@@ -29,7 +29,7 @@ record LineCounts(Map<String, Long> of, boolean known) {
         return new LineCounts(counts, field != null);
     }
 
-    void addTo(ObjectNode header) {
+    public void addTo(ObjectNode header) {
         ObjectNode field = header.putObject(FIELD);
         of.forEach(field::put);
     }

@@ -20,7 +20,7 @@ import java.util.zip.GZIPInputStream;
 import java.util.zip.ZipException;
 
 /** Reads one file of JSON lines, plain or packed. */
-final class LineReader<T> {
+public final class LineReader<T> {
     private static final int BLOCK = 1 << 16;
 
     private final Path path;
@@ -31,7 +31,7 @@ final class LineReader<T> {
     private int number;
     private long handedOver;
 
-    LineReader(Path path, Class<T> type) {
+    public LineReader(Path path, Class<T> type) {
         this(path, type, Map.of());
     }
 
@@ -49,7 +49,7 @@ final class LineReader<T> {
      * @return what is wrong with the last line, when it has no end and cannot be read: the writer was torn from it
      * @throws RunFormatException for any other line that cannot be read, with file and line
      */
-    Optional<String> forEach(Consumer<T> sink) throws IOException {
+    public Optional<String> forEach(Consumer<T> sink) throws IOException {
         Path file = file();
         try (InputStream in = open(file)) {
             ByteArrayOutputStream line = new ByteArrayOutputStream(512);

@@ -9,7 +9,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /** Adds to what older formats wrote the fields that they did not have, with what was true then. */
-final class OlderLines {
+public final class OlderLines {
     private static final String CELL = "cell";
     private static final String CELLS = "cells";
     private static final String SYSTEM = "system";
@@ -43,7 +43,7 @@ final class OlderLines {
      *
      * @param imitated the {@link RunHeader#imitatedProducts()} of the line's run
      */
-    static JsonNode line(JsonNode line, Class<?> type, Map<String, String> imitated) {
+    public static JsonNode line(JsonNode line, Class<?> type, Map<String, String> imitated) {
         if (line instanceof ObjectNode older) {
             cell(older.path(CELL), imitated);
             if (type == ManualStep.class) {
@@ -81,7 +81,7 @@ final class OlderLines {
     }
 
     /** Brings the header of a run or a sweep up to date. */
-    static JsonNode header(JsonNode header, Class<?> type) {
+    public static JsonNode header(JsonNode header, Class<?> type) {
         if (header instanceof ObjectNode older) {
             Map<String, String> imitated = imitatedProducts(older.path(SYSTEMS));
             older.path(CELLS).forEach(cell -> cell(type == SweepHeader.class ? cell : cell.path(CELL), imitated));

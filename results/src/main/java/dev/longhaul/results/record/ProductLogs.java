@@ -15,7 +15,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /** Finds the line of a product's log that a text quotes. Paths are relative to the run directory. */
-final class ProductLogs {
+public final class ProductLogs {
     private static final Pattern NAMED = Pattern.compile("Full logs?: [^|]*[/\\\\]logs[/\\\\]([\\w-]+)");
     /** What a quote hides or drops, but the log may have. */
     private static final Pattern UNQUOTED = Pattern
@@ -27,7 +27,7 @@ final class ProductLogs {
     private final Path run;
     private final List<Path> files;
 
-    ProductLogs(Path run) {
+    public ProductLogs(Path run) {
         this.run = run;
         files = list(run.resolve("logs"));
     }
@@ -41,7 +41,7 @@ final class ProductLogs {
     }
 
     /** Returns the line that a failure's message quotes. A merge has put a prefix on the folder that it names. */
-    Optional<String> quotedBy(String message) {
+    public Optional<String> quotedBy(String message) {
         return NAMED.matcher(message).results().map(named -> named.group(1))
                 .flatMap(named -> files.stream().filter(file -> folder(file).matches("(h\\d+p\\d+-)*" + named)))
                 .flatMap(file -> line(file, message).stream()).min(Comparator.comparingInt(Line::offset))
@@ -49,7 +49,7 @@ final class ProductLogs {
     }
 
     /** Returns a node's log, with the line that the quote has, if any. */
-    Optional<String> of(String cluster, int node, String quote) {
+    public Optional<String> of(String cluster, int node, String quote) {
         return files.stream()
                 .filter(file -> folder(file).startsWith(cluster + "-")
                         && file.getFileName().toString().startsWith("n" + node + "-"))

@@ -21,14 +21,15 @@ import java.util.Locale;
 import java.util.Optional;
 
 /** How lines are spelled on disk: snake_case fields, enum constants in lower case (roles as they are), seeds as text. */
-final class RunFormat {
-    static final String HEADER = "run.json";
-    static final String ROOM = HEADER + ".room";
-    static final String PACKED = ".gz";
+public final class RunFormat {
+    public static final String HEADER = "run.json";
+    public static final String ROOM = HEADER + ".room";
+    public static final String PACKED = ".gz";
     /** Longest line that is read. */
     static final int MAX_LINE = 4 << 20;
 
-    static final JsonMapper MAPPER = JsonMapper.builder().propertyNamingStrategy(PropertyNamingStrategies.SNAKE_CASE)
+    public static final JsonMapper MAPPER = JsonMapper.builder()
+            .propertyNamingStrategy(PropertyNamingStrategies.SNAKE_CASE)
             .addModule(new Jdk8Module()).addModule(new SimpleModule().addSerializer(String.class, new MaskedText()))
             .annotationIntrospector(new Spelling()).addMixIn(RunEvent.class, TypedEvent.class)
             .addMixIn(HistoryLine.class, TypedHistory.class).addMixIn(SystemRecord.class, SystemKeys.class)
@@ -48,7 +49,7 @@ final class RunFormat {
     }
 
     /** The file of each kind of line, by the type that all its lines have. */
-    enum Lines {
+    public enum Lines {
         TRIALS("trials.ndjson", TrialRecord.class),
         EVENTS("events.ndjson", RunEvent.class),
         FAULTS("faults.ndjson",
@@ -64,15 +65,15 @@ final class RunFormat {
         PROBES("probes.ndjson", Probe.class),
         MEASUREMENTS("measurements.ndjson", Measurement.class);
 
-        final String file;
-        final Class<? extends RunLine> type;
+        public final String file;
+        public final Class<? extends RunLine> type;
 
         Lines(String file, Class<? extends RunLine> type) {
             this.file = file;
             this.type = type;
         }
 
-        static Lines of(RunLine line) {
+        public static Lines of(RunLine line) {
             for (Lines lines : values()) {
                 if (lines.type.isInstance(line)) {
                     return lines;

@@ -121,7 +121,7 @@ public record RunHeader(int format, String id, String startedAt, String command,
                 harnessFailures, backendDescription, settings, inputs, origins);
     }
 
-    RunHeader withHarnessFailures(List<HarnessFailure> others) {
+    public RunHeader withHarnessFailures(List<HarnessFailure> others) {
         return new RunHeader(format, id, startedAt, command, seed, backend, backendReason, backendFacts, worlds,
                 systems, cells, objectives, machine, versions, status, exitCode, wall, insideTrials, earlierRuns,
                 others, backendDescription, settings, inputs, origins);

@@ -17,8 +17,8 @@ import java.util.concurrent.ConcurrentHashMap;
  * Says that a run directory is still being written: a lock of the kernel on a file in it, which ends with its process, however that ends, and
  * which processes of other users and in containers meet, too. The file is gone after a run that ended by itself.
  */
-final class RunLock implements AutoCloseable {
-    static final String FILE = "run.lock";
+public final class RunLock implements AutoCloseable {
+    public static final String FILE = "run.lock";
     /** Files locked by this process. To open and close one again would end its lock, as POSIX has it. */
     private static final Set<Object> OURS = ConcurrentHashMap.newKeySet();
 
@@ -31,7 +31,7 @@ final class RunLock implements AutoCloseable {
     }
 
     /** Locks a directory that nobody else knows yet. It may be renamed. */
-    static RunLock take(Path directory) throws IOException {
+    public static RunLock take(Path directory) throws IOException {
         Path file = directory.resolve(FILE);
         FileChannel channel = FileChannel.open(file, StandardOpenOption.CREATE_NEW, StandardOpenOption.WRITE);
         Optional<Object> key = key(file);
@@ -46,7 +46,7 @@ final class RunLock implements AutoCloseable {
     }
 
     /** Whether somebody writes to the run; also where that cannot be told. */
-    static boolean isHeld(Path directory) {
+    public static boolean isHeld(Path directory) {
         Path file = directory.resolve(FILE);
         if (Files.notExists(file)) {
             return false;
@@ -71,7 +71,7 @@ final class RunLock implements AutoCloseable {
     }
 
     /** @param directory where the locked one is by now */
-    void release(Path directory) throws IOException {
+    public void release(Path directory) throws IOException {
         try {
             Files.deleteIfExists(directory.resolve(FILE));
         } finally {

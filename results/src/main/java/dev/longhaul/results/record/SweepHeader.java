@@ -28,7 +28,7 @@ public record SweepHeader(int format, String title, String file, String digest, 
     /** The key in {@link #settings()} that names an election timer other than the default one. */
     public static final String ELECTION_TIMER = "election timer";
     /** The oldest format that is read. */
-    static final int OLDEST = 2;
+    public static final int OLDEST = 2;
 
     public SweepHeader {
         settings = Collections.unmodifiableSortedMap(new TreeMap<>(settings));

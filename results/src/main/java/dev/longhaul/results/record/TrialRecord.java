@@ -74,7 +74,7 @@ public record TrialRecord(long t, String cluster, String trial, Cell cell, Strin
                 leader, before, after, traffic, recovery, transfer, type);
     }
 
-    TrialRecord withReason(String why) {
+    public TrialRecord withReason(String why) {
         return new TrialRecord(t, cluster, trial, cell, backend, kind, suites, seed, cap, phases, outcome, valid, why,
                 leader, before, after, traffic, recovery, transfer, cause);
     }

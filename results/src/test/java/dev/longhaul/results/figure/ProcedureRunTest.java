@@ -2,8 +2,8 @@ package dev.longhaul.results.figure;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import dev.longhaul.results.decision.Drill;
-import dev.longhaul.results.measure.Sample;
+import dev.longhaul.results.figure.statistics.Sample;
+import dev.longhaul.results.page.section.Remedy;
 import dev.longhaul.results.record.ManualStep;
 import dev.longhaul.results.record.ManualStep.Purpose;
 import dev.longhaul.results.record.Probe;
@@ -11,7 +11,6 @@ import dev.longhaul.results.record.Run;
 import dev.longhaul.results.record.RunEvent;
 import dev.longhaul.results.record.TrialKind;
 import dev.longhaul.results.record.TrialRecord;
-import dev.longhaul.results.report.procedure.Remedy;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.LongPredicate;

@@ -2,7 +2,7 @@ package dev.longhaul.results.record;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import dev.longhaul.results.report.page.ChoiceNames;
+import dev.longhaul.results.page.text.ChoiceNames;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;

@@ -3,7 +3,8 @@ package dev.longhaul.results.record;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.longhaul.results.decision.Drill;
+import dev.longhaul.results.figure.Drill;
+import dev.longhaul.results.record.store.RunWriter;
 import dev.longhaul.results.testdata.ComposeRun;
 import java.io.IOException;
 import java.nio.file.Files;

@@ -2,7 +2,8 @@ package dev.longhaul.results.record;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.longhaul.results.report.Report;
+import dev.longhaul.results.page.Report;
+import dev.longhaul.results.record.store.RunWriter;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.longhaul.results.record.Operation.Outcome;
+import dev.longhaul.results.record.store.RunWriter;
 import dev.longhaul.results.testdata.SyntheticRun;
 import dev.longhaul.results.testdata.SyntheticTwins;
 import java.io.FilterOutputStream;

@@ -5,17 +5,16 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.longhaul.results.record.TwinRecord.Loss;
+import dev.longhaul.results.record.store.RunWriter;
+import dev.longhaul.results.testdata.SyntheticRun;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.util.List;
-
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-
-import dev.longhaul.results.record.TwinRecord.Loss;
-import dev.longhaul.results.testdata.SyntheticRun;
 
 class TwinRecordTest {
     private static final Cell CELL = new Cell("w", new Timeouts(100, 200, 50), "all");

@@ -1,12 +1,12 @@
 package dev.longhaul.chaos.junit.service;
 
+import dev.longhaul.chaos.client.Transport;
+import dev.longhaul.chaos.client.Wires;
 import dev.longhaul.chaos.cluster.ClusterFailure;
 import dev.longhaul.chaos.cluster.Deployment;
 import dev.longhaul.chaos.cluster.Ground;
 import dev.longhaul.chaos.cluster.Watch;
-import dev.longhaul.chaos.engine.Launch;
-import dev.longhaul.chaos.workload.Transport;
-import dev.longhaul.chaos.workload.Wires;
+import dev.longhaul.chaos.container.Launch;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.Socket;

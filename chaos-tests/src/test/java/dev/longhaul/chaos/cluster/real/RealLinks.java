@@ -2,8 +2,8 @@ package dev.longhaul.chaos.cluster.real;
 
 import dev.longhaul.chaos.cluster.ClusterView;
 import dev.longhaul.chaos.cluster.Journal;
-import dev.longhaul.chaos.cluster.place.Layout;
-import dev.longhaul.chaos.runtime.NodeRuntime;
+import dev.longhaul.chaos.cluster.runtime.Layout;
+import dev.longhaul.chaos.cluster.runtime.NodeRuntime;
 
 /** Gives the tests of other packages access to a real cluster's links. */
 public final class RealLinks {

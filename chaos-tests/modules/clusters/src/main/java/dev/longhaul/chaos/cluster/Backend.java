@@ -1,8 +1,8 @@
 package dev.longhaul.chaos.cluster;
 
-import dev.longhaul.chaos.engine.EngineException;
-import dev.longhaul.chaos.engine.Images;
-import dev.longhaul.chaos.engine.RemoteEngine;
+import dev.longhaul.chaos.container.EngineException;
+import dev.longhaul.chaos.container.Images;
+import dev.longhaul.chaos.container.RemoteEngine;
 import dev.longhaul.chaos.fault.FaultKind;
 import dev.longhaul.chaos.random.Streams;
 import dev.longhaul.regions.World;

@@ -1,6 +1,6 @@
 package dev.longhaul.chaos.cluster;
 
-import dev.longhaul.results.record.PrivateFile;
+import dev.longhaul.results.record.store.PrivateFile;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;

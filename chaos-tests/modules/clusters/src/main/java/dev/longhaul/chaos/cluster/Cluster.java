@@ -1,12 +1,12 @@
 package dev.longhaul.chaos.cluster;
 
-import dev.longhaul.chaos.application.ClientHost;
+import dev.longhaul.chaos.client.Load;
+import dev.longhaul.chaos.client.application.ClientHost;
+import dev.longhaul.chaos.client.probe.Probes;
 import dev.longhaul.chaos.fault.Effect;
 import dev.longhaul.chaos.fault.Fault;
 import dev.longhaul.chaos.fault.FaultKind;
 import dev.longhaul.chaos.random.Streams;
-import dev.longhaul.chaos.workload.Load;
-import dev.longhaul.chaos.workload.Probes;
 import dev.longhaul.chaos.workload.Workload;
 import dev.longhaul.regions.World;
 import dev.longhaul.results.record.ManualStep;

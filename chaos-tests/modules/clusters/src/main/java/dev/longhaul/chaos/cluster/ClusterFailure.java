@@ -1,6 +1,6 @@
 package dev.longhaul.chaos.cluster;
 
-import dev.longhaul.chaos.engine.EngineException;
+import dev.longhaul.chaos.container.EngineException;
 import java.util.function.Supplier;
 
 /** The harness failed, or a node ended by itself: nothing that was measured since can be relied on. The message says what and where. */

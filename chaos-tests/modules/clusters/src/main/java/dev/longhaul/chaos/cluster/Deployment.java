@@ -1,12 +1,12 @@
 package dev.longhaul.chaos.cluster;
 
-import dev.longhaul.chaos.engine.Launch;
+import dev.longhaul.chaos.client.Answer;
+import dev.longhaul.chaos.client.Login;
+import dev.longhaul.chaos.client.Transport;
+import dev.longhaul.chaos.client.Wires;
+import dev.longhaul.chaos.client.probe.DeclaredKeys;
+import dev.longhaul.chaos.container.Launch;
 import dev.longhaul.chaos.fault.Effect;
-import dev.longhaul.chaos.workload.Answer;
-import dev.longhaul.chaos.workload.DeclaredKeys;
-import dev.longhaul.chaos.workload.Login;
-import dev.longhaul.chaos.workload.Transport;
-import dev.longhaul.chaos.workload.Wires;
 import dev.longhaul.results.record.ManualStep;
 import dev.longhaul.results.record.RunEvent;
 import java.nio.file.Path;

@@ -1,6 +1,5 @@
 package dev.longhaul.chaos.cluster;
 
-import dev.longhaul.chaos.cluster.aim.SiteLinks;
 import dev.longhaul.chaos.fault.Effect;
 import dev.longhaul.chaos.fault.Fault;
 import dev.longhaul.chaos.fault.Trouble;

@@ -1,8 +1,8 @@
 package dev.longhaul.chaos.cluster;
 
-import dev.longhaul.chaos.compose.RunningProject;
-import dev.longhaul.chaos.engine.ClientLaunch;
-import dev.longhaul.chaos.engine.Ran;
+import dev.longhaul.chaos.container.ClientLaunch;
+import dev.longhaul.chaos.container.Ran;
+import dev.longhaul.chaos.container.compose.RunningProject;
 import dev.longhaul.chaos.fault.Fault;
 import dev.longhaul.regions.NodeRole;
 import java.net.InetSocketAddress;

@@ -1,6 +1,6 @@
 package dev.longhaul.chaos.cluster;
 
-import dev.longhaul.chaos.engine.LaunchChange;
+import dev.longhaul.chaos.container.LaunchChange;
 import dev.longhaul.results.record.ManualStep;
 import java.time.Duration;
 import java.util.Optional;

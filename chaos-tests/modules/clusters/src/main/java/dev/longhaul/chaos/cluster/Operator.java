@@ -1,7 +1,7 @@
 package dev.longhaul.chaos.cluster;
 
-import dev.longhaul.chaos.compose.Secrets;
-import dev.longhaul.chaos.engine.HostCommand;
+import dev.longhaul.chaos.container.HostCommand;
+import dev.longhaul.chaos.container.compose.Secrets;
 import dev.longhaul.results.record.ManualStep;
 import dev.longhaul.results.record.Masking;
 import java.io.BufferedReader;

@@ -1,7 +1,7 @@
 package dev.longhaul.chaos.cluster;
 
-import dev.longhaul.chaos.engine.LaunchChange;
-import dev.longhaul.regions.Fields;
+import dev.longhaul.chaos.container.LaunchChange;
+import dev.longhaul.text.yaml.Fields;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;

@@ -1,9 +1,9 @@
 package dev.longhaul.chaos.cluster;
 
+import dev.longhaul.chaos.client.Load;
 import dev.longhaul.chaos.cluster.ClusterView.NodeView;
 import dev.longhaul.chaos.fault.Effect;
 import dev.longhaul.chaos.fault.Target;
-import dev.longhaul.chaos.workload.Load;
 import dev.longhaul.regions.World;
 import java.util.List;
 import java.util.Optional;

@@ -1,7 +1,7 @@
 package dev.longhaul.chaos.cluster;
 
+import dev.longhaul.chaos.client.Load;
 import dev.longhaul.chaos.fault.Effect;
-import dev.longhaul.chaos.workload.Load;
 import java.util.Optional;
 
 /**

@@ -1,6 +1,6 @@
 package dev.longhaul.chaos.cluster;
 
-import dev.longhaul.chaos.compose.ComposeStack;
+import dev.longhaul.chaos.container.compose.ComposeStack;
 import dev.longhaul.chaos.fault.FaultKind;
 import dev.longhaul.chaos.random.Streams;
 import dev.longhaul.regions.NodeRole;

@@ -1,6 +1,6 @@
 package dev.longhaul.chaos.cluster;
 
-import dev.longhaul.chaos.engine.ClockOffset;
+import dev.longhaul.chaos.container.ClockOffset;
 import dev.longhaul.results.record.RunEvent;
 import java.util.function.Consumer;
 

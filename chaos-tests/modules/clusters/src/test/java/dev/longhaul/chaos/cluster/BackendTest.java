@@ -5,9 +5,9 @@ import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.longhaul.chaos.cluster.factory.BackendFactory;
-import dev.longhaul.chaos.cluster.place.Ports;
-import dev.longhaul.chaos.engine.ImageNames;
+import dev.longhaul.chaos.cluster.open.BackendFactory;
+import dev.longhaul.chaos.cluster.runtime.Ports;
+import dev.longhaul.chaos.container.ImageNames;
 import org.junit.jupiter.api.Test;
 
 class BackendTest {

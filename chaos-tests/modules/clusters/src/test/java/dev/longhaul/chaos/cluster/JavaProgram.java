@@ -1,6 +1,6 @@
 package dev.longhaul.chaos.cluster;
 
-import dev.longhaul.chaos.engine.Host;
+import dev.longhaul.chaos.container.Host;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;

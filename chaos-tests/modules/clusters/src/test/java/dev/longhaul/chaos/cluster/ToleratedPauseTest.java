@@ -4,8 +4,8 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.longhaul.chaos.cluster.factory.BackendFactory;
-import dev.longhaul.chaos.engine.ImageNames;
+import dev.longhaul.chaos.cluster.open.BackendFactory;
+import dev.longhaul.chaos.container.ImageNames;
 import dev.longhaul.chaos.fault.DiskTrouble;
 import dev.longhaul.chaos.fault.Effect;
 import dev.longhaul.chaos.fault.Fault;

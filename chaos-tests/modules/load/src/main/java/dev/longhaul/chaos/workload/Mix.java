@@ -98,7 +98,7 @@ public record Mix(Map<Share, Double> shares) {
     }
 
     /** Whether anything in it would change a key whatever the client saw there: locks have to be free, or held. */
-    boolean writesAtWill() {
+    public boolean writesAtWill() {
         for (Share share : shares.keySet()) {
             if (share.writes() && share != Share.LOCK) {
                 return true;

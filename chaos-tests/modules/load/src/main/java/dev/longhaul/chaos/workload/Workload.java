@@ -146,7 +146,7 @@ public record Workload(Mix mix, double rate, int keys, KeyDistribution distribut
     }
 
     /** What one of its clients does. */
-    Workload of(int client) {
+    public Workload of(int client) {
         return distribution.isOwn() ? withKeyPrefix(keyPrefix + "c" + client + "-") : this;
     }
 

@@ -1,5 +1,7 @@
 package dev.longhaul.chaos.cluster.aim;
 
+import dev.longhaul.chaos.cluster.Aim;
+import dev.longhaul.chaos.cluster.SiteLinks;
 import dev.longhaul.chaos.cluster.aim.LinkMoves.Move;
 import dev.longhaul.chaos.fault.Fault;
 import dev.longhaul.chaos.fault.Strain;

@@ -1,7 +1,9 @@
 package dev.longhaul.chaos.cluster.aim;
 
+import dev.longhaul.chaos.cluster.Aim;
 import dev.longhaul.chaos.cluster.ClusterView;
 import dev.longhaul.chaos.cluster.ClusterView.NodeView;
+import dev.longhaul.chaos.cluster.CutLinks;
 import dev.longhaul.chaos.fault.Fault;
 import dev.longhaul.chaos.fault.Target;
 import dev.longhaul.chaos.fault.Which;

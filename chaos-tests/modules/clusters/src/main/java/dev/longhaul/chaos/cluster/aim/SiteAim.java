@@ -1,6 +1,8 @@
 package dev.longhaul.chaos.cluster.aim;
 
+import dev.longhaul.chaos.cluster.Aim;
 import dev.longhaul.chaos.cluster.ClusterView;
+import dev.longhaul.chaos.cluster.SiteLinks;
 import dev.longhaul.chaos.fault.Fault;
 import dev.longhaul.chaos.fault.Target;
 import dev.longhaul.regions.NodeRole;

@@ -1,5 +1,6 @@
 package dev.longhaul.chaos.cluster.aim;
 
+import dev.longhaul.chaos.cluster.CutLinks;
 import dev.longhaul.chaos.fault.Fault;
 import dev.longhaul.chaos.fault.Target;
 import dev.longhaul.chaos.fault.Which;

@@ -1,10 +1,10 @@
 package dev.longhaul.chaos.cluster.real;
 
 import dev.longhaul.chaos.cluster.SystemUnderTest;
+import dev.longhaul.chaos.cluster.network.Capability;
+import dev.longhaul.chaos.cluster.network.Network;
 import dev.longhaul.chaos.fault.Fault;
 import dev.longhaul.chaos.fault.FaultKind;
-import dev.longhaul.chaos.network.Capability;
-import dev.longhaul.chaos.network.Network;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;

@@ -1,9 +1,9 @@
 package dev.longhaul.chaos.cluster.real;
 
-import dev.longhaul.chaos.cluster.aim.Aim;
+import dev.longhaul.chaos.cluster.Aim;
 import dev.longhaul.chaos.cluster.aim.LastingFaults;
-import dev.longhaul.chaos.cluster.place.Layout;
-import dev.longhaul.chaos.cluster.place.NodeProcess;
+import dev.longhaul.chaos.cluster.runtime.Layout;
+import dev.longhaul.chaos.cluster.runtime.NodeProcess;
 import dev.longhaul.chaos.fault.Effect;
 import dev.longhaul.chaos.fault.Fault;
 import dev.longhaul.chaos.fault.Target;

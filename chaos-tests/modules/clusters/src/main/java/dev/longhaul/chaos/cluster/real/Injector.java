@@ -1,13 +1,13 @@
 package dev.longhaul.chaos.cluster.real;
 
+import dev.longhaul.chaos.cluster.Aim;
 import dev.longhaul.chaos.cluster.ClusterView;
 import dev.longhaul.chaos.cluster.Journal;
-import dev.longhaul.chaos.cluster.aim.Aim;
 import dev.longhaul.chaos.cluster.aim.BentNode;
 import dev.longhaul.chaos.cluster.aim.LastingFaults;
 import dev.longhaul.chaos.cluster.aim.Roles;
-import dev.longhaul.chaos.cluster.place.NodeProcess;
-import dev.longhaul.chaos.cluster.place.NodeProcess.Death;
+import dev.longhaul.chaos.cluster.runtime.NodeProcess;
+import dev.longhaul.chaos.cluster.runtime.NodeProcess.Death;
 import dev.longhaul.chaos.fault.Effect;
 import dev.longhaul.chaos.fault.Fault;
 import dev.longhaul.results.record.RunEvent.Paused;

@@ -2,8 +2,8 @@ package dev.longhaul.chaos.cluster.real;
 
 import dev.longhaul.chaos.cluster.ClusterFailure;
 import dev.longhaul.chaos.cluster.Watch;
-import dev.longhaul.chaos.cluster.place.NodeProcess;
-import dev.longhaul.chaos.engine.ClockOffset;
+import dev.longhaul.chaos.cluster.runtime.NodeProcess;
+import dev.longhaul.chaos.container.ClockOffset;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.CountDownLatch;

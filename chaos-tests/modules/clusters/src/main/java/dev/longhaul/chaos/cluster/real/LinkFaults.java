@@ -1,20 +1,20 @@
 package dev.longhaul.chaos.cluster.real;
 
+import dev.longhaul.chaos.cluster.Aim;
 import dev.longhaul.chaos.cluster.ClusterFailure;
+import dev.longhaul.chaos.cluster.CutLinks;
 import dev.longhaul.chaos.cluster.Journal;
-import dev.longhaul.chaos.cluster.aim.Aim;
-import dev.longhaul.chaos.cluster.aim.CutLinks;
+import dev.longhaul.chaos.cluster.SiteLinks;
 import dev.longhaul.chaos.cluster.aim.LinkMoves;
 import dev.longhaul.chaos.cluster.aim.LinkMoves.Move;
 import dev.longhaul.chaos.cluster.aim.OneWayMoves;
-import dev.longhaul.chaos.cluster.aim.SiteLinks;
-import dev.longhaul.chaos.cluster.place.Layout;
+import dev.longhaul.chaos.cluster.network.Network.Moment;
+import dev.longhaul.chaos.cluster.runtime.Layout;
 import dev.longhaul.chaos.fault.Effect;
 import dev.longhaul.chaos.fault.Fault;
 import dev.longhaul.chaos.fault.Target;
 import dev.longhaul.chaos.fault.Trouble;
 import dev.longhaul.chaos.fault.Which;
-import dev.longhaul.chaos.network.Network.Moment;
 import dev.longhaul.chaos.random.Streams;
 import dev.longhaul.links.LinkException;
 import dev.longhaul.regions.LinkId;

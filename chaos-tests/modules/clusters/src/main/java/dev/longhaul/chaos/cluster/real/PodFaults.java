@@ -1,9 +1,9 @@
 package dev.longhaul.chaos.cluster.real;
 
+import dev.longhaul.chaos.cluster.Aim;
 import dev.longhaul.chaos.cluster.Deployment;
-import dev.longhaul.chaos.cluster.aim.Aim;
-import dev.longhaul.chaos.compose.RunningPlatform;
-import dev.longhaul.chaos.engine.EngineException;
+import dev.longhaul.chaos.container.EngineException;
+import dev.longhaul.chaos.container.compose.RunningPlatform;
 import dev.longhaul.chaos.fault.Effect;
 import dev.longhaul.chaos.fault.Fault;
 import java.util.function.LongSupplier;

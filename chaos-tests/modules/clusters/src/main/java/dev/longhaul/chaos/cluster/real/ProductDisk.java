@@ -2,9 +2,9 @@ package dev.longhaul.chaos.cluster.real;
 
 import dev.longhaul.chaos.cluster.ClusterFailure;
 import dev.longhaul.chaos.cluster.aim.BentNode;
-import dev.longhaul.chaos.engine.DiskInjector;
+import dev.longhaul.chaos.cluster.runtime.NodeRuntime;
+import dev.longhaul.chaos.container.DiskInjector;
 import dev.longhaul.chaos.fault.Fault;
-import dev.longhaul.chaos.runtime.NodeRuntime;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;

@@ -2,10 +2,10 @@ package dev.longhaul.chaos.cluster.real;
 
 import dev.longhaul.chaos.cluster.ClusterFailure;
 import dev.longhaul.chaos.cluster.Journal;
+import dev.longhaul.chaos.cluster.runtime.NodeRuntime;
 import dev.longhaul.chaos.fault.Effect;
 import dev.longhaul.chaos.fault.Fault;
 import dev.longhaul.chaos.fault.FaultKind;
-import dev.longhaul.chaos.runtime.NodeRuntime;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;

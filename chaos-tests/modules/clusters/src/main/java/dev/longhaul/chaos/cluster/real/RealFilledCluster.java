@@ -2,7 +2,7 @@ package dev.longhaul.chaos.cluster.real;
 
 import dev.longhaul.chaos.cluster.DataStore;
 import dev.longhaul.chaos.cluster.FilledCluster;
-import dev.longhaul.chaos.engine.Ran;
+import dev.longhaul.chaos.container.Ran;
 import dev.longhaul.chaos.fault.Strain;
 import dev.longhaul.regions.LinkId;
 import dev.longhaul.results.record.FillRecord;

@@ -1,10 +1,10 @@
 package dev.longhaul.chaos.cluster.real;
 
 import dev.longhaul.chaos.cluster.ClusterFailure;
-import dev.longhaul.chaos.cluster.place.Signals;
-import dev.longhaul.chaos.engine.EngineException;
-import dev.longhaul.chaos.engine.SpareStart;
-import dev.longhaul.chaos.runtime.SpareSource;
+import dev.longhaul.chaos.cluster.runtime.Signals;
+import dev.longhaul.chaos.cluster.runtime.SpareSource;
+import dev.longhaul.chaos.container.EngineException;
+import dev.longhaul.chaos.container.SpareStart;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.BlockingDeque;

@@ -1,13 +1,13 @@
 package dev.longhaul.chaos.cluster.real;
 
-import dev.longhaul.chaos.cluster.place.NodeProcess;
-import dev.longhaul.chaos.engine.ClientLaunch;
-import dev.longhaul.chaos.engine.DiskInjector;
-import dev.longhaul.chaos.engine.Launch;
-import dev.longhaul.chaos.engine.Ran;
-import dev.longhaul.chaos.network.Network;
-import dev.longhaul.chaos.runtime.NodeRuntime;
-import dev.longhaul.chaos.runtime.SpareSource;
+import dev.longhaul.chaos.cluster.network.Network;
+import dev.longhaul.chaos.cluster.runtime.NodeProcess;
+import dev.longhaul.chaos.cluster.runtime.NodeRuntime;
+import dev.longhaul.chaos.cluster.runtime.SpareSource;
+import dev.longhaul.chaos.container.ClientLaunch;
+import dev.longhaul.chaos.container.DiskInjector;
+import dev.longhaul.chaos.container.Launch;
+import dev.longhaul.chaos.container.Ran;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;

@@ -1,13 +1,13 @@
 package dev.longhaul.chaos.cluster.simulated;
 
+import dev.longhaul.chaos.client.LoadSite;
 import dev.longhaul.chaos.cluster.Simulated;
-import dev.longhaul.chaos.simulation.DiskModel;
-import dev.longhaul.chaos.simulation.LinkMode;
-import dev.longhaul.chaos.simulation.Setup;
-import dev.longhaul.chaos.simulation.Simulation;
-import dev.longhaul.chaos.simulation.invariant.Invariant;
-import dev.longhaul.chaos.simulation.invariant.paxos.PaxosInvariants;
-import dev.longhaul.chaos.workload.LoadSite;
+import dev.longhaul.chaos.simulator.DiskModel;
+import dev.longhaul.chaos.simulator.Invariant;
+import dev.longhaul.chaos.simulator.LinkMode;
+import dev.longhaul.chaos.simulator.Setup;
+import dev.longhaul.chaos.simulator.Simulation;
+import dev.longhaul.chaos.simulator.invariant.PaxosInvariants;
 import dev.longhaul.paxos.Options;
 import java.util.List;
 

@@ -1,14 +1,14 @@
 package dev.longhaul.chaos.cluster.simulated;
 
+import dev.longhaul.chaos.client.LoadSite;
 import dev.longhaul.chaos.cluster.NodeOptions;
 import dev.longhaul.chaos.cluster.Protections;
-import dev.longhaul.chaos.simulation.DiskModel;
-import dev.longhaul.chaos.simulation.LinkMode;
-import dev.longhaul.chaos.simulation.Node;
-import dev.longhaul.chaos.simulation.Setup;
-import dev.longhaul.chaos.simulation.Simulation;
-import dev.longhaul.chaos.simulation.invariant.Invariant;
-import dev.longhaul.chaos.workload.LoadSite;
+import dev.longhaul.chaos.simulator.DiskModel;
+import dev.longhaul.chaos.simulator.Invariant;
+import dev.longhaul.chaos.simulator.LinkMode;
+import dev.longhaul.chaos.simulator.Node;
+import dev.longhaul.chaos.simulator.Setup;
+import dev.longhaul.chaos.simulator.Simulation;
 import dev.longhaul.raft.Options;
 import dev.longhaul.raft.ServerId;
 import dev.longhaul.results.record.Timeouts;

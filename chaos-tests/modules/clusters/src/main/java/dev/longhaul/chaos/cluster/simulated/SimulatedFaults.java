@@ -1,17 +1,17 @@
 package dev.longhaul.chaos.cluster.simulated;
 
+import dev.longhaul.chaos.cluster.Aim;
 import dev.longhaul.chaos.cluster.ClusterView;
-import dev.longhaul.chaos.cluster.aim.Aim;
+import dev.longhaul.chaos.cluster.CutLinks;
 import dev.longhaul.chaos.cluster.aim.BentNode;
-import dev.longhaul.chaos.cluster.aim.CutLinks;
 import dev.longhaul.chaos.cluster.aim.LastingFaults;
 import dev.longhaul.chaos.cluster.aim.Roles;
 import dev.longhaul.chaos.fault.DiskTrouble;
 import dev.longhaul.chaos.fault.Effect;
 import dev.longhaul.chaos.fault.Fault;
 import dev.longhaul.chaos.random.Streams;
-import dev.longhaul.chaos.simulation.Host;
-import dev.longhaul.chaos.simulation.Simulation;
+import dev.longhaul.chaos.simulator.Host;
+import dev.longhaul.chaos.simulator.Simulation;
 import dev.longhaul.results.record.FaultNature;
 import dev.longhaul.results.record.RunEvent;
 import java.util.ArrayList;

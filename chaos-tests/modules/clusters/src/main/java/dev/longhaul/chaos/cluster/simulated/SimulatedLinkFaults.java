@@ -1,16 +1,16 @@
 package dev.longhaul.chaos.cluster.simulated;
 
-import dev.longhaul.chaos.cluster.aim.Aim;
-import dev.longhaul.chaos.cluster.aim.CutLinks;
+import dev.longhaul.chaos.cluster.Aim;
+import dev.longhaul.chaos.cluster.CutLinks;
+import dev.longhaul.chaos.cluster.SiteLinks;
 import dev.longhaul.chaos.cluster.aim.LinkMoves;
 import dev.longhaul.chaos.cluster.aim.OneWayMoves;
-import dev.longhaul.chaos.cluster.aim.SiteLinks;
+import dev.longhaul.chaos.cluster.network.Capability;
 import dev.longhaul.chaos.fault.Effect;
 import dev.longhaul.chaos.fault.Fault;
 import dev.longhaul.chaos.fault.Trouble;
-import dev.longhaul.chaos.network.Capability;
 import dev.longhaul.chaos.random.Streams;
-import dev.longhaul.chaos.simulation.Simulation;
+import dev.longhaul.chaos.simulator.Simulation;
 import dev.longhaul.regions.LinkId;
 import java.util.ArrayDeque;
 import java.util.Deque;

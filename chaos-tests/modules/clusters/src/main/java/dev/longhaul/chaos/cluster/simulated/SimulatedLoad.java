@@ -1,12 +1,12 @@
 package dev.longhaul.chaos.cluster.simulated;
 
-import dev.longhaul.chaos.simulation.SimTransport;
-import dev.longhaul.chaos.simulation.Simulation;
-import dev.longhaul.chaos.workload.ClientGroup;
-import dev.longhaul.chaos.workload.Load;
+import dev.longhaul.chaos.client.ClientGroup;
+import dev.longhaul.chaos.client.Load;
+import dev.longhaul.chaos.client.LoadSite;
+import dev.longhaul.chaos.client.Transport;
+import dev.longhaul.chaos.simulator.SimTransport;
+import dev.longhaul.chaos.simulator.Simulation;
 import dev.longhaul.chaos.workload.LoadReport;
-import dev.longhaul.chaos.workload.LoadSite;
-import dev.longhaul.chaos.workload.Transport;
 import dev.longhaul.chaos.workload.Workload;
 import java.util.Set;
 import java.util.function.BiConsumer;

@@ -1,10 +1,10 @@
 package dev.longhaul.chaos.cluster.simulated;
 
-import dev.longhaul.chaos.simulation.DiskModel;
-import dev.longhaul.chaos.simulation.Setup;
-import dev.longhaul.chaos.simulation.Simulation;
-import dev.longhaul.chaos.simulation.invariant.Invariant;
-import dev.longhaul.chaos.workload.LoadSite;
+import dev.longhaul.chaos.client.LoadSite;
+import dev.longhaul.chaos.simulator.DiskModel;
+import dev.longhaul.chaos.simulator.Invariant;
+import dev.longhaul.chaos.simulator.Setup;
+import dev.longhaul.chaos.simulator.Simulation;
 import java.util.List;
 
 /** What the nodes of a simulated cluster run, and what follows from that. */

@@ -1,8 +1,8 @@
 package dev.longhaul.chaos.cluster.simulated;
 
-import dev.longhaul.chaos.simulation.Simulation;
-import dev.longhaul.chaos.simulation.invariant.Invariant;
-import dev.longhaul.chaos.simulation.invariant.Invariants;
+import dev.longhaul.chaos.simulator.Invariant;
+import dev.longhaul.chaos.simulator.Simulation;
+import dev.longhaul.chaos.simulator.invariant.Invariants;
 import dev.longhaul.raft.Configuration;
 import dev.longhaul.raft.ServerId;
 import dev.longhaul.regions.NodeRole;

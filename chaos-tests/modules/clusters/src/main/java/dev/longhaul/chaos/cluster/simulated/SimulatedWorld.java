@@ -2,7 +2,7 @@ package dev.longhaul.chaos.cluster.simulated;
 
 import dev.longhaul.chaos.cluster.aim.Strains;
 import dev.longhaul.chaos.fault.Strain;
-import dev.longhaul.chaos.simulation.Simulation;
+import dev.longhaul.chaos.simulator.Simulation;
 import dev.longhaul.regions.Change;
 import dev.longhaul.regions.Changes;
 import dev.longhaul.regions.DelaySchedule;

@@ -1,6 +1,11 @@
 package dev.longhaul.chaos.cluster.aim;
 
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import dev.longhaul.chaos.cluster.Aim;
 import dev.longhaul.chaos.cluster.ClusterView;
+import dev.longhaul.chaos.cluster.CutLinks;
 import dev.longhaul.chaos.fault.Fault;
 import dev.longhaul.chaos.fault.Target;
 import dev.longhaul.chaos.fault.Trouble;
@@ -19,8 +24,6 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
-import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertTrue;
 
 class RolesTest {
     private final Roles roles = new Roles(World.load("us-eu-ap"), new Streams(3).generator());

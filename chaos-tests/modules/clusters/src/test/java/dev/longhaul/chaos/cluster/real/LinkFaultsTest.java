@@ -2,9 +2,9 @@ package dev.longhaul.chaos.cluster.real;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import dev.longhaul.chaos.cluster.network.Network.Moment;
 import dev.longhaul.chaos.fault.Fault;
 import dev.longhaul.chaos.fault.Target;
-import dev.longhaul.chaos.network.Network.Moment;
 import dev.longhaul.regions.LinkId;
 import java.util.List;
 import org.junit.jupiter.api.Test;

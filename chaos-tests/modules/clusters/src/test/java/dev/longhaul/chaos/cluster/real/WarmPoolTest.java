@@ -3,11 +3,11 @@ package dev.longhaul.chaos.cluster.real;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.longhaul.chaos.cluster.ClusterFailure;
-import dev.longhaul.chaos.cluster.place.NodeInHarness;
-import dev.longhaul.chaos.cluster.place.NodeProcess;
-import dev.longhaul.chaos.engine.SpareStart;
-import dev.longhaul.chaos.runtime.NodeRuntime;
-import dev.longhaul.chaos.runtime.SpareSource;
+import dev.longhaul.chaos.cluster.runtime.NodeInHarness;
+import dev.longhaul.chaos.cluster.runtime.NodeProcess;
+import dev.longhaul.chaos.cluster.runtime.NodeRuntime;
+import dev.longhaul.chaos.cluster.runtime.SpareSource;
+import dev.longhaul.chaos.container.SpareStart;
 import java.lang.reflect.Proxy;
 import java.util.List;
 import java.util.Optional;

@@ -1,5 +1,0 @@
-/**
- * Systems that run already, whose faults somebody or something else carries out. Start at
- * {@link dev.longhaul.chaos.cluster.installed.InstalledBackend}.
- */
-package dev.longhaul.chaos.cluster.installed;

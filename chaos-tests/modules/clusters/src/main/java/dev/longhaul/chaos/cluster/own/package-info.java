@@ -1,5 +1,0 @@
-/**
- * Longhaul's own node as one system among others: how it is started, and what its event feed tells. Start at
- * {@link dev.longhaul.chaos.cluster.own.OwnSystem}.
- */
-package dev.longhaul.chaos.cluster.own;

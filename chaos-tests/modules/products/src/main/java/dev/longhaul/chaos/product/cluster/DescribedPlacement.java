@@ -1,0 +1,77 @@
+package dev.longhaul.chaos.product.cluster;
+
+import dev.longhaul.chaos.cluster.ClusterFailure;
+import dev.longhaul.chaos.cluster.CompanionPlacement;
+import dev.longhaul.chaos.cluster.Deployment;
+import dev.longhaul.chaos.cluster.Ground;
+import dev.longhaul.chaos.container.Ran;
+import dev.longhaul.chaos.product.descriptor.Procedures;
+import dev.longhaul.chaos.product.request.ClusterNames;
+import dev.longhaul.results.record.RunEvent;
+import java.time.Duration;
+import java.util.Map;
+import java.util.Optional;
+import java.util.regex.Matcher;
+import java.util.stream.IntStream;
+
+/** Runs a descriptor's {@code placement} command in one cluster. */
+final class DescribedPlacement implements CompanionPlacement {
+    private static final Duration TIMEOUT = Duration.ofSeconds(30);
+    private static final int MAX_NOTE_LENGTH = 300;
+
+    private final Procedures.Placement placement;
+    private final ClusterNames names;
+    private final Ground ground;
+    private final Deployment.Observer observer;
+    private final int first;
+    private boolean givenUp;
+
+    DescribedPlacement(Procedures.Placement placement, ClusterNames names, Ground ground,
+            Deployment.Observer observer) {
+        this.placement = placement;
+        this.names = names;
+        this.ground = ground;
+        this.observer = observer;
+        first = IntStream.range(0, names.size()).filter(one -> names.kind(one).name().equals(placement.kind()))
+                .findFirst().orElseThrow();
+    }
+
+    boolean isActive() {
+        return !givenUp;
+    }
+
+    @Override
+    public String region() {
+        return ground.region(first);
+    }
+
+    @Override
+    public Optional<String> attempt() {
+        Map<String, String> values = names.of(first);
+        Ran ran = ClusterFailure.whileDoing("placing " + placement.kind(),
+                () -> ground.run(first, placement.run().stream().map(word -> word.with(values)).toList(), TIMEOUT));
+        if (!ran.good()) {
+            return Optional.of("the 'placement' command " + DescribedStep.told(ran, names));
+        }
+        if (!ran.printed().isBlank()) {
+            observer.note(RunEvent.Note.Kind.FACT, withRegions(ran.printed()));
+        }
+        return Optional.empty();
+    }
+
+    private String withRegions(String printed) {
+        String text = names.withoutSecrets(printed).strip().replaceAll("\\s+", " ");
+        for (int process = 0; process < names.size(); process++) {
+            text = text.replaceAll("\\b" + ClusterNames.node(process) + "\\b",
+                    Matcher.quoteReplacement(ground.region(process)));
+        }
+        return text.substring(0, Math.min(MAX_NOTE_LENGTH, text.length()));
+    }
+
+    @Override
+    public void giveUp(String why) {
+        givenUp = true;
+        observer.note(RunEvent.Note.Kind.WARNING,
+                "Longhaul could not place " + placement.kind() + ", so latencies may not be comparable: " + why);
+    }
+}

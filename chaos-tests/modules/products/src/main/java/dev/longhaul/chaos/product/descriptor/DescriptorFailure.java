@@ -1,0 +1,14 @@
+package dev.longhaul.chaos.product.descriptor;
+
+/**
+ * A system serves, and its descriptor makes something else of what it says: nothing that was read by it is to be believed. The message begins with file,
+ * line and key.
+ */
+public final class DescriptorFailure extends SystemFailure {
+    private static final long serialVersionUID = 1L;
+
+    /** @param message with the place that is wrong, and what would be right */
+    public DescriptorFailure(String message) {
+        super(message);
+    }
+}

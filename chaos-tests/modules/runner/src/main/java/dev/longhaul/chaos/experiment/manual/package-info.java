@@ -1,5 +1,0 @@
-/**
- * The commands {@code up}, {@code fault} and {@code exec}: a cluster that keeps running while a user injects faults by
- * hand. Start with {@link dev.longhaul.chaos.experiment.manual.ManualRun}.
- */
-package dev.longhaul.chaos.experiment.manual;

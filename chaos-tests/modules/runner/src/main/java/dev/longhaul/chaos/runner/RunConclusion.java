@@ -1,0 +1,98 @@
+package dev.longhaul.chaos.runner;
+
+import dev.longhaul.chaos.input.RunConfig;
+import dev.longhaul.chaos.input.Settings;
+import dev.longhaul.chaos.product.descriptor.ConfigurationFile;
+import dev.longhaul.chaos.runner.Experiment.Finished;
+import dev.longhaul.chaos.runner.console.Console;
+import dev.longhaul.chaos.runner.console.ExitCode;
+import dev.longhaul.chaos.runner.console.Summary;
+import dev.longhaul.results.figure.Documented;
+import dev.longhaul.results.measure.Analysis;
+import dev.longhaul.results.page.Report;
+import dev.longhaul.results.page.section.RecordInputs;
+import dev.longhaul.results.record.Run;
+import dev.longhaul.results.record.RunHeader;
+import dev.longhaul.results.record.RunReader;
+import dev.longhaul.results.record.store.RunWriter;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Instant;
+import java.util.List;
+
+/** Analyzes a run after its last trial, writes the report, and decides the exit code. */
+record RunConclusion(RunConfig config, Console console, RunWriter writer, Header header, ShutdownHook stop) {
+    /** @param failed whether the harness failed during the trials */
+    Finished conclude(boolean failed) throws IOException {
+        try {
+            Run run = RunReader.readOwn(writer.directory())
+                    .withHeader(header.ended(failed ? ExitCode.HARNESS_FAILED : ExitCode.AS_WANTED));
+            Analysis analysis = Analysis.of(run);
+            return writer.failure().isEmpty()
+                    ? finish(analysis, failed)
+                    : cutShort(analysis);
+        } catch (OutOfMemoryError tooLarge) {
+            return tooLarge(failed);
+        }
+    }
+
+    /** There is a run, and no room in memory to judge it: another process may have it. */
+    private Finished tooLarge(boolean failed) throws IOException {
+        Path directory = writer.directory();
+        ExitCode exit = failed ? ExitCode.HARNESS_FAILED : ExitCode.UNKNOWN;
+        RunHeader ended = header.ended(exit);
+        stop.header(ended);
+        console.block("UNKNOWN: the run is too large to analyze in " + (Runtime.getRuntime().maxMemory() >> 20)
+                + " MiB of heap. All data is saved in " + directory
+                + ". Set a larger heap with JAVA_TOOL_OPTIONS=-XmxSIZE, then run 'longhaul recheck "
+                + ConfigurationFile.word(directory.toString())
+                + "' and 'longhaul report " + ConfigurationFile.word(directory.toString()) + "'.");
+        return new Finished(directory, directory, Analysis.of(Run.of(directory, ended)), exit);
+    }
+
+    /** The disk took no more: the verdict is of what it has, and open unless that is a violation. */
+    private Finished cutShort(Analysis analysis) {
+        Path directory = writer.directory();
+        ExitCode exit = ExitCode.of(analysis, false) == ExitCode.UNSAFE ? ExitCode.UNSAFE : ExitCode.UNKNOWN;
+        String end = "";
+        try {
+            stop.header(header.cutShort(exit));
+        } catch (IOException full) {
+            end = " Longhaul could not record this failure in run.json either.";
+        }
+        console.block(System.lineSeparator() + Summary.of(analysis));
+        console.block("Run cut short: cannot write to " + directory + " (" + writer.failure().orElseThrow().getMessage()
+                + "). The data written so far is readable. Free some disk"
+                + " space, then repeat the run or run 'longhaul report " + ConfigurationFile.word(directory.toString())
+                + "'." + end);
+        return new Finished(directory, directory, analysis, exit);
+    }
+
+    private Finished finish(Analysis analysis, boolean failed) {
+        ExitCode exit = ExitCode.of(analysis, failed);
+        RunHeader ended = header.ended(exit);
+        Path report;
+        try {
+            if (config.find(Settings.DOCUMENTED).isPresent()) {
+                Documented.write(writer.directory(), config.get(Settings.DOCUMENTED));
+            }
+            keepRecordInputs(analysis);
+            report = Report.write(analysis.with(ended), writer.directory());
+            // last, with the room that is kept for it: what it says has to be true
+            stop.header(ended);
+        } catch (IOException full) {
+            writer.fail(full);
+            return cutShort(analysis);
+        }
+        console.block(System.lineSeparator() + Summary.ending(analysis.with(ended), report, console.verbose()));
+        return new Finished(writer.directory(), report, analysis, exit);
+    }
+
+    private void keepRecordInputs(Analysis analysis) throws IOException {
+        RecordInputs inputs = new RecordInputs("", Instant.now().toString(), List.of())
+                .with(config.find(Settings.AUTHOR), config.find(Settings.BASELINE));
+        if (inputs.requested() || analysis.cells().stream().anyMatch(result -> !result.cell().own())) {
+            inputs.write(writer.directory());
+        }
+    }
+}

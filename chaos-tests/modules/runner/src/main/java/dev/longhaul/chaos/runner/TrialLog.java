@@ -1,0 +1,269 @@
+package dev.longhaul.chaos.runner;
+
+import dev.longhaul.chaos.cluster.Cluster;
+import dev.longhaul.chaos.input.Suite;
+import dev.longhaul.chaos.input.schedule.Schedule;
+import dev.longhaul.chaos.input.schedule.ScheduleWriter;
+import dev.longhaul.chaos.plan.Block;
+import dev.longhaul.chaos.plan.Block.Step;
+import dev.longhaul.chaos.plan.Plan.CellPlan;
+import dev.longhaul.chaos.runner.console.Console;
+import dev.longhaul.chaos.runner.console.LiveFindings;
+import dev.longhaul.chaos.runner.console.Progress;
+import dev.longhaul.chaos.runner.console.Skip;
+import dev.longhaul.chaos.trial.Fill;
+import dev.longhaul.chaos.trial.TrialResult;
+import dev.longhaul.results.figure.statistics.Span;
+import dev.longhaul.results.page.document.Words;
+import dev.longhaul.results.record.Cell;
+import dev.longhaul.results.record.FaultRecord;
+import dev.longhaul.results.record.FillRecord;
+import dev.longhaul.results.record.HarnessFailure;
+import dev.longhaul.results.record.Measurement;
+import dev.longhaul.results.record.RunHeader.LeftOut;
+import dev.longhaul.results.record.SkipCause;
+import dev.longhaul.results.record.TrialKind;
+import dev.longhaul.results.record.TrialRecord;
+import dev.longhaul.results.record.store.RunWriter;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Consumer;
+import java.util.function.LongConsumer;
+import java.util.function.Predicate;
+import java.util.function.Supplier;
+
+/** Names trials, and records finished and skipped ones in the run directory and on the console. Thread-safe. */
+final class TrialLog {
+    /**
+     * What the console says about a finished trial.
+     *
+     * @param imprecise whether the measurement error is too large for the trial's timing to be used
+     */
+    record Line(TrialRecord trial, String kind, String result, boolean imprecise) {}
+
+    private final RunWriter writer;
+    private final Console console;
+    private final Set<Suite> suites;
+    private final ProgressLines lines;
+    private final AtomicInteger names = new AtomicInteger();
+    private final List<Span> inside = new ArrayList<>();
+    private final Map<Cell, List<LeftOut>> leftOut = new HashMap<>();
+    private final List<HarnessFailure> failures = new CopyOnWriteArrayList<>();
+    private final Map<Cell, String> givenUp = new ConcurrentHashMap<>();
+
+    TrialLog(RunWriter writer, Console console, Set<Suite> suites, Supplier<Progress> progress) {
+        this.writer = writer;
+        this.console = console;
+        this.suites = suites;
+        this.lines = new ProgressLines(console, progress, writer.plan());
+    }
+
+    /** So many names are taken. */
+    void goOn(int taken) {
+        names.set(taken);
+    }
+
+    /** A name that no other trial of the run has. */
+    String nextName() {
+        return "t" + names.incrementAndGet();
+    }
+
+    /** Returns false once a write to the run directory has failed. */
+    boolean isWritable() {
+        return writer.failure().isEmpty();
+    }
+
+    /** Time in which at least one world was inside a trial, in nanoseconds. */
+    long inside() {
+        synchronized (inside) {
+            return covered(inside);
+        }
+    }
+
+    /** How much time the spans cover together, each moment counted once. */
+    static long covered(List<Span> spans) {
+        long covered = 0;
+        long until = Long.MIN_VALUE;
+        for (Span span : spans.stream().sorted(Comparator.comparingLong(Span::from)).toList()) {
+            covered += Math.max(0, span.to() - Math.max(span.from(), until));
+            until = Math.max(until, span.to());
+        }
+        return covered;
+    }
+
+    /** Runs the loading of a fill, and shows its progress in place of the trials'. */
+    void loading(Cell cell, FillRecord fill, Consumer<LongConsumer> loading) {
+        String label = writer.plan().label(cell);
+        long begun = System.nanoTime();
+        AtomicLong done = new AtomicLong();
+        String unit = fill.extras().isEmpty() ? "keys loaded" : "objects loaded";
+        console.line(label + ": loading " + fill.label() + ", without link latency");
+        console.during(
+                () -> Progress.byPace(unit, done.intValue(), (int) Fill.objects(fill), System.nanoTime() - begun),
+                () -> loading.accept(done::addAndGet));
+        console.line(label + ": " + done + " " + unit + " in " + Console.time(System.nanoTime() - begun));
+    }
+
+    /** Keeps the schedule of the next trial as a file that can be given to another run. */
+    void playing(Schedule schedule) {
+        try {
+            ScheduleWriter.write(schedule, writer.directory().resolve("schedules"));
+        } catch (IOException lost) {
+            writer.fail(lost);
+            throw new UncheckedIOException("cannot save schedule " + schedule.name(), lost);
+        }
+    }
+
+    /** Returns the names of the suites that a trial feeds. */
+    List<String> suites(TrialKind kind, List<FaultRecord> faults, Optional<Schedule> schedule) {
+        List<String> fed = new ArrayList<>(Suite.fedBy(kind, faults.stream().map(FaultRecord::kind).toList(), suites));
+        schedule.filter(one -> !one.procedure().isEmpty()).ifPresent(any -> fed.add(Suite.MAINTENANCE.text()));
+        return fed;
+    }
+
+    /** Writes a trial that has ended and returns its line for {@link #print}. */
+    Line write(Cluster cluster, CellPlan plan, TrialKind kind, Optional<Schedule> schedule, String name, long seed,
+            ClusterRecorder flight, TrialResult result) {
+        Cell cell = plan.cell();
+        List<FaultRecord> faults = result.faults(cluster, name);
+        List<String> fed = suites(kind, faults, schedule);
+        TrialRecord trial = result.record(cluster, name, cell, kind, fed, seed, plan.in(cluster.world()).cap(kind));
+        faults.forEach(writer::accept);
+        writer.accept(trial);
+        synchronized (inside) {
+            inside.add(new Span(result.begun(), result.phases().end()));
+        }
+        return new Line(trial, Words.kind(kind, writer.plan(), trial.cell()), flight.told(trial, faults),
+                flight.latest().filter(measured -> !measured.exact()).isPresent());
+    }
+
+    /** @param repeats whether the trial will be repeated */
+    void print(Block block, Line line, boolean repeats) {
+        lines.trial(block, line, repeats);
+    }
+
+    void loweredLoad(Measurement.SustainedLoad load) {
+        lines.loweredLoad(load);
+    }
+
+    /** Prints what a cluster has shown since its last findings. */
+    void print(Cell cell, List<LiveFindings.Finding> findings) {
+        findings.forEach(finding -> lines.found(cell, finding));
+    }
+
+    void planned(int blocks) {
+        lines.planned(blocks);
+    }
+
+    void blockEnded(Block block) {
+        lines.blockEnded(block);
+    }
+
+    /** Removes all pending trials of a configuration, and records why. */
+    void skip(Backlog backlog, Skip why) {
+        skip(backlog, step -> true, why);
+    }
+
+    /** Removes the matching pending trials of a configuration, and records why. */
+    void skip(Backlog backlog, Predicate<Step> steps, Skip why) {
+        Cell cell = backlog.plan().cell();
+        Map<TrialKind, Integer> skipped = backlog.remove(steps);
+        if (!backlog.plan().rounds().endless() && !skipped.isEmpty()) {
+            leftOut(cell, skipped, why);
+            lines.skipped(cell, skipped, why);
+        } else if (!skipped.isEmpty() && why.cause() != SkipCause.ABORTED) {
+            // Endless schedules are meant to end with the run's time.
+            leftOut(cell, Map.of(TrialKind.SCHEDULE, 0), why);
+            console.line(writer.plan().label(cell) + ": skipped all further trials: " + why.text());
+        }
+    }
+
+    /** Ends a simulated configuration that has violated an invariant. */
+    void violated(Backlog backlog, String what) {
+        console.line(writer.plan().label(backlog.plan().cell()) + ": VIOLATED: " + what);
+        skip(backlog, Skip.because("an invariant was violated: " + what));
+    }
+
+    /** Records and announces a retry on a new cluster; false if this configuration has had its one retry. */
+    synchronized boolean retries(Backlog backlog, String why) {
+        String label = writer.plan().label(backlog.plan().cell());
+        if (failures.stream().anyMatch(earlier -> earlier.where().equals(label))) {
+            return false;
+        }
+        HarnessFailure failure = new HarnessFailure(label, why, true);
+        failures.add(failure);
+        console.line(label + ": retrying on a new cluster after a harness failure: " + failure.cause());
+        return true;
+    }
+
+    /** Ends a configuration after an unexpected exception. A full disk is reported elsewhere. */
+    void crashed(Backlog backlog, Throwable failure) {
+        if (isWritable()) {
+            String label = writer.plan().label(backlog.plan().cell());
+            failures.add(new HarnessFailure(label, failure.toString(), false));
+            console.failure("HARNESS FAILED in " + label + ":", failure);
+            skip(backlog, Skip.because(HarnessFailure.LEFT_OUT + failure));
+        }
+    }
+
+    List<HarnessFailure> failures() {
+        return List.copyOf(failures);
+    }
+
+    /** Ends a configuration in which the harness has failed. */
+    void failed(Backlog backlog, String why) {
+        String label = writer.plan().label(backlog.plan().cell());
+        console.line(label + ": HARNESS FAILED: " + why);
+        failures.add(new HarnessFailure(label, why, false));
+        skip(backlog, Skip.because(HarnessFailure.LEFT_OUT + why));
+    }
+
+    /** Ends a configuration whose product has failed. Its earlier trials stay valid, and the run continues. */
+    void notMeasured(Backlog backlog, String why) {
+        // Several clusters of a product may fail in the same way.
+        if (givenUp.putIfAbsent(backlog.plan().cell(), oneLine(why)) == null) {
+            console.line(writer.plan().label(backlog.plan().cell()) + ": NOT MEASURED: "
+                    + why.strip().replaceAll("\\R", "\n            "));
+        }
+        skip(backlog, Skip.because(oneLine(why)));
+    }
+
+    /** Keeps only the first of the quoted log lines, which are indented by four spaces under a title. */
+    static String oneLine(String why) {
+        return why.strip().replaceFirst("(?s)\\.?\n  [^\n]*:\n    ([^\n]*).*?(\n  Full log|$)", ": $1$2")
+                .replaceAll("\\s*\\R\\s*", " | ");
+    }
+
+    /** Returns why Longhaul stopped testing each such configuration. */
+    Map<Cell, String> givenUp() {
+        return Map.copyOf(givenUp);
+    }
+
+    private void leftOut(Cell cell, Map<TrialKind, Integer> trials, Skip why) {
+        synchronized (leftOut) {
+            trials.forEach((kind, count) -> leftOut.computeIfAbsent(cell, c -> new ArrayList<>())
+                    .add(new LeftOut(kind, count, why.text(), why.cause())));
+        }
+    }
+
+    /** The trials that were planned and did not run, by cell. */
+    Map<Cell, List<LeftOut>> leftOut() {
+        Map<Cell, List<LeftOut>> copy = new HashMap<>();
+        synchronized (leftOut) {
+            leftOut.forEach((cell, left) -> copy.put(cell, List.copyOf(left)));
+        }
+        return copy;
+    }
+
+}

@@ -1,0 +1,236 @@
+package dev.longhaul.chaos.runner.console;
+
+import dev.longhaul.results.figure.Figure;
+import dev.longhaul.results.figure.FigureSet;
+import dev.longhaul.results.figure.Figures;
+import dev.longhaul.results.figure.run.RecoveryTimes;
+import dev.longhaul.results.figure.run.RecoveryTimes.Stage;
+import dev.longhaul.results.figure.statistics.Sample;
+import dev.longhaul.results.page.document.Prose;
+import dev.longhaul.results.page.document.TerminalText;
+import dev.longhaul.results.page.document.Words;
+import dev.longhaul.results.page.section.KernelAdvice;
+import dev.longhaul.results.page.section.RecoveryText;
+import dev.longhaul.results.page.section.ToleranceSection;
+import dev.longhaul.results.page.section.ToleranceText;
+import dev.longhaul.results.page.text.Facts;
+import dev.longhaul.results.page.text.FigureText;
+import dev.longhaul.results.page.text.ObjectiveText;
+import dev.longhaul.results.record.Cell;
+import dev.longhaul.results.record.DisturbanceKind;
+import dev.longhaul.results.record.EarlierVariant;
+import dev.longhaul.results.record.TrialKind;
+import dev.longhaul.results.verdict.Criterion;
+import dev.longhaul.results.verdict.Status;
+import java.nio.charset.Charset;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** Formats the {@link FigureSet} of a run for the console, with one row per configuration. It computes no figure. */
+final class FigureTables {
+    private static final String NONE = "-";
+    private static final String FROM = "from ";
+    private static final String FROM_LEGEND = "from T: no election in steady state, but a leader silence of over T can"
+            + " cause one.";
+
+    private record Column(String head, Function<FigureSet, String> value) {}
+
+    private final Facts facts;
+    private final boolean verbose;
+    private final List<FigureSet> all;
+
+    FigureTables(Facts facts, boolean verbose) {
+        this.facts = facts;
+        this.verbose = verbose;
+        all = facts.analysis.cells().stream().filter(result -> !facts.byTarget().contains(result))
+                .map(result -> facts.figures(result.cell())).toList();
+    }
+
+    /** Returns whether one table must do: a comparison of timeouts has many rows. */
+    boolean brief() {
+        return !verbose && facts.comparesTimeouts();
+    }
+
+    /** The headline figures and the verdicts. */
+    String main() {
+        if (all.isEmpty() && !facts.byTarget().isEmpty()) {
+            return "";
+        }
+        // The names of systems leave no room for read downtime, which then has a table of its own.
+        List<Figure> shown = Figures.columns(all, Figures.SERVICE_RECOVERY, Figures.REDUNDANCY_RECOVERY,
+                Figures.CATCH_UP, Figures.TOLERANCE, Figures.EXPECTED_ELECTIONS, Figures.EXPECTED_DOWNTIME).stream()
+                .filter(one -> !namesSystems() && !brief() || !Figures.READ_DOWNTIME.contains(one))
+                .toList();
+        boolean rates = shown.contains(Figures.SPURIOUS_ELECTIONS) && (facts.backend().simulated()
+                || all.stream().anyMatch(row -> row.get(Figures.SPURIOUS_ELECTIONS).simulated()));
+        // Two-line headings keep the columns narrow.
+        List<Column> columns = Stream.concat(
+                shown.stream().map(figure -> column(figure.label().replaceFirst("( |(?<=-))(?=\\w+$)", "\n"), figure)),
+                Stream.of(new Column("Verdict", row -> verdict(facts.status(row.result()))))).toList();
+        String table = table("Configuration\n(timeouts in ms)", columns);
+        String legend = (table.contains(FROM) ? FROM_LEGEND : "") + (table.contains("*") ? " * Simulated." : "");
+        return table + Stream.concat(
+                shown.stream().filter(any -> verbose).map(figure -> FigureText.definition(figure, facts.header())),
+                Stream.of(legend.strip(), rates && verbose ? Words.SIMULATED_RATES : ""))
+                .filter(note -> !note.isEmpty()).map(note -> TerminalText.paragraph(note) + System.lineSeparator())
+                .collect(Collectors.joining());
+    }
+
+    private String cell(Figure figure, FigureSet row) {
+        if (figure == Figures.WRITE_LATENCY && !row.get(figure).measured() && !plans(row, TrialKind.WRITES)
+                && facts.withLatency(row) != row) {
+            // The topology's write latency is in the row of the setting that measured it.
+            return "";
+        }
+        return tolerated(row).filter(any -> figure == Figures.SPURIOUS_ELECTIONS)
+                .map(nanos -> FROM + ObjectiveText.silence(nanos) + (row.get(Figures.TOLERANCE).simulated() ? "*" : ""))
+                .orElseGet(() -> FigureText.terminal(figure, row));
+    }
+
+    /** Returns the silence that a configuration tolerates, if that says more than its count of zero elections. */
+    private Optional<Long> tolerated(FigureSet row) {
+        return facts.evaluation(row.result()).result(Criterion.SPURIOUS_ELECTIONS)
+                .filter(any -> brief() && row.get(Figures.SPURIOUS_ELECTIONS).measured()).stream()
+                .flatMapToLong(result -> result.tolerated().stream()).filter(nanos -> nanos > 0).boxed().findFirst();
+    }
+
+    private static boolean plans(FigureSet row, TrialKind kind) {
+        return Optional.ofNullable(row.result().trials().get(kind)).filter(count -> count.planned() > 0).isPresent();
+    }
+
+    /** One table for each Compose project. The other tables leave these out. */
+    String projects() {
+        return facts.byTarget().stream().map(result -> ServiceTable.of(facts, result))
+                .collect(Collectors.joining(System.lineSeparator()));
+    }
+
+    /** Write downtime by fault, which is how products are compared; empty for other runs without a region loss. */
+    String downtime() {
+        List<Column> writes = byFault(Figures.WRITE_DOWNTIME);
+        List<Column> reads = byFault(Figures.READ_DOWNTIME);
+        boolean wanted = namesSystems()
+                || all.stream().anyMatch(figures -> !figures.writeDowntime(TrialKind.REGION_LOSS).isEmpty());
+        String tables = (writes.isEmpty() ? "" : table("Median write downtime", writes))
+                + (reads.isEmpty() ? "" : table("Median read downtime", reads));
+        return wanted && !tables.isEmpty() ? tables + leaderlessNote() : "";
+    }
+
+    private List<Column> byFault(List<Figure> figures) {
+        return measured(figures.stream().map(figure -> column(
+                Words.sentence(Words.kind(figure.scope().fault().orElseThrow()).replace("leader ", "")), figure))
+                .toList());
+    }
+
+    /** Recovery by partition length, or else the headline of each product and recommended setting; then any advice. */
+    String recovery() {
+        List<List<String>> rows = new ArrayList<>();
+        for (FigureSet figures : all) {
+            Cell cell = figures.result().cell();
+            Optional<RecoveryTimes> headline = figures.recovery(Stage.SERVICE)
+                    .filter(any -> facts.products() || facts.hasBestTimeouts(cell))
+                    .filter(any -> !brief() || !RecoveryTimes.optimistic(facts.header()));
+            figures.recoveries().stream().filter(times -> times.fixedLength() || headline.equals(Optional.of(times)))
+                    .forEach(times -> rows.add(List.of("  " + cell.world() + " " + name(cell),
+                            RecoveryText.fault(times, figures.result().leaderless()), median(times.service()),
+                            median(times.redundancy()) + (times.caughtUp() ? "" : "*"))));
+        }
+        Stream<String> notes = rows.isEmpty()
+                ? Stream.empty()
+                : Stream.of(verbose ? RecoveryText.DEFINITION : "", RecoveryText.caveat(facts),
+                        rows.stream().anyMatch(row -> row.get(3).endsWith("*")) ? "* Catch-up not checked." : "");
+        rows.add(0, List.of(RecoveryText.marked("Median recovery", facts.header()), "Fault", "Service", "Redundancy"));
+        return (rows.size() == 1 ? "" : TerminalText.table(rows, TerminalText.WIDTH))
+                + Stream.concat(notes.filter(note -> !note.isEmpty()).map(TerminalText::paragraph), kernelAdvice())
+                        .map(note -> note + System.lineSeparator()).collect(Collectors.joining());
+    }
+
+    /** The tolerances, the forecasts, and what they mean for the recommendation. */
+    String tolerance() {
+        boolean inMainTable = all.stream().anyMatch(row -> tolerated(row).isPresent()) && all.stream()
+                .flatMap(row -> row.tolerances().reported().stream())
+                .allMatch(one -> one.kind() == DisturbanceKind.SILENCE)
+                && all.stream().allMatch(row -> row.forecast().isEmpty());
+        List<List<String>> rows = inMainTable ? List.of() : new ToleranceSection(facts).rows();
+        Stream<String> legend = rows.stream().flatMap(List::stream).filter(cell -> cell.endsWith("*")).limit(1)
+                .map(any -> "* Simulated.");
+        return (rows.isEmpty() ? "" : TerminalText.table(rows, TerminalText.WIDTH))
+                + Stream.concat(legend, new ToleranceText(facts).summary().stream())
+                        .map(line -> TerminalText.paragraph(line) + System.lineSeparator())
+                        .collect(Collectors.joining());
+    }
+
+    /** Catch-ups, node replacements and restores. */
+    String dataSize() {
+        return DataSizeTable.of(facts);
+    }
+
+    /** A command stays on one line, so that it can be copied. */
+    private Stream<String> kernelAdvice() {
+        KernelAdvice advice = new KernelAdvice(facts);
+        return Stream.concat(advice.findings().stream().map(Prose::plain).map(TerminalText::paragraph),
+                advice.hints().stream().map(hint -> TerminalText.paragraph(hint.text().plain())
+                        + hint.command().map(command -> System.lineSeparator() + "    " + command).orElse("")));
+    }
+
+    private String leaderlessNote() {
+        return all.stream().anyMatch(figures -> figures.result().leaderless())
+                ? "For a leaderless system, write downtime counts only the trials of the worst node."
+                        + System.lineSeparator()
+                : "";
+    }
+
+    private List<Column> measured(List<Column> columns) {
+        return columns.stream()
+                .filter(column -> all.stream().anyMatch(figures -> !column.value.apply(figures).equals(NONE))).toList();
+    }
+
+    private String table(String corner, List<Column> candidates) {
+        List<Column> columns = measured(candidates);
+        List<List<String>> rows = new ArrayList<>(List.of(row(corner, columns, Column::head)));
+        String topology = null;
+        for (FigureSet figures : all) {
+            Cell cell = figures.result().cell();
+            if (!cell.world().equals(topology)) {
+                topology = cell.world();
+                rows.add(row(topology, columns, column -> ""));
+            }
+            rows.add(row("  " + name(cell), columns, column -> column.value.apply(figures)));
+        }
+        return TerminalText.table(rows, TerminalText.WIDTH);
+    }
+
+    private static List<String> row(String first, List<Column> columns, Function<Column, String> text) {
+        return Stream.concat(Stream.of(first), columns.stream().map(text)).toList();
+    }
+
+    private boolean namesSystems() {
+        return all.stream().anyMatch(row -> !EarlierVariant.base(row.result().cell().system()).equals(Cell.OWN));
+    }
+
+    private String name(Cell cell) {
+        String system = namesSystems() ? EarlierVariant.base(cell.system()) + " " : "";
+        return system + cell.timeouts().label() + EarlierVariant.note(cell.system()) + switch (cell.protection()) {
+            case "all" -> "";
+            case "none" -> " unprotected";
+            default -> " " + cell.protection();
+        };
+    }
+
+    static String median(Sample sample) {
+        return sample.isEmpty() ? NONE : Words.middle(sample).replace("over ", ">") + " n=" + sample.n();
+    }
+
+    private Column column(String head, Figure figure) {
+        return new Column(head, figures -> cell(figure, figures));
+    }
+
+    /** An output that cannot encode the symbol would print "?", which is the symbol of another verdict. */
+    static String verdict(Status status) {
+        Charset output = Charset.forName(System.getProperty("stdout.encoding", Charset.defaultCharset().name()));
+        return output.newEncoder().canEncode(Status.PASS.symbol()) ? status.text() : status.label();
+    }
+}

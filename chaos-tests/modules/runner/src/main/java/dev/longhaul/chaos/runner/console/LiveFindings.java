@@ -1,0 +1,70 @@
+package dev.longhaul.chaos.runner.console;
+
+import dev.longhaul.results.figure.run.FaultTrial;
+import dev.longhaul.results.page.text.ServiceText;
+import dev.longhaul.results.record.Probe;
+import dev.longhaul.results.record.TrialKind;
+import dev.longhaul.results.record.TrialRecord;
+import dev.longhaul.results.safety.ProbeWrites;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+
+/** Finds the results that rule a system out while its cluster still runs, so that the user can stop there. */
+public final class LiveFindings {
+    /** The keys whose latest read-back showed damage, and that have not been reported. */
+    private final Set<String> damaged = new HashSet<>();
+    /** A cluster's last read-back finds these keys again, which says nothing about its latest trial. */
+    private final Set<String> reported = new HashSet<>();
+    private final List<Finding> pending = new ArrayList<>();
+    private String latestFault = "";
+    private TrialKind latestKind = TrialKind.QUIET;
+
+    /** @param subject equal for findings that repeat each other */
+    public record Finding(String subject, String text) {}
+
+    public synchronized void accept(Probe probe) {
+        if (probe.kind() == Probe.Kind.READ_BACK && probe.result() != Probe.Result.FAILED) {
+            if (ProbeWrites.showsDamage(probe)) {
+                damaged.add(probe.key());
+            } else {
+                damaged.remove(probe.key());
+            }
+        }
+    }
+
+    /**
+     * Takes a trial that has ended.
+     *
+     * @param fault what it hit, if it was one of several targets
+     */
+    public synchronized void accept(TrialRecord trial, Optional<FaultTrial> fault) {
+        latestKind = trial.kind();
+        latestFault = " after the " + fault.map(ServiceText::fault).orElse(trial.kind().label()) + " (trial "
+                + trial.trial() + ")";
+        fault.filter(FaultTrial::stoppedWrites).ifPresent(stopped -> pending.add(new Finding(stopped.target().name(),
+                (stopped.partial().isPresent() ? "a lasting partial outage: " : "a single point of failure: ")
+                        + ServiceText.worstCase(stopped) + " (trial " + trial.trial() + ")")));
+        if (fault.isEmpty() && trial.valid() && trial.outcome() == TrialRecord.Outcome.CENSORED
+                && trial.kind().takesTheLeader() && !trial.cell().yardstick()) {
+            pending.add(new Finding("outage " + trial.kind(), "an outage that lasted until the heal, "
+                    + Console.time(trial.phases().to() - trial.phases().from()) + latestFault));
+        }
+    }
+
+    /** Returns the findings since the last call. */
+    public synchronized List<Finding> take() {
+        damaged.removeAll(reported);
+        reported.addAll(damaged);
+        if (!damaged.isEmpty()) {
+            pending.add(new Finding("loss " + latestKind,
+                    TrialWords.count(damaged.size(), "acknowledged write") + " lost or damaged" + latestFault));
+        }
+        List<Finding> found = List.copyOf(pending);
+        pending.clear();
+        damaged.clear();
+        return found;
+    }
+}

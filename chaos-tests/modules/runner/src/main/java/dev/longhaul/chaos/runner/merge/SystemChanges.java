@@ -1,0 +1,59 @@
+package dev.longhaul.chaos.runner.merge;
+
+import dev.longhaul.chaos.container.compose.Digest;
+import dev.longhaul.chaos.product.descriptor.SystemDescriptor;
+import dev.longhaul.results.record.CompanionRecord;
+import dev.longhaul.results.record.RunHeader;
+import dev.longhaul.results.record.SystemRecord;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** Changes to a system since earlier releases that the digest of its descriptor cannot show. */
+final class SystemChanges {
+    private static final String POOL = "the connection pool of ";
+    private static final String POOL_SETTING = "max_idle_connections";
+
+    private SystemChanges() {
+    }
+
+    /** Returns the inputs that mark a run of this system as one with today's settings. */
+    static Map<String, Map<String, String>> markers(SystemDescriptor system) {
+        return system.nodes().files().values().stream().anyMatch(file -> file.text().contains(POOL_SETTING))
+                ? Map.of(POOL + system.name(), Map.of(POOL_SETTING, DigestKey.plain(Digest.of(POOL_SETTING))))
+                : Map.of();
+    }
+
+    /** Names the first such change between two runs of one system. */
+    static Optional<String> difference(RunHeader one, RunHeader other) {
+        return one.systems().stream().flatMap(own -> other.systems().stream()
+                .filter(system -> system.name().equals(own.name()))
+                .flatMap(system -> Stream.concat(lacksPool(one, other, own.name()) || lacksPool(other, one, own.name())
+                        ? Stream.of(POOL + own.name())
+                        : Stream.empty(), placement(own, system).stream())))
+                .findFirst();
+    }
+
+    /** The first releases stored no digests, and their descriptors set no pool. */
+    private static boolean lacksPool(RunHeader old, RunHeader now, String system) {
+        return now.inputs().containsKey(POOL + system) && !old.inputs().containsKey("the descriptor of " + system);
+    }
+
+    /** A tie-breaker depends on the topology's spare sites, which a run does not record. */
+    private static Optional<String> placement(SystemRecord one, SystemRecord other) {
+        Map<String, List<CompanionRecord>> others = byTopology(other);
+        return byTopology(one).entrySet().stream()
+                .filter(placed -> others.getOrDefault(placed.getKey(), placed.getValue()).size() != placed.getValue()
+                        .size())
+                .findFirst()
+                .map(placed -> "the number of supporting processes of " + one.name() + " in " + placed.getKey());
+    }
+
+    private static Map<String, List<CompanionRecord>> byTopology(SystemRecord system) {
+        return system.companions().stream()
+                .collect(Collectors.groupingBy(CompanionRecord::world, TreeMap::new, Collectors.toList()));
+    }
+}

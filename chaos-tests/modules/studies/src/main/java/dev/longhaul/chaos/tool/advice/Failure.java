@@ -1,0 +1,43 @@
+package dev.longhaul.chaos.tool.advice;
+
+import dev.longhaul.chaos.fault.Fault;
+import dev.longhaul.chaos.fault.Target;
+import dev.longhaul.regions.World;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * The loss of a site, or of the link between two sites.
+ *
+ * @param sites the lost site, or both ends of the lost link; empty if nothing fails
+ */
+record Failure(List<String> sites) {
+    static final Failure NONE = new Failure(List.of());
+
+    static Failure site(String site) {
+        return new Failure(List.of(site));
+    }
+
+    static Failure link(String one, String other) {
+        return new Failure(List.of(one, other));
+    }
+
+    boolean isLink() {
+        return sites.size() == 2;
+    }
+
+    /** Whether messages still pass directly between two sites, or within one. */
+    boolean connects(String one, String other) {
+        return isLink()
+                ? one.equals(other) || !sites.contains(one) || !sites.contains(other)
+                : !sites.contains(one) && !sites.contains(other);
+    }
+
+    /** Returns the fault to inject. The loss of a site without nodes needs none. */
+    Optional<Fault> fault(World world) {
+        return isLink()
+                ? Optional.of(new Fault.CutOff(Target.between(sites.get(0), sites.get(1))))
+                : sites.stream().filter(world.nodes()::contains).findFirst()
+                        .map(site -> new Fault.RegionLoss(new Target.Region(site)));
+    }
+}

@@ -1,0 +1,83 @@
+package dev.longhaul.chaos.tool.advice;
+
+import dev.longhaul.chaos.product.cluster.DescribedSystem;
+import dev.longhaul.chaos.tool.advice.TunedProduct.Choice;
+import dev.longhaul.regions.NodeRole;
+import dev.longhaul.regions.World;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Function;
+import java.util.stream.Stream;
+
+/**
+ * The advice for one topology.
+ *
+ * @param given as the user wrote it
+ * @param world the same, with only such roles as the product has
+ * @param missingRoles those for which a run would refuse the topology
+ * @param simulation empty if the product has none
+ * @param recommendations one for each product; none if no timeouts can help
+ * @param usesCount whether the topology's count of elections fits a product
+ */
+record TopologyAdvice(World given, World world, boolean example, List<NodeRole> missingRoles,
+        Optional<Simulation> simulation, Optional<Dcs> dcs, List<Recommendation> recommendations, boolean usesCount) {
+    /** The failures are simulated with the timeouts that the advice leads to. */
+    record Simulation(TimeoutAdvice timeouts, Survival survival) {}
+
+    /** How much to simulate. */
+    record Effort(Function<World, Screening> screenings, int failovers) {}
+
+    static TopologyAdvice of(AdviceRequest request, World given, Effort effort) {
+        List<NodeRole> missing = request.settings().map(own -> Stream.of(own.system()))
+                .orElseGet(() -> request.families().stream().map(family -> family.systems().get(0)))
+                .flatMap(system -> DescribedSystem.load(system).missingRoles(given).stream()).distinct().toList();
+        Optional<LeaderRules> rules = request.settings().filter(any -> request.families().isEmpty())
+                .map(LeaderRules::of);
+        World world = missing.contains(NodeRole.WITNESS) && rules.filter(LeaderRules::hasWitnesses).isEmpty()
+                ? given.withRoles(given.roles().stream().map(role -> role.votes() ? NodeRole.VOTER : role).toList())
+                : given;
+        if (rules.isPresent()) {
+            CurrentSettings settings = request.settings().orElseThrow();
+            Optional<Dcs> dcs = rules.filter(LeaderRules.PATRONI::equals)
+                    .map(any -> Dcs.of(settings, world, effort.screenings()));
+            Arithmetic arithmetic = new Arithmetic(settings, world, dcs);
+            return new TopologyAdvice(given, world, given.builtIn(), missing, Optional.empty(), dcs,
+                    List.of(arithmetic.recommendation()), arithmetic.usesCount());
+        }
+        Simulation simulation = simulate(request, world, effort);
+        List<FamilyAdvice> families = simulation.timeouts().families();
+        return new TopologyAdvice(given, world, given.builtIn(), missing, Optional.of(simulation), Optional.empty(),
+                families.stream().map(family -> FamilyAnswer.of(family, request.settings())).toList(),
+                families.stream().anyMatch(family -> family.observed().isPresent()));
+    }
+
+    private static Simulation simulate(AdviceRequest request, World world, Effort effort) {
+        Optional<Choice> own = request.settings().map(settings -> request.families().get(0)
+                .choice(settings.tuning().timeouts(settings.corrected(), List.of()).range()));
+        TimeoutAdvice timeouts = TimeoutAdvice.of(world, effort.screenings().apply(world), request.aggressive(),
+                request.families(), own)
+                .naming(request.settings().map(CurrentSettings::name).orElse(FamilyAdvice.YOURS));
+        List<Survival.Timers> timers = timeouts.families().isEmpty()
+                ? request.families().stream()
+                        .map(family -> new Survival.Timers(family, own.orElseGet(family::defaultChoice))).toList()
+                : timeouts.families().stream().map(advice -> new Survival.Timers(advice.family(),
+                        advice.recommended().orElseGet(advice::current).choice())).toList();
+        return new Simulation(timeouts, Survival.of(world, request.seed(), timers, effort.failovers()));
+    }
+
+    Layout layout() {
+        return Layout.of(world);
+    }
+
+    /** Returns the answer on site losses in one line, without a period. */
+    String headline(Optional<CurrentSettings> settings) {
+        List<String> critical = layout().criticalSites();
+        if (simulation.isEmpty() && LeaderRules.of(settings.orElseThrow()) == LeaderRules.SENTINEL
+                && !critical.isEmpty()) {
+            // A primary keeps serving without its Sentinels.
+            return "No failover is possible if " + String.join(" or ", critical) + " is lost";
+        }
+        return simulation.map(one -> new SurvivalText(one.survival()).headline())
+                .orElseGet(() -> new LayoutText(layout()).headline());
+    }
+}

@@ -1,0 +1,68 @@
+package dev.longhaul.chaos.tool.diagnosis;
+
+import java.util.List;
+
+/**
+ * What one line says. Times are in nanoseconds.
+ *
+ * @param error one unit of the stamp's last digit
+ * @param term 0 if the line has none
+ * @param length 0 if the line has none
+ * @param peer another node, or the leader; empty if the line names none
+ */
+record Event(Kind kind, long time, int error, long term, long length, String peer) {
+    static final long MILLI = 1_000_000;
+    static final long SECOND = 1000 * MILLI;
+
+    /** The meanings that logs.yaml can give a line. */
+    enum Kind {
+        START,
+        TIMEOUT_SETTING,
+        HEARTBEAT_SETTING,
+        LEASE_SETTING,
+        STOPPING,
+        TRANSFER,
+        /** The next election is the cluster's first. */
+        BOOTSTRAP,
+        TIMED_OUT,
+        PRE_VOTE,
+        CANDIDATE,
+        WON,
+        FOLLOWER,
+        /** The node knows the peer as the leader. */
+        LEADER,
+        /** It no longer does. */
+        LOST,
+        /** A new leader names one of its followers. */
+        PEER,
+        /** The leader has reached the peer. */
+        CONTACT,
+        /** A follower has been silent for this length. */
+        NO_CONTACT,
+        QUORUM_LOST,
+        /** The product has noticed that its node is no longer the leader. */
+        STEPPED_DOWN,
+        /** A follower answered the leader with a higher term. */
+        DEPOSED,
+        /** The node handled another node's message, so it was running and reachable. */
+        HEARD,
+        /** Another node's process has ended. */
+        PEER_DOWN,
+        SLOW_SYNC,
+        LATE_HEARTBEAT,
+        /** Patroni's primary has renewed its lock. */
+        RENEWED,
+        DCS_ERROR,
+        DCS_LOST,
+        /** The next event does not continue the previous one, because the clock went back. */
+        BREAK
+    }
+
+    boolean is(Kind... kinds) {
+        return List.of(kinds).contains(kind);
+    }
+
+    boolean repeats(Event other) {
+        return kind == other.kind && term == other.term && length == other.length && peer.equals(other.peer);
+    }
+}

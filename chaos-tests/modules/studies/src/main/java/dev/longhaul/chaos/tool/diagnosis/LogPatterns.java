@@ -1,0 +1,54 @@
+package dev.longhaul.chaos.tool.diagnosis;
+
+import com.fasterxml.jackson.core.JsonPointer;
+import com.fasterxml.jackson.dataformat.yaml.YAMLMapper;
+import dev.longhaul.chaos.product.log.LogForm;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.UncheckedIOException;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.regex.Pattern;
+
+/** The content of logs.yaml. */
+record LogPatterns(List<Pattern> prefixes, List<JsonFormat> json, List<Product> products,
+        Map<String, List<Rule>> rules) {
+    static final LogPatterns SHIPPED = load();
+
+    record JsonFormat(String time, String message) {
+        LogForm form() {
+            return new LogForm(Optional.of(JsonPointer.compile(time)), Optional.of(JsonPointer.compile(message)),
+                    Optional.empty(), List.of());
+        }
+    }
+
+    record Product(String system, String title, List<String> marks, String rules) {}
+
+    /** Searching for {@code has} first spares nearly all lines the parsing and the pattern. */
+    record Rule(Event.Kind kind, String has, Pattern fields) {
+        Rule {
+            fields = Pattern.compile(fields == null ? "" : fields.pattern(), Pattern.CASE_INSENSITIVE);
+        }
+    }
+
+    private static LogPatterns load() {
+        try (InputStream in = LogPatterns.class.getResourceAsStream("logs.yaml")) {
+            return new YAMLMapper().readValue(in, LogPatterns.class);
+        } catch (IOException broken) {
+            throw new UncheckedIOException(broken);
+        }
+    }
+
+    /** @param line in lower case */
+    Optional<Product> productOf(String line) {
+        for (Product product : products) {
+            for (String mark : product.marks) {
+                if (line.contains(mark)) {
+                    return Optional.of(product);
+                }
+            }
+        }
+        return Optional.empty();
+    }
+}

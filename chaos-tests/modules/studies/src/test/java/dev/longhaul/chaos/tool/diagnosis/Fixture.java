@@ -1,0 +1,92 @@
+package dev.longhaul.chaos.tool.diagnosis;
+
+import com.fasterxml.jackson.core.JsonProcessingException;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.longhaul.chaos.product.log.LogStamp;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/**
+ * The logs of a real run of {@code SeededSchedule} with seed 1, at level info, and the truth about its elections. To
+ * renew one, copy them from a directory that {@code LogDiagnosisAcceptance} has written.
+ */
+public record Fixture(String system) {
+    public static final List<String> NODES = List.of("n0", "n1", "n2");
+
+    private static final ObjectMapper JSON = new ObjectMapper();
+    private static final Pattern PATRONI = Pattern.compile("(\\S+ \\S+ UTC) \\[\\d+\\] (\\w+): (.*)");
+
+    /** A line that any format can render. */
+    public record Line(Instant time, String level, String module, String message, ObjectNode fields) {}
+
+    public static Path directory(String name) {
+        return Path.of("src/test/resources/logs", name);
+    }
+
+    public List<Path> files() {
+        return NODES.stream().map(node -> directory(system).resolve(node + ".log.gz")).toList();
+    }
+
+    public List<Truth> truth() {
+        try {
+            return Files.readAllLines(directory(system).resolve("truth.csv")).stream().map(Truth::parse).toList();
+        } catch (IOException missing) {
+            throw new UncheckedIOException(missing);
+        }
+    }
+
+    public List<Line> lines(int node) {
+        List<Line> lines = new ArrayList<>();
+        LogLines.read(files().get(node), Long.MAX_VALUE, text -> {
+            parse(text).ifPresent(lines::add);
+            return true;
+        });
+        return lines;
+    }
+
+    /** Diagnoses logs of a seeded schedule, with the timeouts that it had. */
+    public static List<Election> diagnose(String system, List<Path> files) {
+        long second = Event.SECOND;
+        return ProductLogs.read(files).elections(switch (system) {
+            case "etcd" -> new ProductLogs.Timers(second, second / 10, false);
+            case "patroni" -> new ProductLogs.Timers(7 * second, 2 * second, false);
+            default -> new ProductLogs.Timers(2 * second, 0, false);
+        });
+    }
+
+    private static Optional<Line> parse(String text) {
+        Matcher patroni = PATRONI.matcher(text);
+        if (patroni.matches()) {
+            return Optional.of(
+                    new Line(time(patroni.group(1)), patroni.group(2), "", patroni.group(3), JSON.createObjectNode()));
+        }
+        if (!text.startsWith("{")) {
+            return Optional.empty();
+        }
+        try {
+            ObjectNode json = (ObjectNode) JSON.readTree(text);
+            return Optional.of(new Line(time(take(json, "ts", "@timestamp")), take(json, "level", "@level"),
+                    take(json, "caller", "@module"), take(json, "msg", "@message"), json));
+        } catch (JsonProcessingException damaged) {
+            throw new UncheckedIOException(damaged);
+        }
+    }
+
+    private static String take(ObjectNode json, String etcd, String hashicorp) {
+        return Optional.ofNullable(json.remove(json.has(etcd) ? etcd : hashicorp)).map(value -> value.asText())
+                .orElse("");
+    }
+
+    private static Instant time(String stamp) {
+        return Instant.EPOCH.plusNanos(LogStamp.of(stamp).orElseThrow().nanos());
+    }
+}

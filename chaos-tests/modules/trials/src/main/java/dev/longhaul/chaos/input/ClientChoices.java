@@ -1,0 +1,112 @@
+package dev.longhaul.chaos.input;
+
+import dev.longhaul.chaos.product.cluster.DescribedSystem;
+import dev.longhaul.chaos.workload.KeyDistribution;
+import dev.longhaul.chaos.workload.Workload;
+import dev.longhaul.results.record.SystemTrait;
+import dev.longhaul.text.NumberText;
+import java.util.List;
+import java.util.Map;
+import java.util.OptionalInt;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** Turns {@code -Dworkload} and {@code -Dclient.*} into the workload of the trials that have none of their own. */
+public final class ClientChoices {
+    private static final String OWN_KEYS = "own";
+    private static final int MAX_KEYS = 1000;
+    private static final double MIN_RATE = 0.1;
+    private static final double MAX_RATE = 1000;
+    private static final long MAX_TIMEOUT = TimeUnit.SECONDS.toNanos(60);
+    /** The workload of a run without properties. */
+    public static final Workload USUAL = of(new SettingValues(Map.of()), List.of());
+
+    private ClientChoices() {
+    }
+
+    /** @throws BadChoice if one of the systems does not support the workload */
+    static Workload of(SettingValues values, List<SystemChoice> systems) {
+        Workload.Kind kind = values.get(Settings.WORKLOAD);
+        systems.stream().flatMap(system -> system.lacks(kind.mix()).stream()).findFirst().ifPresent(lack -> {
+            throw new BadChoice(Settings.WORKLOAD.name(), kind.text(),
+                    lack + ". Workloads that all selected systems support: " + supported(systems));
+        });
+        if (values.isIn(Mode.DEPLOYMENTS) && (values.isIn(Mode.SIMULATED) || !mayAdapt(values)
+                && values.has(Settings.PROBE_RATE))) {
+            // Some deployments are easily overloaded, and no search will protect them.
+            values.defaultTo(Settings.CLIENT_RATE, "1");
+            values.defaultTo(Settings.PROBE_RATE, "1");
+        }
+        if (systems.stream().flatMap(system -> system.running().stream())
+                .anyMatch(system -> system.descriptor().needsManyKeys())) {
+            values.defaultTo(Settings.CLIENT_KEYS, "100");
+        }
+        if (systems.stream().flatMap(system -> system.running().stream()).map(DescribedSystem::descriptor)
+                .anyMatch(system -> system.packaging().has(SystemTrait.SERVICE_FAULTS) || system.usesCommands())) {
+            // A request that times out costs a connection. Reconnecting through a distant load balancer can take longer
+            // than the usual timeout, so that a faster client would keep an outage going by itself.
+            values.defaultTo(Settings.CLIENT_RATE, "5");
+            values.defaultTo(Settings.CLIENT_TIMEOUT, "5s");
+        }
+        values.defaultTo(Settings.PROBE_RATE,
+                Integer.toString(ProbeRate.of(systems.stream().flatMap(system -> system.running().stream()))));
+        if (values.isIn(Mode.DECISION) && values.isIn(Mode.WITH_PRODUCTS) && values.get(Settings.PROBE_RATE) > 0) {
+            // Several clusters share the host, and the probes carry part of the load.
+            values.defaultTo(Settings.CLIENT_RATE, "5");
+        }
+        OptionalInt keys = values.get(Settings.CLIENT_KEYS);
+        Workload shared = Workload.of(kind, values.get(Settings.CLIENT_RATE), "")
+                .onKeys(keys.orElseGet(() -> USUAL.keys())).withOpTimeout(values.get(Settings.CLIENT_TIMEOUT));
+        return keys.isPresent() ? shared : shared.spread(new KeyDistribution.Own());
+    }
+
+    private static String supported(List<SystemChoice> systems) {
+        return Stream.of(Workload.Kind.values())
+                .filter(kind -> systems.stream().allMatch(system -> system.lacks(kind.mix()).isEmpty()))
+                .map(Workload.Kind::text).collect(Collectors.joining(", "));
+    }
+
+    static Workload.Kind kind(String name, String text) {
+        return Workload.Kind.of(Choices.oneOf(name, text, Workload.Kind.names()));
+    }
+
+    static double rate(String name, String text) {
+        double rate = NumberText.decimal(text).orElse(0);
+        if (rate < MIN_RATE || rate > MAX_RATE) {
+            throw new BadChoice(name, text, "invalid rate. Use 0.1 to 1000 requests per second.");
+        }
+        // A rate such as 2.500 is clear, because 2500 exceeds the maximum.
+        if (rate * 1000 <= MAX_RATE) {
+            Parsers.doubtThousands(name, text);
+        }
+        return rate;
+    }
+
+    /** Returns empty if each region has the default number of keys for itself. */
+    static OptionalInt keys(String name, String text) {
+        if (text.equals(OWN_KEYS)) {
+            return OptionalInt.empty();
+        }
+        long keys = NumberText.whole(text).orElse(0);
+        if (keys < 1 || keys > MAX_KEYS) {
+            throw new BadChoice(name, text,
+                    "invalid number of keys. Use a whole number from 1 to 1000, or '" + OWN_KEYS + "'.");
+        }
+        return OptionalInt.of((int) keys);
+    }
+
+    static long timeout(String name, String text) {
+        long nanos = Parsers.duration(name, text);
+        if (nanos > MAX_TIMEOUT) {
+            throw new BadChoice(name, text, "the client timeout can be at most 60s.");
+        }
+        return nanos;
+    }
+
+    /** Returns whether a run's rates may be lowered for a product that cannot sustain them. */
+    public static boolean mayAdapt(SettingValues values) {
+        return values.isIn(Mode.DECISION) && !values.isIn(Mode.SIMULATED) && !values.has(Settings.INSTALLATION)
+                && values.find(Settings.PROBE_RATE).orElse(0.0) > 0;
+    }
+}

@@ -1,0 +1,64 @@
+package dev.longhaul.chaos.input;
+
+import dev.longhaul.results.figure.Figure;
+import dev.longhaul.results.verdict.Criterion;
+import java.util.ArrayList;
+import java.util.List;
+
+/** The properties {@code -Dobjective.NAME}, which {@link Settings} registers. */
+public final class ObjectiveSettings {
+
+    static final long MAX_OBJECTIVE = 1_000_000;
+    public static final Setting<Long> THROUGHPUT = objective("throughput", "N",
+            Parsers.whole(1, ApplicationSettings.MAX))
+            .help("Minimum requests per second of the application's mix, in the Throughput suite.");
+    static final Setting<Long> LATENCY = objective("latency", "TIME", Parsers::duration)
+            .help("Maximum p99 latency of each operation from each region, in the Operations or Throughput suite.");
+    static final List<Setting<Long>> ALL = withFigures(
+            objective("timeToLeader", "TIME", Parsers::duration)
+                    .spelled("objective.timeToLeader", "objective.failover")
+                    .help("Maximum median time to leader, such as `2s`."),
+            objective("timeToFirstWrite", "TIME", Parsers::duration)
+                    .help("Maximum time from a leader failure to the next successful write, at p99. If the run has too "
+                            + "few trials for a p99 (under 299), every trial must meet the limit. A single slower "
+                            + "trial leaves the objective undecided."),
+            objective("spuriousPerDay", "N", Parsers.whole(1, MAX_OBJECTIVE))
+                    .help("Maximum number of spurious elections per day."),
+            objective("writeFactor", "N", Parsers.whole(1, MAX_OBJECTIVE))
+                    .help("Maximum write latency, relative to the fastest write that the network allows. For example, "
+                            + "`3` lets writes take three times that long."),
+            THROUGHPUT, LATENCY,
+            objective("rto", "TIME", Parsers::durationOrZero).shownDefault("60s")
+                    .help("Recovery time objective: the longest acceptable downtime."),
+            objective("rpo", "TIME", Parsers::durationOrZero).shownDefault("0")
+                    .help("Recovery point objective: `5s` allows the loss of 5 seconds of "
+                            + "acknowledged writes."),
+            objective("revocation", "TIME", Parsers::durationOrZero).shownDefault("30s")
+                    .help("How long a revoked token or a replaced secret may still be accepted."),
+            objective("enforce", "on/off", (name, text) -> Choices.isOn(name, text) ? 1L : 0L)
+                    .shownDefault("off")
+                    .help("With `on`, the RTO, RPO and revocation objectives decide the exit code."));
+
+    private ObjectiveSettings() {
+    }
+
+    /** Adds a property for each objective that is declared with its figure. */
+    @SafeVarargs
+    private static List<Setting<Long>> withFigures(Setting<Long>... others) {
+        List<Setting<Long>> all = new ArrayList<>();
+        for (Setting<Long> other : others) {
+            all.add(other);
+        }
+        for (Criterion criterion : Criterion.values()) {
+            criterion.figure().map(figure -> (figure.unit() == Figure.Unit.NANOSECONDS
+                    ? objective(criterion.key(), "TIME", Parsers::durationOrZero)
+                    : objective(criterion.key(), "N", Parsers.whole(0, MAX_OBJECTIVE)))
+                    .help("Limits the " + figure.definition() + ".")).ifPresent(all::add);
+        }
+        return List.copyOf(all);
+    }
+
+    private static Setting<Long> objective(String name, String label, Setting.Parser<Long> parser) {
+        return Setting.of("Objectives", Settings.OBJECTIVE_PREFIX + name, label, parser);
+    }
+}

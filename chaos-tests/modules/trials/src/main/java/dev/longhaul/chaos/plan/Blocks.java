@@ -1,0 +1,159 @@
+package dev.longhaul.chaos.plan;
+
+import dev.longhaul.chaos.input.Settings;
+import dev.longhaul.chaos.plan.Block.Step;
+import dev.longhaul.chaos.plan.Plan.CellPlan;
+import dev.longhaul.chaos.trial.FaultPlan;
+import dev.longhaul.chaos.trial.ServiceFaultTrial;
+import dev.longhaul.chaos.trial.TrialType;
+import dev.longhaul.chaos.trial.TrialType.Stage;
+import dev.longhaul.chaos.trial.TrialTypes;
+import dev.longhaul.chaos.trial.Trials;
+import dev.longhaul.regions.NodeRole;
+import dev.longhaul.regions.World;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+
+/** Lists one configuration's trials, and divides them into {@link Block blocks}. */
+final class Blocks {
+    /** The limit on one cluster's failovers, so that no single cluster shapes a configuration's figures. */
+    private static final int FAILOVERS_PER_CLUSTER = 15;
+
+    private final CellPlan plan;
+    private final World topology;
+    private final Trials trials;
+    private final List<String> regions;
+    private final List<Long> schedules;
+    private final boolean hitsOnlyLeaders;
+
+    Blocks(CellPlan plan, World topology) {
+        this.plan = plan;
+        this.topology = topology;
+        this.trials = plan.in(topology);
+        this.regions = plan.leaderRegions(topology);
+        this.schedules = plan.rounds().round(0).stream().map(trials::estimate).toList();
+        this.hitsOnlyLeaders = trials.traits().faultsServices() && plan.hitsOnlyLeaders(topology);
+    }
+
+    /** Returns all trials as one block, for a simulated cluster. */
+    Block simulated() {
+        return firstBlock(failovers(), steps(Stage.ASYMMETRIC, Stage.STEADY_STATE, Stage.OPERATION, Stage.SCHEDULE,
+                Stage.WRITE_LATENCY, Stage.RECOVERY, Stage.TOLERANCE));
+    }
+
+    /**
+     * Returns the blocks for real clusters, which take about equally long. The first one starts with the write latency.
+     * The faults come before the other trials.
+     *
+     * @param clusters the least number of blocks, if the trials can be divided
+     */
+    List<Block> real(int clusters) {
+        List<Step> left = new ArrayList<>(failovers());
+        int limit = clusterLimit();
+        int count = isDivisible() ? Math.max(clusters, (left.size() + limit - 1) / limit) : 1;
+        left.addAll(steps(Stage.ROLE_FAULT, Stage.ASYMMETRIC, Stage.STEADY_STATE, Stage.OPERATION, Stage.SCHEDULE,
+                Stage.RECOVERY,
+                Stage.TOLERANCE));
+        List<Block> blocks = new ArrayList<>();
+        do {
+            List<Step> share = left.subList(0, shareSize(left, count - blocks.size(), limit));
+            blocks.add(blocks.isEmpty()
+                    ? firstBlock(steps(Stage.WRITE_LATENCY), share)
+                    : new Block(plan, topology, blocks.size(), share));
+            share.clear();
+        } while (!left.isEmpty());
+        return blocks;
+    }
+
+    /** Returns how many of the remaining trials the next of several blocks gets. */
+    private static int shareSize(List<Step> left, int blocks, int limit) {
+        if (blocks <= 1) {
+            return left.size();
+        }
+        long share = left.stream().mapToLong(Step::estimate).sum() / blocks;
+        long failovers = left.stream().filter(step -> step.is(Stage.FAILOVER)).count();
+        long least = Math.max(1, failovers - (blocks - 1L) * limit);
+        int size = 0;
+        for (long time = 0; size < left.size() && (size < limit || size >= failovers)
+                && (size < least || time + left.get(size).estimate() / 2 <= share); size++) {
+            time += left.get(size).estimate();
+        }
+        return size;
+    }
+
+    @SafeVarargs
+    private Block firstBlock(List<Step>... parts) {
+        List<Step> all = new ArrayList<>(steps(Stage.START));
+        for (List<Step> part : parts) {
+            all.addAll(part);
+        }
+        return new Block(plan, topology, 0, all);
+    }
+
+    /** Loading data takes long, and an existing cluster has no substitute. */
+    private boolean isDivisible() {
+        return !plan.types(Stage.FAILOVER).isEmpty() && plan.fill().isEmpty()
+                && !trials.settings().has(Settings.INSTALLATION);
+    }
+
+    /** Returns the most failovers of one block. A Compose project's faults differ, so they make no common figure. */
+    private int clusterLimit() {
+        return Math.max(FAILOVERS_PER_CLUSTER, trials.traits().faultsServices()
+                ? plan.types(Stage.FAILOVER).stream().mapToInt(type -> trials.targets(type.kind())).sum()
+                : 0);
+    }
+
+    /** Returns the failovers, with the kinds in rotation, or the likeliest findings first. */
+    private List<Step> failovers() {
+        return TrialTypes.in(Stage.FAILOVER).stream().flatMap(type -> steps(type))
+                .sorted(Comparator.comparingInt(step -> trials.traits().faultsServices() && !hitsOnlyLeaders
+                        ? new FaultPlan(trials).rank(step.type().kind(), step.index())
+                        : step.index() - first(step.type())))
+                .toList();
+    }
+
+    private List<Step> steps(Stage... stages) {
+        return Stream.of(stages).flatMap(stage -> TrialTypes.in(stage).stream())
+                .flatMap(type -> steps(type)).toList();
+    }
+
+    private Stream<Step> steps(TrialType type) {
+        return IntStream.range(0, plan.count(type.kind())).map(position -> first(type) + position)
+                .mapToObj(ordinal -> step(type, ordinal));
+    }
+
+    /** Returns the ordinal of a type's first trial. Other shards or earlier batches have the lower ones. */
+    private int first(TrialType type) {
+        return plan.share().first().getOrDefault(type.kind(), 0);
+    }
+
+    private Step step(TrialType type, int ordinal) {
+        if (type.stage() == Stage.WRITE_LATENCY) {
+            int leader = plan.share().whole().get(type.kind()) == 1
+                    ? TrialType.ON_LEADER
+                    : topology.nodesWith(NodeRole.VOTER).get(ordinal);
+            return new Step(type, leader, "", type.estimate(trials) + trials.move());
+        }
+        if (type.stage() == Stage.ROLE_FAULT
+                || type.stage() == Stage.FAILOVER && trials.traits().faultsServices() && !hitsOnlyLeaders) {
+            return new Step(type, ordinal, "", ServiceFaultTrial.estimate(trials, type.kind(), ordinal));
+        }
+        // The seed decides which regions get the remainder, so that pooled runs are balanced too.
+        String region = type.stage() == Stage.FAILOVER && !regions.isEmpty()
+                ? regions.get(Math.floorMod(trials.settings().find(Settings.SEED).orElse(0L) % regions.size() + ordinal,
+                        regions.size()))
+                : "";
+        long estimate = switch (type.stage()) {
+            case SCHEDULE -> schedules.get(ordinal % schedules.size());
+            case RECOVERY -> trials.estimateRecovery(ordinal);
+            default -> type.estimate(trials) + (region.isEmpty() ? 0 : trials.move());
+        };
+        boolean likely = trials.likely(type.kind(), ordinal + 1) > ordinal;
+        return new Step(type, ordinal, region, likely
+                ? estimate + trials.watch(type.kind(), hitsOnlyLeaders && type.stage() == Stage.FAILOVER ? 0 : ordinal)
+                : 0);
+    }
+}

@@ -1,0 +1,154 @@
+package dev.longhaul.chaos.plan;
+
+import dev.longhaul.chaos.input.Settings;
+import dev.longhaul.chaos.plan.Plan.CellPlan;
+import dev.longhaul.chaos.plan.Plan.WorldPlan;
+import dev.longhaul.chaos.trial.LoadSearch;
+import dev.longhaul.chaos.trial.Trials;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.PriorityQueue;
+import java.util.stream.Stream;
+
+/**
+ * The blocks that share one pool of workers, in the order in which they start. Products run first, and built-in nodes
+ * after them, because each restart of a built-in node's JVM takes a whole core.
+ */
+public record Phase(List<Block> blocks) {
+    /** Plans assume this many cores, so that the same settings give the same plan on every host. */
+    static final int REFERENCE_CORES = 2;
+    /** A product's cluster needs about 0.3 cores during a trial. */
+    private static final double PRODUCTS_PER_CORE = 2;
+    private static final double BUILT_IN_PER_CORE = 1.5;
+    private static final double CORES_PER_DEMANDING_CLUSTER = 1.5;
+    /** A further cluster must have at least this many nanoseconds of trials. */
+    private static final long WORTH_A_CLUSTER = 90 * Trials.SECOND;
+    /** A product that takes this long to move its leader leaves the CPUs idle for much of its time. */
+    private static final long SLOW_MOVE = 10 * Trials.SECOND;
+    /** Each cluster needs a container network, and Docker has addresses for about 30. */
+    private static final int MAX_CLUSTERS = 16;
+    /** A product's shorter election timeouts could expire while another cluster starts. */
+    private static final long MIN_SHARED_TIMEOUT = 500_000_000;
+    /** Each restart of a built-in node needs a JVM that warms up for this long, and only one does so at a time. */
+    private static final long WARM_UP = 4 * Trials.SECOND;
+
+    /** Returns the phases of a plan for real clusters. */
+    public static List<Phase> real(Plan plan) {
+        return Stream.of(false, true).map(builtIn -> real(plan, builtIn)).filter(phase -> !phase.blocks.isEmpty())
+                .toList();
+    }
+
+    private static Phase real(Plan plan, boolean builtIn) {
+        return of(plan.worlds().stream().flatMap(world -> world.cells().stream()
+                .filter(cell -> cell.cell().yardstick() == builtIn && !cell.trials().isEmpty())
+                .map(cell -> new Blocks(cell, world.world()).real(1))).toList());
+    }
+
+    /** The blocks that pause the others start first, while no long trial is under way. Then the longest ones do. */
+    private static Phase of(List<List<Block>> configurations) {
+        return new Phase(configurations.stream().flatMap(List::stream)
+                .sorted(Comparator.comparingInt(Block::round).thenComparing(block -> block.estimate(true) == 0)
+                        .thenComparingLong(block -> -block.estimate(false)))
+                .toList());
+    }
+
+    /** Returns the same trials in as many blocks as this many workers can use, by dividing the longest ones. */
+    public Phase divided(int workers) {
+        List<List<Block>> parts = new ArrayList<>(blocks.stream().filter(block -> block.round() == 0)
+                .map(first -> blocks.stream().filter(block -> block.plan() == first.plan()).toList()).toList());
+        List<List<Block>> settled = new ArrayList<>();
+        for (int count = blocks.size(); count < clusters(workers) && !parts.isEmpty();) {
+            List<Block> longest = Collections.max(parts, Comparator.comparingLong(Phase::meanLength));
+            Block first = longest.get(0);
+            List<Block> finer = new Blocks(first.plan(), first.topology()).real(longest.size() + 1);
+            parts.remove(longest);
+            if (finer.size() > longest.size() && meanLength(finer) >= Math.max(WORTH_A_CLUSTER, first.opening())) {
+                parts.add(finer);
+                count += finer.size() - longest.size();
+            } else {
+                settled.add(longest);
+            }
+        }
+        settled.addAll(parts);
+        return of(settled);
+    }
+
+    private static long meanLength(List<Block> blocks) {
+        return blocks.stream().mapToLong(block -> block.estimate(false)).sum() / blocks.size();
+    }
+
+    /** Returns the only phase of a simulation. */
+    public static List<Phase> simulated(Plan plan) {
+        List<Block> blocks = new ArrayList<>();
+        for (List<WorldPlan> worlds : plan.inTurn()) {
+            for (WorldPlan world : worlds) {
+                world.cells().stream().filter(cell -> !cell.trials().isEmpty())
+                        .forEach(cell -> blocks.add(new Blocks(cell, world.world()).simulated()));
+            }
+        }
+        return List.of(new Phase(blocks));
+    }
+
+    /** Returns how many such clusters a core carries. Some products need much CPU time, or suffer without it. */
+    private static double clustersPerCore(Block block) {
+        CellPlan cell = block.plan();
+        Trials trials = cell.in(block.topology());
+        if (cell.cell().yardstick()) {
+            return BUILT_IN_PER_CORE;
+        }
+        if (trials.hasMaintenance() || cell.cell().timeouts().least() < MIN_SHARED_TIMEOUT) {
+            return 1 / CORES_PER_DEMANDING_CLUSTER;
+        }
+        if (trials.traits().faultsServices()) {
+            return 1;
+        }
+        return cell.system().running().map(system -> system.descriptor())
+                .filter(system -> system.processes().size() > 1 || system.program().isPresent()).isPresent()
+                        ? 1 / CORES_PER_DEMANDING_CLUSTER
+                        : PRODUCTS_PER_CORE;
+    }
+
+    /** Returns how many clusters work at once on a host with this many cores, unless the user chose the number. */
+    public int workers(int cores) {
+        double carried = cores * blocks.stream().mapToDouble(Phase::clustersPerCore).min().orElseThrow();
+        // Loading and moving data takes all cores.
+        int usual = blocks.stream().anyMatch(block -> block.plan().fill().isPresent())
+                ? 1
+                : (int) Math.max(1, Math.min(MAX_CLUSTERS, carried));
+        int wanted = concurrency().map(Long::intValue).orElse(usual);
+        return Math.min(divided(wanted).blocks.size(), wanted);
+    }
+
+    /** Returns how many clusters are open beside this many workers. A cluster that moves its leader needs no worker. */
+    public int clusters(int workers) {
+        boolean oftenIdle = !hasChosenWorkers()
+                && blocks.stream().anyMatch(block -> block.plan().in(block.topology()).move() >= SLOW_MOVE);
+        return oftenIdle ? Math.max(workers, Math.min(MAX_CLUSTERS, workers + workers / 2)) : workers;
+    }
+
+    /** Returns whether the settings fix the number of clusters. */
+    public boolean hasChosenWorkers() {
+        return concurrency().isPresent();
+    }
+
+    private Optional<Long> concurrency() {
+        return blocks.get(0).plan().settings().find(Settings.CONCURRENCY);
+    }
+
+    /** Returns the expected nanoseconds of the phase. */
+    public long duration(int workers) {
+        PriorityQueue<Long> ends = new PriorityQueue<>(Collections.nCopies(clusters(workers), 0L));
+        divided(workers).blocks.forEach(block -> ends.add(ends.remove() + block.opening() + block.estimate(false)));
+        long searches = blocks.stream().filter(block -> block.round() == 0 && block.estimate(true) > 0)
+                .mapToLong(block -> LoadSearch.estimate(block.plan().in(block.topology()))).sum();
+        long restarts = blocks.stream().filter(block -> block.plan().cell().yardstick())
+                .flatMap(block -> block.steps().stream())
+                .filter(step -> step.estimate() > 0 && step.restartsNode())
+                .count();
+        return Collections.max(ends) + searches + restarts * WARM_UP * (workers - 1) / workers
+                + blocks.stream().mapToLong(block -> block.estimate(true)).sum();
+    }
+}

@@ -1,5 +1,0 @@
-/**
- * Runs operator steps, such as a clean stop or an upgrade, and prints them as a runbook. Start at
- * {@link dev.longhaul.chaos.procedure.ProcedurePlayer}.
- */
-package dev.longhaul.chaos.procedure;

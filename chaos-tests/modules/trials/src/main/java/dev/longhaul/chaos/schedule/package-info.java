@@ -1,7 +1,0 @@
-/**
- * Schedules as data: when which fault hits whom and for how long, read from YAML, written as YAML, drawn from a seed. Nothing here runs one:
- * that is {@code dev.longhaul.chaos.scenario}, on any backend.
- *
- * <p>Start reading at {@link dev.longhaul.chaos.schedule.Schedule}. {@code docs/reference/faults.md} describes the file format.
- */
-package dev.longhaul.chaos.schedule;

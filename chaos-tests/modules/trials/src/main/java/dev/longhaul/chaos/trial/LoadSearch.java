@@ -1,0 +1,182 @@
+package dev.longhaul.chaos.trial;
+
+import dev.longhaul.chaos.client.CpuTicks;
+import dev.longhaul.chaos.client.Load;
+import dev.longhaul.chaos.cluster.Cluster;
+import dev.longhaul.chaos.workload.LoadReport;
+import dev.longhaul.chaos.workload.LoadReport.ClientReport;
+import dev.longhaul.chaos.workload.Workload;
+import dev.longhaul.regions.LinkId;
+import dev.longhaul.regions.NodeRole;
+import dev.longhaul.regions.World;
+import dev.longhaul.results.record.Cell;
+import dev.longhaul.results.record.Measurement.LoadStep;
+import dev.longhaul.results.record.Measurement.SustainedLoad;
+import dev.longhaul.results.record.Measurement.SustainedLoad.Attempt;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.OptionalInt;
+import java.util.function.BooleanSupplier;
+import java.util.function.Supplier;
+import java.util.function.ToLongFunction;
+
+/**
+ * Finds the highest {@link LoadLevel} that a product sustains with its leader in the worst region. Any failover can put
+ * the leader there, and an overload would then count as downtime.
+ */
+public final class LoadSearch {
+    private static final long FIRST_WINDOW = 3 * Trials.SECOND;
+    private static final long MIN_WINDOW = 6 * Trials.SECOND;
+    private static final int MIN_REQUESTS_PER_REGION = 60;
+    /**
+     * An attempt sends this multiple of a level's rate. Trials also read writes back, and a failover can move the
+     * database farther from the leader.
+     */
+    private static final double HEADROOM = 2;
+    /** The first attempt can queue some 700 requests, which take minutes at the lowest level's rate. */
+    private static final long MAX_DRAIN = 300 * Trials.SECOND;
+    private static final double DRAIN_RATE = 0.1;
+    private static final long MAX_MOVE = 120 * Trials.SECOND;
+    /** Like those of the probes, the writes rarely meet on one key. */
+    private static final int KEYS = 1000;
+    private static final String READ_PREFIX = "load-read-";
+
+    private final Cluster cluster;
+    private final Trials trials;
+    private final Supplier<CpuTicks> cpu;
+    private final List<Attempt> attempts = new ArrayList<>();
+
+    public LoadSearch(Cluster cluster, Trials trials, Supplier<CpuTicks> cpu) {
+        this.cluster = cluster;
+        this.trials = trials;
+        this.cpu = cpu;
+    }
+
+    /** Returns the nanoseconds of a search in which the default load is sustained; 0 if there is no search. */
+    public static long estimate(Trials trials) {
+        return LoadLevel.choices(trials).size() == 1 ? 0 : 2 * (trials.move() + FIRST_WINDOW);
+    }
+
+    /**
+     * Tries to move the leader to the worst region, and returns whether the cluster is still usable.
+     *
+     * @param needless whether another cluster has made the search in the meantime
+     */
+    public boolean placeLeader(BooleanSupplier needless) {
+        return !trials.rotatesLeader() || LeaderPlacement.betweenTrials(cluster, trials, worstLeaders(),
+                cluster.now() + MAX_MOVE, needless) != LeaderPlacement.Result.DAMAGED;
+    }
+
+    /** The worst region is the farthest from the database if Longhaul places one, and else from a quorum. */
+    private List<Integer> worstLeaders() {
+        World world = cluster.world();
+        int database = cluster.placement().map(placed -> world.nodes().indexOf(placed.region())).orElse(-1);
+        List<Integer> voters = world.nodesWith(NodeRole.VOTER);
+        int worst = voters.stream().max(Comparator.comparingLong(node -> database < 0
+                ? world.commitBound(node)
+                : node == database ? 0 : world.roundTrip(LinkId.nodes(node, database)))).orElseThrow();
+        return voters.stream().filter(node -> world.nodes().get(node).equals(world.nodes().get(worst))).toList();
+    }
+
+    /**
+     * Tries the default load. Only if that fails does it work upward from the lowest level.
+     *
+     * @param clusters how many clusters will share the host during the trials
+     */
+    public SustainedLoad run(Cell cell, int clusters) {
+        long begun = cluster.now();
+        new TrialSteps(cluster, trials, begun).warm();
+        // The probes read keys that exist, which can cost far more than reading an absent one.
+        writeKeyToRead(1, trials.leaderWait());
+        OptionalInt leader = cluster.view().recognisedLeader();
+        List<LoadLevel> levels = LoadLevel.choices(trials);
+        LoadLevel chosen = levels.get(levels.size() - 1);
+        if (!sustains(chosen, FIRST_WINDOW)) {
+            // A load near the capacity would never clear the backlog, and would fail because of it.
+            LoadLevel lower = writeKeyToRead(DRAIN_RATE, MAX_DRAIN) ? ascend(levels) : levels.get(0);
+            chosen = SustainedLoad.limit(attempts)
+                    .map(limit -> limit.hostBusy() ? share(lower, clusters, levels) : lower).orElse(chosen);
+        }
+        return new SustainedLoad(begun, cluster.id(), "", cell,
+                leader.isPresent() ? cluster.world().nodes().get(leader.getAsInt()) : "", chosen.probeRate(),
+                chosen.clientRate(), List.copyOf(attempts));
+    }
+
+    /** The search runs alone. If the host's CPUs were its limit, all clusters together can have only that load. */
+    private static LoadLevel share(LoadLevel whole, int clusters, List<LoadLevel> levels) {
+        return levels.stream().filter(level -> level.requestRate() * clusters <= whole.requestRate())
+                .max(Comparator.comparingDouble(LoadLevel::requestRate)).orElse(levels.get(0));
+    }
+
+    /** Returns whether a write was acknowledged within {@code limit} nanoseconds. */
+    private boolean writeKeyToRead(double rate, long limit) {
+        try (Load load = cluster.start(requests(rate, true, 1, READ_PREFIX))) {
+            return cluster.await(cluster.now() + limit, view -> load.acknowledgedSince(0));
+        }
+    }
+
+    private Workload requests(double rate, boolean writes, int keys, String prefix) {
+        return new Workload(rate, writes ? 1 : 0, 0, keys, 0, trials.workload().opTimeout(), prefix);
+    }
+
+    private LoadLevel ascend(List<LoadLevel> levels) {
+        LoadLevel passed = levels.get(0);
+        for (LoadLevel level : levels) {
+            long window = (long) (MIN_REQUESTS_PER_REGION * Trials.SECOND / (HEADROOM * level.requestRate()));
+            if (!sustains(level, Math.max(MIN_WINDOW, window))) {
+                break;
+            }
+            passed = level;
+        }
+        return passed;
+    }
+
+    private double total(LoadLevel level) {
+        return HEADROOM * level.requestRate() * cluster.world().clients().size();
+    }
+
+    /** After the warm-up, a system that keeps up answers as many requests as arrive, however long each takes. */
+    private boolean sustains(LoadLevel level, long window) {
+        double rate = HEADROOM * level.requestRate() / 2;
+        try (Load writes = cluster.start(requests(rate, true, KEYS, "load" + attempts.size() + "-"));
+                Load reads = cluster.start(requests(rate, false, 1, READ_PREFIX))) {
+            cluster.await(cluster.now() + window, view -> writes.everyClientAcknowledgedSince(0));
+            cluster.advanceTo(cluster.now() + window / 2);
+            List<LoadReport> before = List.of(writes.report(), reads.report());
+            CpuTicks ticks = cpu.get();
+            cluster.advanceTo(cluster.now() + window);
+            List<LoadReport> after = List.of(writes.report(), reads.report());
+            attempts.add(attempt(level, before, after, isBusy(cpu.get().since(ticks))));
+        }
+        return attempts.get(attempts.size() - 1).sustained();
+    }
+
+    /** A region's own server can be overloaded while the total looks healthy. */
+    private Attempt attempt(LoadLevel level, List<LoadReport> before, List<LoadReport> after, boolean busy) {
+        long allSent = 0;
+        long allServed = 0;
+        List<String> lagging = new ArrayList<>();
+        for (String region : after.get(0).clients().stream().map(ClientReport::region).distinct().toList()) {
+            long sent = sum(after, region, ClientReport::started) - sum(before, region, ClientReport::started);
+            long served = sum(after, region, ClientReport::acknowledged)
+                    - sum(before, region, ClientReport::acknowledged);
+            if (!Attempt.keepsUp(sent, served)) {
+                lagging.add(region);
+            }
+            allSent += sent;
+            allServed += served;
+        }
+        return new Attempt(total(level), allSent, allServed, busy, lagging);
+    }
+
+    private static long sum(List<LoadReport> reports, String region, ToLongFunction<ClientReport> count) {
+        return reports.stream().flatMap(report -> report.clients().stream())
+                .filter(client -> client.region().equals(region)).mapToLong(count).sum();
+    }
+
+    /** Without {@code /proc}, there are no ticks. */
+    private static boolean isBusy(CpuTicks spent) {
+        return spent.total() > 0 && spent.busy() > LoadStep.SATURATED;
+    }
+}

@@ -1,0 +1,144 @@
+package dev.longhaul.chaos.trial;
+
+import dev.longhaul.chaos.cluster.Cluster;
+import dev.longhaul.chaos.cluster.ClusterView;
+import dev.longhaul.chaos.fault.Fault;
+import dev.longhaul.chaos.fault.Target;
+import dev.longhaul.chaos.input.RunConfig;
+import dev.longhaul.chaos.input.Settings;
+import dev.longhaul.chaos.input.SystemChoice;
+import dev.longhaul.chaos.random.Streams;
+import dev.longhaul.chaos.trial.TrialType.Configuration;
+import dev.longhaul.chaos.trial.TrialType.Stage;
+import dev.longhaul.results.figure.run.RequiredFault;
+import dev.longhaul.results.record.FaultRecord;
+import dev.longhaul.results.record.ManualStep;
+import dev.longhaul.results.record.TrialKind;
+import java.util.List;
+import java.util.Set;
+import java.util.function.Function;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+
+/**
+ * Fails one target of a {@link FaultPlan}, and lets the clients judge the outcome. The fault lasts at least as long as
+ * a failover may take, because an outage can begin late, for example when a primary demotes itself.
+ *
+ * @param index the ordinal of this trial, which selects the target; or {@link TrialType#ON_LEADER}
+ */
+public record ServiceFaultTrial(TrialKind kind, Function<Target, Fault> fault, Trials trials, String name, int index)
+        implements
+            Trial {
+    static final TrialType ROLE_FAULT = new TrialType(TrialKind.ROLE_FAULT, Stage.ROLE_FAULT, Set.of(),
+            ServiceFaultTrial::roleFaults,
+            ServiceFaultTrial::estimate, ServiceFaultTrial::roleFault);
+
+    private static final long MIN_HOLD = 3 * Trials.SECOND;
+    /** An operator promotes a replica only if writes have stopped for this long. */
+    private static final long OPERATOR_PATIENCE = 3 * Trials.SECOND;
+
+    /** A run that the user has narrowed gets no faults that it did not ask for. */
+    private static int roleFaults(Configuration configuration) {
+        RunConfig config = configuration.config();
+        SystemChoice system = configuration.system();
+        boolean losesRegions = config.faults().contains(TrialKind.REGION_LOSS);
+        boolean allFaults = config.faults().containsAll(List.of(TrialKind.KILL, TrialKind.CUT_OFF))
+                && (losesRegions || !config.values().has(Settings.FAULTS)
+
+                        || !TrialType.Need.SEVERAL_REGIONS.isMet(configuration));
+        boolean wanted = allFaults && LeaderFault.failovers(configuration) >= LeaderFault.DEFAULT_TRIALS
+                && config.get(Settings.LOAD) && TrialType.Need.CLIENTS.isMet(configuration);
+        return wanted && !system.isOwnNode() && !system.traits().faultsServices() && config.installation().isEmpty()
+                ? new FaultPlan(configuration.trials()).roleFaultCount(losesRegions)
+                : 0;
+    }
+
+    private static Trial roleFault(TrialType.Request request) {
+        Function<Target, Fault> fault = switch (new FaultPlan(request.trials())
+                .target(TrialKind.ROLE_FAULT, request.index()).kind()) {
+            case KILL -> Fault.Kill::new;
+            case CUT_OFF -> Fault.CutOff::new;
+            default -> Fault.RegionLoss::new;
+        };
+        return new ServiceFaultTrial(TrialKind.ROLE_FAULT, fault, request.trials(), request.name(), request.index());
+    }
+
+    /** The fault, the rejoin and the read-back. */
+    static long estimate(Trials trials) {
+        return Trials.OVERHEAD + 2 * hold(trials) + trials.probing();
+    }
+
+    /** Returns the estimate of one trial with its watch. A fault that spares the leader usually changes nothing. */
+    public static long estimate(Trials trials, TrialKind kind, int ordinal) {
+        RequiredFault.Scope scope = new FaultPlan(trials).target(kind, ordinal).scope();
+        long watch = trials.watch(kind, ordinal);
+        return scope == RequiredFault.Scope.LEADER || scope == RequiredFault.Scope.REGION
+                ? estimate(trials) + watch
+                : Trials.OVERHEAD + Math.max(hold(trials), trials.probing()) + (hold(trials) + watch) * 2 / 3;
+    }
+
+    private static long hold(Trials trials) {
+        return trials.traits().faultsServices() ? trials.traits().failover() : Math.max(MIN_HOLD, trials.settle());
+    }
+
+    @Override
+    public TrialResult run(Cluster cluster, Streams random) {
+        TrialSteps steps = TrialSteps.start(cluster, trials, trials.watch(kind, index));
+        steps.watchBrieflyIfHarmless();
+        try {
+            if (steps.warmForFaults(trials.workload().withKeyPrefix(name + "-"))) {
+                boolean injected = steps.inject(fault.apply(new FaultPlan(trials).resolve(kind, index, cluster)))
+                        .isPresent();
+                boolean attended = !injected || attend(cluster, steps);
+                if (injected) {
+                    hold(cluster, steps);
+                }
+                steps.end();
+                if (steps.heal()) {
+                    if (attended) {
+                        steps.faults().attend(ManualStep.Purpose.RETURN);
+                    }
+                    steps.live();
+                    steps.rest();
+                }
+            } else {
+                steps.outcome().abandonCluster("no fault was injected, so the trial is repeated on a new cluster");
+            }
+            return steps.finish();
+        } finally {
+            steps.stopClients();
+        }
+    }
+
+    /** Runs a descriptor's manual steps, and returns whether they apply. Nobody promotes a replica without need. */
+    private boolean attend(Cluster cluster, TrialSteps steps) {
+        boolean needless = trials.traits().isCutByRegion()
+                && cluster.await(cluster.now() + OPERATOR_PATIENCE + 2 * trials.probeInterval(),
+                        served(cluster, steps, cluster.now()));
+        if (kind == TrialKind.ROLE_FAULT && !needless) {
+            steps.faults().attend(ManualStep.Purpose.RECOVERY);
+        }
+        return !needless;
+    }
+
+    private void hold(Cluster cluster, TrialSteps steps) {
+        long begun = steps.windowBegin();
+        long held = begun + hold(trials);
+        cluster.advanceTo(Math.max(cluster.now(), held));
+        long deadline = begun + trials.faultLimit();
+        Predicate<ClusterView> served = served(cluster, steps, held);
+        if (!cluster.await(deadline, served) && !cluster.await(steps.extend(deadline), served)) {
+            steps.censored();
+        } else if (!steps.probesResume(deadline)) {
+            steps.outcome().censored("some writes still failed when the fault reached its time limit");
+        }
+    }
+
+    /** Tests whether each region that the fault does not isolate has written since an instant. */
+    private static Predicate<ClusterView> served(Cluster cluster, TrialSteps steps, long since) {
+        FaultRecord fault = TrialResult.fault(steps.injected(), cluster, "");
+        Set<String> isolated = cluster.world().clients().stream()
+                .filter(region -> fault.cutsOff(region, cluster.world().nodes())).collect(Collectors.toSet());
+        return view -> steps.clients().everyClientAcknowledgedSince(since, isolated);
+    }
+}

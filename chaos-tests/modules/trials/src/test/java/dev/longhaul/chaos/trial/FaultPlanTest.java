@@ -1,0 +1,114 @@
+package dev.longhaul.chaos.trial;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.longhaul.chaos.container.EngineException;
+import dev.longhaul.chaos.container.compose.ComposeCli;
+import dev.longhaul.chaos.input.RunProperties;
+import dev.longhaul.chaos.plan.Block.Step;
+import dev.longhaul.chaos.plan.Phase;
+import dev.longhaul.chaos.plan.Plan;
+import dev.longhaul.chaos.plan.Plan.CellPlan;
+import dev.longhaul.results.page.text.CoverageText;
+import dev.longhaul.results.page.text.ServiceText;
+import dev.longhaul.results.record.TrialKind;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Assumptions;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** The faults that plans give to Compose projects and descriptors. No container starts. */
+class FaultPlanTest {
+    private static final String BARBICAN = "systems=compose/barbican/longhaul.yaml";
+    private static final long MINUTE = 60 * Trials.SECOND;
+
+    private static RunProperties properties(String... assignments) {
+        Map<String, String> all = new HashMap<>(Map.of("regions", "us-eu-ap"));
+        Stream.of(assignments).forEach(one -> all.put(one.split("=")[0], one.split("=")[1]));
+        if (all.get("systems").startsWith("compose/")) {
+            try {
+                ComposeCli.find();
+            } catch (EngineException missing) {
+                Assumptions.abort(missing.getMessage());
+            }
+        }
+        return new RunProperties(all);
+    }
+
+    private static Plan decision(String... assignments) {
+        return Plan.of(properties(assignments).decision(1));
+    }
+
+    /** Lists the planned faults other than a descriptor's failovers, in their order. */
+    private static List<String> faults(Plan plan) {
+        return Phase.real(plan).get(0).blocks().stream().flatMap(block -> {
+            Trials trials = block.plan().in(block.topology());
+            return block.steps().stream()
+                    .filter(step -> step.is(TrialType.Stage.ROLE_FAULT)
+                            || step.isFault() && trials.traits().faultsServices())
+                    .map(step -> new FaultPlan(trials).target(step.type().kind(), step.index()));
+        }).map(fault -> ServiceText.kind(fault.kind()) + " " + CoverageText.target(fault)).toList();
+    }
+
+    @Test
+    void aProjectGetsEachRoleOnceAndItsUnreplicatedServicesFirst() {
+        List<String> faults = faults(decision(BARBICAN));
+
+        assertThat(faults).hasSize(18).doesNotHaveDuplicates()
+                .as("only barbican1 creates the schema")
+                .startsWith("kill barbican1", "partition barbican1", "kill the leader", "partition the leader")
+                .contains("loss eu-west-1", "partition eu-west-1", "kill one of barbican2/barbican3",
+                        "partition one of etcd1/etcd2/etcd3", "kill one of haproxy1/haproxy2/haproxy3")
+                .endsWith("kill a follower", "partition a follower");
+    }
+
+    @Test
+    void aProjectWithoutALeaderRequestGetsEachService() {
+        assertThat(faults(decision("systems=compose/valkey/longhaul.yaml"))).hasSize(18).contains("kill valkey1",
+                "kill valkey2", "kill valkey3");
+    }
+
+    @Test
+    void aSingleRegionCannotStandForItsServices() {
+        assertThat(faults(decision(BARBICAN, "regions=single-zone"))).hasSize(24).contains("kill etcd2");
+    }
+
+    @Test
+    void aProjectsFaultsAreDividedAmongTheClusters() {
+        Plan four = decision(BARBICAN, "concurrency=4");
+        Phase phase = Phase.real(four).get(0);
+
+        assertThat(phase.divided(phase.workers(2)).blocks()).hasSize(4)
+                .allMatch(block -> block.steps().stream().anyMatch(Step::isFault));
+        assertThat(four.length()).isLessThan(15 * MINUTE);
+        assertThat(Phase.real(decision(BARBICAN)).get(0).workers(2)).isEqualTo(2);
+    }
+
+    @Test
+    void theShardsTogetherHaveEveryFaultAndTheLossOfTheLeadersRegion() {
+        assertThat(Stream.of("shard=1/2", "shard=2/2").flatMap(shard -> faults(decision(BARBICAN, shard)).stream()))
+                .hasSize(19).containsAll(faults(decision(BARBICAN))).contains("loss the leader");
+    }
+
+    @Test
+    void aDescriptorGetsWhatItsFailoversLeaveOut() {
+        assertThat(faults(decision("systems=etcd"))).containsExactly("kill a follower", "partition a follower");
+        assertThat(faults(Plan.of(properties("systems=etcd").run(1)))).hasSize(5).contains("loss us-east-1",
+                "loss eu-west-1", "loss ap-northeast-1");
+        assertThat(faults(decision("systems=galera"))).isEmpty();
+        assertThat(faults(decision("systems=openbao-patroni-strict"))).hasSize(14).doesNotContain("loss us-east-1")
+                .contains("kill patroni-1", "partition one of patroni-2/patroni-3", "loss eu-west-1",
+                        "partition ap-northeast-1", "kill one of etcd-1/etcd-2/etcd-3");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"trials=5", "faults=kill,cut-off", "suites=WriteLatency"})
+    void aNarrowedRunGetsNoRoleFaults(String narrowing) {
+        assertThat(decision("systems=etcd", narrowing).cells()).map(CellPlan::trials)
+                .noneMatch(trials -> trials.containsKey(TrialKind.ROLE_FAULT));
+    }
+}

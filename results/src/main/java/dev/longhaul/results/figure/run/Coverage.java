@@ -1,0 +1,97 @@
+package dev.longhaul.results.figure.run;
+
+import dev.longhaul.results.figure.run.RequiredFault.Hit;
+import dev.longhaul.results.record.Cell;
+import dev.longhaul.results.record.FaultRecord;
+import dev.longhaul.results.record.RoleRecord;
+import dev.longhaul.results.record.RunHeader;
+import dev.longhaul.results.record.RunHeader.WorldRecord;
+import dev.longhaul.results.record.ServiceInstance;
+import dev.longhaul.results.record.SystemRecord;
+import dev.longhaul.results.record.TrialKind;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.function.BiFunction;
+
+/**
+ * Which faults of the {@link FaultStandard} the trials of one configuration have covered, on all its clusters.
+ *
+ * @param binding whether a provisional pass needs them; not for an existing cluster, or a descriptor's older run
+ * @param hits the faults of the conclusive trials
+ * @param roleFaults the valid trials of {@link TrialKind#ROLE_FAULT}
+ */
+public record Coverage(FaultStandard standard, boolean binding, List<Hit> hits, List<FaultTrial> roleFaults) {
+    /** For built-in nodes, which are no candidates. */
+    public static final Coverage NONE = new Coverage(new FaultStandard(List.of(), List.of(), List.of()), false,
+            List.of(), List.of());
+
+    /** Returns the required faults without a conclusive trial. */
+    public List<RequiredFault> untested() {
+        return standard.faults().stream().filter(fault -> !isCovered(fault)).toList();
+    }
+
+    /** A Compose project with few services fails each of them, and the leader may move to each in turn. */
+    private boolean isCovered(RequiredFault fault) {
+        return fault.isCoveredBy(hits) || fault.scope() == RequiredFault.Scope.FOLLOWER
+                && fault.members().stream().noneMatch(one -> one.kind().equals(ServiceInstance.NODE))
+                && fault.members().stream().allMatch(one -> new RequiredFault(fault.kind(),
+                        RequiredFault.Scope.SINGLE, List.of(one)).isCoveredBy(hits));
+    }
+
+    /** Returns whether a service needs no fault of its own, because another one of its role has had it. */
+    public boolean isCoveredByRole(String service, TrialKind kind) {
+        List<RequiredFault> own = standard.faults().stream().filter(fault -> fault.kind() == kind
+                && fault.scope() != RequiredFault.Scope.REGION
+                && fault.members().stream().anyMatch(one -> one.name().equals(service))).toList();
+        return !own.isEmpty() && own.stream().allMatch(this::isCovered);
+    }
+
+    /** Collects the trials of a configuration. */
+    static final class Builder {
+        private final FaultStandard standard;
+        private final boolean binding;
+
+        private final List<Hit> hits = new ArrayList<>();
+        private final List<FaultTrial> roleFaults = new ArrayList<>();
+
+        /** @param project whether it is a Compose project or a chart, to which the rule has always applied */
+        Builder(RunHeader run, WorldRecord world, Cell cell, boolean project) {
+            List<ServiceInstance> instances = ServiceInstance.of(run, world, cell);
+            List<RoleRecord> roles = run.system(cell).map(SystemRecord::roles).orElse(List.of());
+
+            binding = !roles.isEmpty() || project;
+            standard = FaultStandard.of(instances, world.clients(),
+                    roles.isEmpty() ? RoleRecord.byKind(instances, !run.leaderless(cell)) : roles, world.nonVoters(),
+                    world.witnesses());
+        }
+
+        /** Takes a valid trial of a fault that was aimed at the leader, or at each target in turn. */
+        void acceptFailover(TrialKind kind, FaultRecord fault, boolean onLeader) {
+            hits.add(Hit.onNodes(kind, fault.nodes(), standard.instances(), onLeader));
+        }
+
+        /** @param trial measures the fault, given its kind and target */
+        void acceptRoleFault(FaultRecord fault, BiFunction<TrialKind, FaultTrial.Target, FaultTrial> trial) {
+            TrialKind kind = TrialKind.valueOf(fault.kind().toUpperCase(Locale.ROOT));
+            Optional<String> region = standard.regions().stream()
+                    .filter(name -> fault.target().equals("region " + name))
+                    .findFirst();
+            standard.instances().stream().filter(one -> one.isHitBy(fault)).findFirst().ifPresent(first -> {
+                FaultTrial measured = trial.apply(kind, region.map(FaultTrial.Target::ofRegion)
+                        .orElseGet(() -> new FaultTrial.Target(first.name(), first.region(), false)));
+                roleFaults.add(measured);
+                if (measured.conclusive()) {
+                    Hit byNodes = Hit.onNodes(kind, fault.nodes(), standard.instances(), false);
+                    hits.add(new Hit(kind, region.isPresent() ? byNodes.process() : Optional.of(first),
+                            region.or(byNodes::region), false));
+                }
+            });
+        }
+
+        Coverage build() {
+            return new Coverage(standard, binding, List.copyOf(hits), List.copyOf(roleFaults));
+        }
+    }
+}

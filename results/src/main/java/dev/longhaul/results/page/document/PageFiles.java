@@ -1,0 +1,14 @@
+package dev.longhaul.results.page.document;
+
+/** The file names of a run's pages, which link to each other. */
+public final class PageFiles {
+    /** The page. */
+    public static final String REPORT = "report.html";
+    /** The page for whoever chooses between systems, where a run compares some. */
+    public static final String DECISION = "decision.html";
+    /** The test record alone, for printing. */
+    public static final String RECORD = "record.html";
+
+    private PageFiles() {
+    }
+}

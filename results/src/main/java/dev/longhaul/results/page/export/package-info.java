@@ -1,0 +1,6 @@
+/**
+ * The machine-readable files of a run.
+ *
+ * <p>Start reading at {@link dev.longhaul.results.page.export.MetricsJson}.
+ */
+package dev.longhaul.results.page.export;

@@ -1,0 +1,126 @@
+package dev.longhaul.results.page.run;
+
+import dev.longhaul.results.figure.statistics.MissRate;
+import dev.longhaul.results.figure.statistics.Numbers;
+import dev.longhaul.results.page.chart.Table;
+import dev.longhaul.results.page.document.Grid;
+import dev.longhaul.results.page.document.Prose;
+import dev.longhaul.results.page.document.Section;
+import dev.longhaul.results.page.document.Value;
+import dev.longhaul.results.page.document.Words;
+import dev.longhaul.results.page.text.ChoiceNames;
+import dev.longhaul.results.page.text.CommandText;
+import dev.longhaul.results.page.text.Facts;
+import dev.longhaul.results.page.text.OriginNotes;
+import dev.longhaul.results.page.text.RunNotes;
+import dev.longhaul.results.record.MergedParts;
+import dev.longhaul.results.record.Origin;
+import dev.longhaul.results.record.RunHeader;
+import dev.longhaul.results.record.Shard;
+import dev.longhaul.results.record.TrialKind;
+import dev.longhaul.results.verdict.Assessment;
+import dev.longhaul.results.verdict.Ranking;
+import dev.longhaul.results.verdict.Status;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.List;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+
+/** The context and the limits of the decision page. {@link RecordPage} has the record that can be filed. */
+final class TestRecord {
+    private TestRecord() {
+    }
+
+    /** Returns the line above the title. */
+    static String context(RunHeader run, List<Ranking> rankings) {
+        // Some deployments use only two regions of the topology.
+        RunHeader.WorldRecord widest = Collections.max(
+                run.worlds().stream().filter(world -> run.topologies().contains(world.topology())).toList(),
+                Comparator.comparingLong(world -> world.nodes().stream().distinct().count()));
+        String where = rankings.size() == 1
+                ? widest.nodes().stream().distinct().collect(Collectors.joining(", "))
+                : rankings.size() + " topologies";
+        String rtt = rankings.size() == 1 ? RunNotes.roundTrips(widest) : "";
+        String how = switch (run.backendDescription().kind()) {
+            case EMULATED -> run.origins().isEmpty() ? "emulated on one host" : "emulated";
+            case SIMULATED -> "simulated";
+            case EXISTING -> "existing cluster";
+        };
+        List<String> dates = OriginNotes.dates(run);
+        String when = (run.origins().isEmpty() ? "" : run.origins().size() + " runs, ") + dates.get(0)
+                + (dates.size() == 1 ? "" : " to " + dates.get(dates.size() - 1));
+        return Stream.of("Longhaul product comparison", where, rtt, how, when)
+                .filter(part -> !part.isEmpty()).collect(Collectors.joining(" · "));
+    }
+
+    private static void addTrials(Section section, Facts facts) {
+        RunHeader run = facts.header();
+        // Scenarios, shards and merged runs refuse -Dadd.
+        boolean repeatable = facts.evaluation().assessments().stream().anyMatch(one -> one.trials().sum() > 0)
+                || run.cells().stream().anyMatch(planned -> planned.trials().containsKey(TrialKind.KILL));
+        if (!repeatable || Shard.of(run).isPresent()) {
+            return;
+        }
+        if (!MergedParts.byHost(run).isEmpty()) {
+            section.text("To add trials, run this command, and merge that run with the original parts:")
+                    .code(commands(run, ""));
+            return;
+        }
+        // The page may be shared, so it shows no path of this host.
+        String usual = "results/runs/" + run.id();
+        boolean there = facts.analysis.run().directory().toAbsolutePath().normalize().endsWith(usual);
+        section.text("To add trials, run:").code(commands(run, " -Dadd=" + (there ? usual : "PATH/TO/" + run.id())));
+    }
+
+    /** Returns commands that cover every product. The same seed would repeat the same trials. */
+    private static String commands(RunHeader run, String suffix) {
+        // A product's first run is preferred, because a later one may test less.
+        boolean pooled = run.cells().stream().allMatch(planned -> planned.cell().earlierSettings().isEmpty());
+        return Origin.systems(run).stream().map(system -> Origin.measuring(run, List.of(system)))
+                .map(runs -> Shard.removeFrom(runs.get(pooled ? 0 : runs.size() - 1).run().command()))
+                .map(CommandText::shown)
+                .map(command -> command.replaceAll(" -D(seed|add)=.*?(?= -D|$)", "") + suffix).distinct()
+                .collect(Collectors.joining("\n"));
+    }
+
+    static void limits(Section section, Facts facts, Stream<Product> products) {
+        List<Integer> sizes = IntStream.concat(products.flatMapToInt(product -> product.assessment().sampleSizes()),
+                IntStream.of(Assessment.CONCLUSIVE_TRIALS)).distinct().sorted().boxed().toList();
+        section.grid(new Grid(Grid.line(Value.of("Trials without a miss"), sizes, n -> Value.of("n = " + n)))
+                .row(Grid.line(Value.of("The true miss rate may be up to"), sizes,
+                        n -> Value.of(Numbers.percent(MissRate.upperBound(0, n))))));
+        List<String> limits = new ArrayList<>(List.of(
+                "A product that met an objective in every trial may still miss it sometimes. The table gives an upper "
+                        + "bound on how often that could happen (at 95% confidence). The more trials a product "
+                        + "passes, the lower the bound. A pass stays provisional ("
+                        + Status.PROVISIONAL.symbol() + ") until each fault has been tested "
+                        + "in " + Assessment.CONCLUSIVE_TRIALS
+                        + " trials without missing an objective.",
+                "Longhaul does not assess price, support or certifications."));
+        if (facts.backend().existingCluster()) {
+            limits.add("All clients ran on the test host, so the figures do not show what clients elsewhere would see."
+                    + " Longhaul added no latency to the cluster’s own network.");
+            long injection = Assessment.slowestInjection(facts.analysis.run());
+            if (injection > 0) {
+                limits.add("Injecting a fault took up to " + Numbers.duration(injection)
+                        + ", so a downtime may be longer by that much.");
+            }
+        } else {
+            limits.add("Killing a process does not test power loss, because the operating system keeps the process’s "
+                    + "writes even without fsync.");
+        }
+        section.list(limits.stream().map(Prose::of).toList());
+        addTrials(section, facts);
+        Table skipped = new Table("Product", "Topology", "Trial", "Skipped", "Reason");
+        facts.header().cells().forEach(planned -> planned.leftOut().stream()
+                .filter(left -> left.trials() > 0 && planned.trials().containsKey(left.kind()))
+                .forEach(left -> skipped.row(new ChoiceNames(facts.header()).of(planned.cell()), planned.cell().world(),
+                        Words.kind(left.kind(), facts.header(), planned.cell()),
+                        Table.Cell.of(Numbers.count(left.trials()), left.trials()),
+                        left.why())));
+        section.details("Planned trials that did not run", skipped);
+    }
+}

@@ -1,0 +1,138 @@
+package dev.longhaul.results.page.section;
+
+import dev.longhaul.results.figure.FigureSet;
+import dev.longhaul.results.figure.RunTotals;
+import dev.longhaul.results.figure.run.CellResult;
+import dev.longhaul.results.figure.run.SplitBrain;
+import dev.longhaul.results.figure.statistics.Numbers;
+import dev.longhaul.results.figure.trial.ClientView;
+import dev.longhaul.results.figure.trial.SplitWindow;
+import dev.longhaul.results.page.chart.Table;
+import dev.longhaul.results.page.document.Grid;
+import dev.longhaul.results.page.document.Section;
+import dev.longhaul.results.page.document.Value;
+import dev.longhaul.results.page.document.Words;
+import dev.longhaul.results.record.Cell;
+import dev.longhaul.results.record.FaultNature;
+import dev.longhaul.results.verdict.Status;
+import java.util.Comparator;
+import java.util.List;
+import java.util.OptionalLong;
+import java.util.stream.Stream;
+
+/** Periods in which two nodes claimed leadership, and what clients saw in them. */
+record SplitBrainSection(Configurations run) {
+    private static final int MOST_PERIODS = 50;
+
+    void write(Section section) {
+        int partitions = new RunTotals(run.facts().analysis.figures()).partitionTrials();
+        Grid grid = grid();
+        RolesChart.worst(run).ifPresent(section::chart);
+        if (!grid.isEmpty()) {
+            section.text("Two leaders in the same term are a safety violation. A stale leader belongs to an older "
+                    + "term: it cannot commit writes, but it may still answer reads." + protections())
+                    .grid(grid);
+        } else if (partitions > 0) {
+            section.text("No two nodes were leader at the same time in "
+                    + Words.count(partitions, "partition trial", "partition trials") + ".");
+        }
+        Tables.collapsed(section, "split-brain-table", "Split-brain by fault", "The last six columns count client "
+                + "operations by outcome. The counts include every request that was sent during a split-brain, "
+                + "whichever node received it.",
+                byFault());
+        OptionalLong clocks = run.facts().analysis.figures().clockError();
+        Tables.collapsed(section, "split-brain-windows", "The longest periods with two leaders",
+                "Each row is one period with two leaders. The last five columns count the requests sent to the stale "
+                        + "leader, by outcome."
+                        + (clocks.isEmpty()
+                                ? ""
+                                : " The nodes’ timestamps are accurate to ± " + Numbers.duration(clocks.getAsLong())
+                                        + ". Two leaders can therefore appear to overlap by up to twice this error, "
+                                        + "even if they never did."),
+                periods());
+    }
+
+    private String protections() {
+        boolean control = run.facts().protections().contains("none");
+        String late = " a leader still steps down late if its process stalls, or if its last acknowledgment was"
+                + " delayed";
+        boolean stale = run.all().stream().anyMatch(this::staleDespiteProtection);
+        if (!control) {
+            return stale ? " With CheckQuorum," + late + "." : "";
+        }
+        return " Configurations labeled “protection none” ran without PreVote, CheckQuorum and leader stickiness"
+                + (stale ? "; with them," + late + "." : ".");
+    }
+
+    private boolean staleDespiteProtection(CellResult one) {
+        return one.cell().own() && one.cell().protection().equals("all")
+                && !run.figures(one).twoLeaders().stale().isEmpty();
+    }
+
+    private Grid grid() {
+        Grid grid = new Grid(List.of(Value.of("Configuration"), Value.of("Two leaders in one term"),
+                Value.of("Longest stale leader"), Value.of("Served by the stale leader"))).compact();
+        for (CellResult one : run.all()) {
+            FigureSet.TwoLeaders two = run.figures(one).twoLeaders();
+            if (two.sameTerm() > 0 || !two.stale().isEmpty()) {
+                grid.row(List.of(run.label(one).note(Words.count(two.trials(), "trial", "trials")),
+                        two.sameTerm() == 0
+                                ? Value.of("Never")
+                                : Value.of(Words.count(two.sameTerm(), "time", "times")).status(Status.UNSAFE),
+                        two.stale().isEmpty() ? Value.of("None") : Value.of(Words.longest(two.stale())),
+                        Value.of(served(two.servedByStaleLeader()))));
+            }
+        }
+        return grid;
+    }
+
+    private static String served(ClientView.Outcomes outcomes) {
+        List<String> parts = Stream.of(Words.count(outcomes.writes(), "write", "writes"),
+                Words.count(outcomes.reads(), "linearizable read", "linearizable reads"),
+                Words.count(outcomes.local(), "local read", "local reads")).filter(part -> !part.startsWith("0 "))
+                .toList();
+        return parts.isEmpty() ? "Nothing" : String.join(", ", parts);
+    }
+
+    private Table byFault() {
+        Table table = new Table("Configuration", "Fault", "Trials", "With a stale leader", "Longest", "Total",
+                "Same term", "Acknowledged", "Refused", "Outcome unknown", "Stale reads, all", "Stale local reads",
+                "Lost writes");
+        for (CellResult one : run.all()) {
+            for (SplitBrain split : one.leaderless() ? List.<SplitBrain>of() : one.splitBrain()) {
+                // Only a network fault leaves the old leader running, so other faults are listed only if they split.
+                if (split.kind().nature().hits() == FaultNature.Hits.LINKS || !split.windows().isEmpty()
+                        || split.sameTerm() > 0) {
+                    ClientView seen = split.seen();
+                    table.row(run.name(one.cell()), Words.kind(split.kind()), Tables.count(split.trials()),
+                            Tables.count(split.affected().hits()), Tables.longest(split.windows()),
+                            Tables.timeIfAny(split.total()), Tables.count(split.sameTerm()),
+                            Tables.count(seen.acknowledged()), Tables.count(seen.refused()),
+                            Tables.count(seen.unknown()), Tables.count(seen.staleReads()),
+                            Tables.count(seen.staleLocal()), Tables.count(seen.lost()));
+                }
+            }
+        }
+        return table;
+    }
+
+    private Table periods() {
+        record Period(Cell cell, SplitWindow split) {}
+        Table table = new Table("Configuration", "Trial", "Stale leader", "Duration", "Writes", "Linearizable reads",
+                "Local reads", "Refused", "Never answered");
+        run.facts().analysis.figures().clients().stream()
+                .flatMap(clients -> clients.windows().stream().map(split -> new Period(clients.cell(), split)))
+                .sorted(Comparator.comparing(period -> period.split().window(), RolesChart.SEVERITY.reversed()))
+                .limit(MOST_PERIODS).forEach(period -> {
+                    SplitWindow split = period.split();
+                    ClientView.Outcomes old = split.seen().atOldLeader();
+                    table.row(run.name(period.cell()), split.trial(),
+                            split.old()
+                                    .map(leader -> run.node(period.cell(), leader.node()) + ", term " + leader.term())
+                                    .orElse("both in the same term"),
+                            Tables.time(split.window().length()), Tables.count(old.writes()), Tables.count(old.reads()),
+                            Tables.count(old.local()), Tables.count(old.refused()), Tables.count(old.unknown()));
+                });
+        return table;
+    }
+}

@@ -1,0 +1,46 @@
+package dev.longhaul.results.page.section;
+
+import dev.longhaul.results.figure.run.FaultTrial;
+import dev.longhaul.results.figure.run.Targets;
+import dev.longhaul.results.page.document.Words;
+import dev.longhaul.results.page.text.DeadPod;
+import dev.longhaul.results.page.text.Facts;
+import dev.longhaul.results.page.text.ServiceText;
+import java.util.List;
+
+/** The checks for outages that last until the heal, one for each target and fault. Their names must never change. */
+final class TargetChecks {
+    private TargetChecks() {
+    }
+
+    static List<Check> of(Subject subject) {
+        Targets all = subject.assessment().figures().result().targets();
+        Targets project = all.covered().roleFaults().isEmpty() ? all : all.byRole();
+        return project.targets().stream().flatMap(target -> Targets.KINDS.stream().map(kind -> {
+            List<FaultTrial> faults = project.of(target, kind).stream().filter(FaultTrial::conclusive).toList();
+            List<FaultTrial> stopped = faults.stream().filter(FaultTrial::stoppedWrites).toList();
+            Check check = Check.of("single-point-" + target.name() + "-" + Facts.slug(kind.name()), faults.size());
+            return Targets.worst(stopped).map(worst -> found(subject, check, worst, stopped.size())).orElse(check);
+        })).toList();
+    }
+
+    private static Check found(Subject subject, Check check, FaultTrial worst, int stopped) {
+        boolean partial = worst.partial().isPresent();
+        return check.found((partial ? "Partial outage: " : "Single point of failure: ") + ServiceText.fault(worst),
+                (partial ? "Some writes failed" : "Writes stopped") + " until the heal in " + stopped + " of "
+                        + Words.count(check.trials(), "trial", "trials") + ". Worst case: "
+                        + ServiceText.worstCase(worst) + ".",
+                DeadPod.of(subject.facts(), subject.cell(), worst).map(DeadPod::text)
+                        .orElseGet(() -> remedy(subject, worst.target())));
+    }
+
+    private static String remedy(Subject subject, FaultTrial.Target target) {
+        if (subject.assessment().figures().result().targets().failsWithLeader()) {
+            return "Check that clients and load balancers drop the failed leader, and find the new one.";
+        }
+        return target.wholeRegion()
+                ? "Place a quorum and an instance of every service outside " + target.name() + "."
+                : "Run a second instance of " + target.name() + " in another region, and make its clients fail over "
+                        + "to that instance.";
+    }
+}

@@ -1,0 +1,152 @@
+package dev.longhaul.results.page.study;
+
+import dev.longhaul.results.figure.FigureSet;
+import dev.longhaul.results.figure.RttFigures;
+import dev.longhaul.results.figure.RttSeries;
+import dev.longhaul.results.measure.Analysis;
+import dev.longhaul.results.page.chart.Table;
+import dev.longhaul.results.page.document.Document;
+import dev.longhaul.results.page.document.Prose;
+import dev.longhaul.results.page.document.Section;
+import dev.longhaul.results.page.document.Setting;
+import dev.longhaul.results.page.document.Words;
+import dev.longhaul.results.page.text.ChoiceNames;
+import dev.longhaul.results.page.text.CommandText;
+import dev.longhaul.results.page.text.HarnessNotes;
+import dev.longhaul.results.page.text.LinkNotes;
+import dev.longhaul.results.record.Cell;
+import dev.longhaul.results.record.SimulatedCell;
+import dev.longhaul.results.record.SweepHeader;
+import dev.longhaul.results.record.SweepRecord;
+import dev.longhaul.results.verdict.Goals;
+import dev.longhaul.results.verdict.Status;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
+
+/** The page that shows each system over a range of RTTs, simulated and on real nodes. */
+public final class DistancePage {
+    private DistancePage() {
+    }
+
+    /**
+     * Builds the page.
+     *
+     * @param runs the runs on real nodes, by the path of their report relative to the page
+     */
+    public static Document of(SweepRecord simulated, Map<String, Analysis> runs) {
+        List<TestedSystem> systems = systems(simulated, runs);
+        List<SimulatedCell> unsafe = simulated.cells().stream().filter(cell -> !cell.violations().isEmpty()).toList();
+        DistanceSummary summary = new DistanceSummary(systems);
+        String title = runs.values().stream().flatMap(run -> HarnessNotes.title(run.run().header()).stream())
+                .findFirst().orElse(unsafe.isEmpty() ? summary.title() : "Safety violation in the simulation");
+        Document page = new Document("Longhaul distance report · three nodes in three regions, at equal RTTs", title);
+        unsafe.forEach(cell -> page.top().error(Prose.of(Status.UNSAFE.text() + ": " + Words.cell(cell.cell()) + ": "
+                + String.join("; ", cell.violations()))));
+        int planned = simulated.header().cells().size();
+        if (simulated.cells().size() < planned) {
+            page.top().warning(Prose.of("The simulation is incomplete: " + simulated.cells().size() + " of " + planned
+                    + " configurations have finished."));
+        }
+        runs.values().stream().flatMap(run -> LinkNotes.fallback(run.run().header()).stream()).findFirst()
+                .ifPresent(note -> page.top().warning(Prose.of(note)));
+        summary.addTo(page.top());
+        if (systems.size() > 1) {
+            page.section("side-by-side", "Comparison").chart(RttCharts.comparison(systems));
+        }
+        systems.forEach(system -> system(page.section(system.id(), system.name()), system, simulated.header()));
+        degradedLinks(page.section("packet-loss", "Packet loss"), systems);
+        Section method = page.section("method", "Method");
+        method.list(runs.keySet().stream()
+                .map(report -> Prose.of("Report of the trials on real nodes: ").link(report, report)).toList());
+        method(method.details("", "How the figures are measured"));
+        settings(method.details("", "Settings and sources"), simulated.header());
+        return page;
+    }
+
+    private static List<TestedSystem> systems(SweepRecord simulated, Map<String, Analysis> runs) {
+        Map<Setting, List<RttFigures>> points = new LinkedHashMap<>();
+        simulated.header().cells().forEach(cell -> points.putIfAbsent(Setting.of(cell), new ArrayList<>()));
+        simulated.cells().forEach(cell -> points.get(Setting.of(cell.cell()))
+                .add(RttFigures.simulated(cell, simulated.header().worlds())));
+        for (Analysis run : runs.values()) {
+            FigureSet.of(run.figures(), Goals.of(run.run().header().objectives()).revocation())
+                    .forEach((cell, figures) -> points.computeIfAbsent(Setting.of(cell), any -> new ArrayList<>())
+                            .add(RttFigures.real(figures, run.run().header().worlds())));
+        }
+        List<TestedSystem> systems = new ArrayList<>();
+        points.forEach((setting, all) -> {
+            boolean alone = points.keySet().stream().filter(other -> other.system().equals(setting.system()))
+                    .count() == 1;
+            String name = name(setting.system(), runs.values());
+            systems.add(new TestedSystem(setting, alone ? name : name + " " + setting.timeouts().text(),
+                    new RttSeries(all)));
+        });
+        return systems.stream().filter(system -> !system.series().points().isEmpty()).toList();
+    }
+
+    /** Only a real run records how a product's name is capitalized. */
+    private static String name(String system, Collection<Analysis> runs) {
+        return system.equals(Cell.OWN)
+                ? "Built-in node"
+                : runs.stream().map(run -> run.run().header())
+                        .flatMap(run -> run.systems().stream().filter(one -> one.name().equals(system))
+                                .map(new ChoiceNames(run)::of))
+                        .findFirst().orElse(system);
+    }
+
+    private static void system(Section section, TestedSystem system, SweepHeader header) {
+        section.chart(RttCharts.of(system)).text(system.evidence());
+        system.limit().ifPresent(limit -> section
+                .note(Prose.of(limit.explanation() + " Source: ").link(limit.source(), limit.url()).text(".")));
+        section.note(header.settings().getOrDefault(system.key(), ""));
+    }
+
+    private static void degradedLinks(Section section, List<TestedSystem> systems) {
+        section.charts(systems.stream().flatMap(system -> RttCharts.degradedLinks(system).stream()).toList());
+        if (!section.isEmpty()) {
+            section.text(Prose.of("Measure the packet loss between your regions with ").code("ping")
+                    .text(". These charts give the loss in each direction, which is about half of what ping reports. "
+                            + "If your packet loss is close to a level that triggers elections, fix the link or use "
+                            + "longer election timeouts."));
+        }
+    }
+
+    private static void method(Section section) {
+        section.list(Stream.of(
+                "On real nodes, write downtime is the longest time that any client waited for a successful write after "
+                        + "the leader kill. In the simulation, it is the time from the kill to the first successful "
+                        + "write, in the slowest client region.",
+                "A local client is in the leader’s region. A remote client is in one of the two regions without the "
+                        + "leader.",
+                "The simulation runs the built-in Raft node with each product’s election timers. Simulated results "
+                        + "omit the time that a product needs to process a write, or to start serving after an "
+                        + "election. Results from real nodes include all of the product’s own delays.",
+                "An OpenBao or Vault leader that loses its quorum steps down after half the minimum election timeout. "
+                        + "The simulation follows the same rule.",
+                Words.SIMULATED_RATES,
+                "A lost packet blocks its connection until TCP retransmits it. The first retransmission comes within "
+                        + "one RTT plus 0.2 s. TCP’s retransmission delay doubles each time the same packet is lost "
+                        + "again.",
+                "In the packet-loss trials, nodes send only heartbeats. A busy cluster would recover from a lost "
+                        + "packet sooner, because TCP detects loss faster when more packets follow.",
+                "In the latency-spike trials, a spike raises a link to 1.2 to 4 times its usual latency, for 10 s on "
+                        + "average. That is far more than public measurements show.",
+                "Each packet-loss or latency-spike trial lasts one minute. Losses or spikes on one of the leader’s "
+                        + "links are independent of those on its other links.")
+                .map(Prose::of).toList());
+    }
+
+    private static void settings(Section section, SweepHeader header) {
+        Map<String, String> facts = new LinkedHashMap<>(header.settings());
+        facts.put("Version", header.version());
+        facts.put("Seed", Long.toString(header.seed()));
+        section.facts(facts).text("To repeat the measurement:").code(CommandText.shown(header.command()));
+        Table sources = new Table("Network parameter", "Source");
+        header.worlds().get(0).sources().forEach((parameter, source) -> sources.row(parameter, source));
+        section.table("Sources of the network parameters", sources);
+    }
+}

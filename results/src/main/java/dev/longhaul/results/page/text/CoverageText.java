@@ -1,0 +1,79 @@
+package dev.longhaul.results.page.text;
+
+import dev.longhaul.results.figure.run.CellResult;
+import dev.longhaul.results.figure.run.Coverage;
+import dev.longhaul.results.figure.run.FaultStandard;
+import dev.longhaul.results.figure.run.RequiredFault;
+import dev.longhaul.results.figure.run.Targets;
+import dev.longhaul.results.page.document.Words;
+import dev.longhaul.results.record.ServiceInstance;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Collectors;
+
+/** Says which faults of the {@link FaultStandard} a product has had. */
+public final class CoverageText {
+    /** A longer list of untested faults would hide the rest of the page. */
+    private static final int MAX_LISTED = 12;
+
+    private CoverageText() {
+    }
+
+    /** Returns a paragraph about one configuration; empty for built-in nodes, and without failover trials. */
+    public static Optional<String> of(Facts facts, CellResult result) {
+        Coverage coverage = result.targets().covered();
+        List<RequiredFault> all = coverage.standard().faults();
+        if (all.isEmpty() || Targets.KINDS.stream().noneMatch(result.trials()::containsKey)) {
+            return Optional.empty();
+        }
+        List<RequiredFault> untested = coverage.untested();
+        String covered = untested.isEmpty()
+                ? " had all " + all.size() + " faults that a provisional pass needs: " + list(all) + "."
+                : " had " + (all.size() - untested.size()) + " of the " + all.size()
+                        + " faults that a provisional pass needs. Untested: " + list(untested) + ".";
+        String exempt = coverage.binding() || untested.isEmpty()
+                ? ""
+                : facts.header().existingCluster(result.cell())
+                        ? " The verdict on an existing cluster does not depend on them."
+                        : " This run is older than that rule, and keeps its verdict.";
+        return Optional.of(facts.name(result.cell()) + covered + exempt + roles(coverage.standard()));
+    }
+
+    private static String roles(FaultStandard standard) {
+        List<String> shared = standard.roles().stream().map(FaultStandard.Role::members)
+                .filter(members -> members.size() > 1 && !isNode(members.get(0)))
+                .map(members -> Words.list(members.stream().map(ServiceInstance::name).toList())).toList();
+        return shared.isEmpty() ? "" : " These share a role: " + String.join("; ", shared) + ".";
+    }
+
+    /** Returns "kill and partition of the leader and a follower; loss of us-east-1". */
+    private static String list(List<RequiredFault> faults) {
+        Map<String, List<String>> kinds = faults.stream().collect(Collectors.groupingBy(CoverageText::target,
+                LinkedHashMap::new, Collectors.mapping(one -> ServiceText.kind(one.kind()), Collectors.toList())));
+        Map<List<String>, List<String>> targets = kinds.keySet().stream().limit(MAX_LISTED)
+                .collect(Collectors.groupingBy(kinds::get, LinkedHashMap::new, Collectors.toList()));
+        return targets.entrySet().stream().map(one -> Words.list(one.getKey()) + " of " + Words.list(one.getValue()))
+                .collect(Collectors.joining("; "))
+                + (kinds.size() > MAX_LISTED
+                        ? "; and faults on " + Words.count(kinds.size() - MAX_LISTED, "other target", "other targets")
+                        : "");
+    }
+
+    /** Returns "the leader", "us-east-1" or "one of etcd1/etcd2/etcd3". */
+    public static String target(RequiredFault fault) {
+        return switch (fault.scope()) {
+            case LEADER -> "the leader";
+            case REGION -> fault.region();
+            case SINGLE -> fault.members().get(0).name();
+            case FOLLOWER -> "a follower";
+            case ROLE -> "one of "
+                    + fault.members().stream().map(ServiceInstance::name).collect(Collectors.joining("/"));
+        };
+    }
+
+    private static boolean isNode(ServiceInstance process) {
+        return process.kind().equals(ServiceInstance.NODE);
+    }
+}

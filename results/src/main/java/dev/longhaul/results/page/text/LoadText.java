@@ -1,0 +1,81 @@
+package dev.longhaul.results.page.text;
+
+import dev.longhaul.results.figure.run.Failovers;
+import dev.longhaul.results.figure.statistics.Numbers;
+import dev.longhaul.results.figure.statistics.Span;
+import dev.longhaul.results.figure.trial.TrialResult;
+import dev.longhaul.results.page.document.Words;
+import dev.longhaul.results.record.Cell;
+import dev.longhaul.results.record.Measurement.Impact;
+import dev.longhaul.results.record.Measurement.SustainedLoad;
+import dev.longhaul.results.record.Measurement.SustainedLoad.Attempt;
+import dev.longhaul.results.record.Probe;
+import dev.longhaul.results.record.Run;
+import dev.longhaul.results.record.TrialRecord;
+import java.util.Comparator;
+import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalDouble;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** Says why a configuration's trials had less than the default load. */
+public record LoadText(Facts facts, Cell cell) {
+    private static final double SECOND = 1e9;
+
+    private Stream<SustainedLoad> searches() {
+        return facts.analysis.run().measurements().stream().filter(SustainedLoad.class::isInstance)
+                .map(SustainedLoad.class::cast).filter(load -> load.cell().equals(cell));
+    }
+
+    /** Each shard of a run has a search of its own. */
+    private Optional<SustainedLoad> lowest() {
+        return searches().filter(load -> load.limit().isPresent())
+                .min(Comparator.comparingDouble(load -> load.limit().orElseThrow().rate()));
+    }
+
+    /** Returns how many searches could have shown a limit of the product. */
+    public long conclusive() {
+        return searches().filter(load -> load.limit().filter(Attempt::hostBusy).isEmpty()).count();
+    }
+
+    /** Returns the sentences about a lowered load, unless the host is to blame. */
+    public Optional<String> finding() {
+        return lowest().filter(load -> !load.limit().orElseThrow().hostBusy()).map(LoadText::describe);
+    }
+
+    /** Returns the sentences about a lowered load. */
+    public Optional<String> warning() {
+        return lowest().map(LoadText::describe);
+    }
+
+    /** Counts the requests during the faults, because a run can lower its load. An application's are not recorded. */
+    public OptionalDouble requestRate() {
+        Run run = facts.analysis.run();
+        Map<String, Span> faults = Failovers.FAULTS.stream()
+                .flatMap(kind -> facts.trials(cell, kind).stream()).map(TrialResult::trial)
+                .filter(trial -> trial.phases().to() > trial.phases().from()).collect(Collectors.toMap(
+                        TrialRecord::trial, trial -> new Span(trial.phases().from(), trial.phases().to()),
+                        (first, same) -> first));
+        long requests = Stream.concat(run.operations().stream(),
+                run.probes().stream().filter(Probe::measuresService).map(Probe::request))
+                .filter(one -> faults.containsKey(one.trial()) && faults.get(one.trial()).contains(one.t())).count();
+        return requests == 0 || facts.figures(cell).application().lines(Impact.class).findAny().isPresent()
+                ? OptionalDouble.empty()
+                : OptionalDouble.of(requests * SECOND / faults.values().stream().mapToLong(Span::length).sum());
+    }
+
+    private static String describe(SustainedLoad load) {
+        boolean passed = load.attempts().stream().anyMatch(Attempt::sustained);
+        // Until one passes, later attempts may have failed only because of the first one's backlog.
+        Attempt limit = passed ? load.limit().orElseThrow() : load.attempts().get(0);
+        return (load.leader().isEmpty() ? "Only " : "With the leader in " + load.leader() + ", only ")
+                + limit.served() + " of " + limit.sent() + " requests were served at "
+                + Numbers.significant(limit.rate()) + " a second"
+                + (limit.hostBusy() ? ", while the host's CPUs were saturated" : "")
+                + (limit.lagging().isEmpty() ? "" : ". Requests from " + Words.list(limit.lagging()) + " fell behind")
+                + ". The trials had a lower load, and a resolution of "
+                + Numbers.duration(Math.round(SECOND / load.probeRate())) + "."
+                + (passed ? "" : " No load passed the check, so overload may still lengthen their downtime.");
+    }
+}

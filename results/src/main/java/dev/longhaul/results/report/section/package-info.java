@@ -1,6 +1,0 @@
-/**
- * The sections of report.html below its first screen.
- *
- * <p>Start reading at {@link dev.longhaul.results.report.section.ReportSections}.
- */
-package dev.longhaul.results.report.section;

@@ -1,6 +1,0 @@
-package dev.longhaul.results.timeline;
-
-import dev.longhaul.results.record.TrialRecord;
-
-/** The longest wait of the clients of a trial that measures something other than downtime. */
-public record IncidentalOutage(TrialRecord trial, Wait length) {}

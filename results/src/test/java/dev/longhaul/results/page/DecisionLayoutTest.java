@@ -1,0 +1,64 @@
+package dev.longhaul.results.page;
+
+import static dev.longhaul.results.page.DecisionPageTest.page;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import dev.longhaul.results.page.animation.Chromium;
+import dev.longhaul.results.page.chart.Svg;
+import dev.longhaul.results.record.RunReader;
+import java.nio.file.Path;
+import java.util.Optional;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Assumptions;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** The first screen of the decision page in a browser. */
+@Tag("long")
+class DecisionLayoutTest {
+    /** A browser's window cannot be as narrow as a phone, so each page gets a frame. */
+    private static final String PROBLEMS = """
+            onload = () => document.title = Array.from(document.querySelectorAll('iframe'), frame => {
+              const page = frame.contentDocument, bottom = page.querySelector('header').getBoundingClientRect().bottom;
+              const wide = [...page.querySelectorAll('html, header .scroll, header td')]
+                .filter(one => one.scrollWidth > one.clientWidth + 1).map(one => one.tagName + ' overflows');
+              const cut = [...page.querySelectorAll('.cards g text')].filter(text => text.getBBox().width
+                > text.parentNode.querySelector('rect').getBBox().width).map(text => text.textContent + ' is cut');
+              const tall = frame.width > 1000 && bottom > frame.height ? ['ends at ' + bottom] : [];
+              return [...wide, ...cut, ...tall].join(', ') || 'fits';
+            }).join('; ');
+            """;
+    @TempDir
+    private Path folder;
+    private Chromium browser;
+
+    @BeforeEach
+    void findBrowser() {
+        Optional<Chromium> found = Chromium.found(folder);
+        Assumptions.assumeTrue(found.isPresent(), "Chromium is not on the PATH");
+        browser = found.get();
+    }
+
+    @Test
+    void itFitsALaptopAndNeedsNoSidewaysScrollingOnAPhone() throws Exception {
+        String frames = Stream.of(DecisionScreenTest.deployments().run(),
+                RunReader.read(Path.of("src/test/resources/stored-runs/compose"))).map(DecisionPageTest::page)
+                .flatMap(page -> Stream.of(1280, 390).map(
+                        width -> "<iframe width=" + width + " height=800 srcdoc=\"" + Svg.escape(page)
+                                + "\"></iframe>"))
+                .collect(Collectors.joining());
+
+        assertEquals("fits; fits; fits; fits", browser.title(
+                "<head><meta charset=utf-8><title></title></head><body>" + frames + "</body>", 1400, 1000, PROBLEMS));
+    }
+
+    @Test
+    void tenProductsFitOnePrintedPage() throws Exception {
+        String page = page(DecisionPageTest.products("wide", 10).run());
+
+        assertEquals(2, browser.sheets(page.replaceFirst("(?s)<nav.*</main>", "<p>The next page</p></main>")));
+    }
+}
