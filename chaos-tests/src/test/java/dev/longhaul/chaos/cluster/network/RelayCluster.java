@@ -35,8 +35,9 @@ final class RelayCluster implements AutoCloseable {
     static final int PATIENCE_MILLIS = 20_000;
     private static final String DATA = "data";
     private static final String CONTROL = "control";
-    private static final String START = "mkdir -p \"$0/dev/longhaul/chaos/network\" && printf %s \"$RELAY\" | base64 -d"
-            + " > \"$0/dev/longhaul/chaos/cluster/network/$MAIN.class\" && exec \"$JAVA\" -XX:TieredStopAtLevel=1 -cp \"$0\" "
+    private static final String FOLDER = "$0/" + Relay.class.getPackageName().replace('.', '/');
+    private static final String START = "mkdir -p \"" + FOLDER + "\" && printf %s \"$RELAY\" | base64 -d"
+            + " > \"" + FOLDER + "/$MAIN.class\" && exec \"$JAVA\" -XX:TieredStopAtLevel=1 -cp \"$0\" "
             + Relay.class.getPackageName() + ".$MAIN \"$@\"";
 
     private final NodeRuntime runtime;

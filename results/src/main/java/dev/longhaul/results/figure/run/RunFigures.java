@@ -44,7 +44,7 @@ public record RunFigures(Run run, List<CellResult> cells, List<TrialResult> tria
     /**
      * Measures a run whose invariants were checked before; one that was interrupted too, as far as it went.
      *
-     * @throws IllegalArgumentException if the run contradicts itself: a trial in an unknown world, a node that the world has not
+     * @throws IllegalArgumentException if the run contradicts itself, such as with a trial in an unknown topology
      */
     public static RunFigures of(Run recorded, Safety safety) {
         Run run = WholeRecord.of(recorded);

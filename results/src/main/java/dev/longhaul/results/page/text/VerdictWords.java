@@ -183,7 +183,6 @@ public final class VerdictWords {
 
     /** Returns the evidence for a verdict. For a configuration that passes, that is the cost of a failover. */
     public static String decided(Evaluation evaluation) {
-        CellResult result = evaluation.configuration();
         if (evaluation.deciding().isEmpty()) {
             List<String> open = evaluation.objectives().stream().filter(CriterionResult::open).map(ObjectiveText::name)
                     .toList();

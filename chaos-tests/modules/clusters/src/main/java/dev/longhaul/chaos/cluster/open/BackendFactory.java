@@ -50,7 +50,7 @@ public final class BackendFactory {
     }
 
     /**
-     * Processes on this machine, none of which will be a node of Longhaul's own: no time is spent on making those ready.
+     * Opens a backend for local processes that are not built-in nodes, so it prepares none of those.
      *
      * @throws ClusterFailure if this machine cannot carry it
      */
@@ -61,7 +61,7 @@ public final class BackendFactory {
     /**
      * Opens a backend.
      *
-     * @param name one of {@link #names()}; {@code auto} takes the best real one that there is, and the simulation where there is none
+     * @param name one of {@link #names()}; {@code auto} takes the best real backend, or else the simulation
      * @param images what containers are made of; looked at only where there are containers
      * @throws IllegalArgumentException if there is no such backend
      * @throws EngineException if containers were asked for and cannot be had, with the cure

@@ -143,6 +143,7 @@ public final class SetupTrace {
                 + Objects.requireNonNullElse(why.getMessage(), "no connection") + ")";
     }
 
+    /** One exchange with a node. */
     public interface Request {
         HttpAnswer send() throws IOException, InterruptedException;
     }
