@@ -22,14 +22,14 @@ final class Contests {
     private final RunHeader run;
     private final List<Assessment> all;
 
-    /** @param all without the controls that Longhaul added */
+    /** @param all the assessment of each configuration, except the controls that Longhaul added for comparison */
     Contests(RunFigures figures, List<Assessment> all) {
         this.figures = figures;
         this.run = figures.run().header();
         this.all = all;
     }
 
-    /** Returns whether a run compares election timeouts of the built-in node, and not products or fills. */
+    /** Returns whether a run compares election timeouts of the built-in node, and not products or amounts of data. */
     static boolean comparesTimeouts(RunFigures figures) {
         List<Cell> configurations = figures.cells().stream().map(CellResult::cell).toList();
         boolean onlyBuiltIn = configurations.stream().allMatch(Cell::own);

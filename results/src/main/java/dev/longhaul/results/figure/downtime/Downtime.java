@@ -63,7 +63,7 @@ public final class Downtime {
         return writesAndReads.map(wait -> wait.orLonger(logins().orElse(Wait.ZERO)));
     }
 
-    /** Returns the longest wait of any connected region, even one that is mostly Longhaul's own lateness. */
+    /** Returns the longest wait of the chosen connected regions. Waits that Longhaul may have caused are included. */
     public Optional<Wait> longest(Predicate<Region> counted) {
         return regions().stream().filter(counted).flatMap(region -> region.connected.stream()).reduce(Wait::orLonger);
     }
@@ -131,7 +131,7 @@ public final class Downtime {
         return provoked && outage.cause().trial().equals(trial().trial());
     }
 
-    /** Returns the downtime that one of the trial's outages stands for. */
+    /** Returns an outage's length since the fault. It is a lower bound if the heal may have ended the outage. */
     public Wait length(Outage outage) {
         List<Operation> series = requests(outage.client(), outage.writes());
         return fromProbes.length(outage, window.sinceStart(series));

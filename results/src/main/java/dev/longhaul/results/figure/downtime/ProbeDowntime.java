@@ -46,7 +46,7 @@ final class ProbeDowntime {
         return new Downtime.Region(client, writes, connected, isolated, worst, downAtHeal(whileConnected, probes));
     }
 
-    /** Returns the downtime that an outage stands for. */
+    /** Returns an outage's length since the fault. It is a lower bound if the heal may have ended the outage. */
     Wait length(Outage outage, List<Operation> probes) {
         Wait wait = outage.length();
         if (countsFromWindowStart(outage, probes)) {
@@ -124,7 +124,7 @@ final class ProbeDowntime {
         // The failure of a leader interrupts the service, even if it is too brief for a probe to fail.
         if (failover && window.trial.kind().takesTheLeader() && Requests.firstSuccess(probes).isPresent()) {
             Wait untilServed = untilFirstSuccess(probes);
-            // Failed probes may be Longhaul's own fault, which only the outage knows.
+            // If Longhaul itself may have caused the failures, the outage's value stands.
             boolean longer = probes.get(0).failed()
                     ? untilServed.most() > outage.most() && !outage.untold()
                     : untilServed.most() >= outage.most();
@@ -150,7 +150,7 @@ final class ProbeDowntime {
         return new Wait(waited - ownDelay, waited, true);
     }
 
-    /** A probe that fails proves an outage until it was due, and one that waits until shortly before its answer. */
+    /** A failed probe proves an outage up to its due time, and a slow one up to its answer minus the usual latency. */
     private long provenSinceFault(List<Operation> probes) {
         long fault = window.span.from();
         Operation first = probes.get(0);

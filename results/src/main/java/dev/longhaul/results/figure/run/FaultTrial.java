@@ -22,7 +22,7 @@ import java.util.stream.Stream;
  * @param returns after a region loss, how long the clients of the lost region waited from the start of the heal
  * @param writes the longest wait of any connected region for a write; censored if that of any such region is
  * @param reads the same for a read
- * @param stopped the client regions that could not write from at least one failover estimate before the heal
+ * @param stopped the client regions that could not write at the heal, and for at least the minimum timeout before it
  * @param clients how many client regions were judged
  * @param conclusive whether the trial shows that writes either stopped or went on
  * @param failed the requests that were refused or got no answer
@@ -114,7 +114,7 @@ public record FaultTrial(String trial, TrialKind kind, Target target, List<Integ
         return !leadership.timeToLeader().isEmpty();
     }
 
-    /** Returns the failed writes during the write downtime, unless all of them failed. */
+    /** Returns the share of writes that failed in a partial outage; empty for a total outage, or for none. */
     public Optional<Proportion> partial() {
         return outage.flatMap(Outage::partial);
     }

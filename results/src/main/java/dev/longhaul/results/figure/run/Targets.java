@@ -54,7 +54,7 @@ public record Targets(List<Target> targets, List<String> clients, List<FaultTria
         return new Targets(List.of(), List.of(), List.of(), Map.of(), false, false, List.of(), Set.of(), covered);
     }
 
-    /** Returns the role faults of a descriptor as the trials of targets. A Compose project has only such trials. */
+    /** Regroups the trials that aimed at a role by what they hit. Those of a Compose project are grouped already. */
     public Targets byRole() {
         boolean composeProject = !required.isEmpty();
         if (composeProject) {
@@ -106,7 +106,10 @@ public record Targets(List<Target> targets, List<String> clients, List<FaultTria
         return !target.wholeRegion() || clientsElsewhere;
     }
 
-    /** Returns how many of the required faults have a conclusive trial. A fault that missed the leader is one more. */
+    /**
+     * Returns how many of the required faults have a conclusive trial. A kind of fault that never hit the leader adds
+     * one to the total, unless it is already required on the leader.
+     */
     public Proportion coverage() {
         List<RequiredFault> binding = covered.binding() ? covered.standard().faults() : List.of();
         int tested = binding.isEmpty() ? 0 : binding.size() - covered.untested().size();

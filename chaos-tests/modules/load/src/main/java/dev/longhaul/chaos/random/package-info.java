@@ -1,5 +1,5 @@
 /**
- * Randomness of a run: seeded, one named stream per purpose. Nothing else in the project makes a random generator. Start at
+ * Randomness of a run: seeded, one named stream per purpose. Start at
  * {@link dev.longhaul.chaos.random.Streams}.
  */
 package dev.longhaul.chaos.random;

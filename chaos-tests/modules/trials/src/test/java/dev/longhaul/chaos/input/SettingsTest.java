@@ -23,9 +23,10 @@ class SettingsTest {
         for (Setting<?> setting : Settings.all()) {
             assertThat(new RunProperties(Map.of(setting.name(), "help")).help().orElseThrow())
                     .contains("Default: " + setting.shownDefault()).doesNotContain("`", "](");
-            if (setting.name().length() > 3) {
-                assertThatThrownBy(() -> new RunProperties(Map.of(setting.name() + "x", "1")))
-                        .hasMessageContainingAll("did you mean", setting.name());
+            String typed = Settings.typedName(setting.name());
+            if (typed.length() > 3) {
+                assertThatThrownBy(() -> new RunProperties(Map.of(typed + "x", "1")))
+                        .hasMessageContainingAll("did you mean", typed);
             }
         }
     }

@@ -1,5 +1,5 @@
 /**
- * What a run prints, and its exit code. Nothing here decides a verdict.
+ * What a run prints. {@link dev.longhaul.results.verdict.Ending} decides its exit code, and nothing here does.
  *
  * <p>Start at {@link dev.longhaul.chaos.runner.console.Summary}.
  */
