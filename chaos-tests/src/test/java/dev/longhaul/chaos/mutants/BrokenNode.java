@@ -20,7 +20,7 @@ import java.util.stream.Stream;
  * @param changes what is planted
  * @param trial that finds it: the name of a schedule's file, or another word that {@code -Dfaults=} takes; empty where a test of its own does
  * @param verdict what the trial must come to: a kind of {@link dev.longhaul.results.safety.answer.Violation}, or a kind of
- *            {@link dev.longhaul.results.measure.Verdict}
+ *            {@link dev.longhaul.results.verdict.Status}
  */
 public record BrokenNode(String name, String what, List<Mutant> changes, Optional<String> trial, String verdict) {
     private static final String SUFFIX = ".yaml";
