@@ -90,7 +90,8 @@ final class Downtimes {
         }
         boolean mostlyLate = waits.stream()
                 .anyMatch(wait -> 2 * (lateness.provenUntil(wait.from, wait.to) - wait.from) < wait.to - wait.from);
-        return longest.max(Value.between(0, probed ? partialOutage(waits) : 0)).omissibleIf(mostlyLate);
+        boolean overloaded = probed && waits.stream().anyMatch(wait -> isLong(wait) && overlapsOverload(wait));
+        return longest.max(probed ? partialOutage(waits) : Value.exactly(0)).omissibleIf(mostlyLate || overloaded);
     }
 
     private List<Wait> waits(List<Line> requests, long end) {
@@ -111,16 +112,23 @@ final class Downtimes {
         if (!probed || first && !cluster.hasTargets()) {
             return true;
         }
-        if (wait.to - wait.from <= HANG + (wait.request.ok() ? usualLatency : 0)) {
-            return false;
-        }
         boolean healed = wait.from > trial.phase("to");
-        return !healed || cluster.stalls("host", "crowding", "backlog").stream()
-                .noneMatch(stall -> stall.t() < wait.to && stall.t() + stall.number("length") > wait.from);
+        return isLong(wait) && !(healed && overlapsOverload(wait));
+    }
+
+    private boolean isLong(Wait wait) {
+        return wait.to - wait.from > HANG + (wait.request.ok() ? usualLatency : 0);
+    }
+
+    /** An outage with the cause "Host" has no downtime figure. */
+    private boolean overlapsOverload(Wait wait) {
+        return cluster.stalls("host", "crowding", "backlog").stream()
+                .anyMatch(stall -> stall.t() < wait.to && stall.t() + stall.number("length") > wait.from);
     }
 
     /** Returns the longest period in which probes kept failing or hanging, although some succeeded. */
-    private long partialOutage(List<Wait> waits) {
+    private Value partialOutage(List<Wait> waits) {
+        boolean partial = false;
         long longest = 0;
         long from = 0;
         int successes = CERTAIN_RECOVERY;
@@ -133,10 +141,13 @@ final class Downtimes {
             }
             if (successes >= CERTAIN_RECOVERY) {
                 from = wait.from;
+                partial = false;
+            } else if (successes > 0) {
+                partial = true;
             }
             successes = 0;
             longest = Math.max(longest, (probe.ok() ? probe.end() : wait.to) - from);
         }
-        return longest;
+        return Value.between(0, longest).mayBeCensoredIf(partial && successes < CERTAIN_RECOVERY);
     }
 }

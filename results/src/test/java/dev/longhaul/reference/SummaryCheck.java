@@ -95,6 +95,8 @@ public final class SummaryCheck {
             differences.add(describe(column) + " with n = " + n + ", but the raw files give " + groups);
         } else if (row.get(column).isEmpty() && candidates.stream().anyMatch(Value::censored)) {
             exact++;
+        } else if (row.get(column).isEmpty() && candidates.stream().anyMatch(Value::mayBeCensored)) {
+            ranges.add(describe(column) + ", and an outage may have been open when the probes stopped");
         } else {
             number(column, candidates.stream().filter(median -> matches(column, median, MILLISECOND)).findFirst()
                     .orElse(candidates.get(0)), MILLISECOND);

@@ -20,8 +20,10 @@ public record Values(List<Value> all) {
     Value median(int n) {
         long[] lows = choose(n, Value::low, 1);
         long[] highs = choose(n, Value::high, -1);
-        boolean censored = all.stream().anyMatch(value -> value.censored() && value.low() <= highs[n / 2]);
-        return new Value(middle(lows), middle(highs), censored, false);
+        boolean certainly = all.stream().filter(value -> n == all.size() || !value.omissible())
+                .anyMatch(value -> value.censored() && value.high() <= lows[n / 2]);
+        boolean possibly = all.stream().anyMatch(value -> value.mayBeCensored() && value.low() <= highs[n / 2]);
+        return new Value(middle(lows), middle(highs), certainly, possibly, false);
     }
 
     /** Returns the highest value, or 0 without any. */
