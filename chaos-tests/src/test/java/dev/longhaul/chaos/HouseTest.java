@@ -101,7 +101,7 @@ class HouseTest {
     /** Other code asks a configuration for its targets, which every configuration has. */
     @ArchTest
     static final ArchRule fewResultsAskWhetherServicesFailInTurn = noClasses().that().resideInAPackage(RESULTS)
-            .and().haveNameNotMatching(".*[.](SystemTrait|FaultTrialCollector|Applicability|Facts|Words|FilmPages)")
+            .and().haveNameNotMatching(".*[.](SystemTrait|FaultRowCollector|Applicability|Facts|Words|FilmPages)")
             .should().accessField(SystemTrait.class, "SERVICE_FAULTS");
 
     @ArchTest

@@ -10,7 +10,7 @@ import dev.longhaul.chaos.runner.Agreement;
 import dev.longhaul.chaos.runner.Experiment;
 import dev.longhaul.chaos.runner.Experiment.Finished;
 import dev.longhaul.chaos.runner.console.Display;
-import dev.longhaul.chaos.runner.console.ExitCode;
+import dev.longhaul.results.verdict.ExitCode;
 import dev.longhaul.results.measure.Analysis;
 import dev.longhaul.results.page.ComparisonReport;
 import dev.longhaul.results.page.study.Comparison;

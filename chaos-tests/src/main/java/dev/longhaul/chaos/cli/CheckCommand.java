@@ -1,6 +1,6 @@
 package dev.longhaul.chaos.cli;
 
-import dev.longhaul.chaos.runner.console.ExitCode;
+import dev.longhaul.results.verdict.ExitCode;
 import dev.longhaul.results.record.FileFailure;
 import dev.longhaul.results.record.store.GeneratedFile;
 import dev.longhaul.results.safety.answer.CheckResult.Answer;

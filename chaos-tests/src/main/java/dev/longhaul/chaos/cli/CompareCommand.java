@@ -1,6 +1,6 @@
 package dev.longhaul.chaos.cli;
 
-import dev.longhaul.chaos.runner.console.ExitCode;
+import dev.longhaul.results.verdict.ExitCode;
 import dev.longhaul.chaos.runner.console.Summary;
 import dev.longhaul.results.measure.Analysis;
 import dev.longhaul.results.page.ComparisonReport;

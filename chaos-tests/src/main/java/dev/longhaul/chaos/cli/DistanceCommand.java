@@ -10,7 +10,7 @@ import dev.longhaul.chaos.input.Setting;
 import dev.longhaul.chaos.input.Settings;
 import dev.longhaul.chaos.product.descriptor.ConfigurationFile;
 import dev.longhaul.chaos.runner.console.Display;
-import dev.longhaul.chaos.runner.console.ExitCode;
+import dev.longhaul.results.verdict.ExitCode;
 import dev.longhaul.chaos.tool.distance.DistancePlan;
 import dev.longhaul.chaos.tool.distance.SimulatedDistances;
 import dev.longhaul.chaos.tool.distance.SimulatedDistances.Effort;

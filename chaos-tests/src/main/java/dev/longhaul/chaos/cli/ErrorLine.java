@@ -1,7 +1,7 @@
 package dev.longhaul.chaos.cli;
 
 import dev.longhaul.chaos.input.BadChoice;
-import dev.longhaul.chaos.runner.console.ExitCode;
+import dev.longhaul.results.verdict.ExitCode;
 import dev.longhaul.chaos.tool.published.BadTable;
 import dev.longhaul.results.page.animation.NothingToWatch;
 import dev.longhaul.results.record.RunFormatException;

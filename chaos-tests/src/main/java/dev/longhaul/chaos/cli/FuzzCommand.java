@@ -1,6 +1,6 @@
 package dev.longhaul.chaos.cli;
 
-import dev.longhaul.chaos.runner.console.ExitCode;
+import dev.longhaul.results.verdict.ExitCode;
 import dev.longhaul.chaos.runner.host.Optimiser;
 import dev.longhaul.chaos.simulator.fuzz.Finding;
 import dev.longhaul.chaos.simulator.fuzz.Fuzzer;
@@ -46,8 +46,7 @@ final class FuzzCommand implements Callable<Integer> {
     @Option(names = "--protocol", paramLabel = "NAME", defaultValue = "raft", description = "The consensus protocol: raft or paxos. Default: ${DEFAULT-VALUE}")
     private String protocol;
 
-    @Option(names = "--from", paramLabel = "S", description = "The first seed. Use the default or a higher seed: lower "
-            + "seeds inject fewer kinds of faults. Default: "
+    @Option(names = "--from", paramLabel = "S", description = "The first seed. Default: "
             + Fuzzer.FIRST_SEED + " for raft, " + Fuzzer.FIRST_PAXOS_SEED + " for paxos")
     private Long given;
 

@@ -1,7 +1,7 @@
 package dev.longhaul.chaos.cli;
 
 import dev.longhaul.chaos.runner.StopSignal;
-import dev.longhaul.chaos.runner.console.ExitCode;
+import dev.longhaul.results.verdict.ExitCode;
 import dev.longhaul.chaos.runner.host.BuildId;
 import dev.longhaul.text.BadFile;
 import dev.longhaul.text.Durations;
@@ -19,7 +19,7 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.HelpCommand;
 import picocli.CommandLine.TypeConversionException;
 
-/** The {@code longhaul} command. Exit codes: {@link dev.longhaul.chaos.runner.console.ExitCode}; 2 also for bad usage. */
+/** The {@code longhaul} command. Exit codes: {@link dev.longhaul.results.verdict.ExitCode}; 2 also for bad usage. */
 @Command(name = "longhaul", mixinStandardHelpOptions = true, description = {
         "Longhaul is a chaos and latency testbed for multi-region clusters."}, footer = {
                 "  longhaul run --cluster simulated --regions us-eu-ap    Take a first look, without Docker",

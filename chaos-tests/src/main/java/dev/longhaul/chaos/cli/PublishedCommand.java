@@ -2,7 +2,7 @@ package dev.longhaul.chaos.cli;
 
 import dev.longhaul.chaos.product.descriptor.ConfigurationFile;
 import dev.longhaul.chaos.random.Streams;
-import dev.longhaul.chaos.runner.console.ExitCode;
+import dev.longhaul.results.verdict.ExitCode;
 import dev.longhaul.chaos.tool.published.Lines;
 import dev.longhaul.chaos.tool.published.PublishedPage;
 import dev.longhaul.chaos.tool.published.PublishedPart;

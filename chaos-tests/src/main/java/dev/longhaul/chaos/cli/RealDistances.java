@@ -7,7 +7,7 @@ import dev.longhaul.chaos.plan.Plan;
 import dev.longhaul.chaos.runner.Experiment;
 import dev.longhaul.chaos.runner.Experiment.Finished;
 import dev.longhaul.chaos.runner.console.Display;
-import dev.longhaul.chaos.runner.console.ExitCode;
+import dev.longhaul.results.verdict.ExitCode;
 import dev.longhaul.chaos.tool.distance.DistancePlan;
 import dev.longhaul.chaos.tool.distance.SimulatedDistances;
 import dev.longhaul.results.page.RoundTripPage;

@@ -1,6 +1,6 @@
 package dev.longhaul.chaos.cli;
 
-import dev.longhaul.chaos.runner.console.ExitCode;
+import dev.longhaul.results.verdict.ExitCode;
 import dev.longhaul.chaos.simulator.fuzz.Finding;
 import dev.longhaul.chaos.simulator.fuzz.Fuzzer;
 import dev.longhaul.text.WordList;

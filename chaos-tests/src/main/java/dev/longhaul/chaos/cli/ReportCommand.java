@@ -4,7 +4,7 @@ import dev.longhaul.chaos.input.BadChoice;
 import dev.longhaul.chaos.input.DocumentedFile;
 import dev.longhaul.chaos.input.Setting;
 import dev.longhaul.chaos.input.Settings;
-import dev.longhaul.chaos.runner.console.ExitCode;
+import dev.longhaul.results.verdict.ExitCode;
 import dev.longhaul.chaos.runner.console.Summary;
 import dev.longhaul.chaos.runner.host.Optimiser;
 import dev.longhaul.chaos.tool.sweep.SweepRun;

@@ -10,7 +10,7 @@ import dev.longhaul.chaos.plan.Sharding;
 import dev.longhaul.chaos.product.cluster.DescribedSystem;
 import dev.longhaul.chaos.product.descriptor.ConfigurationFile;
 import dev.longhaul.chaos.runner.Merge;
-import dev.longhaul.chaos.runner.console.ExitCode;
+import dev.longhaul.results.verdict.ExitCode;
 import dev.longhaul.chaos.tool.spark.ShardTask;
 import dev.longhaul.chaos.tool.spark.SparkShards;
 import dev.longhaul.results.record.RunReader;

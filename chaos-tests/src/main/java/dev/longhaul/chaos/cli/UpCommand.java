@@ -7,7 +7,7 @@ import dev.longhaul.chaos.input.RunConfig;
 import dev.longhaul.chaos.input.Setting;
 import dev.longhaul.chaos.input.Settings;
 import dev.longhaul.chaos.product.cluster.RequestSession;
-import dev.longhaul.chaos.runner.console.ExitCode;
+import dev.longhaul.results.verdict.ExitCode;
 import dev.longhaul.chaos.tool.manual.LiveTry;
 import dev.longhaul.chaos.tool.manual.ManualRun;
 import java.io.IOException;

@@ -3,7 +3,7 @@ package dev.longhaul.chaos.junit;
 import dev.longhaul.chaos.cluster.Backend;
 import dev.longhaul.chaos.cluster.RunSink;
 import dev.longhaul.chaos.input.WorldRecords;
-import dev.longhaul.chaos.runner.console.ExitCode;
+import dev.longhaul.results.verdict.ExitCode;
 import dev.longhaul.chaos.runner.host.Machine;
 import dev.longhaul.results.record.FaultRecord;
 import dev.longhaul.results.record.Run;

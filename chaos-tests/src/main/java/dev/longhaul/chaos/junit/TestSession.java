@@ -11,7 +11,7 @@ import dev.longhaul.chaos.input.BadChoice;
 import dev.longhaul.chaos.input.Settings;
 import dev.longhaul.chaos.junit.service.ServiceSystem;
 import dev.longhaul.chaos.random.Streams;
-import dev.longhaul.chaos.runner.console.ExitCode;
+import dev.longhaul.results.verdict.ExitCode;
 import dev.longhaul.chaos.trial.ProbeWatch;
 import dev.longhaul.chaos.trial.Trials;
 import dev.longhaul.results.measure.Analysis;

@@ -9,7 +9,7 @@ import dev.longhaul.chaos.calibration.Program.Effect;
 import dev.longhaul.chaos.calibration.Program.Episode;
 import dev.longhaul.chaos.cli.Main;
 import dev.longhaul.chaos.random.Streams;
-import dev.longhaul.chaos.runner.console.ExitCode;
+import dev.longhaul.results.verdict.ExitCode;
 import dev.longhaul.results.page.document.PageFiles;
 import dev.longhaul.results.record.RunReader;
 import dev.longhaul.results.record.Shard;

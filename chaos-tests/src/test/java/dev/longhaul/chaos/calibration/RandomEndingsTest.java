@@ -7,7 +7,7 @@ import dev.longhaul.chaos.calibration.Program.Effect;
 import dev.longhaul.chaos.calibration.Program.Episode;
 import dev.longhaul.chaos.random.Streams;
 import dev.longhaul.chaos.runner.Merge;
-import dev.longhaul.chaos.runner.console.ExitCode;
+import dev.longhaul.results.verdict.ExitCode;
 import dev.longhaul.results.measure.Analysis;
 import dev.longhaul.results.page.Report;
 import dev.longhaul.results.page.document.PageFiles;

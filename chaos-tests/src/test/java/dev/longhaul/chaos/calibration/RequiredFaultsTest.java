@@ -10,7 +10,7 @@ import dev.longhaul.chaos.random.Streams;
 import dev.longhaul.chaos.trial.ProbeWatch;
 import dev.longhaul.chaos.trial.TrialResult;
 import dev.longhaul.chaos.trial.Trials;
-import dev.longhaul.results.figure.run.FaultTrial;
+import dev.longhaul.results.figure.run.FaultRow;
 import dev.longhaul.results.figure.run.Targets;
 import dev.longhaul.results.measure.Analysis;
 import dev.longhaul.results.page.Report;
@@ -147,7 +147,7 @@ class RequiredFaultsTest {
     void anOutage25SecondsAfterTheHealOfAFailoverIsFound(int heal) {
         Analysis analysis = project(
                 Program.of(FAILOVER, new Episode(Program.Effect.DOWN, Anchor.HEAL, heal, 25 * SECOND, 14 * SECOND)));
-        FaultTrial worst = analysis.cells().get(0).targets().worst().orElseThrow();
+        FaultRow worst = analysis.cells().get(0).targets().worst().orElseThrow();
 
         assertThat(worst.trial()).isEqualTo(heal == 1 ? "KILL-0" : "CUT_OFF-0");
         assertThat(worst.afterHeal()).isTrue();

@@ -7,7 +7,7 @@ import dev.longhaul.chaos.calibration.Program.Effect;
 import dev.longhaul.chaos.calibration.Program.Episode;
 import dev.longhaul.chaos.client.probe.Probes;
 import dev.longhaul.chaos.runner.Merge;
-import dev.longhaul.chaos.runner.console.ExitCode;
+import dev.longhaul.results.verdict.ExitCode;
 import dev.longhaul.chaos.runner.console.Summary;
 import dev.longhaul.chaos.workload.Workload;
 import dev.longhaul.results.figure.FigureValue;

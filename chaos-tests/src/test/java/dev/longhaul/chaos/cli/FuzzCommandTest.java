@@ -31,7 +31,7 @@ class FuzzCommandTest {
     @Test
     void seedsWithoutAViolationEndAsWanted() {
         assertEquals(0, fuzz("fuzz", "--seeds", "3", "--threads", "2"));
-        assertTrue(out.startsWith("3 seeds from 10000000000000, ") && out.contains("no violation"), out);
+        assertTrue(out.startsWith("3 seeds from 1, ") && out.contains("no violation"), out);
     }
 
     @Test

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.longhaul.chaos.input.Setting;
 import dev.longhaul.chaos.input.Settings;
-import dev.longhaul.chaos.runner.console.ExitCode;
+import dev.longhaul.results.verdict.ExitCode;
 import dev.longhaul.chaos.runner.host.Machine;
 import dev.longhaul.text.Aliases;
 import java.io.IOException;

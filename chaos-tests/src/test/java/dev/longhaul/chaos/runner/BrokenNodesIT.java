@@ -12,7 +12,7 @@ import dev.longhaul.chaos.input.RunConfig;
 import dev.longhaul.chaos.input.RunProperties;
 import dev.longhaul.chaos.mutants.BrokenNode;
 import dev.longhaul.chaos.runner.Experiment.Finished;
-import dev.longhaul.chaos.runner.console.ExitCode;
+import dev.longhaul.results.verdict.ExitCode;
 import dev.longhaul.results.figure.trial.TrialResult;
 import dev.longhaul.results.record.TrialRecord;
 import dev.longhaul.results.record.TrialRecord.Outcome;

@@ -7,7 +7,7 @@ import dev.longhaul.chaos.cluster.open.BackendFactory;
 import dev.longhaul.chaos.input.RunConfig;
 import dev.longhaul.chaos.input.RunProperties;
 import dev.longhaul.chaos.runner.Experiment.Finished;
-import dev.longhaul.chaos.runner.console.ExitCode;
+import dev.longhaul.results.verdict.ExitCode;
 import dev.longhaul.results.record.TrialRecord;
 import java.io.IOException;
 import java.io.OutputStream;

@@ -7,7 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import dev.longhaul.chaos.NeedsLinux;
 import dev.longhaul.chaos.input.RunProperties;
 import dev.longhaul.chaos.runner.Experiment.Finished;
-import dev.longhaul.chaos.runner.console.ExitCode;
+import dev.longhaul.results.verdict.ExitCode;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.PrintStream;

@@ -10,7 +10,7 @@ import dev.longhaul.chaos.input.RunProperties;
 import dev.longhaul.chaos.mutants.BrokenNode;
 import dev.longhaul.chaos.runner.Experiment.Finished;
 import dev.longhaul.chaos.runner.console.Display;
-import dev.longhaul.chaos.runner.console.ExitCode;
+import dev.longhaul.results.verdict.ExitCode;
 import dev.longhaul.results.record.TrialRecord.Outcome;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;

@@ -9,7 +9,7 @@ import dev.longhaul.chaos.cluster.Containers;
 import dev.longhaul.chaos.input.BadChoice;
 import dev.longhaul.chaos.input.RunProperties;
 import dev.longhaul.chaos.runner.Experiment.Finished;
-import dev.longhaul.chaos.runner.console.ExitCode;
+import dev.longhaul.results.verdict.ExitCode;
 import dev.longhaul.results.figure.trial.TrialResult;
 import dev.longhaul.results.record.LinkKind;
 import dev.longhaul.results.record.ManualStep;

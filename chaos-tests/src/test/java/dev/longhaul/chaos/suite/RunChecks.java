@@ -3,7 +3,7 @@ package dev.longhaul.chaos.suite;
 import static org.junit.jupiter.api.DynamicTest.dynamicTest;
 
 import dev.longhaul.chaos.runner.Experiment.Finished;
-import dev.longhaul.chaos.runner.console.ExitCode;
+import dev.longhaul.results.verdict.ExitCode;
 import dev.longhaul.chaos.runner.console.Summary;
 import dev.longhaul.chaos.runner.console.Unmeasured;
 import dev.longhaul.chaos.runner.host.OutputDirectory;

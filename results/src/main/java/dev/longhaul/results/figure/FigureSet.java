@@ -2,7 +2,7 @@ package dev.longhaul.results.figure;
 
 import dev.longhaul.results.figure.run.CellResult;
 import dev.longhaul.results.figure.run.Failovers;
-import dev.longhaul.results.figure.run.FaultTrial;
+import dev.longhaul.results.figure.run.FaultRow;
 import dev.longhaul.results.figure.run.Recovery;
 import dev.longhaul.results.figure.run.RecoveryTimes;
 import dev.longhaul.results.figure.run.RunFigures;
@@ -272,7 +272,7 @@ public final class FigureSet {
     }
 
     FigureValue recoveryTime(RecoveryTimes.Stage stage) {
-        return Optional.of(FigureValue.of(Targets.pooled(result.targets().faults(), FaultTrial::recovery)))
+        return Optional.of(FigureValue.of(Targets.pooled(result.targets().faults(), FaultRow::recovery)))
                 .filter(any -> stage == RecoveryTimes.Stage.SERVICE && hidesElections())
                 .filter(FigureValue::measured).map(value -> value.with("all faults"))
                 .or(() -> recovery(stage).map(times -> FigureValue.of(times.times(stage))

@@ -1,6 +1,6 @@
 package dev.longhaul.results.figure;
 
-import dev.longhaul.results.figure.run.FaultTrial;
+import dev.longhaul.results.figure.run.FaultRow;
 import dev.longhaul.results.figure.run.LostRegions;
 import dev.longhaul.results.figure.run.WorldWrites;
 import dev.longhaul.results.figure.trial.ExactTrials;
@@ -39,7 +39,7 @@ public record LeaderCoverage(List<String> missing, List<String> stalled) {
         }
         return figure.scope().fault().filter(any -> Figures.WRITE_DOWNTIME.contains(figure))
                 .map(fault -> of(topology, set, List.of(fault), set.failovers().trials(fault).stream()
-                        .map(FaultTrial::region)))
+                        .map(FaultRow::region)))
                 .orElse(COMPLETE);
     }
 

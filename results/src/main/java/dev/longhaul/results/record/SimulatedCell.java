@@ -4,8 +4,8 @@ import java.util.List;
 import java.util.SortedMap;
 
 /**
- * A cell measured in virtual time, without the lines it was measured from: times in full, in ns and ascending, all else as counts. What they
- * mean is told where they are measured, at the records of {@code dev.longhaul.results.figure} of the same names.
+ * A cell measured in virtual time, without the lines it was measured from: times in full, in ns and ascending, all else as counts. Their
+ * meanings are in the records of {@code dev.longhaul.results.figure} of the same names.
  *
  * @param seed of all streams
  * @param span virtual time that passed in all clusters of the cell, ns

@@ -3,7 +3,7 @@ package dev.longhaul.results.verdict;
 import dev.longhaul.results.figure.FigureSet;
 import dev.longhaul.results.figure.ScenarioFigures;
 import dev.longhaul.results.figure.downtime.Cause;
-import dev.longhaul.results.figure.run.FaultTrial;
+import dev.longhaul.results.figure.run.FaultRow;
 import dev.longhaul.results.figure.run.RegionWait;
 import dev.longhaul.results.figure.run.RunFigures;
 import dev.longhaul.results.figure.run.Targets;
@@ -72,7 +72,9 @@ final class Criteria {
                                     ? Outcome.CONFIRMED
                                     : Outcome.UNDECIDED));
             uncheckedWrites(figures).ifPresent(results::add);
-            CoverageRule.of(run, figures.result(), goals).filter(any -> !scenario).ifPresent(results::add);
+            if (!scenario) {
+                CoverageRule.of(run, figures.result(), goals).ifPresent(results::add);
+            }
             faultFreeFailures(figures, cell).ifPresent(results::add);
         }
         for (Criterion objective : Criterion.values()) {
@@ -253,7 +255,7 @@ final class Criteria {
     /** A product is judged by its clients. A leader that Longhaul could not see is no failure if they were served. */
     private boolean countsForProduct(CriterionResult requirement, FigureSet figures, Confidence confidence) {
         boolean invisible = !figures.clients().seenToLead() && observed(confidence);
-        List<FaultTrial> failovers = figures.failovers().measured();
+        List<FaultRow> failovers = figures.failovers().measured();
         long recovered = failovers.stream().filter(trial -> trial.longestWait().censoredCount() == 0).count();
         return switch (requirement.criterion()) {
             case SINGLE_POINTS -> true;

@@ -11,30 +11,34 @@ import java.util.Optional;
 public record Ending(Cause cause, Optional<Entry> entry) {
     /** The first cause that applies decides. */
     public enum Cause {
-        SAFETY_VIOLATION(1),
-        HARNESS_FAILURE(4),
+        SAFETY_VIOLATION(ExitCode.UNSAFE),
+        HARNESS_FAILURE(ExitCode.HARNESS_FAILED),
         /** A configuration does not work, and objectives are enforced or an operator's steps did not restore it. */
-        FAILED(3),
-        MISSED_OBJECTIVE(3),
-        UNFINISHED(2),
-        MISSING_SHARD(2),
-        GIVEN_UP(2),
-        UNMEASURED_TOPOLOGY(2),
-        OPEN_CRITERION(2),
-        OPEN_SCHEDULE(2),
+        FAILED(ExitCode.OBJECTIVE_MISSED),
+        MISSED_OBJECTIVE(ExitCode.OBJECTIVE_MISSED),
+        UNFINISHED(ExitCode.UNKNOWN),
+        MISSING_SHARD(ExitCode.UNKNOWN),
+        GIVEN_UP(ExitCode.UNKNOWN),
+        UNMEASURED_TOPOLOGY(ExitCode.UNKNOWN),
+        OPEN_CRITERION(ExitCode.UNKNOWN),
+        OPEN_SCHEDULE(ExitCode.UNKNOWN),
         /** A planned trial of an application has no valid result. */
-        MISSING_TRIAL(2),
-        OPEN_SAFETY_CHECK(2),
-        SUCCESS(0);
+        MISSING_TRIAL(ExitCode.UNKNOWN),
+        OPEN_SAFETY_CHECK(ExitCode.UNKNOWN),
+        SUCCESS(ExitCode.AS_WANTED);
 
-        private final int code;
+        private final ExitCode exit;
 
-        Cause(int code) {
-            this.code = code;
+        Cause(ExitCode exit) {
+            this.exit = exit;
         }
     }
 
+    public ExitCode exit() {
+        return cause.exit;
+    }
+
     public int code() {
-        return cause.code;
+        return cause.exit.code();
     }
 }

@@ -6,7 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.longhaul.results.figure.run.CellResult;
 import dev.longhaul.results.figure.run.Failovers;
-import dev.longhaul.results.figure.run.FaultTrial.Clients;
+import dev.longhaul.results.figure.run.FaultRow.Clients;
 import dev.longhaul.results.figure.run.WriteLatency;
 import dev.longhaul.results.figure.statistics.Sample;
 import dev.longhaul.results.measure.Analysis;

@@ -4,7 +4,7 @@ import static dev.longhaul.results.figure.Drill.MS;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.longhaul.results.figure.run.FaultTrial.Clients;
+import dev.longhaul.results.figure.run.FaultRow.Clients;
 import dev.longhaul.results.record.Operation.Outcome;
 import dev.longhaul.results.record.TrialKind;
 import org.junit.jupiter.api.Test;

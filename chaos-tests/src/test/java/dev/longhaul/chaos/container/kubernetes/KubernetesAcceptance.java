@@ -5,7 +5,7 @@ import static org.awaitility.Awaitility.await;
 
 import dev.longhaul.chaos.cluster.Containers;
 import dev.longhaul.chaos.container.Engine;
-import dev.longhaul.chaos.runner.console.ExitCode;
+import dev.longhaul.results.verdict.ExitCode;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -3,6 +3,7 @@ package dev.longhaul.chaos.runner.console;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.longhaul.results.verdict.ExitCode;
 import dev.longhaul.chaos.cli.Main;
 import dev.longhaul.results.record.RunHeader;
 import dev.longhaul.results.record.RunReader;

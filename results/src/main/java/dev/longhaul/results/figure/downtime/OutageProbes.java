@@ -21,7 +21,7 @@ final class OutageProbes {
 
     final Probe.Kind kind;
     private final Series series;
-    private final Series.Found found;
+    private final OutageFinder.Found found;
     private final List<Probe> due;
     /** Those of the affected kind. */
     private final List<Operation> affected;
@@ -29,7 +29,7 @@ final class OutageProbes {
     private final long detour;
 
     /** @param detour what a request may take longer than before, if the client has moved to a distant node */
-    OutageProbes(Series series, Series.Found found, long detour) {
+    OutageProbes(Series series, OutageFinder.Found found, long detour) {
         this.detour = detour;
         this.series = series;
         this.found = found;

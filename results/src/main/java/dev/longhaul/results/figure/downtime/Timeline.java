@@ -96,7 +96,8 @@ public final class Timeline {
         do {
             outages.clear();
             absorbed.clear();
-            all.forEach(series -> series.outages(rate(series.client, series.kind), causes.changes, lateness)
+            all.forEach(series -> new OutageFinder(series, causes.changes)
+                    .find(rate(series.client, series.kind), lateness)
                     .stream().flatMap(this::splitAtFault).forEach(found -> attribute(series, found)));
         } while (++estimates < MAX_ESTIMATES && estimate(this::undisturbed, 1));
         outages.sort(Comparator.comparingLong(outage -> outage.span().from()));
@@ -110,7 +111,8 @@ public final class Timeline {
         long margin = Math.max(MIN_SLOWDOWN, SLOWDOWN_ROUND_TRIPS * longestRtt);
         long firstFault = causes.changes.spans().mapToLong(Span::from).min().orElse(Long.MAX_VALUE);
         periodic.forEach(series -> slow
-                .addAll(series.slowPeriods(margin, down(series), firstFault, span -> cause(series, span))));
+                .addAll(new SlowPeriodFinder(series, margin, down(series), firstFault)
+                        .find(span -> cause(series, span))));
     }
 
     /** Returns the timeline of a running cluster, from the probes that have ended and the faults of its trial. */
@@ -183,19 +185,19 @@ public final class Timeline {
     }
 
     /** A slow request can overlap the first one that a fault hits. Its own cause must not hide the fault's outage. */
-    private Stream<Series.Found> splitAtFault(Series.Found found) {
+    private Stream<OutageFinder.Found> splitAtFault(OutageFinder.Found found) {
         Span longest = found.longest();
         Span before = new Span(found.span().from(), longest.from());
         if (before.length() == 0 || found.partial().isPresent() || causes.disturbed.at(before.from()).isPresent()
                 || !causes.disturbed.touches(longest.from(), longest.to())) {
             return Stream.of(found);
         }
-        return Stream.of(new Series.Found(before, true),
-                new Series.Found(new Span(longest.from(), found.span().to()), longest, found.over(), Optional.empty()));
+        return Stream.of(new OutageFinder.Found(before, true),
+                new OutageFinder.Found(new Span(longest.from(), found.span().to()), longest, found.over(), Optional.empty()));
     }
 
     /** An outage that began well before a region was isolated is two outages. */
-    private void attribute(Series series, Series.Found found) {
+    private void attribute(Series series, OutageFinder.Found found) {
         Span span = found.span();
         Optional<FaultRecord> isolation = causes.isolation(series.client, span);
         long blur = rate(series.client, series.kind) == 0
@@ -209,7 +211,7 @@ public final class Timeline {
             Span connected = new Span(span.from(), cut);
             Operation first = Series.during(series.probes, connected).get(0);
             boolean starting = series.running.at(span.from()).filter(part -> part.from() == span.from()).isPresent();
-            Outage outage = outage(series, isolation.isEmpty() ? found : new Series.Found(connected, true),
+            Outage outage = outage(series, isolation.isEmpty() ? found : new OutageFinder.Found(connected, true),
                     causes.of(connected,
                             Math.max(span.from() + blur, Math.min(first.end(), span.from() + inFlight)),
                             starting, series.interval));
@@ -218,7 +220,7 @@ public final class Timeline {
             }
         }
         isolation
-                .ifPresent(fault -> add(series, outage(series, new Series.Found(new Span(cut, span.to()), found.over()),
+                .ifPresent(fault -> add(series, outage(series, new OutageFinder.Found(new Span(cut, span.to()), found.over()),
                         new Cause(Cause.Type.ISOLATION, fault.trial(), fault.inEffect()))));
     }
 
@@ -263,7 +265,7 @@ public final class Timeline {
         }
     }
 
-    private Outage outage(Series series, Series.Found found, Cause cause) {
+    private Outage outage(Series series, OutageFinder.Found found, Cause cause) {
         List<Operation> probes = Series.during(series.probes, found.span());
         // A partial outage whose end is unknown has lasted at least until its last failure.
         Span measured = found.partial().isEmpty()
@@ -302,7 +304,7 @@ public final class Timeline {
         if (outage.kind().occasional()) {
             // A few slow answers are latency.
             return provoked && first.failed()
-                    || outage.length().lower() >= (outage.failed() > 1 ? Wait.IN_FLIGHT : Series.MIN_SLOW);
+                    || outage.length().lower() >= (outage.failed() > 1 ? Wait.IN_FLIGHT : SlowPeriodFinder.MIN_SLOW);
         }
         if (!outage.length().over() && brief && !outage.is(Cause.Type.FAULT)) {
             return false;

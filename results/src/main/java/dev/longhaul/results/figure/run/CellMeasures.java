@@ -45,7 +45,7 @@ final class CellMeasures {
     private final Cell cell;
     private final boolean expectations;
     private final boolean leaderless;
-    private final Optional<FaultTrialCollector> faultTrials;
+    private final Optional<FaultRowCollector> faultTrials;
     private final QuietTime quiet = new QuietTime();
     private final Writes writes = new Writes();
     private final List<TrialResult> results = new ArrayList<>();
@@ -64,7 +64,7 @@ final class CellMeasures {
         this.expectations = expectations;
         leaderless = header.leaderless(cell);
         // Bulk simulations keep only totals.
-        faultTrials = expectations ? Optional.of(new FaultTrialCollector(header, world, cell)) : Optional.empty();
+        faultTrials = expectations ? Optional.of(new FaultRowCollector(header, world, cell)) : Optional.empty();
     }
 
     /** @param violations includes stale local reads */
@@ -111,7 +111,7 @@ final class CellMeasures {
     }
 
     Failovers failovers() {
-        return faultTrials.map(FaultTrialCollector::failovers).orElse(Failovers.NONE);
+        return faultTrials.map(FaultRowCollector::failovers).orElse(Failovers.NONE);
     }
 
     void accept(TwinRecord simulated) {
@@ -195,7 +195,7 @@ final class CellMeasures {
         return new CellResult(cell, counts, seen, recoveries, splits, writes.result(), availability,
                 List.copyOf(traffic.values()), LostRegions.of(this.world, results, leaderless), clockError, measured,
                 context, leaderless, FollowerTimer.of(header, cell),
-                faultTrials.map(FaultTrialCollector::targets).orElse(Targets.NONE));
+                faultTrials.map(FaultRowCollector::targets).orElse(Targets.NONE));
     }
 
     /** Whether it lost a leader or, where nobody leads, a node. */

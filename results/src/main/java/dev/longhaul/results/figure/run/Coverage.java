@@ -22,7 +22,7 @@ import java.util.function.BiFunction;
  * @param hits the faults of the conclusive trials
  * @param roleFaults the valid trials of {@link TrialKind#ROLE_FAULT}
  */
-public record Coverage(FaultStandard standard, boolean binding, List<Hit> hits, List<FaultTrial> roleFaults) {
+public record Coverage(FaultStandard standard, boolean binding, List<Hit> hits, List<FaultRow> roleFaults) {
     /** For built-in nodes, which are no candidates. */
     public static final Coverage NONE = new Coverage(new FaultStandard(List.of(), List.of(), List.of()), false,
             List.of(), List.of());
@@ -54,7 +54,7 @@ public record Coverage(FaultStandard standard, boolean binding, List<Hit> hits, 
         private final boolean binding;
 
         private final List<Hit> hits = new ArrayList<>();
-        private final List<FaultTrial> roleFaults = new ArrayList<>();
+        private final List<FaultRow> roleFaults = new ArrayList<>();
 
         /** @param project whether it is a Compose project or a chart, to which the rule has always applied */
         Builder(RunHeader run, WorldRecord world, Cell cell, boolean project) {
@@ -73,14 +73,14 @@ public record Coverage(FaultStandard standard, boolean binding, List<Hit> hits, 
         }
 
         /** @param trial measures the fault, given its kind and target */
-        void acceptRoleFault(FaultRecord fault, BiFunction<TrialKind, FaultTrial.Target, FaultTrial> trial) {
+        void acceptRoleFault(FaultRecord fault, BiFunction<TrialKind, FaultRow.Target, FaultRow> trial) {
             TrialKind kind = TrialKind.valueOf(fault.kind().toUpperCase(Locale.ROOT));
             Optional<String> region = standard.regions().stream()
                     .filter(name -> fault.target().equals("region " + name))
                     .findFirst();
             standard.instances().stream().filter(one -> one.isHitBy(fault)).findFirst().ifPresent(first -> {
-                FaultTrial measured = trial.apply(kind, region.map(FaultTrial.Target::ofRegion)
-                        .orElseGet(() -> new FaultTrial.Target(first.name(), first.region(), false)));
+                FaultRow measured = trial.apply(kind, region.map(FaultRow.Target::ofRegion)
+                        .orElseGet(() -> new FaultRow.Target(first.name(), first.region(), false)));
                 roleFaults.add(measured);
                 if (measured.conclusive()) {
                     Hit byNodes = Hit.onNodes(kind, fault.nodes(), standard.instances(), false);

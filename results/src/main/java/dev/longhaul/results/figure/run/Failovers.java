@@ -1,6 +1,6 @@
 package dev.longhaul.results.figure.run;
 
-import dev.longhaul.results.figure.run.FaultTrial.Clients;
+import dev.longhaul.results.figure.run.FaultRow.Clients;
 import dev.longhaul.results.figure.statistics.Sample;
 import dev.longhaul.results.record.TrialKind;
 import java.util.ArrayList;
@@ -16,7 +16,7 @@ import java.util.Optional;
  *
  * @param trials in order of time
  */
-public record Failovers(List<FaultTrial> trials) {
+public record Failovers(List<FaultRow> trials) {
     public static final Failovers NONE = new Failovers(List.of());
     /** The main faults, by which products are compared. */
     public static final List<TrialKind> FAULTS = List.of(TrialKind.KILL, TrialKind.REGION_LOSS, TrialKind.CUT_OFF);
@@ -63,17 +63,17 @@ public record Failovers(List<FaultTrial> trials) {
         return Targets.pooled(trials(fault), trial -> trial.longestWait(clients, writes));
     }
 
-    public List<FaultTrial> trials(TrialKind fault) {
+    public List<FaultRow> trials(TrialKind fault) {
         return trials.stream().filter(trial -> trial.kind() == fault).toList();
     }
 
     /** Returns the trials that measured a wait in some connected region. */
-    public List<FaultTrial> measured() {
+    public List<FaultRow> measured() {
         return trials.stream().filter(trial -> !trial.longestWait().isEmpty()).toList();
     }
 
     /** Returns the same for one fault. */
-    public List<FaultTrial> measured(TrialKind fault) {
+    public List<FaultRow> measured(TrialKind fault) {
         return new Failovers(trials(fault)).measured();
     }
 
@@ -84,7 +84,7 @@ public record Failovers(List<FaultTrial> trials) {
 
     /** Returns how many different nodes, or groups of nodes, a fault hit. */
     public int tried(TrialKind fault) {
-        return (int) trials(fault).stream().map(FaultTrial::nodes).distinct().count();
+        return (int) trials(fault).stream().map(FaultRow::nodes).distinct().count();
     }
 
     /** Returns the waits, pooled for each fault and client region. */
@@ -113,7 +113,7 @@ public record Failovers(List<FaultTrial> trials) {
 
     private List<RegionWait> pooled(Clients clients) {
         List<RegionWait> chosen = new ArrayList<>();
-        for (FaultTrial trial : trials) {
+        for (FaultRow trial : trials) {
             trial.waits().stream().filter(wait -> trial.clientsOf(wait) == clients).forEach(chosen::add);
         }
         return RegionWait.pooled(chosen);
@@ -121,13 +121,13 @@ public record Failovers(List<FaultTrial> trials) {
 
     /** Returns the waits by fault, and then by the nodes that it hit. */
     public List<OfNodes> nodes() {
-        Map<List<Object>, List<FaultTrial>> groups = new LinkedHashMap<>();
-        for (FaultTrial trial : trials) {
+        Map<List<Object>, List<FaultRow>> groups = new LinkedHashMap<>();
+        for (FaultRow trial : trials) {
             groups.computeIfAbsent(List.of(trial.kind(), trial.nodes()), key -> new ArrayList<>()).add(trial);
         }
         List<OfNodes> nodes = new ArrayList<>();
-        for (List<FaultTrial> group : groups.values()) {
-            FaultTrial first = group.get(0);
+        for (List<FaultRow> group : groups.values()) {
+            FaultRow first = group.get(0);
             nodes.add(new OfNodes(first.kind(), first.nodes(), first.region(), new Failovers(group).waits()));
         }
         nodes.sort(Comparator.comparing(OfNodes::fault).thenComparing(hit -> hit.nodes.toString()));

@@ -9,7 +9,7 @@ import java.util.Optional;
 import java.util.TreeMap;
 
 /**
- * How long the clients of one region were not served, in one {@link FaultTrial} or pooled over several. Each trial
+ * How long the clients of one region were not served, in one {@link FaultRow} or pooled over several. Each trial
  * gives its longest wait, without Longhaul's own lateness. A wait whose end was not seen is censored.
  *
  * @param client the region

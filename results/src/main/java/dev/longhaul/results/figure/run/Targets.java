@@ -1,6 +1,6 @@
 package dev.longhaul.results.figure.run;
 
-import dev.longhaul.results.figure.run.FaultTrial.Target;
+import dev.longhaul.results.figure.run.FaultRow.Target;
 import dev.longhaul.results.figure.statistics.Proportion;
 import dev.longhaul.results.figure.statistics.Sample;
 import dev.longhaul.results.record.TrialKind;
@@ -27,15 +27,15 @@ import java.util.stream.Collectors;
  * @param tried the faults that were injected, including those of discarded trials
  * @param covered the required faults that the trials covered, also for a system without targets
  */
-public record Targets(List<Target> targets, List<String> clients, List<FaultTrial> faults,
+public record Targets(List<Target> targets, List<String> clients, List<FaultRow> faults,
         Map<String, Sample> readLatency, boolean localReads, boolean leaderSeen, List<TrialKind> required,
         Set<TrialKind> tried, Coverage covered) {
     public static final Targets NONE = none(Coverage.NONE);
     /** The faults that hit each target in turn. */
     public static final List<TrialKind> KINDS = List.of(TrialKind.KILL, TrialKind.CUT_OFF, TrialKind.REGION_LOSS);
     /** An outage that outlasted its fault is worse than any that ended. More regions or more time break ties. */
-    public static final Comparator<FaultTrial> SEVERITY = Comparator
-            .comparingInt((FaultTrial fault) -> fault.stopped().size())
+    public static final Comparator<FaultRow> SEVERITY = Comparator
+            .comparingInt((FaultRow fault) -> fault.stopped().size())
             .thenComparingLong(fault -> fault.writes().longest());
 
     /**
@@ -44,7 +44,7 @@ public record Targets(List<Target> targets, List<String> clients, List<FaultTria
      * @param faults the trials that showed it
      * @param causes for a region, its services that are single points of failure for the same clients; otherwise empty
      */
-    public record SinglePoint(Target target, List<FaultTrial> faults, List<String> causes) {}
+    public record SinglePoint(Target target, List<FaultRow> faults, List<String> causes) {}
 
     /** The downtime of each trial that hit one target. */
     public record TargetDowntime(String name, Sample times) {}
@@ -71,16 +71,16 @@ public record Targets(List<Target> targets, List<String> clients, List<FaultTria
     }
 
     /** Returns the trials that hit a target. */
-    public List<FaultTrial> of(Target target) {
+    public List<FaultRow> of(Target target) {
         return faults.stream().filter(fault -> fault.target().equals(target)).toList();
     }
 
     /** Returns the trials that hit a target with one kind of fault. */
-    public List<FaultTrial> of(Target target, TrialKind kind) {
+    public List<FaultRow> of(Target target, TrialKind kind) {
         return of(target).stream().filter(fault -> fault.kind() == kind).toList();
     }
 
-    private List<FaultTrial> onLeader(TrialKind kind) {
+    private List<FaultRow> onLeader(TrialKind kind) {
         return faults.stream().filter(fault -> fault.kind() == kind && fault.hitLeader()).toList();
     }
 
@@ -128,12 +128,12 @@ public record Targets(List<Target> targets, List<String> clients, List<FaultTria
     }
 
     /** Returns the trial with the worst write downtime. */
-    public Optional<FaultTrial> worst() {
+    public Optional<FaultRow> worst() {
         return worst(faults);
     }
 
     /** Returns the trial with the worst write downtime among the given ones. */
-    public static Optional<FaultTrial> worst(List<FaultTrial> faults) {
+    public static Optional<FaultRow> worst(List<FaultRow> faults) {
         return faults.stream().filter(fault -> !fault.writes().isEmpty()).max(SEVERITY);
     }
 
@@ -142,10 +142,10 @@ public record Targets(List<Target> targets, List<String> clients, List<FaultTria
      * for the leader alone, which moves between trials. A service keeps the trials in which it did not lead.
      */
     public Optional<TargetDowntime> worstTarget(TrialKind kind, boolean writes) {
-        Function<FaultTrial, Sample> downtime = writes ? FaultTrial::writes : FaultTrial::reads;
+        Function<FaultRow, Sample> downtime = writes ? FaultRow::writes : FaultRow::reads;
         List<TargetDowntime> candidates = new ArrayList<>();
         for (Target target : targets) {
-            List<FaultTrial> notLeading = of(target, kind).stream().filter(fault -> !fault.hitLeader()).toList();
+            List<FaultRow> notLeading = of(target, kind).stream().filter(fault -> !fault.hitLeader()).toList();
             candidates.add(new TargetDowntime(target.name(), pooled(notLeading, downtime)));
         }
         candidates.add(new TargetDowntime("the leader", pooled(onLeader(kind), downtime)));
@@ -154,20 +154,20 @@ public record Targets(List<Target> targets, List<String> clients, List<FaultTria
     }
 
     /** Returns one figure of several trials as one sample. */
-    public static Sample pooled(List<FaultTrial> faults, Function<FaultTrial, Sample> figure) {
+    public static Sample pooled(List<FaultRow> faults, Function<FaultRow, Sample> figure) {
         return faults.stream().map(figure).reduce(Sample.EMPTY, Sample::plus);
     }
 
     /** Returns the trials whose outage lasted until the heal. */
-    public List<FaultTrial> lasting() {
-        return faults.stream().filter(FaultTrial::stoppedWrites).toList();
+    public List<FaultRow> lasting() {
+        return faults.stream().filter(FaultRow::stoppedWrites).toList();
     }
 
     /** Returns the single points of failure: services first, then regions. */
     public List<SinglePoint> singlePoints() {
         List<SinglePoint> points = new ArrayList<>();
         for (Target target : targets) {
-            List<FaultTrial> lasting = of(target).stream().filter(FaultTrial::stoppedWrites).toList();
+            List<FaultRow> lasting = of(target).stream().filter(FaultRow::stoppedWrites).toList();
             if (!lasting.isEmpty()) {
                 points.add(new SinglePoint(target, lasting, causes(target)));
             }
@@ -195,16 +195,16 @@ public record Targets(List<Target> targets, List<String> clients, List<FaultTria
      * of fault that caused one, exactly the trials that hit the leader did.
      */
     public boolean failsWithLeader() {
-        List<FaultTrial> lasting = lasting();
+        List<FaultRow> lasting = lasting();
         boolean roleMoved = lasting.stream().filter(fault -> !fault.target().wholeRegion())
                 .anyMatch(fault -> fault.leadership().timeToLeader().observedCount() > 0);
-        boolean onlyOnLeader = lasting.stream().allMatch(FaultTrial::hitLeader);
-        boolean alwaysOnLeader = lasting.stream().map(FaultTrial::kind).allMatch(this::alwaysStopsWritesOnLeader);
+        boolean onlyOnLeader = lasting.stream().allMatch(FaultRow::hitLeader);
+        boolean alwaysOnLeader = lasting.stream().map(FaultRow::kind).allMatch(this::alwaysStopsWritesOnLeader);
         return roleMoved && onlyOnLeader && alwaysOnLeader;
     }
 
     private boolean alwaysStopsWritesOnLeader(TrialKind kind) {
-        return onLeader(kind).stream().filter(FaultTrial::conclusive).allMatch(FaultTrial::stoppedWrites);
+        return onLeader(kind).stream().filter(FaultRow::conclusive).allMatch(FaultRow::stoppedWrites);
     }
 
     /** Returns the time to leader of all trials that hit the leader. */

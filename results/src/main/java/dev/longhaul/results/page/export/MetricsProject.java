@@ -3,8 +3,8 @@ package dev.longhaul.results.page.export;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.longhaul.results.figure.run.Coverage;
-import dev.longhaul.results.figure.run.FaultTrial;
-import dev.longhaul.results.figure.run.FaultTrial.Target;
+import dev.longhaul.results.figure.run.FaultRow;
+import dev.longhaul.results.figure.run.FaultRow.Target;
 import dev.longhaul.results.figure.run.Targets;
 import dev.longhaul.results.figure.statistics.Sample;
 import dev.longhaul.results.page.text.CoverageText;
@@ -24,7 +24,7 @@ final class MetricsProject {
         }
         ObjectNode node = cell.putObject("compose").put("localReads", project.localReads())
                 .put("leaderSeen", project.leaderSeen())
-                .put("worstTrial", project.worst().map(FaultTrial::trial).orElse(null));
+                .put("worstTrial", project.worst().map(FaultRow::trial).orElse(null));
         ArrayNode points = node.putArray("singlePoints");
         project.singlePoints().forEach(
                 point -> point.causes().forEach(target(points, point.target()).putArray("causes")::add));
@@ -33,7 +33,7 @@ final class MetricsProject {
             ObjectNode entry = target(targets, target);
             ArrayNode untested = entry.putArray("untested");
             Targets.KINDS.stream().filter(kind -> project.applies(target, kind)
-                    && project.of(target, kind).stream().noneMatch(FaultTrial::conclusive))
+                    && project.of(target, kind).stream().noneMatch(FaultRow::conclusive))
                     .forEach(kind -> untested.add(kind.name()));
             ArrayNode faults = entry.putArray("faults");
             project.of(target).forEach(fault -> fault(faults.addObject(), fault, project.leaderSeen()));
@@ -61,7 +61,7 @@ final class MetricsProject {
                 .put("region", target.region());
     }
 
-    private static void fault(ObjectNode node, FaultTrial fault, boolean leaderSeen) {
+    private static void fault(ObjectNode node, FaultRow fault, boolean leaderSeen) {
         node.put("trial", fault.trial()).put("kind", fault.kind().name()).put("length", fault.length());
         time(node, "writeDowntime", fault.writes());
         time(node, "readDowntime", fault.reads());

@@ -2,7 +2,7 @@ package dev.longhaul.results.page.export;
 
 import dev.longhaul.results.figure.run.CellResult;
 import dev.longhaul.results.figure.run.Failovers;
-import dev.longhaul.results.figure.run.FaultTrial.Clients;
+import dev.longhaul.results.figure.run.FaultRow.Clients;
 import dev.longhaul.results.figure.statistics.Sample;
 import dev.longhaul.results.page.text.Facts;
 import dev.longhaul.results.record.TrialKind;
@@ -52,7 +52,7 @@ final class SummaryDowntime {
         List<String> row = new ArrayList<>(List.of(Boolean.toString(cell.leaderless())));
         Failovers all = facts.figures(cell.cell()).failovers();
         for (TrialKind fault : Failovers.FAULTS) {
-            Optional<Failovers.OfNodes> worst = all.worstNodes(fault).filter(any -> cell.leaderless());
+            Optional<Failovers.OfNodes> worst = cell.leaderless() ? all.worstNodes(fault) : Optional.empty();
             row.add(worst.map(SummaryDowntime::nodes).orElse(""));
             Failovers told = worst.map(all::only).orElse(all);
             for (Clients clients : Clients.values()) {

@@ -6,7 +6,7 @@ import dev.longhaul.results.figure.Figures;
 import dev.longhaul.results.figure.ScenarioFigures;
 import dev.longhaul.results.figure.downtime.Downtime;
 import dev.longhaul.results.figure.run.Failovers;
-import dev.longhaul.results.figure.run.FaultTrial;
+import dev.longhaul.results.figure.run.FaultRow;
 import dev.longhaul.results.figure.run.Targets;
 import dev.longhaul.results.figure.statistics.Numbers;
 import dev.longhaul.results.figure.statistics.Sample;
@@ -120,8 +120,8 @@ record CandidateTable(Facts facts, List<Product> products) {
                 .map(text -> median.mark(Status.FAIL, text)).orElse(median);
     }
 
-    private static String share(Optional<FaultTrial> trial) {
-        return trial.flatMap(FaultTrial::partial).map(failed -> ", " + ProbeText.partial(failed)).orElse("");
+    private static String share(Optional<FaultRow> trial) {
+        return trial.flatMap(FaultRow::partial).map(failed -> ", " + ProbeText.partial(failed)).orElse("");
     }
 
     private static Answer withMissedRto(Product product, Answer median) {

@@ -1,7 +1,7 @@
 package dev.longhaul.results.page.run;
 
 import dev.longhaul.results.figure.run.Failovers;
-import dev.longhaul.results.figure.run.FaultTrial;
+import dev.longhaul.results.figure.run.FaultRow;
 import dev.longhaul.results.figure.statistics.Numbers;
 import dev.longhaul.results.figure.statistics.Sample;
 import dev.longhaul.results.page.chart.DotChart;
@@ -27,7 +27,7 @@ final class DowntimeChart {
         Table data = new Table("Product", "Fault", "Write downtime");
         for (Product product : products) {
             List<DotChart.Dot> dots = new ArrayList<>();
-            for (FaultTrial trial : product.figures().failovers().trials()) {
+            for (FaultRow trial : product.figures().failovers().trials()) {
                 Sample time = trial.longestWait(true);
                 if (!time.isEmpty() && Failovers.FAULTS.contains(trial.kind())) {
                     dots.add(new DotChart.Dot(Failovers.FAULTS.indexOf(trial.kind()), time.longest() / SECOND,

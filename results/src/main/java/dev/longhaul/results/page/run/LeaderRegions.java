@@ -1,7 +1,7 @@
 package dev.longhaul.results.page.run;
 
 import dev.longhaul.results.figure.run.Failovers;
-import dev.longhaul.results.figure.run.FaultTrial;
+import dev.longhaul.results.figure.run.FaultRow;
 import dev.longhaul.results.figure.statistics.Sample;
 import dev.longhaul.results.page.document.Grid;
 import dev.longhaul.results.page.document.Prose;
@@ -62,7 +62,7 @@ final class LeaderRegions {
     /** A leaderless system, a Compose project and a single region give no choice of leader region. */
     private static Stream<String> regions(Product product) {
         boolean led = product.assessment().applies(TrialKind.REGION_LOSS) && !product.figures().result().leaderless();
-        return product.figures().failovers().trials().stream().map(FaultTrial::region)
+        return product.figures().failovers().trials().stream().map(FaultRow::region)
                 .filter(region -> led && !region.isEmpty()).distinct().sorted();
     }
 

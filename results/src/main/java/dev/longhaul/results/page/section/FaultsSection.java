@@ -1,8 +1,8 @@
 package dev.longhaul.results.page.section;
 
 import dev.longhaul.results.figure.run.CellResult;
-import dev.longhaul.results.figure.run.FaultTrial;
-import dev.longhaul.results.figure.run.FaultTrial.Target;
+import dev.longhaul.results.figure.run.FaultRow;
+import dev.longhaul.results.figure.run.FaultRow.Target;
 import dev.longhaul.results.figure.run.RecoveryTimes;
 import dev.longhaul.results.figure.run.Targets;
 import dev.longhaul.results.page.chart.DotChart;
@@ -59,7 +59,7 @@ record FaultsSection(Configurations run) {
                 .toList();
     }
 
-    private void details(Section section, CellResult result, Targets project, FaultTrial worst) {
+    private void details(Section section, CellResult result, Targets project, FaultRow worst) {
         String id = Facts.slug(result.cell().world()) + "-" + run.facts().analysis.cells().indexOf(result);
         String legend = "Each row is one trial. Downtime includes outages after the heal, and failed requests do not. "
                 + "Both exclude clients that the fault isolated. Clients never retry. Recovery is the time from the "
@@ -75,7 +75,7 @@ record FaultsSection(Configurations run) {
     }
 
     /** What the system reported about its cluster during a trial. */
-    private Table changes(CellResult result, FaultTrial fault) {
+    private Table changes(CellResult result, FaultRow fault) {
         Table table = new Table("Since the fault", "Fault", "Event");
         run.facts().trials(result.cell(), fault.kind()).stream().map(one -> one.trial())
                 .filter(trial -> trial.trial().equals(fault.trial()))
@@ -90,7 +90,7 @@ record FaultsSection(Configurations run) {
         List<DotChart.Row> rows = new ArrayList<>();
         Table data = new Table("Fault", "Write downtime");
         for (Target target : project.targets()) {
-            List<FaultTrial> trials = project.of(target).stream().filter(one -> !one.writes().isEmpty()).toList();
+            List<FaultRow> trials = project.of(target).stream().filter(one -> !one.writes().isEmpty()).toList();
             trials.forEach(one -> data.row(ServiceText.fault(one), Tables.longest(one.writes())));
             rows.add(new DotChart.Row(target.name(), trials.stream()
                     .map(one -> new DotChart.Dot(SERIES.indexOf(one.kind()),
@@ -113,8 +113,8 @@ record FaultsSection(Configurations run) {
         return table;
     }
 
-    private static List<Object> row(FaultTrial fault) {
-        FaultTrial.Leadership leadership = fault.leadership();
+    private static List<Object> row(FaultRow fault) {
+        FaultRow.Leadership leadership = fault.leadership();
         return List.of(fault.trial(), (fault.stoppedWrites() ? Status.FAIL.symbol() + " " : "")
                 + ServiceText.fault(fault), Tables.time(fault.length()), Tables.longest(fault.writes()),
                 Tables.longest(fault.reads()),

@@ -3,8 +3,8 @@ package dev.longhaul.results.page.section;
 import dev.longhaul.results.figure.Figure;
 import dev.longhaul.results.figure.FigureSet;
 import dev.longhaul.results.figure.run.CellResult;
-import dev.longhaul.results.figure.run.FaultTrial;
-import dev.longhaul.results.figure.run.FaultTrial.Target;
+import dev.longhaul.results.figure.run.FaultRow;
+import dev.longhaul.results.figure.run.FaultRow.Target;
 import dev.longhaul.results.figure.run.Targets;
 import dev.longhaul.results.figure.run.WriteLatency;
 import dev.longhaul.results.figure.statistics.Numbers;
@@ -71,7 +71,7 @@ public final class ServiceSummary {
                 .note("write downtime"), Value.of("Partition").note("write downtime"),
                 Value.of("Recovery").note(RecoveryText.marked("longest, after the heal", facts.header())))).compact();
         for (Target target : project.targets()) {
-            Sample recovery = Targets.pooled(project.of(target), FaultTrial::recovery);
+            Sample recovery = Targets.pooled(project.of(target), FaultRow::recovery);
             grid.row(List.of(Value.of(target.name()).note(target.wholeRegion() ? "region" : "")
                     .indent(!target.wholeRegion()), downtime(target, ServiceText.takeDown(target)),
                     downtime(target, TrialKind.CUT_OFF),
@@ -81,7 +81,7 @@ public final class ServiceSummary {
     }
 
     private Value downtime(Target target, TrialKind kind) {
-        List<FaultTrial> trials = project.of(target, kind);
+        List<FaultRow> trials = project.of(target, kind);
         String text = ServiceText.downtime(project, target, kind);
         List<Target> services = project.services(target.region());
         if (target.wholeRegion() && kind == TrialKind.CUT_OFF && services.size() == 1) {
@@ -93,7 +93,7 @@ public final class ServiceSummary {
                 .orElseGet(() -> Value.missing(text));
     }
 
-    private static List<String> notes(FaultTrial worst, List<FaultTrial> trials, String reads) {
+    private static List<String> notes(FaultRow worst, List<FaultRow> trials, String reads) {
         List<String> notes = new ArrayList<>();
         worst.partial().map(ProbeText::partial).ifPresent(notes::add);
         if (!reads.isEmpty()) {

@@ -1,6 +1,6 @@
 package dev.longhaul.results.page.section;
 
-import dev.longhaul.results.figure.run.FaultTrial;
+import dev.longhaul.results.figure.run.FaultRow;
 import dev.longhaul.results.figure.run.Targets;
 import dev.longhaul.results.page.document.Words;
 import dev.longhaul.results.page.text.DeadPod;
@@ -17,14 +17,14 @@ final class TargetChecks {
         Targets all = subject.assessment().figures().result().targets();
         Targets project = all.covered().roleFaults().isEmpty() ? all : all.byRole();
         return project.targets().stream().flatMap(target -> Targets.KINDS.stream().map(kind -> {
-            List<FaultTrial> faults = project.of(target, kind).stream().filter(FaultTrial::conclusive).toList();
-            List<FaultTrial> stopped = faults.stream().filter(FaultTrial::stoppedWrites).toList();
+            List<FaultRow> faults = project.of(target, kind).stream().filter(FaultRow::conclusive).toList();
+            List<FaultRow> stopped = faults.stream().filter(FaultRow::stoppedWrites).toList();
             Check check = Check.of("single-point-" + target.name() + "-" + Facts.slug(kind.name()), faults.size());
             return Targets.worst(stopped).map(worst -> found(subject, check, worst, stopped.size())).orElse(check);
         })).toList();
     }
 
-    private static Check found(Subject subject, Check check, FaultTrial worst, int stopped) {
+    private static Check found(Subject subject, Check check, FaultRow worst, int stopped) {
         boolean partial = worst.partial().isPresent();
         return check.found((partial ? "Partial outage: " : "Single point of failure: ") + ServiceText.fault(worst),
                 (partial ? "Some writes failed" : "Writes stopped") + " until the heal in " + stopped + " of "
@@ -34,7 +34,7 @@ final class TargetChecks {
                         .orElseGet(() -> remedy(subject, worst.target())));
     }
 
-    private static String remedy(Subject subject, FaultTrial.Target target) {
+    private static String remedy(Subject subject, FaultRow.Target target) {
         if (subject.assessment().figures().result().targets().failsWithLeader()) {
             return "Check that clients and load balancers drop the failed leader, and find the new one.";
         }

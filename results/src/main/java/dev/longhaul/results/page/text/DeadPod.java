@@ -1,6 +1,6 @@
 package dev.longhaul.results.page.text;
 
-import dev.longhaul.results.figure.run.FaultTrial;
+import dev.longhaul.results.figure.run.FaultRow;
 import dev.longhaul.results.figure.run.Targets;
 import dev.longhaul.results.record.Cell;
 import dev.longhaul.results.record.FaultRecord;
@@ -30,7 +30,7 @@ public record DeadPod(String cause, String remedy) {
     }
 
     /** A dead pod beside live ones explains only why some requests failed, and never why all did. */
-    public static Optional<DeadPod> of(Facts facts, Cell cell, FaultTrial trial) {
+    public static Optional<DeadPod> of(Facts facts, Cell cell, FaultRow trial) {
         List<String> workers = facts.header().services(cell);
         if (workers.isEmpty() || !trial.stoppedWrites() || trial.partial().isEmpty()) {
             return Optional.empty();
@@ -64,7 +64,7 @@ public record DeadPod(String cause, String remedy) {
         return ready;
     }
 
-    private static Optional<DeadPod> explain(FaultTrial trial, List<String> notes, String service,
+    private static Optional<DeadPod> explain(FaultRow trial, List<String> notes, String service,
             Map<String, Boolean> failed) {
         boolean publishes = notes.stream()
                 .anyMatch(note -> note.matches("The Service " + service + "(:\\S+)? sets publishNotReadyAddresses.*"));

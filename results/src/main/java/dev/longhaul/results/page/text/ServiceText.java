@@ -4,8 +4,8 @@ import dev.longhaul.results.figure.Figure;
 import dev.longhaul.results.figure.FigureSet;
 import dev.longhaul.results.figure.Figures;
 import dev.longhaul.results.figure.downtime.Outage;
-import dev.longhaul.results.figure.run.FaultTrial;
-import dev.longhaul.results.figure.run.FaultTrial.Target;
+import dev.longhaul.results.figure.run.FaultRow;
+import dev.longhaul.results.figure.run.FaultRow.Target;
 import dev.longhaul.results.figure.run.Targets;
 import dev.longhaul.results.figure.statistics.Numbers;
 import dev.longhaul.results.figure.statistics.Proportion;
@@ -49,7 +49,7 @@ public final class ServiceText {
 
     /** Returns "reads 3 s" for one target and kind of fault, or nothing. */
     public static String readDowntime(Targets project, Target target, TrialKind kind) {
-        Sample reads = Targets.pooled(project.of(target, kind), FaultTrial::reads);
+        Sample reads = Targets.pooled(project.of(target, kind), FaultRow::reads);
         return reads.isEmpty() ? "" : "reads " + ProbeText.downtime(reads);
     }
 
@@ -88,7 +88,7 @@ public final class ServiceText {
     }
 
     /** Returns the worst trial of a fault, if its partial outage accounts for the longest of these downtimes. */
-    public static Optional<FaultTrial> partial(Targets project, TrialKind kind, Sample downtimes) {
+    public static Optional<FaultRow> partial(Targets project, TrialKind kind, Sample downtimes) {
         return Targets.worst(project.faults().stream().filter(one -> one.kind() == kind).toList()).filter(
                 worst -> worst.partial().isPresent() && worst.writes().longest() >= SAME_OUTAGE * downtimes.longest());
     }
@@ -110,7 +110,7 @@ public final class ServiceText {
     }
 
     /** Returns "no writes for over 45 s after the kill of lb". */
-    public static String worstCase(FaultTrial worst) {
+    public static String worstCase(FaultRow worst) {
         String where = worst.stoppedSome() ? " from " + Words.list(worst.stopped()) : "";
         String requests = ProbeText.requests(worst.outage().map(Outage::kind).orElse(Probe.Kind.WRITE));
         String writes = worst.partial()
@@ -123,7 +123,7 @@ public final class ServiceText {
     }
 
     /** Returns "kill of lb". */
-    public static String fault(FaultTrial fault) {
+    public static String fault(FaultRow fault) {
         return kind(fault.kind()) + " of " + fault.target().name();
     }
 
@@ -139,7 +139,7 @@ public final class ServiceText {
 
     /** Returns the longest write downtime of one target and kind of fault, or why there is none. */
     public static String downtime(Targets project, Target target, TrialKind kind) {
-        List<FaultTrial> trials = project.of(target, kind);
+        List<FaultRow> trials = project.of(target, kind);
         return Targets.worst(trials).map(worst -> ProbeText.downtime(worst.writes()))
                 .orElse(!project.applies(target, kind)
                         ? "–"
@@ -150,7 +150,7 @@ public final class ServiceText {
 
     /** Explains what a single point of failure means in this run, or returns nothing if there is none. */
     public static String lowerBound(Targets project) {
-        return project.lasting().stream().map(FaultTrial::length).max(Long::compare)
+        return project.lasting().stream().map(FaultRow::length).max(Long::compare)
                 .map(waited -> (onlyPartial(project)
                         ? "Some writes succeeded, but others failed"
                         : "Writes stayed down")

@@ -19,7 +19,7 @@ class SeriesTest {
                 .toList();
         Periods faults = new Periods(IntStream.range(0, seconds.length()).filter(at -> seconds.charAt(at) == 'F')
                 .mapToObj(at -> new Span(at * SECOND - 2, at * SECOND - 1)));
-        return new Series(probes, SECOND).outages(0, faults, Lateness.NONE).stream()
+        return new OutageFinder(new Series(probes, SECOND), faults).find(0, Lateness.NONE).stream()
                 .map(outage -> outage.span().from() / SECOND).toList();
     }
 
@@ -46,8 +46,7 @@ class SeriesTest {
                     failed ? Probe.Result.FAILED : Probe.Result.OK, late ? 9 * SECOND : at * interval + 1, 0);
         }).toList();
 
-        assertEquals(List.of(new Span(2 * SECOND, 5 * SECOND + 1)), new Series(probes, interval)
-                .outages(0, Periods.NONE, Lateness.NONE).stream().map(Series.Found::span).toList());
+        assertEquals(List.of(new Span(2 * SECOND, 5 * SECOND + 1)), new OutageFinder(new Series(probes, interval), Periods.NONE).find(0, Lateness.NONE).stream().map(OutageFinder.Found::span).toList());
     }
 
     /** Returns the number of outages if latencies rise from 0.3 s to 2.5 s, with or without a change of node. */
@@ -56,7 +55,7 @@ class SeriesTest {
                 .mapToObj(at -> new Probe(at * SECOND / 2, "c1", "t1", "ap", Probe.Kind.WRITE, "key" + at, false,
                         Probe.Result.OK, at * SECOND / 2 + (at < 20 ? 3 : 25) * SECOND / 10, at < 20 ? 0 : laterNode))
                 .toList();
-        return new Series(probes, SECOND / 2).outages(0, Periods.NONE, Lateness.NONE).size();
+        return new OutageFinder(new Series(probes, SECOND / 2), Periods.NONE).find(0, Lateness.NONE).size();
     }
 
     @Test
@@ -76,9 +75,8 @@ class SeriesTest {
                         Probe.Result.OK,
                         at * SECOND + (at < 20 ? firstMillis : at % 2 == 0 ? newMillis : keptMillis) * 1_000_000, 0))
                 .toList();
-        return new Series(probes, SECOND)
-                .slowPeriods(SECOND, Periods.NONE, 20 * SECOND,
-                        span -> new Cause(Cause.Type.UNKNOWN, "t1", span.from()))
+        return new SlowPeriodFinder(new Series(probes, SECOND), SECOND, Periods.NONE, 20 * SECOND)
+                .find(span -> new Cause(Cause.Type.UNKNOWN, "t1", span.from()))
                 .size();
     }
 

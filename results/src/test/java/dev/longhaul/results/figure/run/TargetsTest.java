@@ -43,7 +43,7 @@ class TargetsTest {
     @Test
     void anOutageThatBeginsLongAfterTheFaultCountsInFull() {
         CellResult result = result(new ComposeRun().everyTarget().outage(CUT_OFF, "db1", 3000, 14_000));
-        FaultTrial worst = result.targets().worst().orElseThrow();
+        FaultRow worst = result.targets().worst().orElseThrow();
         assertEquals("db1", worst.target().name());
         assertEquals(Sample.of(LongStream.of(11_100 * MS)), worst.writes());
         assertEquals(11_020 * MS, worst.reads().longest());
@@ -127,10 +127,10 @@ class TargetsTest {
                 .outage(KILL, "db1", 0, 2000).leads("db1", -1500, 0).leads("db2", 1800, 6000)
                 .outage(CUT_OFF, "db2", 0, 2000).leads("db2", -1500, 3000).leads("db3", 1200, 6000)
                 .outage(KILL, "lb", 0, 0).leads("db3", -1500, 1100).leads("db1", 1000, 6000).run());
-        assertEquals(List.of(new FaultTrial.Leadership(List.of("db1"), Sample.of(LongStream.of(1800 * MS)), 0),
-                new FaultTrial.Leadership(List.of("db2"), Sample.of(LongStream.of(1200 * MS)), 1800 * MS),
-                new FaultTrial.Leadership(List.of("db3"), Sample.EMPTY, 0)),
-                analysis.cells().get(0).targets().faults().stream().map(FaultTrial::leadership)
+        assertEquals(List.of(new FaultRow.Leadership(List.of("db1"), Sample.of(LongStream.of(1800 * MS)), 0),
+                new FaultRow.Leadership(List.of("db2"), Sample.of(LongStream.of(1200 * MS)), 1800 * MS),
+                new FaultRow.Leadership(List.of("db3"), Sample.EMPTY, 0)),
+                analysis.cells().get(0).targets().faults().stream().map(FaultRow::leadership)
                         .toList());
         assertEquals(CheckResult.Answer.OK, analysis.safety().answer());
         assertFalse(analysis.safety().checks().stream()
@@ -141,9 +141,9 @@ class TargetsTest {
 
     @Test
     void lostWritesAreCountedOnlyWithLinearizableReads() {
-        FaultTrial lost = project(new ComposeRun().outage(KILL, "db1", 0, 0).readsFirstValue(6500)).faults().get(0);
+        FaultRow lost = project(new ComposeRun().outage(KILL, "db1", 0, 0).readsFirstValue(6500)).faults().get(0);
         assertEquals(OptionalLong.of(13), lost.lostWrites());
-        FaultTrial local = project(new ComposeRun().localReads().outage(KILL, "db1", 0, 0).readsFirstValue(6500))
+        FaultRow local = project(new ComposeRun().localReads().outage(KILL, "db1", 0, 0).readsFirstValue(6500))
                 .faults().get(0);
         assertEquals(OptionalLong.empty(), local.lostWrites());
         assertEquals(1, local.staleReads());

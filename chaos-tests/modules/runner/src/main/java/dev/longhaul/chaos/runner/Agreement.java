@@ -1,7 +1,7 @@
 package dev.longhaul.chaos.runner;
 
 import dev.longhaul.chaos.runner.console.Console;
-import dev.longhaul.chaos.runner.console.ExitCode;
+import dev.longhaul.results.verdict.ExitCode;
 import dev.longhaul.results.figure.run.Difference;
 import dev.longhaul.results.figure.run.Difference.Answer;
 import dev.longhaul.results.figure.run.Difference.Figure;

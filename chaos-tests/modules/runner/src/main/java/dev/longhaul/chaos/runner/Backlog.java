@@ -49,7 +49,6 @@ final class Backlog {
     private long done;
     private OptionalLong workingSince = OptionalLong.empty();
     private int finished;
-    private int faults;
 
     Backlog(CellPlan plan, World topology) {
         this.plan = plan;
@@ -200,7 +199,6 @@ final class Backlog {
     synchronized void finish(Step step, boolean precise) {
         finished++;
         done += work(step);
-        faults += step.isFault() && !step.repeat() ? 1 : 0;
         if (precise && step.isFault()) {
             timed.add(step.type().kind());
         }
@@ -208,11 +206,6 @@ final class Backlog {
 
     synchronized int finished() {
         return finished;
-    }
-
-    /** Returns whether each kind of failover has run, and at least two faults in all. */
-    synchronized boolean hasRunFirstFaults() {
-        return faults >= Math.max(2, plan.types(Stage.FAILOVER).size());
     }
 
     /** Returns whether any fault of these kinds has a usable timing. */

@@ -8,7 +8,7 @@ import dev.longhaul.chaos.runner.console.TrialWords;
 import dev.longhaul.results.figure.Withdrawn;
 import dev.longhaul.results.figure.election.DualLeader;
 import dev.longhaul.results.figure.election.Takeover;
-import dev.longhaul.results.figure.run.FaultTrial;
+import dev.longhaul.results.figure.run.FaultRow;
 import dev.longhaul.results.figure.statistics.Span;
 import dev.longhaul.results.figure.trial.TrialResult;
 import dev.longhaul.results.measure.Analysis;
@@ -63,7 +63,7 @@ final class ClusterRecorder implements RunSink {
     private final LiveFindings findings = new LiveFindings();
     private long lastUp;
     private Optional<TrialResult> latest = Optional.empty();
-    private Optional<FaultTrial> serviceFault = Optional.empty();
+    private Optional<FaultRow> serviceFault = Optional.empty();
     private volatile boolean confirmed;
     private volatile String cluster = "";
 

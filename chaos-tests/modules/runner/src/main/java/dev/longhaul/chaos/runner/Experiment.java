@@ -20,7 +20,7 @@ import dev.longhaul.chaos.product.descriptor.ConfigurationFile;
 import dev.longhaul.chaos.product.descriptor.SystemDescriptor;
 import dev.longhaul.chaos.runner.console.Console;
 import dev.longhaul.chaos.runner.console.Display;
-import dev.longhaul.chaos.runner.console.ExitCode;
+import dev.longhaul.results.verdict.ExitCode;
 import dev.longhaul.chaos.runner.host.HostMonitor;
 import dev.longhaul.chaos.runner.merge.EarlierTrials;
 import dev.longhaul.chaos.runner.simulation.MeasuredPlaces;

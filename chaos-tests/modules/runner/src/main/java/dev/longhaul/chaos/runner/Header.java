@@ -9,7 +9,7 @@ import dev.longhaul.chaos.plan.Budget;
 import dev.longhaul.chaos.plan.Plan;
 import dev.longhaul.chaos.plan.Plan.WorldPlan;
 import dev.longhaul.chaos.plan.Sharding;
-import dev.longhaul.chaos.runner.console.ExitCode;
+import dev.longhaul.results.verdict.ExitCode;
 import dev.longhaul.chaos.runner.console.Progress;
 import dev.longhaul.chaos.runner.console.TrialWords;
 import dev.longhaul.chaos.runner.host.Machine;

@@ -1,7 +1,7 @@
 package dev.longhaul.chaos.runner;
 
 import dev.longhaul.chaos.input.TrialSettings;
-import dev.longhaul.chaos.runner.console.ExitCode;
+import dev.longhaul.results.verdict.ExitCode;
 import dev.longhaul.chaos.runner.console.Summary;
 import dev.longhaul.chaos.runner.console.TrialWords;
 import dev.longhaul.chaos.runner.merge.Attachments;

@@ -5,7 +5,7 @@ import dev.longhaul.chaos.input.Settings;
 import dev.longhaul.chaos.product.descriptor.ConfigurationFile;
 import dev.longhaul.chaos.runner.Experiment.Finished;
 import dev.longhaul.chaos.runner.console.Console;
-import dev.longhaul.chaos.runner.console.ExitCode;
+import dev.longhaul.results.verdict.ExitCode;
 import dev.longhaul.chaos.runner.console.Summary;
 import dev.longhaul.results.figure.Documented;
 import dev.longhaul.results.measure.Analysis;

@@ -8,6 +8,7 @@ import dev.longhaul.chaos.plan.Block.Step;
 import dev.longhaul.chaos.runner.console.Skip;
 import dev.longhaul.chaos.trial.FaultPlan;
 import dev.longhaul.chaos.trial.LeaderPlacement;
+import dev.longhaul.chaos.trial.RoleFaults;
 import dev.longhaul.chaos.trial.TrialType;
 import dev.longhaul.chaos.trial.TrialType.Stage;
 import dev.longhaul.chaos.trial.TrialTypes;
@@ -36,7 +37,6 @@ final class TrialChooser {
     private final Backlog backlog;
     private final TrialLog log;
     private final Set<TrialKind> aimed = EnumSet.noneOf(TrialKind.class);
-    private boolean afterElection = true;
     private boolean damaged;
 
     TrialChooser(Cluster cluster, Slot slot, TrialLog log) {
@@ -65,9 +65,8 @@ final class TrialChooser {
         } else if (first.is(Stage.WRITE_LATENCY) && first.index() != TrialType.ON_LEADER && restsDuringMoves()) {
             next = withLeaderInPlace(first, trials);
         } else {
-            next = earlyLatency(first).or(() -> backlog.take(block, first::equals));
+            next = backlog.take(block, first::equals);
         }
-        next.ifPresent(step -> afterElection = step.isFault() || step.is(Stage.START));
         return next;
     }
 
@@ -88,19 +87,6 @@ final class TrialChooser {
     /** Returns where a trial needs the leader. A system that places its supporting processes also places its leader. */
     String region(Step step) {
         return cluster.placement().isPresent() ? "" : step.region();
-    }
-
-    /** After its first faults, a simulation measures each new leader's write latency at once. Seeds depend on that. */
-    private Optional<Step> earlyLatency(Step first) {
-        boolean waits = first.is(Stage.START) || first.isFault() && !backlog.hasRunFirstFaults();
-        if (waits || !afterElection || !cluster.backend().description().simulated()) {
-            return Optional.empty();
-        }
-        OptionalInt leader = servingLeader();
-        return leader.isEmpty()
-                ? Optional.empty()
-                : backlog.take(block, step -> step.is(Stage.WRITE_LATENCY)
-                        && (step.index() == leader.getAsInt() || step.index() == TrialType.ON_LEADER));
     }
 
     /** Whether a Compose project's next trial of this kind must be one that hits the leader. */
@@ -198,7 +184,7 @@ final class TrialChooser {
     private void coverWithoutLeader(String region, Trials trials) {
         int planned = block.plan().share().whole().getOrDefault(TrialKind.ROLE_FAULT, 0);
         TrialType type = TrialTypes.of(TrialKind.ROLE_FAULT);
-        new FaultPlan(trials).roleFaultsOf(region).stream().filter(ordinal -> planned > 0 && ordinal >= planned)
+        new RoleFaults(trials).ordinalsIn(region).stream().filter(ordinal -> planned > 0 && ordinal >= planned)
                 .forEach(ordinal -> backlog.addAfter(block, Step::isFault,
                         new Step(type, ordinal, "", type.estimate(trials))));
     }

@@ -3,7 +3,7 @@ package dev.longhaul.chaos.runner;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.longhaul.chaos.runner.console.ExitCode;
+import dev.longhaul.results.verdict.ExitCode;
 import dev.longhaul.results.figure.run.Difference;
 import dev.longhaul.results.figure.run.Difference.Figure;
 import dev.longhaul.results.figure.statistics.Interval;

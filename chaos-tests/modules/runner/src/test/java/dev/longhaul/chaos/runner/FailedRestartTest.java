@@ -8,7 +8,7 @@ import dev.longhaul.chaos.fault.Effect;
 import dev.longhaul.chaos.input.RunProperties;
 import dev.longhaul.chaos.input.SystemChoice;
 import dev.longhaul.chaos.plan.Plan.CellPlan;
-import dev.longhaul.chaos.runner.console.ExitCode;
+import dev.longhaul.results.verdict.ExitCode;
 import dev.longhaul.results.measure.Analysis;
 import dev.longhaul.results.page.Report;
 import dev.longhaul.results.record.Run;

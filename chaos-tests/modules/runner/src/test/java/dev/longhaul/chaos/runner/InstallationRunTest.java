@@ -21,7 +21,7 @@ import dev.longhaul.chaos.product.descriptor.SystemFailure;
 import dev.longhaul.chaos.product.descriptor.UserCache;
 import dev.longhaul.chaos.random.Streams;
 import dev.longhaul.chaos.runner.Experiment.Finished;
-import dev.longhaul.chaos.runner.console.ExitCode;
+import dev.longhaul.results.verdict.ExitCode;
 import dev.longhaul.chaos.workload.Workload;
 import dev.longhaul.results.figure.FigureSet;
 import dev.longhaul.results.figure.run.RegionWait;

@@ -13,7 +13,7 @@ import dev.longhaul.chaos.input.RunProperties;
 import dev.longhaul.chaos.plan.Plan;
 import dev.longhaul.chaos.random.Streams;
 import dev.longhaul.chaos.runner.console.Console;
-import dev.longhaul.chaos.runner.console.ExitCode;
+import dev.longhaul.results.verdict.ExitCode;
 import dev.longhaul.chaos.runner.console.Progress;
 import dev.longhaul.chaos.workload.Workload;
 import dev.longhaul.results.record.Role;

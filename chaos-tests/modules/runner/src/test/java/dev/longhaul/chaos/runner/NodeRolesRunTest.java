@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import dev.longhaul.chaos.input.RunConfig;
 import dev.longhaul.chaos.input.RunProperties;
 import dev.longhaul.chaos.runner.Experiment.Finished;
-import dev.longhaul.chaos.runner.console.ExitCode;
+import dev.longhaul.results.verdict.ExitCode;
 import dev.longhaul.chaos.tool.sweep.SweepPlan;
 import dev.longhaul.regions.NodeRole;
 import dev.longhaul.regions.World;

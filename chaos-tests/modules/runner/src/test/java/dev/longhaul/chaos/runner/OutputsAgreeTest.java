@@ -7,7 +7,7 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.longhaul.chaos.input.RunProperties;
 import dev.longhaul.chaos.runner.Experiment.Finished;
-import dev.longhaul.chaos.runner.console.ExitCode;
+import dev.longhaul.results.verdict.ExitCode;
 import dev.longhaul.chaos.runner.console.Summary;
 import dev.longhaul.results.measure.Analysis;
 import dev.longhaul.results.page.Report;

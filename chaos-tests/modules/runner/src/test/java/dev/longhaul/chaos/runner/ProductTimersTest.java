@@ -11,7 +11,7 @@ import dev.longhaul.chaos.input.RunConfig;
 import dev.longhaul.chaos.input.RunProperties;
 import dev.longhaul.chaos.plan.Plan;
 import dev.longhaul.chaos.runner.Experiment.Finished;
-import dev.longhaul.chaos.runner.console.ExitCode;
+import dev.longhaul.results.verdict.ExitCode;
 import dev.longhaul.results.page.Report;
 import dev.longhaul.results.page.animation.FilmPages;
 import dev.longhaul.results.page.document.PageFiles;

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.longhaul.chaos.cluster.ClusterFailure;
 import dev.longhaul.chaos.runner.Experiment.Finished;
-import dev.longhaul.chaos.runner.console.ExitCode;
+import dev.longhaul.results.verdict.ExitCode;
 import dev.longhaul.links.LinkException;
 import dev.longhaul.results.page.Report;
 import dev.longhaul.results.page.document.PageFiles;

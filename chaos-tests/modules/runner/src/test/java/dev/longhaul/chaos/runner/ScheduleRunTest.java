@@ -8,7 +8,7 @@ import dev.longhaul.chaos.input.BadChoice;
 import dev.longhaul.chaos.input.RunConfig;
 import dev.longhaul.chaos.input.RunProperties;
 import dev.longhaul.chaos.runner.Experiment.Finished;
-import dev.longhaul.chaos.runner.console.ExitCode;
+import dev.longhaul.results.verdict.ExitCode;
 import dev.longhaul.results.record.FaultRecord;
 import dev.longhaul.results.record.Run;
 import dev.longhaul.results.record.RunReader;

@@ -15,7 +15,7 @@ import dev.longhaul.chaos.plan.Plan.WorldPlan;
 import dev.longhaul.chaos.random.Streams;
 import dev.longhaul.chaos.runner.console.Console;
 import dev.longhaul.chaos.runner.console.Display;
-import dev.longhaul.chaos.runner.console.ExitCode;
+import dev.longhaul.results.verdict.ExitCode;
 import dev.longhaul.chaos.runner.host.CpuStarvation.Totals;
 import dev.longhaul.regions.World;
 import dev.longhaul.results.record.Run;

@@ -7,7 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import dev.longhaul.chaos.cluster.open.BackendFactory;
 import dev.longhaul.chaos.input.RunProperties;
 import dev.longhaul.chaos.runner.Experiment.Finished;
-import dev.longhaul.chaos.runner.console.ExitCode;
+import dev.longhaul.results.verdict.ExitCode;
 import dev.longhaul.chaos.simulator.Invariant;
 import dev.longhaul.chaos.simulator.Node;
 import dev.longhaul.raft.Input;

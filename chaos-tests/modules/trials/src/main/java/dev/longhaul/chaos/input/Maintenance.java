@@ -113,7 +113,7 @@ public final class Maintenance {
     public static Optional<String> refusal(SystemChoice system, ScheduleChoice choice) {
         Procedure procedure = procedure(choice);
         if (!isOperable(system)) {
-            return Optional.of(ProcedureCheck.UNSUPPORTED).filter(any -> !procedure.isEmpty());
+            return procedure.isEmpty() ? Optional.empty() : Optional.of(ProcedureCheck.UNSUPPORTED);
         }
         return procedure.actions().stream()
                 .filter(action -> ProcedureCheck.missing(action, system.described().orElseThrow()).isPresent())

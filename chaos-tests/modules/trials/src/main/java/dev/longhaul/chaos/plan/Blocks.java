@@ -22,9 +22,6 @@ final class Blocks {
     /** The limit on one cluster's failovers, so that no single cluster shapes a configuration's figures. */
     private static final int FAILOVERS_PER_CLUSTER = 15;
 
-    /** A simulation runs its asymmetric partitions after this many failovers of each kind. */
-    private static final int BEFORE_ASYMMETRIC = 3;
-
     private final CellPlan plan;
     private final World topology;
     private final Trials trials;
@@ -41,15 +38,14 @@ final class Blocks {
         this.hitsOnlyLeaders = trials.traits().faultsServices() && plan.hitsOnlyLeaders(topology);
     }
 
-    /**
-     * Returns all trials as one block, for a simulated cluster. Its leader often alternates between two regions, in
-     * step with kills and partitions. The asymmetric partitions come in between, so that a fault can hit both regions.
-     */
+    /** Returns all trials as one block, for a simulated cluster. Their order is that of real clusters. */
     Block simulated() {
-        return firstBlock(failovers(0, BEFORE_ASYMMETRIC), steps(Stage.ASYMMETRIC),
-                failovers(BEFORE_ASYMMETRIC, Integer.MAX_VALUE),
-                steps(Stage.STEADY_STATE, Stage.OPERATION, Stage.SCHEDULE, Stage.WRITE_LATENCY, Stage.RECOVERY,
-                        Stage.TOLERANCE));
+        return firstBlock(steps(Stage.WRITE_LATENCY), failovers(), afterFailovers());
+    }
+
+    private List<Step> afterFailovers() {
+        return steps(Stage.ROLE_FAULT, Stage.ASYMMETRIC, Stage.STEADY_STATE, Stage.OPERATION, Stage.SCHEDULE,
+                Stage.RECOVERY, Stage.TOLERANCE);
     }
 
     /**
@@ -59,12 +55,10 @@ final class Blocks {
      * @param clusters the least number of blocks, if the trials can be divided
      */
     List<Block> real(int clusters) {
-        List<Step> left = new ArrayList<>(failovers(0, Integer.MAX_VALUE));
+        List<Step> left = new ArrayList<>(failovers());
         int limit = clusterLimit();
         int count = isDivisible() ? Math.max(clusters, (left.size() + limit - 1) / limit) : 1;
-        left.addAll(steps(Stage.ROLE_FAULT, Stage.ASYMMETRIC, Stage.STEADY_STATE, Stage.OPERATION, Stage.SCHEDULE,
-                Stage.RECOVERY,
-                Stage.TOLERANCE));
+        left.addAll(afterFailovers());
         List<Block> blocks = new ArrayList<>();
         do {
             List<Step> share = left.subList(0, shareSize(left, count - blocks.size(), limit));
@@ -114,9 +108,9 @@ final class Blocks {
                 : 0);
     }
 
-    /** Returns a range of each kind's failovers, with the kinds in rotation, or the likeliest findings first. */
-    private List<Step> failovers(int from, int to) {
-        return TrialTypes.in(Stage.FAILOVER).stream().flatMap(type -> steps(type, from, to))
+    /** Returns the failovers, with the kinds in rotation, or the likeliest findings first. */
+    private List<Step> failovers() {
+        return TrialTypes.in(Stage.FAILOVER).stream().flatMap(this::steps)
                 .sorted(Comparator.comparingInt(step -> trials.traits().faultsServices() && !hitsOnlyLeaders
                         ? new FaultPlan(trials).rank(step.type().kind(), step.index())
                         : step.index() - first(step.type())))
@@ -125,11 +119,11 @@ final class Blocks {
 
     private List<Step> steps(Stage... stages) {
         return Stream.of(stages).flatMap(stage -> TrialTypes.in(stage).stream())
-                .flatMap(type -> steps(type, 0, Integer.MAX_VALUE)).toList();
+                .flatMap(this::steps).toList();
     }
 
-    private Stream<Step> steps(TrialType type, int from, int to) {
-        return IntStream.range(from, Math.min(to, plan.count(type.kind()))).map(position -> first(type) + position)
+    private Stream<Step> steps(TrialType type) {
+        return IntStream.range(0, plan.count(type.kind())).map(position -> first(type) + position)
                 .mapToObj(ordinal -> step(type, ordinal));
     }
 

@@ -64,7 +64,7 @@ record ApplicationTrial(TrialKind kind, Trials trials) implements Trial {
     @Override
     public TrialResult run(Cluster cluster, Streams random) {
         TrialSteps steps = TrialSteps.start(cluster, trials);
-        if (!steps.warm() || !placeLeader(cluster, steps)) {
+        if (!steps.readiness().warm() || !placeLeader(cluster, steps)) {
             return steps.result();
         }
         try (ApplicationRun run = new ApplicationRun(cluster, trials, operations())) {

@@ -23,8 +23,8 @@ record ColdStartTrial(Trials trials, long begun, long lastUp) implements Trial {
     public TrialResult run(Cluster cluster, Streams random) {
         TrialSteps course = new TrialSteps(cluster, trials, begun);
         course.begin(lastUp);
-        if (!course.servesBy(lastUp + trials.leaderWait())) {
-            course.censored();
+        if (!course.readiness().servesBy(lastUp + trials.leaderWait())) {
+            course.readiness().censored();
         }
         course.end();
         return course.finish();

@@ -230,7 +230,7 @@ final class Disturber {
         long steady = cluster.now();
         while (cluster.now() - steady < hold
                 || probes(calm).anyMatch(one -> one.end() == Probes.OPEN && one.t() < healed)) {
-            if (!steps.allRun()) {
+            if (!steps.readiness().allRun()) {
                 return false;
             }
             if (cluster.now() >= deadline) {

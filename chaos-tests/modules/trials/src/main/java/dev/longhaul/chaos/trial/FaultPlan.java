@@ -10,16 +10,13 @@ import dev.longhaul.results.figure.run.FaultStandard;
 import dev.longhaul.results.figure.run.RequiredFault;
 import dev.longhaul.results.figure.run.RequiredFault.Hit;
 import dev.longhaul.results.figure.run.RequiredFault.Scope;
-import dev.longhaul.results.figure.run.Targets;
 import dev.longhaul.results.record.FaultRecord;
 import dev.longhaul.results.record.ServiceInstance;
 import dev.longhaul.results.record.TrialKind;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
-import java.util.Optional;
 import java.util.stream.IntStream;
-import java.util.stream.Stream;
 
 /** Turns the {@link FaultStandard} into the targets of a product's trials. A trial's ordinal selects its target. */
 public final class FaultPlan {
@@ -28,6 +25,10 @@ public final class FaultPlan {
 
     public FaultPlan(Trials trials) {
         this.trials = trials;
+        standard = standard(trials);
+    }
+
+    static FaultStandard standard(Trials trials) {
         World world = trials.world();
         Traits.Processes known = trials.traits().processes();
         List<ServiceInstance> instances = known.instances().isEmpty()
@@ -35,25 +36,27 @@ public final class FaultPlan {
                 : known.instances();
         FaultStandard byRole = FaultStandard.of(instances, world.clients(), known.roles(),
                 world.nodesWith(NodeRole.NON_VOTER), world.nodesWith(NodeRole.WITNESS));
-        standard = known.roles().isEmpty() ? byRole.withoutRoles() : byRole;
+        return known.roles().isEmpty() ? byRole.withoutRoles() : byRole;
     }
 
     /** Returns what the trials of a kind hit in turn. */
     List<RequiredFault> targets(TrialKind kind) {
         if (kind == TrialKind.ROLE_FAULT) {
-            return roleFaults();
+            return new RoleFaults(trials).all();
         }
-        List<RequiredFault> targets = new ArrayList<>(kind == TrialKind.REGION_LOSS
-                ? standard.regions().stream().map(one -> new RequiredFault(kind, Scope.REGION, standard.in(one)))
-                        .toList()
-                : ofServices(kind));
+        List<RequiredFault> targets = new ArrayList<>(kind == TrialKind.REGION_LOSS ? ofRegions() : ofServices(kind));
+        boolean hasLeader = standard.roles().stream().anyMatch(FaultStandard.Role::leads);
+        boolean lacksLeader = hasLeader && targets.stream().noneMatch(FaultPlan::isOnLeader);
         // Within one run, the first trial of a kind takes the leader's target. A shard may not have that target.
-        boolean sharded = trials.settings().has(Settings.SHARD) && targets.stream().noneMatch(FaultPlan::isOnLeader)
-                && standard.roles().stream().anyMatch(FaultStandard.Role::leads);
-        if (sharded || targets.isEmpty()) {
+        if (targets.isEmpty() || lacksLeader && trials.settings().has(Settings.SHARD)) {
             targets.add(new RequiredFault(kind, Scope.LEADER, List.of()));
         }
         return targets;
+    }
+
+    private List<RequiredFault> ofRegions() {
+        return standard.regions().stream()
+                .map(region -> new RequiredFault(TrialKind.REGION_LOSS, Scope.REGION, standard.in(region))).toList();
     }
 
     /** With few services, it takes fewer trials to hit each of them than each role. */
@@ -86,15 +89,19 @@ public final class FaultPlan {
 
     /** Returns the lowest ordinal of a trial that fails this leader, or else {@link TrialType#ON_LEADER}. */
     public int ordinalOfLeader(TrialKind kind, int node) {
+        List<Integer> nodes = kind == TrialKind.REGION_LOSS ? nodesBeside(trials.world(), node) : List.of(node);
+        List<Hit> hit = List.of(Hit.onNodes(kind, nodes, standard.instances(), true));
         List<RequiredFault> targets = targets(kind);
-        List<Hit> hit = List.of(Hit.onNodes(kind, kind == TrialKind.REGION_LOSS ? nodesBeside(node) : List.of(node),
-                standard.instances(), true));
-        return targets.stream().filter(one -> one.isCoveredBy(hit))
-                .min(Comparator.comparing(one -> !isOnLeader(one))).map(targets::indexOf).orElse(TrialType.ON_LEADER);
+        List<RequiredFault> covered = targets.stream().filter(one -> one.isCoveredBy(hit)).toList();
+        if (covered.isEmpty()) {
+            return TrialType.ON_LEADER;
+        }
+        return targets.indexOf(covered.stream().filter(FaultPlan::isOnLeader).findFirst().orElse(covered.get(0)));
     }
 
-    private List<Integer> nodesBeside(int node) {
-        List<String> regions = trials.world().nodes();
+    /** Returns the nodes in a node's region, including itself. */
+    static List<Integer> nodesBeside(World world, int node) {
+        List<String> regions = world.nodes();
         return IntStream.range(0, regions.size()).filter(other -> regions.get(other).equals(regions.get(node))).boxed()
                 .toList();
     }
@@ -102,56 +109,6 @@ public final class FaultPlan {
     /** Returns the position of a trial in the order of the likeliest findings. */
     public int rank(TrialKind kind, int ordinal) {
         return ordinal / targets(kind).size() * Scope.values().length + target(kind, ordinal).scope().ordinal();
-    }
-
-    /** Returns the required faults of a descriptor. Those that its failovers should cover come last. */
-    private List<RequiredFault> roleFaults() {
-        List<Hit> some = failovers(false);
-        List<Hit> all = failovers(true);
-        return standard.faults().stream().sorted(Comparator.comparing((RequiredFault one) -> one.isCoveredBy(some))
-                .thenComparing(one -> one.isCoveredBy(all))).toList();
-    }
-
-    /** Returns how many role faults a descriptor needs beside its failovers. */
-    int roleFaultCount(boolean losesRegions) {
-        List<Hit> hits = failovers(losesRegions);
-        return (int) standard.faults().stream().filter(one -> !one.isCoveredBy(hits)).count();
-    }
-
-    /** Returns the ordinals of the role faults that can replace the failovers in a region. */
-    public List<Integer> roleFaultsOf(String region) {
-        List<RequiredFault> all = roleFaults();
-        return all.stream().filter(one -> one.scope() == Scope.REGION && one.region().equals(region))
-                .map(all::indexOf).toList();
-    }
-
-    /** Returns what a descriptor's failovers are certain to hit. */
-    private List<Hit> failovers(boolean losesRegions) {
-        boolean led = !trials.traits().leaderless();
-        List<Hit> hits = new ArrayList<>();
-        for (TrialKind kind : losesRegions ? Targets.KINDS : List.of(TrialKind.KILL, TrialKind.CUT_OFF)) {
-            hits.add(new Hit(kind, Optional.empty(), Optional.empty(), led));
-            boolean wholeRegion = kind == TrialKind.REGION_LOSS
-                    || kind == TrialKind.CUT_OFF && trials.traits().isCutByRegion();
-            certainTargets().filter(node -> !led || wholeRegion || nodesBeside(node).size() == 1)
-                    .forEach(node -> hits.add(Hit.onNodes(kind, wholeRegion ? nodesBeside(node) : List.of(node),
-                            standard.instances(), led)));
-        }
-        return hits;
-    }
-
-    /** Returns nodes in whose regions the failovers take place. Without a leader, they hit each node. */
-    private Stream<Integer> certainTargets() {
-        World world = trials.world();
-        List<Integer> voters = world.nodesWith(NodeRole.VOTER);
-        if (trials.traits().leaderless()) {
-            return IntStream.range(0, world.nodes().size()).boxed();
-        }
-        if (trials.traits().processes().placed() || trials.traits().isCutByRegion()) {
-            return Stream.of(0);
-        }
-        long regions = voters.stream().map(world.nodes()::get).distinct().count();
-        return trials.rotatesLeader() && regions <= LeaderFault.DEFAULT_TRIALS ? voters.stream() : Stream.empty();
     }
 
     /** Returns what a trial hits in a cluster as it is now. Further rounds take the other processes of a role. */

@@ -3,7 +3,6 @@ package dev.longhaul.chaos.trial;
 import dev.longhaul.chaos.client.Load;
 import dev.longhaul.chaos.cluster.Backend;
 import dev.longhaul.chaos.cluster.Cluster;
-import dev.longhaul.chaos.cluster.ClusterView;
 import dev.longhaul.chaos.fault.Fault;
 import dev.longhaul.chaos.fault.Target;
 import dev.longhaul.chaos.input.Clients;
@@ -77,13 +76,13 @@ record FaultTrial(TrialKind kind, Function<Target, Fault> fault, Trials trials, 
         try {
             if (course.warmForFaults(load())) {
                 if (trials.clients() == Clients.RESTING) {
-                    course.stopClients();
+                    course.readiness().stopClients();
                 }
                 loseTheLeader(cluster, random, course);
             }
             return course.finish();
         } finally {
-            course.stopClients();
+            course.readiness().stopClients();
         }
     }
 
@@ -93,7 +92,7 @@ record FaultTrial(TrialKind kind, Function<Target, Fault> fault, Trials trials, 
     }
 
     private void loseTheLeader(Cluster cluster, Streams random, TrialSteps course) {
-        if (!course.allVote()) {
+        if (!course.readiness().allVote()) {
             return;
         }
         if (measuring(trials) > 0) {
@@ -103,7 +102,7 @@ record FaultTrial(TrialKind kind, Function<Target, Fault> fault, Trials trials, 
             // until the last entry's acknowledgements are in, and a whole heartbeat interval has gone by
             cluster.advanceTo(cluster.now() + 2 * trials.timeouts().heartbeat());
         }
-        if (servesAtRandomPhase(cluster, random.named("phase").generator(), course) && course.allRun()) {
+        if (servesAtRandomPhase(cluster, random.named("phase").generator(), course) && course.readiness().allRun()) {
             breakAndMend(cluster, course);
         }
     }
@@ -115,21 +114,21 @@ record FaultTrial(TrialKind kind, Function<Target, Fault> fault, Trials trials, 
         long period = trials.traits().timersRunOn() ? trials.timeouts().max() : trials.timeouts().heartbeat();
         do {
             cluster.advanceTo(cluster.now() + phases.nextLong(period));
-            if (course.serves()) {
+            if (course.readiness().serves()) {
                 return true;
             }
-        } while (cluster.now() < deadline && course.stillServes());
-        return course.stillServes();
+        } while (cluster.now() < deadline && course.readiness().stillServes());
+        return course.readiness().stillServes();
     }
 
     private void breakAndMend(Cluster cluster, TrialSteps course) {
-        Optional<ClusterView> before = course.inject(fault.apply(aim(cluster, kind, trials, index)));
+        Optional<ActiveFault> active = course.inject(fault.apply(aim(cluster, kind, trials, index)));
         if (kind == TrialKind.BRIDGE) {
             // With PreVote and stickiness nothing is to happen here: watch for as long as an election would take.
             cluster.advanceTo(cluster.now() + Math.max(trials.settle(), 1_000_000_000L));
-        } else if (before.isPresent()) {
+        } else if (active.isPresent()) {
             course.faults().attend(ManualStep.Purpose.RECOVERY);
-            awaitService(cluster, course, before.get());
+            awaitService(cluster, course, active.get());
         }
         course.end();
         if (heal(cluster, course)) {
@@ -142,11 +141,11 @@ record FaultTrial(TrialKind kind, Function<Target, Fault> fault, Trials trials, 
     private boolean heal(Cluster cluster, TrialSteps course) {
         if (kind != TrialKind.KILL || !trials.isBuiltIn() || trials.clients() != Clients.WORKING
                 || cluster.backend().name().equals(Backend.SIMULATED)) {
-            return course.heal();
+            return course.healing().heal();
         }
-        course.clients().throttle(true);
-        boolean healed = course.heal();
-        course.clients().throttle(false);
+        course.readiness().clients().throttle(true);
+        boolean healed = course.healing().heal();
+        course.readiness().clients().throttle(false);
         return healed;
     }
 
@@ -154,41 +153,41 @@ record FaultTrial(TrialKind kind, Function<Target, Fault> fault, Trials trials, 
         if (trials.clients() == Clients.RESTING) {
             Load again = cluster.start(load());
             try {
-                course.live(Optional.of(again));
+                course.healing().live(Optional.of(again));
             } finally {
                 again.stop();
             }
         } else {
-            course.live();
+            course.healing().live();
             if (trials.clients() == Clients.WORKING && kind == TrialKind.REGION_LOSS) {
-                course.everybodyServed();
+                course.healing().everybodyServed();
             }
         }
     }
 
-    private void awaitService(Cluster cluster, TrialSteps course, ClusterView before) {
+    private void awaitService(Cluster cluster, TrialSteps course, ActiveFault active) {
         long begun = cluster.now();
         long deadline = begun + trials.faultLimit();
-        if (!course.servesAgain(before, deadline)) {
+        if (!active.servesAgain(deadline)) {
             return;
         }
         if (trials.clients() == Clients.WORKING) {
-            Load load = course.clients();
+            Load load = course.readiness().clients();
             long since = trials.traits().mayAnswerCutOff() ? cluster.now() : begun;
             // clients that are cut off together with the leader cannot be waited for
             cluster.await(deadline, view -> kind.nature().onLinks()
                     ? load.acknowledgedSince(since)
                     : load.everyClientAcknowledgedSince(begun));
             if (kind.nature().onLinks() && trials.traits().mayAnswerCutOff()) {
-                course.othersServed(before);
+                active.othersServed();
             }
         }
-        course.settle(before);
+        active.settle();
         if (kind == TrialKind.REGION_LOSS && trials.clients() == Clients.WORKING && trials.isDecision()
                 && !trials.settings().isIn(Mode.SIMULATED)) {
             cluster.advanceTo(cluster.now() + DEGRADED);
         }
-        if (!course.probesResume(deadline)) {
+        if (!active.probesResume(deadline)) {
             course.outcome().reason("probes still failed when the fault reached its time limit");
         }
     }

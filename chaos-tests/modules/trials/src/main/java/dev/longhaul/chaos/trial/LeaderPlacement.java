@@ -122,7 +122,7 @@ public final class LeaderPlacement {
         if (cut) {
             awaitLeader(term);
         }
-        return steps.heal() && steps.awaitRecovery() && cut
+        return steps.healing().heal() && steps.awaitRecovery() && cut
                 && cluster.placement().flatMap(roles -> PlacementWait.place(cluster, trials, roles)).isEmpty();
     }
 

@@ -32,7 +32,10 @@ public final class MeasuredDisturbances {
     public static List<LeftOut> skipped(Configuration configuration) {
         boolean asked = configuration.config().values().has(Settings.DISTURBANCES)
                 || !configuration.world().exposure().disturbances().isEmpty();
-        return wanted(configuration).stream().filter(any -> asked)
+        if (!asked) {
+            return List.of();
+        }
+        return wanted(configuration).stream()
                 .flatMap(kind -> obstacle(kind, configuration).map(why -> kind.label() + ": " + why).stream())
                 .map(why -> new LeftOut(TrialKind.TOLERANCE, 1, why, SkipCause.OTHER)).toList();
     }

@@ -29,8 +29,8 @@ record ProcedureTrial(Trials trials, Schedule schedule, String name, int index) 
                 cluster.advanceTo(cluster.now() + MARGIN);
                 measure(cluster, course, player);
                 player.restore(Math.max(MIN_RECOVERY, trials.leaderWait()));
-                if (course.heal()) {
-                    course.live();
+                if (course.healing().heal()) {
+                    course.healing().live();
                 }
             }
         } catch (StepFailure failure) {
@@ -40,7 +40,7 @@ record ProcedureTrial(Trials trials, Schedule schedule, String name, int index) 
                 course.outcome().invalid(TrialCause.FAULT_FAILED, failure.getMessage());
             }
         } finally {
-            course.stopClients();
+            course.readiness().stopClients();
         }
         course.finish();
         course.outcome().retireCluster();
@@ -55,7 +55,7 @@ record ProcedureTrial(Trials trials, Schedule schedule, String name, int index) 
             boolean damaged = player.leftDamage();
             // A last step, such as a handover, may return before its outage is over.
             cluster.await(last + trials.leaderWait(),
-                    view -> damaged || trials.clients() == Clients.NONE || course.clients().acknowledgedSince(last));
+                    view -> damaged || trials.clients() == Clients.NONE || course.readiness().clients().acknowledgedSince(last));
             cluster.advanceTo(Math.max(cluster.now() + MARGIN, course.windowBegin() + schedule.length()));
             course.awaitCertainty();
         } finally {

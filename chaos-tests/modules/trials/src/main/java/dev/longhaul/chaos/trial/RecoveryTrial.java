@@ -65,13 +65,13 @@ public record RecoveryTrial(Trials trials, String name, int index) implements Tr
     public TrialResult run(Cluster cluster, Streams random) {
         TrialSteps course = TrialSteps.start(cluster, trials, trials.watch(TrialKind.RECOVERY, index));
         try {
-            if (course.warmForFaults(trials.workload().withKeyPrefix(name + "-")) && course.allVote()
-                    && course.stillServes() && course.allRun()) {
+            if (course.warmForFaults(trials.workload().withKeyPrefix(name + "-")) && course.readiness().allVote()
+                    && course.readiness().stillServes() && course.readiness().allRun()) {
                 partitionAndHeal(cluster, course);
             }
             return course.finish();
         } finally {
-            course.stopClients();
+            course.readiness().stopClients();
         }
     }
 
@@ -85,9 +85,9 @@ public record RecoveryTrial(Trials trials, String name, int index) implements Tr
         course.faults().attend(ManualStep.Purpose.RECOVERY);
         cluster.advanceTo(end);
         course.end();
-        if (course.heal()) {
+        if (course.healing().heal()) {
             course.faults().attend(ManualStep.Purpose.RETURN);
-            course.live();
+            course.healing().live();
             course.awaitRecovery();
         }
     }

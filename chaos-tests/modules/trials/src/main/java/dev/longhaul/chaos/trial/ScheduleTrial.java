@@ -32,8 +32,8 @@ public record ScheduleTrial(Trials trials, Schedule schedule, String name, int i
                         random.named("schedule").generator(), course);
                 course.awaitCertainty();
                 course.end();
-                if (course.heal()) {
-                    course.live();
+                if (course.healing().heal()) {
+                    course.healing().live();
                     // Other systems may lack only their manual steps, which a schedule does not run.
                     if (!course.awaitRecovery() && trials.traits().faultsServices()
                             && cluster.awaitHealthy(0).isPresent()) {
@@ -42,7 +42,7 @@ public record ScheduleTrial(Trials trials, Schedule schedule, String name, int i
                 }
             }
         } finally {
-            course.stopClients();
+            course.readiness().stopClients();
         }
         return course.finish();
     }

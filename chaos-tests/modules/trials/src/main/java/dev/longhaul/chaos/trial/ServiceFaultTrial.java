@@ -15,6 +15,7 @@ import dev.longhaul.results.record.FaultRecord;
 import dev.longhaul.results.record.ManualStep;
 import dev.longhaul.results.record.TrialKind;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.function.Predicate;
@@ -49,7 +50,7 @@ public record ServiceFaultTrial(TrialKind kind, Function<Target, Fault> fault, T
         boolean wanted = allFaults && LeaderFault.failovers(configuration) >= LeaderFault.DEFAULT_TRIALS
                 && config.get(Settings.LOAD) && TrialType.Need.CLIENTS.isMet(configuration);
         return wanted && !system.isOwnNode() && !system.traits().faultsServices() && config.installation().isEmpty()
-                ? new FaultPlan(configuration.trials()).roleFaultCount(losesRegions)
+                ? new RoleFaults(configuration.trials()).count(losesRegions)
                 : 0;
     }
 
@@ -84,61 +85,59 @@ public record ServiceFaultTrial(TrialKind kind, Function<Target, Fault> fault, T
     @Override
     public TrialResult run(Cluster cluster, Streams random) {
         TrialSteps steps = TrialSteps.start(cluster, trials, trials.watch(kind, index));
-        steps.watchBrieflyIfHarmless();
+        steps.healing().watchBrieflyIfHarmless();
         try {
             if (steps.warmForFaults(trials.workload().withKeyPrefix(name + "-"))) {
-                boolean injected = steps.inject(fault.apply(new FaultPlan(trials).resolve(kind, index, cluster)))
-                        .isPresent();
-                boolean attended = !injected || attend(cluster, steps);
-                if (injected) {
-                    hold(cluster, steps);
-                }
+                Target target = new FaultPlan(trials).resolve(kind, index, cluster);
+                Optional<ActiveFault> active = steps.inject(fault.apply(target));
+                boolean attended = active.isEmpty() || attend(cluster, steps, active.get());
+                active.ifPresent(one -> hold(cluster, steps, one));
                 steps.end();
-                if (steps.heal()) {
+                if (steps.healing().heal()) {
                     if (attended) {
                         steps.faults().attend(ManualStep.Purpose.RETURN);
                     }
-                    steps.live();
-                    steps.rest();
+                    steps.healing().live();
+                    steps.healing().rest();
                 }
             } else {
                 steps.outcome().abandonCluster("no fault was injected, so the trial is repeated on a new cluster");
             }
             return steps.finish();
         } finally {
-            steps.stopClients();
+            steps.readiness().stopClients();
         }
     }
 
     /** Runs a descriptor's manual steps, and returns whether they apply. Nobody promotes a replica without need. */
-    private boolean attend(Cluster cluster, TrialSteps steps) {
+    private boolean attend(Cluster cluster, TrialSteps steps, ActiveFault active) {
         boolean needless = trials.traits().isCutByRegion()
                 && cluster.await(cluster.now() + OPERATOR_PATIENCE + 2 * trials.probeInterval(),
-                        served(cluster, steps, cluster.now()));
+                        served(cluster, steps, active, cluster.now()));
         if (kind == TrialKind.ROLE_FAULT && !needless) {
             steps.faults().attend(ManualStep.Purpose.RECOVERY);
         }
         return !needless;
     }
 
-    private void hold(Cluster cluster, TrialSteps steps) {
+    private void hold(Cluster cluster, TrialSteps steps, ActiveFault active) {
         long begun = steps.windowBegin();
         long held = begun + hold(trials);
         cluster.advanceTo(Math.max(cluster.now(), held));
         long deadline = begun + trials.faultLimit();
-        Predicate<ClusterView> served = served(cluster, steps, held);
-        if (!cluster.await(deadline, served) && !cluster.await(steps.extend(deadline), served)) {
-            steps.censored();
-        } else if (!steps.probesResume(deadline)) {
+        Predicate<ClusterView> served = served(cluster, steps, active, held);
+        if (!cluster.await(deadline, served) && !cluster.await(active.extend(deadline), served)) {
+            steps.readiness().censored();
+        } else if (!active.probesResume(deadline)) {
             steps.outcome().censored("some writes still failed when the fault reached its time limit");
         }
     }
 
     /** Tests whether each region that the fault does not isolate has written since an instant. */
-    private static Predicate<ClusterView> served(Cluster cluster, TrialSteps steps, long since) {
-        FaultRecord fault = TrialResult.fault(steps.injected(), cluster, "");
+    private static Predicate<ClusterView> served(Cluster cluster, TrialSteps steps, ActiveFault active, long since) {
+        FaultRecord fault = TrialResult.fault(active.effect(), cluster, "");
         Set<String> isolated = cluster.world().clients().stream()
                 .filter(region -> fault.cutsOff(region, cluster.world().nodes())).collect(Collectors.toSet());
-        return view -> steps.clients().everyClientAcknowledgedSince(since, isolated);
+        return view -> steps.readiness().clients().everyClientAcknowledgedSince(since, isolated);
     }
 }

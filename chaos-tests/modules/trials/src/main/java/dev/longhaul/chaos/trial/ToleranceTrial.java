@@ -108,21 +108,21 @@ public record ToleranceTrial(Trials trials, String name, DisturbanceKind kind, i
         HealWatch.close(cluster);
         TrialSteps steps = TrialSteps.start(cluster, trials);
         try {
-            if (steps.warmForDisturbances(trials.workload().withKeyPrefix(name + "-")) && steps.allVote()) {
+            if (steps.warmForDisturbances(trials.workload().withKeyPrefix(name + "-")) && steps.readiness().allVote()) {
                 if (trials.clients() == Clients.RESTING) {
-                    steps.stopClients();
+                    steps.readiness().stopClients();
                 }
                 cluster.runningProbes().ifPresent(probes -> probes.history().ignore(name));
                 steps.begin();
                 search(cluster, steps, random.named("search").generator());
                 steps.end();
-                if (steps.heal()) {
-                    steps.live(Optional.empty());
+                if (steps.healing().heal()) {
+                    steps.healing().live(Optional.empty());
                 }
             }
             return steps.finish().withoutRecovery();
         } finally {
-            steps.stopClients();
+            steps.readiness().stopClients();
         }
     }
 

@@ -117,7 +117,7 @@ final class TransferTrial implements Trial {
     }
 
     private Optional<TransferRecord> measure(Streams random) throws InterruptedException {
-        if (!steps.warm() || !steps.allVote()) {
+        if (!steps.readiness().warm() || !steps.readiness().allVote()) {
             return Optional.empty();
         }
         try {
@@ -188,7 +188,7 @@ final class TransferTrial implements Trial {
         if (!baseline()) {
             return false;
         }
-        steps.stopClients();
+        steps.readiness().stopClients();
         Path backup = Files.createTempFile("longhaul-backup-", "");
         backup.toFile().deleteOnExit();
         try {
@@ -262,8 +262,8 @@ final class TransferTrial implements Trial {
         long bytes = bytesBefore < 0 ? -1 : bytes() - bytesBefore;
         filled.limitBandwidth(0);
         TransferRecord.Keys keys = new TransferRecord.Keys(filled.fill().keys(), 0, 0, 0, 0, store.readsOwnCopy());
-        if (finished && steps.heal()) {
-            laterClients.ifPresentOrElse(clients -> steps.live(Optional.of(clients)), steps::live);
+        if (finished && steps.healing().heal()) {
+            laterClients.ifPresentOrElse(clients -> steps.healing().live(Optional.of(clients)), steps.healing()::live);
             stopClients();
             keys = new Fill(cluster, filled).check(reader);
         }
@@ -288,7 +288,7 @@ final class TransferTrial implements Trial {
     }
 
     private void stopClients() {
-        steps.stopClients();
+        steps.readiness().stopClients();
         laterClients.ifPresent(Load::stop);
     }
 

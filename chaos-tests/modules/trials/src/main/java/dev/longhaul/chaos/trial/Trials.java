@@ -139,7 +139,7 @@ public record Trials(Timeouts timeouts, World world, Clients clients, Workload w
         return traits.failover() / 2;
     }
 
-    /** Returns these trials with probes. Outside a planned run they have none, so that seeds keep their results. */
+    /** Returns these trials with probes. Bulk simulations have none, because probes would slow them down. */
     public Trials withProbes(double rate) {
         return new Trials(timeouts, world, clients, workload, traits, settings.with(Settings.PROBE_RATE, rate));
     }
@@ -173,7 +173,7 @@ public record Trials(Timeouts timeouts, World world, Clients clients, Workload w
         return probeRate() > 0 ? Math.round(SECOND / probeRate()) : 0;
     }
 
-    /** Built-in nodes are compared in many short trials, and a simulation's seed must reproduce its trials. */
+    /** Built-in nodes, real or simulated, are compared in many short trials. */
     private boolean isRealProduct() {
         return !isBuiltIn() && !settings.isIn(Mode.SIMULATED) && settings.find(Settings.PROBE_RATE).isPresent();
     }
@@ -278,8 +278,7 @@ public record Trials(Timeouts timeouts, World world, Clients clients, Workload w
 
     /** Whether the leader's region matters, and Longhaul may choose it. Some deployments and settings fix it. */
     public boolean rotatesLeader() {
-        // A simulation runs more trials, and saves the time of moving the leader before each.
-        return !nodesAreNear() && !traits.leaderless() && !traits.isCutByRegion() && !settings.isIn(Mode.SIMULATED)
+        return !nodesAreNear() && !traits.leaderless() && !traits.isCutByRegion()
                 && Stream.of(Settings.INSTALLATION, Settings.NODE_PREFERRED_LEADERS, Settings.NODE_TIMEOUTS)
                         .noneMatch(settings::has);
     }

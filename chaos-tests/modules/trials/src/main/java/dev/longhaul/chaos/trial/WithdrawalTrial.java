@@ -1,7 +1,6 @@
 package dev.longhaul.chaos.trial;
 
 import dev.longhaul.chaos.cluster.Cluster;
-import dev.longhaul.chaos.cluster.ClusterView;
 import dev.longhaul.chaos.cluster.Withdrawals;
 import dev.longhaul.chaos.fault.Fault;
 import dev.longhaul.chaos.fault.Target;
@@ -67,14 +66,14 @@ public record WithdrawalTrial(Trials trials, String name, Meanwhile meanwhile, l
     @Override
     public TrialResult run(Cluster cluster, Streams random) {
         TrialSteps course = TrialSteps.start(cluster, trials);
-        Optional<Withdrawals> things = course.warm() ? cluster.withdrawals(name) : Optional.empty();
+        Optional<Withdrawals> things = course.readiness().warm() ? cluster.withdrawals(name) : Optional.empty();
         if (things.isPresent()) {
             try (Withdrawals used = things.get()) {
                 withdraw(cluster, course, used);
             }
-            if (course.heal()) {
+            if (course.healing().heal()) {
                 course.faults().attend(ManualStep.Purpose.RETURN);
-                course.live();
+                course.healing().live();
             }
         } else {
             course.outcome().invalid(TrialCause.OPERATION_FAILED, "the system has no token or secret to revoke");
@@ -109,12 +108,12 @@ public record WithdrawalTrial(Trials trials, String name, Meanwhile meanwhile, l
 
     /** Loses the leader's region; whether somebody leads elsewhere in time. */
     private boolean recovered(Cluster cluster, TrialSteps course) {
-        Optional<ClusterView> before = course.inject(new Fault.RegionLoss(Target.LEADER));
-        if (before.isEmpty()) {
+        Optional<ActiveFault> loss = course.inject(new Fault.RegionLoss(Target.LEADER));
+        if (loss.isEmpty()) {
             return false;
         }
         course.faults().attend(ManualStep.Purpose.RECOVERY);
-        boolean led = course.servesAgain(before.get(), cluster.now() + trials.leaderWait());
+        boolean led = loss.get().servesAgain(cluster.now() + trials.leaderWait());
         if (led) {
             // whoever leads since just now has yet to answer
             cluster.advanceTo(cluster.now() + USED);

@@ -95,7 +95,7 @@ record WritesTrial(Trials trials, String name, int leader, long until) implement
     @Override
     public TrialResult run(Cluster cluster, Streams random) {
         TrialSteps course = TrialSteps.start(cluster, trials);
-        if (!course.stillServes()) {
+        if (!course.readiness().stillServes()) {
             return course.result();
         }
         int node = leader == TrialType.ON_LEADER ? cluster.view().leader() : leader;
@@ -127,7 +127,7 @@ record WritesTrial(Trials trials, String name, int leader, long until) implement
                 : writes(rate(trials), name + "-");
         Load running = cluster.start(measured.withOpTimeout(Math.max(measured.opTimeout(), chosen.opTimeout())));
         try {
-            if (course.warm(running)) {
+            if (course.readiness().warm(running)) {
                 course.begin();
                 cluster.advanceTo(cluster.now() + window(trials));
                 course.end();

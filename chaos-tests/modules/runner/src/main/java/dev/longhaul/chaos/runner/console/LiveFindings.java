@@ -1,6 +1,6 @@
 package dev.longhaul.chaos.runner.console;
 
-import dev.longhaul.results.figure.run.FaultTrial;
+import dev.longhaul.results.figure.run.FaultRow;
 import dev.longhaul.results.page.text.ServiceText;
 import dev.longhaul.results.record.Probe;
 import dev.longhaul.results.record.TrialKind;
@@ -40,11 +40,11 @@ public final class LiveFindings {
      *
      * @param fault what it hit, if it was one of several targets
      */
-    public synchronized void accept(TrialRecord trial, Optional<FaultTrial> fault) {
+    public synchronized void accept(TrialRecord trial, Optional<FaultRow> fault) {
         latestKind = trial.kind();
         latestFault = " after the " + fault.map(ServiceText::fault).orElse(trial.kind().label()) + " (trial "
                 + trial.trial() + ")";
-        fault.filter(FaultTrial::stoppedWrites).ifPresent(stopped -> pending.add(new Finding(stopped.target().name(),
+        fault.filter(FaultRow::stoppedWrites).ifPresent(stopped -> pending.add(new Finding(stopped.target().name(),
                 (stopped.partial().isPresent() ? "a lasting partial outage: " : "a single point of failure: ")
                         + ServiceText.worstCase(stopped) + " (trial " + trial.trial() + ")")));
         if (fault.isEmpty() && trial.valid() && trial.outcome() == TrialRecord.Outcome.CENSORED

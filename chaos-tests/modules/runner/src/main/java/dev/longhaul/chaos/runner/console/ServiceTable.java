@@ -2,8 +2,8 @@ package dev.longhaul.chaos.runner.console;
 
 import dev.longhaul.results.figure.FigureSet;
 import dev.longhaul.results.figure.run.CellResult;
-import dev.longhaul.results.figure.run.FaultTrial;
-import dev.longhaul.results.figure.run.FaultTrial.Target;
+import dev.longhaul.results.figure.run.FaultRow;
+import dev.longhaul.results.figure.run.FaultRow.Target;
 import dev.longhaul.results.figure.run.Targets;
 import dev.longhaul.results.figure.statistics.Sample;
 import dev.longhaul.results.page.document.TerminalText;
@@ -29,7 +29,7 @@ final class ServiceTable {
         List<List<String>> rows = new ArrayList<>(List.of(List.of("Write downtime in " + facts.label(result.cell()),
                 "Kill or region loss", "Partition", "Longest recovery")));
         for (Target target : project.targets()) {
-            Sample recovery = Targets.pooled(project.of(target), FaultTrial::recovery);
+            Sample recovery = Targets.pooled(project.of(target), FaultRow::recovery);
             rows.add(Stream.of((target.wholeRegion() ? "" : "  ") + target.name(),
                     downtime(project, target, ServiceText.takeDown(target)),
                     downtime(project, target, TrialKind.CUT_OFF),

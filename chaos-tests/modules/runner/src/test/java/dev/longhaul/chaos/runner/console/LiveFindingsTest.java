@@ -2,7 +2,7 @@ package dev.longhaul.chaos.runner.console;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.longhaul.results.figure.run.FaultTrial;
+import dev.longhaul.results.figure.run.FaultRow;
 import dev.longhaul.results.figure.statistics.Proportion;
 import dev.longhaul.results.figure.statistics.Sample;
 import dev.longhaul.results.record.Cell;
@@ -29,10 +29,10 @@ class LiveFindingsTest {
                 new TrialRecord(1, "c1", "s1", cell, "containers", TrialKind.KILL, List.of(), 1, 0,
                         new TrialRecord.Phases(1, 2, 3, 4, 5, 6, 7), TrialRecord.Outcome.OK, true, "",
                         RunEvent.NO_LEADER, List.of(), List.of(), List.of()),
-                Optional.of(new FaultTrial("s1", TrialKind.KILL, new FaultTrial.Target(service, "us", false),
+                Optional.of(new FaultRow("s1", TrialKind.KILL, new FaultRow.Target(service, "us", false),
                         List.of(0), length, List.of(), List.of(), downtime, downtime,
                         stopped, 1, true, Proportion.of(0, 0), Sample.EMPTY, OptionalLong.empty(),
-                        0, new FaultTrial.Leadership(List.of(), Sample.EMPTY, 0), Optional.empty())));
+                        0, new FaultRow.Leadership(List.of(), Sample.EMPTY, 0), Optional.empty())));
     }
 
     private void readBack(String key, Probe.Result result) {

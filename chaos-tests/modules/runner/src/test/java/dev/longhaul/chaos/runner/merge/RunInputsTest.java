@@ -12,7 +12,7 @@ import dev.longhaul.chaos.input.RunProperties;
 import dev.longhaul.chaos.plan.Plan;
 import dev.longhaul.chaos.runner.Experiment;
 import dev.longhaul.chaos.runner.Merge;
-import dev.longhaul.chaos.runner.console.ExitCode;
+import dev.longhaul.results.verdict.ExitCode;
 import dev.longhaul.results.record.RunReader;
 import java.io.IOException;
 import java.io.OutputStream;

@@ -25,23 +25,6 @@ import java.util.random.RandomGenerator;
  * @param steps by time
  */
 record Case(long seed, Setup setup, Topology topology, Workload load, long length, List<FuzzStep> steps) {
-    /**
-     * From this seed on a case also draws snapshots, reads and sessions. Each higher range adds kinds of faults. The lower
-     * ranges give simpler cases, which expose some mutants sooner.
-     */
-    static final long LATER = 1_000_000_000_000L;
-    /** From this seed on the members may change, too. */
-    static final long MEMBERS = 2_000_000_000_000L;
-    /** From this seed on nodes may lose their data, too, once they are no members. */
-    static final long LOSSES = 3_000_000_000_000L;
-    /** From this seed on members may lose their disks, too. */
-    static final long LOST_DISKS = 4_000_000_000_000L;
-    /** From this seed on the election timers of half the clusters are those of {@link ElectionTimer#LAST_CONTACT}. */
-    static final long TIMERS = LOST_DISKS;
-    /** From this seed on syncs may fail, too. */
-    static final long FAILED_SYNCS = LOST_DISKS;
-    /** From this seed on the election timeouts of many clusters follow their links. */
-    static final long ADAPTIVE = 5_000_000_000_000L;
     private static final long MILLI = 1_000_000;
     private static final int MOST_CLIENTS = 3;
     /** Between nodes that run Paxos, as long as they have not measured it. */
@@ -64,7 +47,7 @@ record Case(long seed, Setup setup, Topology topology, Workload load, long lengt
         return seed < Fuzzer.FIRST_PAXOS_SEED ? ofRaft(seed) : ofPaxos(seed);
     }
 
-    /** As the first cases of nodes that run Raft, but for what they run; and syncs may fail. */
+    /** Paxos has no snapshots, membership changes or timers, so its cases draw fewer kinds of steps. */
     private static Case ofPaxos(long seed) {
         Streams streams = new Streams(seed);
         RandomGenerator random = streams.named("case").generator();
@@ -91,58 +74,47 @@ record Case(long seed, Setup setup, Topology topology, Workload load, long lengt
         int clients = 1 + random.nextInt(MOST_CLIENTS);
         DiskModel disk = disk(random);
         long start = (10 + random.nextInt(90)) * MILLI;
-        Setup setup = seed < LATER
-                ? new Setup(nodes, clients, options, disk, links, start)
-                : later(seed, nodes, clients, options, disk, links, start);
+        Setup setup = setup(seed, nodes, clients, options, disk, links, start);
         long length = (3_000 + random.nextInt(7_000)) * MILLI;
         Topology topology = Topology.draw(random, nodes, clients);
         Workload load = DrawnLoad.draw(random);
         List<FuzzStep> steps = DrawnSteps.draw(random, setup, length);
-        if (seed >= LATER) {
-            steps.addAll(DrawnSteps.more(new Streams(seed).named("more steps").generator(), setup, length));
-            if (setup.behaviour().changes()) {
-                steps.addAll(DrawnSteps.members(new Streams(seed).named("member steps").generator(), setup, length));
-                // a majority of those who are left may be nodes that never start again
-                steps.removeIf(step -> step.kind() == FuzzStep.Kind.BIT_FLIP);
-                if (seed >= LOSSES) {
-                    steps.addAll(DrawnSteps.losses(new Streams(seed).named("losses").generator(),
-                            setup, length));
-                }
-            }
-            if (setup.behaviour().losesDisks()) {
-                // a majority has to have its data at the end
-                steps.removeIf(step -> step.kind() == FuzzStep.Kind.BIT_FLIP);
-                steps.addAll(DrawnSteps.losses(new Streams(seed).named("lost disks").generator(),
-                        setup, length));
-            }
-            if (seed >= FAILED_SYNCS) {
-                steps.addAll(
-                        DrawnSteps.failedSyncs(new Streams(seed).named("failed syncs").generator(), setup, length));
-            }
-            steps.removeIf(step -> drifts(step, setup.options()));
-            steps.sort(Comparator.comparingLong(FuzzStep::at));
+        steps.addAll(DrawnSteps.more(new Streams(seed).named("more steps").generator(), setup, length));
+        if (setup.behaviour().changes()) {
+            steps.addAll(DrawnSteps.members(new Streams(seed).named("member steps").generator(), setup, length));
+            // a majority of those who are left may be nodes that never start again
+            steps.removeIf(step -> step.kind() == FuzzStep.Kind.BIT_FLIP);
+            steps.addAll(DrawnSteps.losses(new Streams(seed).named("losses").generator(), setup, length));
         }
+        if (setup.behaviour().losesDisks()) {
+            // a majority has to have its data at the end
+            steps.removeIf(step -> step.kind() == FuzzStep.Kind.BIT_FLIP);
+            steps.addAll(DrawnSteps.losses(new Streams(seed).named("lost disks").generator(), setup, length));
+        }
+        steps.addAll(DrawnSteps.failedSyncs(new Streams(seed).named("failed syncs").generator(), setup, length));
+        steps.removeIf(step -> drifts(step, setup.options()));
+        steps.sort(Comparator.comparingLong(FuzzStep::at));
         return new Case(seed, setup, topology, load, length, steps);
     }
 
-    private static Setup later(long seed, int nodes, int clients, Options options, DiskModel disk,
+    private static Setup setup(long seed, int nodes, int clients, Options options, DiskModel disk,
             LinkMode links, long start) {
         Streams streams = new Streams(seed);
         RandomGenerator random = streams.named("behaviour").generator();
         int snapshotAfter = SNAPSHOTS[random.nextInt(SNAPSHOTS.length)];
         List<ServerId> preferred = random.nextInt(3) > 0 ? List.of() : List.of(new ServerId(random.nextInt(nodes)));
         RandomGenerator reads = streams.named("reads").generator();
-        int firstMembers = seed < MEMBERS ? 0 : firstMembers(streams, nodes, options);
+        int firstMembers = firstMembers(streams, nodes, options);
         Behaviour behaviour = new Behaviour(snapshotAfter, READS.get(reads.nextInt(READS.size())),
                 streams.named("sessions").generator().nextInt(3) == 0,
                 firstMembers,
-                seed >= LOST_DISKS && firstMembers == 0 && streams.named("disks").generator().nextBoolean());
+                firstMembers == 0 && streams.named("disks").generator().nextBoolean());
         boolean leases = options.stickiness() && behaviour.reads().contains(ReadKind.LEASE);
         long lease = options.electionTimeoutMin() / 10 * (reads.nextBoolean() ? 9 : SHORT_LEASE);
-        boolean lastContact = seed >= TIMERS && streams.named("timers").generator().nextBoolean();
+        boolean lastContact = streams.named("timers").generator().nextBoolean();
         Options chosen = options.preferring(preferred).leasing(leases ? lease : 0)
                 .timedBy(lastContact ? ElectionTimer.LAST_CONTACT : ElectionTimer.RESET);
-        boolean adaptive = seed >= ADAPTIVE && !leases && !lastContact
+        boolean adaptive = !leases && !lastContact
                 && streams.named("adaptive").generator().nextBoolean();
         return new Setup(nodes, clients, adaptive ? chosen.adapting() : chosen, disk, links, start, behaviour);
     }
@@ -164,9 +136,7 @@ record Case(long seed, Setup setup, Topology topology, Workload load, long lengt
 
     /** Returns how long a snapshot takes to write, in nanoseconds. During a slow one, many commands are applied. */
     long snapshotTime() {
-        return seed >= Fuzzer.FIRST_SEED && new Streams(seed).named("snapshot time").generator().nextBoolean()
-                ? SLOW_SNAPSHOT
-                : 0;
+        return new Streams(seed).named("snapshot time").generator().nextBoolean() ? SLOW_SNAPSHOT : 0;
     }
 
     /** The same with other steps. */

@@ -1,8 +1,8 @@
 package dev.longhaul.results.figure.run;
 
 import dev.longhaul.results.figure.downtime.Requests;
-import dev.longhaul.results.figure.run.FaultTrial.Leadership;
-import dev.longhaul.results.figure.run.FaultTrial.Target;
+import dev.longhaul.results.figure.run.FaultRow.Leadership;
+import dev.longhaul.results.figure.run.FaultRow.Target;
 import dev.longhaul.results.figure.statistics.Sample;
 import dev.longhaul.results.figure.statistics.Span;
 import dev.longhaul.results.figure.trial.ClusterRun;
@@ -28,10 +28,10 @@ import java.util.TreeMap;
 import java.util.stream.Stream;
 
 /**
- * Takes the trials of one configuration, and makes one {@link FaultTrial} row for each fault trial. Its
+ * Takes the trials of one configuration, and makes one {@link FaultRow} row for each fault trial. Its
  * {@link Failovers}, {@link Targets} and {@link Coverage} share these rows.
  */
-final class FaultTrialCollector {
+final class FaultRowCollector {
     private final RunHeader header;
     private final WorldRecord topology;
     /** By node ID. */
@@ -42,15 +42,15 @@ final class FaultTrialCollector {
     private final Optional<Coverage.Builder> coverage;
 
     /** The trials arrive cluster by cluster, and not in order of time. */
-    private final Map<Long, List<FaultTrial>> failoversByStart = new TreeMap<>();
-    private final List<FaultTrial> targetTrials = new ArrayList<>();
+    private final Map<Long, List<FaultRow>> failoversByStart = new TreeMap<>();
+    private final List<FaultRow> targetTrials = new ArrayList<>();
     private final Set<TrialKind> tried = new HashSet<>();
     private final Map<String, Sample> readLatency = new TreeMap<>();
     private boolean localReads;
     private boolean leaderSeen;
 
     /** @throws IllegalArgumentException if only some nodes of the topology have a service name */
-    FaultTrialCollector(RunHeader header, WorldRecord topology, Cell cell) {
+    FaultRowCollector(RunHeader header, WorldRecord topology, Cell cell) {
         this.header = header;
         this.topology = topology;
         nodes = nodes(header.services(cell), topology, cell);
@@ -97,7 +97,7 @@ final class FaultTrialCollector {
             }
         }
         if (trial.valid() && trial.kind().takesTheLeader() && result.fault().isPresent()) {
-            FaultTrialMeasures measures = new FaultTrialMeasures(header, cluster, result, violations);
+            FaultRowMeasures measures = new FaultRowMeasures(header, cluster, result, violations);
             acceptFailover(result, measures.row(trial.kind(), target(result), leadership));
         }
     }
@@ -122,13 +122,13 @@ final class FaultTrialCollector {
 
     private void acceptRoleFault(ClusterRun cluster, TrialResult result, List<Violation> violations) {
         if (coverage.isPresent()) {
-            FaultTrialMeasures measures = new FaultTrialMeasures(header, cluster, result, violations);
+            FaultRowMeasures measures = new FaultRowMeasures(header, cluster, result, violations);
             coverage.get().acceptRoleFault(result.fault().orElseThrow(),
                     (kind, target) -> measures.row(kind, target, Leadership.NOT_POLLED));
         }
     }
 
-    private void acceptFailover(TrialResult result, FaultTrial row) {
+    private void acceptFailover(TrialResult result, FaultRow row) {
         FaultRecord fault = result.fault().orElseThrow();
         boolean hadClients = !row.waits().isEmpty();
         if (hadClients) {

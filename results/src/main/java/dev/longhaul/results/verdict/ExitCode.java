@@ -1,4 +1,4 @@
-package dev.longhaul.chaos.runner.console;
+package dev.longhaul.results.verdict;
 
 import dev.longhaul.results.measure.Analysis;
 import dev.longhaul.results.verdict.Ending;
@@ -25,15 +25,11 @@ public enum ExitCode {
 
     /** The worst that is true of a run: a violation outweighs all else; a slow world is nothing to fail for unless an objective says so. */
     public static ExitCode of(Analysis analysis, boolean harnessFailed) {
-        return of(analysis.evaluation().ending(harnessFailed));
+        return analysis.evaluation().ending(harnessFailed).exit();
     }
 
     /** Judges a run directory. One that lacks planned trials because it stopped early is at best unknown. */
     public static ExitCode ofStored(Analysis analysis) {
-        return of(analysis.evaluation().ending());
-    }
-
-    private static ExitCode of(Ending ending) {
-        return Stream.of(values()).filter(exit -> exit.code == ending.code()).findFirst().orElseThrow();
+        return analysis.evaluation().ending().exit();
     }
 }

@@ -30,7 +30,7 @@ import java.util.stream.Stream;
  * @param lostWrites empty if no loss was found, but some writes could not be checked
  * @param outage the one behind the write downtime
  */
-public record FaultTrial(String trial, TrialKind kind, Target target, List<Integer> nodes, long length,
+public record FaultRow(String trial, TrialKind kind, Target target, List<Integer> nodes, long length,
         List<RegionWait> waits, List<RegionWait> returns, Sample writes, Sample reads, List<String> stopped,
         int clients, boolean conclusive, Proportion failed, Sample recovery, OptionalLong lostWrites, long staleReads,
         Leadership leadership, Optional<Outage> outage) {

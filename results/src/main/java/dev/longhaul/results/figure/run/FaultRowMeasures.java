@@ -2,8 +2,8 @@ package dev.longhaul.results.figure.run;
 
 import dev.longhaul.results.figure.downtime.Downtime;
 import dev.longhaul.results.figure.downtime.Wait;
-import dev.longhaul.results.figure.run.FaultTrial.Leadership;
-import dev.longhaul.results.figure.run.FaultTrial.Target;
+import dev.longhaul.results.figure.run.FaultRow.Leadership;
+import dev.longhaul.results.figure.run.FaultRow.Target;
 import dev.longhaul.results.figure.statistics.Sample;
 import dev.longhaul.results.figure.statistics.Span;
 import dev.longhaul.results.figure.trial.ClusterRun;
@@ -24,8 +24,8 @@ import java.util.OptionalLong;
 import java.util.function.Function;
 import java.util.stream.Stream;
 
-/** Makes the {@link FaultTrial} row of one trial from its {@link Downtime} and its safety checks. */
-final class FaultTrialMeasures {
+/** Makes the {@link FaultRow} row of one trial from its {@link Downtime} and its safety checks. */
+final class FaultRowMeasures {
     private final RunHeader header;
     private final ClusterRun cluster;
     private final TrialResult result;
@@ -38,7 +38,7 @@ final class FaultTrialMeasures {
      * @param result a trial with a fault
      * @param allViolations of any trial, including stale local reads
      */
-    FaultTrialMeasures(RunHeader header, ClusterRun cluster, TrialResult result, List<Violation> allViolations) {
+    FaultRowMeasures(RunHeader header, ClusterRun cluster, TrialResult result, List<Violation> allViolations) {
         this.header = header;
         this.cluster = cluster;
         this.result = result;
@@ -49,7 +49,7 @@ final class FaultTrialMeasures {
     }
 
     /** @param kind that of the trial, except that a role fault counts as a kill, a partition or a region loss */
-    FaultTrial row(TrialKind kind, Target target, Leadership leadership) {
+    FaultRow row(TrialKind kind, Target target, Leadership leadership) {
         List<Downtime.Region> writers = downtime.regions().stream()
                 .filter(region -> region.writes() && !region.downtime().isEmpty()).toList();
         List<String> stopped = writers.stream().filter(this::stoppedUntilHeal).map(Downtime.Region::client).toList();
@@ -59,7 +59,7 @@ final class FaultTrialMeasures {
         long length = trial.phases().to() - trial.phases().from();
         Sample recovery = RecoveryTimes.sinceHeal(trial.recovery().stream().toList(), RecoveryRecord::served);
         long staleReads = violations.stream().filter(violation -> violation.age() > 0).count();
-        return new FaultTrial(trial.trial(), kind, target, List.copyOf(fault.nodes()), length, waits(kind), returns(),
+        return new FaultRow(trial.trial(), kind, target, List.copyOf(fault.nodes()), length, waits(kind), returns(),
                 longestWait(true), longestWait(false), stopped, writers.size(), conclusive,
                 downtime.failed(request -> true), recovery, lostWrites(), staleReads, leadership,
                 downtime.worst(true).flatMap(Downtime.Region::worst));

@@ -1,0 +1,81 @@
+package dev.longhaul.chaos.trial;
+
+import dev.longhaul.regions.NodeRole;
+import dev.longhaul.regions.World;
+import dev.longhaul.results.figure.run.FaultStandard;
+import dev.longhaul.results.figure.run.RequiredFault;
+import dev.longhaul.results.figure.run.RequiredFault.Hit;
+import dev.longhaul.results.figure.run.RequiredFault.Scope;
+import dev.longhaul.results.figure.run.Targets;
+import dev.longhaul.results.record.TrialKind;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+
+/** The faults that the {@link FaultStandard} requires of a descriptor, and which of them its failovers cover. */
+public final class RoleFaults {
+    private final Trials trials;
+    private final FaultStandard standard;
+
+    public RoleFaults(Trials trials) {
+        this.trials = trials;
+        standard = FaultPlan.standard(trials);
+    }
+
+    /** Returns the required faults of a descriptor. Those that its failovers should cover come last. */
+    List<RequiredFault> all() {
+        List<Hit> some = failovers(false);
+        List<Hit> all = failovers(true);
+        return standard.faults().stream().sorted(Comparator.comparing((RequiredFault one) -> one.isCoveredBy(some))
+                .thenComparing(one -> one.isCoveredBy(all))).toList();
+    }
+
+    /** Returns how many role faults a descriptor needs beside its failovers. */
+    int count(boolean losesRegions) {
+        List<Hit> hits = failovers(losesRegions);
+        return (int) standard.faults().stream().filter(one -> !one.isCoveredBy(hits)).count();
+    }
+
+    /** Returns the ordinals of the role faults that can replace the failovers in a region. */
+    public List<Integer> ordinalsIn(String region) {
+        List<RequiredFault> all = all();
+        return all.stream().filter(one -> one.scope() == Scope.REGION && one.region().equals(region))
+                .map(all::indexOf).toList();
+    }
+
+    /** Returns what a descriptor's failovers are certain to hit. */
+    private List<Hit> failovers(boolean losesRegions) {
+        boolean led = !trials.traits().leaderless();
+        List<Hit> hits = new ArrayList<>();
+        for (TrialKind kind : losesRegions ? Targets.KINDS : List.of(TrialKind.KILL, TrialKind.CUT_OFF)) {
+            hits.add(new Hit(kind, Optional.empty(), Optional.empty(), led));
+            boolean wholeRegion = kind == TrialKind.REGION_LOSS
+                    || kind == TrialKind.CUT_OFF && trials.traits().isCutByRegion();
+            for (int node : certainTargets().toList()) {
+                List<Integer> region = FaultPlan.nodesBeside(trials.world(), node);
+                // Longhaul chooses the leader's region, but not its node there.
+                if (!led || wholeRegion || region.size() == 1) {
+                    hits.add(Hit.onNodes(kind, wholeRegion ? region : List.of(node), standard.instances(), led));
+                }
+            }
+        }
+        return hits;
+    }
+
+    /** Returns nodes in whose regions the failovers take place. Without a leader, they hit each node. */
+    private Stream<Integer> certainTargets() {
+        World world = trials.world();
+        List<Integer> voters = world.nodesWith(NodeRole.VOTER);
+        if (trials.traits().leaderless()) {
+            return IntStream.range(0, world.nodes().size()).boxed();
+        }
+        if (trials.traits().processes().placed() || trials.traits().isCutByRegion()) {
+            return Stream.of(0);
+        }
+        long regions = voters.stream().map(world.nodes()::get).distinct().count();
+        return trials.rotatesLeader() && regions <= LeaderFault.DEFAULT_TRIALS ? voters.stream() : Stream.empty();
+    }
+}
