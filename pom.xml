@@ -19,6 +19,11 @@
     <module>regions/text</module>
     <module>node</module>
     <module>regions</module>
+    <module>results/modules/record</module>
+    <module>results/modules/safety</module>
+    <module>results/modules/figures</module>
+    <module>results/modules/verdict</module>
+    <module>results/modules/pages</module>
     <module>results</module>
     <module>chaos-tests/modules</module>
     <module>chaos-tests</module>
@@ -97,12 +102,37 @@
       </dependency>
       <dependency>
         <groupId>dev.longhaul</groupId>
+        <artifactId>results-record</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>dev.longhaul</groupId>
+        <artifactId>results-safety</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>dev.longhaul</groupId>
+        <artifactId>results-figures</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>dev.longhaul</groupId>
+        <artifactId>results-verdict</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>dev.longhaul</groupId>
+        <artifactId>results-pages</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>dev.longhaul</groupId>
         <artifactId>results</artifactId>
         <version>${project.version}</version>
       </dependency>
       <dependency>
         <groupId>dev.longhaul</groupId>
-        <artifactId>chaos-load</artifactId>
+        <artifactId>chaos-clients</artifactId>
         <version>${project.version}</version>
       </dependency>
       <dependency>
@@ -127,12 +157,22 @@
       </dependency>
       <dependency>
         <groupId>dev.longhaul</groupId>
+        <artifactId>chaos-inputs</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>dev.longhaul</groupId>
         <artifactId>chaos-trials</artifactId>
         <version>${project.version}</version>
       </dependency>
       <dependency>
         <groupId>dev.longhaul</groupId>
-        <artifactId>chaos-studies</artifactId>
+        <artifactId>chaos-plan</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>dev.longhaul</groupId>
+        <artifactId>chaos-tools</artifactId>
         <version>${project.version}</version>
       </dependency>
       <dependency>
@@ -160,13 +200,25 @@
       </dependency>
       <dependency>
         <groupId>dev.longhaul</groupId>
+        <artifactId>chaos-inputs</artifactId>
+        <version>${project.version}</version>
+        <type>test-jar</type>
+      </dependency>
+      <dependency>
+        <groupId>dev.longhaul</groupId>
         <artifactId>chaos-trials</artifactId>
         <version>${project.version}</version>
         <type>test-jar</type>
       </dependency>
       <dependency>
         <groupId>dev.longhaul</groupId>
-        <artifactId>chaos-studies</artifactId>
+        <artifactId>chaos-plan</artifactId>
+        <version>${project.version}</version>
+        <type>test-jar</type>
+      </dependency>
+      <dependency>
+        <groupId>dev.longhaul</groupId>
+        <artifactId>chaos-tools</artifactId>
         <version>${project.version}</version>
         <type>test-jar</type>
       </dependency>

@@ -14,7 +14,7 @@
   <dependencies>
     <dependency>
       <groupId>dev.longhaul</groupId>
-      <artifactId>chaos-runner</artifactId>
+      <artifactId>chaos-tools</artifactId>
     </dependency>
     <dependency>
       <!-- the command line -->
@@ -113,13 +113,25 @@
     </dependency>
     <dependency>
       <groupId>dev.longhaul</groupId>
+      <artifactId>chaos-inputs</artifactId>
+      <type>test-jar</type>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>dev.longhaul</groupId>
       <artifactId>chaos-trials</artifactId>
       <type>test-jar</type>
       <scope>test</scope>
     </dependency>
     <dependency>
       <groupId>dev.longhaul</groupId>
-      <artifactId>chaos-studies</artifactId>
+      <artifactId>chaos-plan</artifactId>
+      <type>test-jar</type>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>dev.longhaul</groupId>
+      <artifactId>chaos-tools</artifactId>
       <type>test-jar</type>
       <scope>test</scope>
     </dependency>

@@ -9,7 +9,7 @@
   </parent>
   <artifactId>results</artifactId>
   <name>Longhaul: results</name>
-  <description>A recorded run, what it shows, and how it is shown</description>
+  <description>Brings the five modules from the record to the pages, and tests them on stored runs</description>
 
   <properties>
     <unitTestForks>2</unitTestForks>
@@ -18,35 +18,7 @@
   <dependencies>
     <dependency>
       <groupId>dev.longhaul</groupId>
-      <artifactId>text</artifactId>
-    </dependency>
-    <dependency>
-      <!-- the run directory is JSON lines -->
-      <groupId>com.fasterxml.jackson.core</groupId>
-      <artifactId>jackson-databind</artifactId>
-    </dependency>
-    <dependency>
-      <!-- Optional in those lines -->
-      <groupId>com.fasterxml.jackson.datatype</groupId>
-      <artifactId>jackson-datatype-jdk8</artifactId>
-    </dependency>
-    <dependency>
-      <!-- CDFs, bars, heat maps -->
-      <groupId>org.knowm.xchart</groupId>
-      <artifactId>xchart</artifactId>
-    </dependency>
-    <dependency>
-      <!-- AbstractGraphics2D reduces what XChart paints to shapes. It needs none of the library's dependencies. -->
-      <groupId>org.apache.xmlgraphics</groupId>
-      <artifactId>xmlgraphics-commons</artifactId>
-      <exclusions>
-        <exclusion><groupId>*</groupId><artifactId>*</artifactId></exclusion>
-      </exclusions>
-    </dependency>
-    <dependency>
-      <!-- exact Poisson and binomial intervals -->
-      <groupId>org.apache.commons</groupId>
-      <artifactId>commons-statistics-distribution</artifactId>
+      <artifactId>results-pages</artifactId>
     </dependency>
     <dependency>
       <!-- property tests -->
@@ -61,4 +33,16 @@
     </dependency>
   </dependencies>
 
+  <build>
+    <resources>
+      <resource>
+        <!-- This module has no code of its own, and Maven warns about an empty jar. -->
+        <directory>.</directory>
+        <targetPath>META-INF/longhaul-results</targetPath>
+        <includes>
+          <include>README.md</include>
+        </includes>
+      </resource>
+    </resources>
+  </build>
 </project>

@@ -33,6 +33,31 @@
       </dependency>
       <dependency>
         <groupId>dev.longhaul</groupId>
+        <artifactId>results-record</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>dev.longhaul</groupId>
+        <artifactId>results-safety</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>dev.longhaul</groupId>
+        <artifactId>results-figures</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>dev.longhaul</groupId>
+        <artifactId>results-verdict</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>dev.longhaul</groupId>
+        <artifactId>results-pages</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>dev.longhaul</groupId>
         <artifactId>results</artifactId>
         <version>${project.version}</version>
       </dependency>
@@ -43,7 +68,7 @@
       </dependency>
       <dependency>
         <groupId>dev.longhaul</groupId>
-        <artifactId>chaos-load</artifactId>
+        <artifactId>chaos-clients</artifactId>
         <version>${project.version}</version>
       </dependency>
       <dependency>
@@ -68,12 +93,22 @@
       </dependency>
       <dependency>
         <groupId>dev.longhaul</groupId>
+        <artifactId>chaos-inputs</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>dev.longhaul</groupId>
         <artifactId>chaos-trials</artifactId>
         <version>${project.version}</version>
       </dependency>
       <dependency>
         <groupId>dev.longhaul</groupId>
-        <artifactId>chaos-studies</artifactId>
+        <artifactId>chaos-plan</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>dev.longhaul</groupId>
+        <artifactId>chaos-tools</artifactId>
         <version>${project.version}</version>
       </dependency>
       <dependency>

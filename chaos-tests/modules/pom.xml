@@ -15,14 +15,16 @@
 
   <!-- Each module depends only on earlier ones. -->
   <modules>
-    <module>load</module>
+    <module>clients</module>
     <module>containers</module>
     <module>simulator</module>
     <module>clusters</module>
     <module>products</module>
+    <module>inputs</module>
     <module>trials</module>
-    <module>studies</module>
+    <module>plan</module>
     <module>runner</module>
+    <module>tools</module>
   </modules>
 
   <properties>

@@ -17,6 +17,11 @@
       <artifactId>chaos-clusters</artifactId>
     </dependency>
     <dependency>
+      <!-- wraps the comments of a drafted descriptor -->
+      <groupId>dev.longhaul</groupId>
+      <artifactId>results-pages</artifactId>
+    </dependency>
+    <dependency>
       <!-- the JDBC driver by which clients ask systems on PostgreSQL; descriptors name it -->
       <groupId>org.postgresql</groupId>
       <artifactId>postgresql</artifactId>

@@ -14,7 +14,7 @@
   <dependencies>
     <dependency>
       <groupId>dev.longhaul</groupId>
-      <artifactId>chaos-studies</artifactId>
+      <artifactId>chaos-plan</artifactId>
     </dependency>
     <dependency>
       <groupId>dev.longhaul</groupId>
@@ -24,7 +24,7 @@
     </dependency>
     <dependency>
       <groupId>dev.longhaul</groupId>
-      <artifactId>chaos-trials</artifactId>
+      <artifactId>chaos-inputs</artifactId>
       <type>test-jar</type>
       <scope>test</scope>
     </dependency>

@@ -14,7 +14,7 @@
   <dependencies>
     <dependency>
       <groupId>dev.longhaul</groupId>
-      <artifactId>chaos-load</artifactId>
+      <artifactId>chaos-clients</artifactId>
     </dependency>
     <dependency>
       <groupId>dev.longhaul</groupId>

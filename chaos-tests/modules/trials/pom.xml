@@ -9,16 +9,22 @@
   </parent>
   <artifactId>chaos-trials</artifactId>
   <name>Longhaul: trials</name>
-  <description>Turns properties into a plan, and defines each kind of trial.</description>
+  <description>Defines each kind of trial, and the steps of an operator.</description>
 
   <dependencies>
     <dependency>
       <groupId>dev.longhaul</groupId>
-      <artifactId>chaos-products</artifactId>
+      <artifactId>chaos-inputs</artifactId>
     </dependency>
     <dependency>
       <groupId>dev.longhaul</groupId>
       <artifactId>chaos-products</artifactId>
+      <type>test-jar</type>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>dev.longhaul</groupId>
+      <artifactId>chaos-inputs</artifactId>
       <type>test-jar</type>
       <scope>test</scope>
     </dependency>

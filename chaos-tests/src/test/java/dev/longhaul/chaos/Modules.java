@@ -15,8 +15,9 @@ final class Modules {
     /** Returns their folders in a checkout. */
     static List<Path> in(Path root) {
         return Stream.concat(
-                Stream.of("regions/text", "node", "regions", "results", "chaos-tests").map(root::resolve),
-                list(root.resolve("chaos-tests/modules"), "[a-z]+"))
+                Stream.of("regions/text", "node", "regions", "chaos-tests").map(root::resolve),
+                Stream.of("results/modules", "chaos-tests/modules")
+                        .flatMap(parent -> list(root.resolve(parent), "[a-z]+")))
                 .filter(module -> Files.isDirectory(module.resolve("src/main/java"))).toList();
     }
 

@@ -36,7 +36,7 @@ class PrintedCommandsTest {
     /** Returns the texts in the product's sources and resources, each with the name of its file. */
     private static List<Map.Entry<String, String>> texts() throws IOException {
         List<Map.Entry<String, String>> texts = new ArrayList<>();
-        for (String module : List.of("src", "modules", "../results/src", "../regions/src")) {
+        for (String module : List.of("src", "modules", "../results/modules", "../regions/src")) {
             try (Stream<Path> files = Files.walk(Path.of(module))) {
                 for (Path file : files.filter(one -> one.toString().matches("(.*/)?src/main/.*\\.(java|yaml|txt)"))
                         .toList()) {

@@ -46,7 +46,9 @@ class SeriesTest {
                     failed ? Probe.Result.FAILED : Probe.Result.OK, late ? 9 * SECOND : at * interval + 1, 0);
         }).toList();
 
-        assertEquals(List.of(new Span(2 * SECOND, 5 * SECOND + 1)), new OutageFinder(new Series(probes, interval), Periods.NONE).find(0, Lateness.NONE).stream().map(OutageFinder.Found::span).toList());
+        assertEquals(List.of(new Span(2 * SECOND, 5 * SECOND + 1)),
+                new OutageFinder(new Series(probes, interval), Periods.NONE).find(0, Lateness.NONE).stream()
+                        .map(OutageFinder.Found::span).toList());
     }
 
     /** Returns the number of outages if latencies rise from 0.3 s to 2.5 s, with or without a change of node. */

@@ -73,7 +73,8 @@ final class ActiveFault {
 
     /** After {@link #servesAgain}: for a while until nobody goes by what was before the fault. */
     void settle() {
-        cluster.await(cluster.now() + trials.settle(), view -> service.isSettled(view, before, readiness.load(), effect));
+        cluster.await(cluster.now() + trials.settle(),
+                view -> service.isSettled(view, before, readiness.load(), effect));
     }
 
     /** Holds the effect fault until the probes keep succeeding, and returns whether writes did by the deadline. */

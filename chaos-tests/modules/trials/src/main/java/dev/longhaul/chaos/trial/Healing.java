@@ -104,7 +104,8 @@ final class Healing {
         lifeless = true;
         if (outcome.outcome() == Outcome.OK) {
             outcome.unfinished("after the fault was healed, there was " + service.wanting()
-                    + (load.isEmpty() ? "" : " or no acknowledged write") + " within " + TrialSteps.seconds(deadline - healed));
+                    + (load.isEmpty() ? "" : " or no acknowledged write") + " within "
+                    + TrialSteps.seconds(deadline - healed));
         }
     }
 

@@ -55,7 +55,8 @@ record ProcedureTrial(Trials trials, Schedule schedule, String name, int index) 
             boolean damaged = player.leftDamage();
             // A last step, such as a handover, may return before its outage is over.
             cluster.await(last + trials.leaderWait(),
-                    view -> damaged || trials.clients() == Clients.NONE || course.readiness().clients().acknowledgedSince(last));
+                    view -> damaged || trials.clients() == Clients.NONE
+                            || course.readiness().clients().acknowledgedSince(last));
             cluster.advanceTo(Math.max(cluster.now() + MARGIN, course.windowBegin() + schedule.length()));
             course.awaitCertainty();
         } finally {

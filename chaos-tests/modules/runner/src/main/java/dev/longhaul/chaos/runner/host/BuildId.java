@@ -60,8 +60,10 @@ public final class BuildId {
     /** Skips hidden files and backups, which editors and file managers leave behind. */
     private static Set<String> sources(Path root) throws IOException {
         List<Path> modules = new ArrayList<>(MODULES.stream().map(root::resolve).toList());
-        try (Stream<Path> nested = Files.list(root.resolve("chaos-tests/modules"))) {
-            nested.forEach(modules::add);
+        for (String parent : List.of("results/modules", "chaos-tests/modules")) {
+            try (Stream<Path> nested = Files.list(root.resolve(parent))) {
+                nested.forEach(modules::add);
+            }
         }
         Set<String> names = new TreeSet<>();
         for (Path source : modules.stream().flatMap(module -> SOURCES.stream().map(module::resolve))

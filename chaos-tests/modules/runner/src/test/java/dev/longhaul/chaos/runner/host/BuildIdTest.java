@@ -15,7 +15,8 @@ class BuildIdTest {
     private Path folder;
 
     private String id(String checkout, String... files) throws Exception {
-        for (String file : Stream.concat(Stream.of("pom.xml", "chaos-tests/modules/load/src/main/java/A.java"),
+        for (String file : Stream.concat(Stream.of("pom.xml", "chaos-tests/modules/clients/src/main/java/A.java",
+                "results/modules/record/pom.xml"),
                 Stream.of(files)).toList()) {
             Path path = folder.resolve(checkout).resolve(file);
             Files.createDirectories(path.getParent());
@@ -32,7 +33,8 @@ class BuildIdTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"pom.xml", "chaos-tests/modules/load/src/main/java/A.java", "results/src/main/B.java",
+    @ValueSource(strings = {"pom.xml", "chaos-tests/modules/clients/src/main/java/A.java",
+            "results/modules/pages/src/main/B.java",
             "chaos-tests/systems/etcd.yaml", "regions/profiles/us.yaml"})
     void everyPackagedSourceMatters(String file) throws Exception {
         assertThat(id("other", file)).isNotEqualTo(id("plain"));
