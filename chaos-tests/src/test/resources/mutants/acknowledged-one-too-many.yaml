@@ -5,5 +5,5 @@ snippet: |-
 replacement: |-
   session.results.headMap(once.number() + 1).clear();
 invariant: applied-once
-seed: 1000000000029
-events: 7387
+seed: 2
+events: 3344

@@ -6,4 +6,4 @@ replacement: |-
   matched = prevLogIndex + request.entries().size();
 invariant: match-is-monotonic
 seed: 1
-events: 574
+events: 563

@@ -4,5 +4,5 @@ snippet: |-
   probing = false;
 replacement: ""
 invariant: window-is-kept
-seed: 2
-events: 762
+seed: 30
+events: 652

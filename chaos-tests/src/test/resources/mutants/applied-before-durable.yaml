@@ -6,4 +6,4 @@ replacement: |-
   long last = state.commitIndex;
 invariant: applied-is-durable
 seed: 1
-events: 697
+events: 977

@@ -5,5 +5,5 @@ snippet: |-
 replacement: |-
   apply(entries.get(entries.size() - 1 - i))
 invariant: assertion
-seed: 10000000000000
-events: 134
+seed: 1
+events: 786

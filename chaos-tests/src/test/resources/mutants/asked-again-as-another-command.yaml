@@ -5,5 +5,5 @@ snippet: |-
 replacement: |-
                   line.send(node, call, new Sessions.Once(session, ++lastNumber, lastNumber - 1), 
 invariant: linearizable
-seed: 1000000000002
-events: 2430
+seed: 46
+events: 4949

@@ -5,5 +5,5 @@ snippet: |-
 replacement: |-
   state.timeouts.min() * 3 / 4
 invariant: quorum-keeps-leader
-seed: 1
-events: 1684
+seed: 2
+events: 454

@@ -5,5 +5,5 @@ snippet: |-
 replacement: |-
               return command.get();
 invariant: applied-once
-seed: 1000000000056
-events: 7191
+seed: 30
+events: 4522

@@ -5,5 +5,5 @@ snippet: |-
 replacement: |-
   this.commitIndex = 0;
 invariant: commit-is-prompt
-seed: 1000000000001
-events: 1963
+seed: 5
+events: 2161

@@ -5,5 +5,5 @@ snippet: |-
 replacement: |-
   if (index >= 0) {
 invariant: commit-is-prompt
-seed: 26
-events: 6173
+seed: 27
+events: 800

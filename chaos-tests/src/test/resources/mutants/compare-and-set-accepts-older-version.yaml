@@ -5,5 +5,5 @@ snippet: |-
 replacement: |-
   expected.getAsLong() > version(before)
 invariant: linearizable
-seed: 10000000000007
-events: 3569
+seed: 7
+events: 6098

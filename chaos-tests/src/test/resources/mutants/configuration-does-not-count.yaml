@@ -5,5 +5,5 @@ snippet: |-
 replacement: |-
   if (entry.index() < 0 && state.membership.append(entry)) {
 invariant: one-change-at-a-time
-seed: 2000000000016
-events: 1147
+seed: 10
+events: 13889

@@ -5,5 +5,5 @@ snippet: |-
 replacement: |-
   snapshot.configuration().length() >= 0
 invariant: one-change-at-a-time
-seed: 2000000000033
-events: 1245
+seed: 10
+events: 15667

@@ -5,5 +5,5 @@ snippet: |-
 replacement: |-
   while (placed.size() > 1000 &&
 invariant: one-change-at-a-time
-seed: 2000000000027
-events: 805
+seed: 510
+events: 5113

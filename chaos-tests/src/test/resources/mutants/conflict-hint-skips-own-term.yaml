@@ -5,5 +5,5 @@ snippet: |-
 replacement: |-
   return refusal.conflictIndex();
 invariant: conflict-is-skipped
-seed: 17
-events: 10811
+seed: 50
+events: 14853

@@ -4,6 +4,6 @@ snippet: |-
   if (state.log.term(entry.index()) == entry.term()) {
 replacement: |-
   if (state.log.term(entry.index()) >= 0) {
-invariant: state-machine-safety
-seed: 3
-events: 2573
+invariant: committed-on-quorum
+seed: 5
+events: 2341

@@ -5,5 +5,5 @@ snippet: |-
 replacement: |-
   if (state.options.electionTimer() != null)
 invariant: last-contact
-seed: 4000000000001
-events: 673
+seed: 2
+events: 186

@@ -5,5 +5,5 @@ snippet: |-
 replacement: |-
   changes.remove(key);
 invariant: snapshot-equals-log
-seed: 10000000000035
-events: 13806
+seed: 44
+events: 3287

@@ -5,5 +5,5 @@ snippet: |-
 replacement: |-
   transitions.becomeFollower(state.currentTerm, state.leader)
 invariant: leader-is-known
-seed: 2
-events: 1683
+seed: 1
+events: 2425

@@ -5,6 +5,6 @@ snippet: |-
               requests
 replacement: |-
   requests
-invariant: election-timer
+invariant: last-contact
 seed: 2
-events: 1683
+events: 208

@@ -4,5 +4,5 @@ snippet: |-
   requests.leadershipLost();
 replacement: ""
 invariant: requests-are-answered
-seed: 2
-events: 1683
+seed: 1
+events: 2425

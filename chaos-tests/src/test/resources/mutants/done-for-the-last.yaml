@@ -7,4 +7,4 @@ replacement: |-
               Waiting done = new Waiting(first.index(), waiting.isEmpty() ? first.request() : waiting.peekLast().request());
 invariant: requests-are-answered
 seed: 1
-events: 654
+events: 779

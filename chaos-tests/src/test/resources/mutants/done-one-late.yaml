@@ -6,4 +6,4 @@ replacement: |-
   waiting.peekFirst().index() < state.lastApplied
 invariant: requests-are-answered
 seed: 1
-events: 654
+events: 779

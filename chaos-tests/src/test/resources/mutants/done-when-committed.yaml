@@ -6,4 +6,4 @@ replacement: |-
   waiting.peekFirst().index() <= state.commitIndex
 invariant: acknowledged-is-committed
 seed: 3
-events: 164
+events: 184

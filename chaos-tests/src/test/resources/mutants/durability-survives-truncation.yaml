@@ -4,5 +4,5 @@ snippet: |-
   durableIndex = Math.min(durableIndex, index - 1);
 replacement: ""
 invariant: applied-is-durable
-seed: 7
-events: 1992
+seed: 21
+events: 7280

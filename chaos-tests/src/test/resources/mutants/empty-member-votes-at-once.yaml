@@ -4,6 +4,6 @@ snippet: |-
   return new Recovered(HardState.INITIAL, Snapshot.NONE, List.of(), UNSURE);
 replacement: |-
   return EMPTY;
-invariant: one-vote
-seed: 4000000000018
-events: 488
+invariant: leader-completeness
+seed: 3
+events: 1022

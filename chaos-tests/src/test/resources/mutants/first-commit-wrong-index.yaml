@@ -5,5 +5,5 @@ snippet: |-
 replacement: |-
   index
 invariant: first-commit-is-told
-seed: 1
-events: 1655
+seed: 5
+events: 333

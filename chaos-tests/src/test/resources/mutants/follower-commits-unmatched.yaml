@@ -5,5 +5,5 @@ snippet: |-
 replacement: |-
   long index = Math.min(leaderCommit, state.log.lastIndex());
 invariant: state-machine-safety
-seed: 8
-events: 4263
+seed: 21
+events: 7242

@@ -5,5 +5,5 @@ snippet: |-
 replacement: |-
   settled.peekFirst().readIndex() <= Long.MAX_VALUE
 invariant: acknowledged-is-committed
-seed: 1000000000001
-events: 5896
+seed: 5
+events: 2226

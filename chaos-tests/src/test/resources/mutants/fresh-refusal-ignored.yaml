@@ -6,4 +6,4 @@ replacement: |-
   refusedSentAt > probingSince
 invariant: conflict-is-skipped
 seed: 1
-events: 2963
+events: 2334

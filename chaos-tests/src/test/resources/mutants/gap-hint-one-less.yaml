@@ -6,4 +6,4 @@ replacement: |-
   return refusal(state.log.lastIndex(), 0, request);
 invariant: conflict-is-skipped
 seed: 1
-events: 2958
+events: 2226

@@ -4,6 +4,6 @@ snippet: |-
   return members / 2 + 1;
 replacement: |-
   return (members + 1) / 2;
-invariant: asked-first
-seed: 9
-events: 72
+invariant: voters-decide
+seed: 8
+events: 809

@@ -5,5 +5,5 @@ snippet: |-
 replacement: |-
   if (!sameTermAndVote && append.isEmpty()) {
 invariant: promises-are-durable
-seed: 4
-events: 291
+seed: 5
+events: 2612

@@ -5,5 +5,5 @@ snippet: |-
 replacement: |-
   Math.max(index, state.log.baseIndex());
 invariant: match-is-monotonic
-seed: 1000000000001
-events: 987
+seed: 5
+events: 749

@@ -5,5 +5,5 @@ snippet: |-
 replacement: |-
   leadership.heartbeatAt(next);
 invariant: heartbeats-are-due
-seed: 2
-events: 963
+seed: 5
+events: 565

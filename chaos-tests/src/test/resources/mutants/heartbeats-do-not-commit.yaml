@@ -8,4 +8,4 @@ replacement: |-
           }
 invariant: commit-is-prompt
 seed: 1
-events: 629
+events: 557

@@ -5,5 +5,5 @@ snippet: |-
 replacement: |-
   term < 0
 invariant: monotonic
-seed: 3000000000142
-events: 3353
+seed: 109
+events: 3390

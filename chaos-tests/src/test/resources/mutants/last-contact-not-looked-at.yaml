@@ -5,5 +5,5 @@ snippet: |-
 replacement: |-
   state.now < state.lastContactAt
 invariant: last-contact
-seed: 4000000000001
-events: 713
+seed: 2
+events: 251

@@ -5,5 +5,5 @@ snippet: |-
 replacement: |-
   session.lastUsed = one.id();
 invariant: snapshot-equals-log
-seed: 1000000000011
-events: 517
+seed: 19
+events: 857

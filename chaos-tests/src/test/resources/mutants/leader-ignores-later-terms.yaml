@@ -11,4 +11,4 @@ replacement: |-
           if (progress == null ||
 invariant: later-term-is-adopted
 seed: 17
-events: 764
+events: 768

@@ -5,5 +5,5 @@ snippet: |-
 replacement: |-
   ElectionTimer.RESET
 invariant: quorum-keeps-leader
-seed: 4000000000002
-events: 2628
+seed: 2
+events: 208

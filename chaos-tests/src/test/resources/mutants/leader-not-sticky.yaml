@@ -6,4 +6,4 @@ replacement: |-
   Long.MIN_VALUE / 2
 invariant: leader-is-kept
 seed: 12
-events: 383
+events: 487

@@ -8,4 +8,4 @@ replacement: |-
               advanceTo(index);
 invariant: commit-is-prompt
 seed: 1
-events: 554
+events: 556

@@ -4,6 +4,6 @@ snippet: |-
   if (!mayStand()) {
 replacement: |-
   if (state.id == null) {
-invariant: members-lead
-seed: 2000000000016
-events: 130
+invariant: majority-elects
+seed: 3
+events: 3236

@@ -5,5 +5,5 @@ snippet: |-
 replacement: |-
   progress.followed(state.now);
 invariant: lease-is-promised
-seed: 1000000000026
-events: 2116
+seed: 146
+events: 2334

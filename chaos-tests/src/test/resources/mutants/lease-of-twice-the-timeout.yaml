@@ -5,5 +5,5 @@ snippet: |-
 replacement: |-
   + 2 * state.options.electionTimeoutMin()
 invariant: lease-is-promised
-seed: 1000000000032
-events: 346
+seed: 30
+events: 4065

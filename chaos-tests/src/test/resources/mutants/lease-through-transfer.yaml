@@ -5,5 +5,5 @@ snippet: |-
 replacement: |-
   true
 invariant: lease-is-promised
-seed: 1000000000006
-events: 4368
+seed: 146
+events: 649

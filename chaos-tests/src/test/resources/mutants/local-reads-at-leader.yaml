@@ -6,4 +6,4 @@ replacement: |-
   if (get.stale() || leads()) {
 invariant: linearizable
 seed: 1
-events: 4257
+events: 4064

@@ -5,5 +5,5 @@ snippet: |-
 replacement: |-
   while (last < lastIndex()) {
 invariant: window-is-kept
-seed: 3
-events: 2521
+seed: 50
+events: 192

@@ -5,5 +5,5 @@ snippet: |-
 replacement: |-
   return otherLastIndex >= lastIndex();
 invariant: votes-are-given
-seed: 17
-events: 10657
+seed: 6
+events: 4481

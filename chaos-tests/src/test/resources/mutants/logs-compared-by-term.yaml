@@ -6,4 +6,4 @@ replacement: |-
   return otherLastTerm >= lastTerm();
 invariant: votes-are-given
 seed: 1
-events: 1479
+events: 1761

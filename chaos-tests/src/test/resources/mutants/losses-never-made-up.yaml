@@ -5,5 +5,5 @@ snippet: |-
 replacement: |-
   losses = Math.max(0, losses);
 invariant: window-is-kept
-seed: 3
-events: 2495
+seed: 30
+events: 934

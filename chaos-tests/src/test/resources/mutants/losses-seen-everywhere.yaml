@@ -6,4 +6,4 @@ replacement: |-
   0
 invariant: window-is-kept
 seed: 1
-events: 685
+events: 679

@@ -6,4 +6,4 @@ replacement: |-
   heartbeat << MAX_PATIENCE_DOUBLINGS
 invariant: window-is-kept
 seed: 1
-events: 558
+events: 565

@@ -6,4 +6,4 @@ replacement: |-
   long firstIndex = inFlight.peekFirst().firstIndex() + 1;
 invariant: window-is-kept
 seed: 1
-events: 558
+events: 565

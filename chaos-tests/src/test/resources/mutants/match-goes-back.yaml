@@ -9,4 +9,4 @@ replacement: |-
   matchIndex = index;
 invariant: match-is-monotonic
 seed: 1
-events: 711
+events: 705

@@ -4,5 +4,5 @@ snippet: |-
   matched = 0;
 replacement: ""
 invariant: match-is-monotonic
-seed: 2
-events: 2098
+seed: 1
+events: 2206

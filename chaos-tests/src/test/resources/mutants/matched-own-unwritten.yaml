@@ -4,6 +4,6 @@ snippet: |-
   leadership.matchedByMajority(state.durability.durableIndex())
 replacement: |-
   leadership.matchedByMajority(state.log.lastIndex())
-invariant: committed-on-quorum
-seed: 3
-events: 172
+invariant: voters-decide
+seed: 9
+events: 386

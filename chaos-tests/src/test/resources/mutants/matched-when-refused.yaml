@@ -7,4 +7,4 @@ replacement: |-
               return refusal(Math.max(state.log.firstIndexOf(term), state.commitIndex + 1), term, request);
 invariant: match-is-monotonic
 seed: 17
-events: 2843
+events: 2856

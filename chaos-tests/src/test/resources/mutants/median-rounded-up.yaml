@@ -4,6 +4,6 @@ snippet: |-
   reachedBy(values, value) >= majority(values.length)
 replacement: |-
   reachedBy(values, value) >= (values.length + 1) / 2
-invariant: committed-on-quorum
-seed: 9
-events: 152
+invariant: voters-decide
+seed: 8
+events: 809

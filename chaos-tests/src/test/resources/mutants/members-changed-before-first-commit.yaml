@@ -5,5 +5,5 @@ snippet: |-
 replacement: |-
   state.commitIndex < 0
 invariant: one-change-at-a-time
-seed: 2000000000033
-events: 116
+seed: 21
+events: 300

@@ -5,5 +5,5 @@ snippet: |-
 replacement: |-
   new Configuration.Member(Configuration.Kind.VOTER,
 invariant: voters-have-the-log
-seed: 2000000000027
-events: 732
+seed: 8
+events: 174

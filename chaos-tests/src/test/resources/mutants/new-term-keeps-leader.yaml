@@ -5,5 +5,5 @@ snippet: |-
 replacement: |-
   becomeFollower(term, state.leader);
 invariant: leader-is-known
-seed: 3
-events: 2522
+seed: 1
+events: 2865

@@ -6,4 +6,4 @@ replacement: |-
   reconfigure(state, Math.max(1, state.log.lastIndex()));
 invariant: term-begins-with-entry
 seed: 1
-events: 2952
+events: 2117

@@ -4,5 +4,5 @@ snippet: |-
   out.sendAfterWrite(leader, refusal(0, 0, request));
 replacement: ""
 invariant: old-leader-is-told
-seed: 7
-events: 1858
+seed: 5
+events: 1177

@@ -6,5 +6,5 @@ replacement: |-
   transitions.resetElectionTimer();
   out.sendAfterWrite(leader, refusal(0, 0, request));
 invariant: election-timer
-seed: 7
-events: 1858
+seed: 5
+events: 1177

@@ -8,5 +8,5 @@ replacement: |-
           }
           boolean voteGranted = !stickiness.refuses(candidate)
 invariant: votes-are-given
-seed: 20
-events: 4645
+seed: 1
+events: 3113

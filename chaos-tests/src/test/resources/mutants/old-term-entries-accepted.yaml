@@ -4,6 +4,6 @@ snippet: |-
   if (request.term() < state.currentTerm) {
 replacement: |-
   if (request.term() < 0) {
-invariant: match-is-monotonic
-seed: 7
-events: 1858
+invariant: election-timer
+seed: 5
+events: 1177

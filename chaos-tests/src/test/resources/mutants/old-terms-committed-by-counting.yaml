@@ -6,4 +6,4 @@ replacement: |-
   if (index > state.commitIndex) {
 invariant: own-term-commits
 seed: 1
-events: 2979
+events: 3065

@@ -5,5 +5,5 @@ snippet: |-
 replacement: |-
   p.lastIndex()
 invariant: applied-is-durable
-seed: 110
-events: 957
+seed: 36
+events: 1998

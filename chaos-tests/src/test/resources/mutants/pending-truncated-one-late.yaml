@@ -5,5 +5,5 @@ snippet: |-
 replacement: |-
   Math.min(p.lastIndex(), index)
 invariant: applied-is-durable
-seed: 110
-events: 957
+seed: 36
+events: 1998

@@ -6,4 +6,4 @@ replacement: |-
   pending.peekFirst().sequence() >= 0
 invariant: applied-is-durable
 seed: 3
-events: 164
+events: 184

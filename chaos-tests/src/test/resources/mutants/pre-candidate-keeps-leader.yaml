@@ -13,4 +13,4 @@ replacement: |-
       /** Section 5.2: raises
 invariant: leader-is-known
 seed: 1
-events: 1359
+events: 1784

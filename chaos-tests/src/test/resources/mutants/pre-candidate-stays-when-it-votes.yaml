@@ -4,5 +4,5 @@ snippet: |-
   transitions.becomeFollower(state.currentTerm, state.leader);
 replacement: ""
 invariant: leader-is-known
-seed: 4
-events: 1886
+seed: 28
+events: 4883

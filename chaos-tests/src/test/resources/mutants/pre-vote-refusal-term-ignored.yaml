@@ -7,4 +7,4 @@ replacement: |-
   } else
 invariant: later-term-is-adopted
 seed: 1
-events: 2667
+events: 2740

@@ -7,4 +7,4 @@ replacement: |-
   boolean voteGranted = !stickiness.refuses(candidate) && mayVote(candidate, request.term());
 invariant: votes-are-given
 seed: 1
-events: 575
+events: 615

@@ -6,4 +6,4 @@ replacement: |-
   boolean voteGranted = mayVote
 invariant: leader-is-kept
 seed: 5
-events: 3040
+events: 335

@@ -5,5 +5,5 @@ snippet: |-
 replacement: |-
   if (request.prevLogTerm() < 0) {
 invariant: log-matching
-seed: 17
-events: 2841
+seed: 6
+events: 4648

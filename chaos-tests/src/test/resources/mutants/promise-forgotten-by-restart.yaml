@@ -5,5 +5,5 @@ snippet: |-
 replacement: |-
   if (state.currentTerm < 0) {
 invariant: leader-is-kept
-seed: 1000000000001
-events: 1449
+seed: 13
+events: 625

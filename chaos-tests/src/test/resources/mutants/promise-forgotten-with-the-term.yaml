@@ -5,5 +5,5 @@ snippet: |-
 replacement: |-
   state.options.lease() < 0 && state.now < state.promisedUntil
 invariant: leader-is-kept
-seed: 1000000000001
-events: 1449
+seed: 13
+events: 625

@@ -6,6 +6,6 @@ snippet: |-
 replacement: |-
   take(input);
           checkQuorum.stepDownIfDue();
-invariant: quorum-keeps-leader
-seed: 4
-events: 677
+invariant: window-is-kept
+seed: 50
+events: 15127

@@ -5,5 +5,5 @@ snippet: |-
 replacement: |-
   leadership.heartbeatAt()
 invariant: quorum-keeps-leader
-seed: 1
-events: 1718
+seed: 2
+events: 455

@@ -5,5 +5,5 @@ snippet: |-
 replacement: |-
   if (state.id.value() >= 0) {
 invariant: quorum-keeps-leader
-seed: 1
-events: 1718
+seed: 2
+events: 208

@@ -9,5 +9,5 @@ replacement: |-
                   append(read.request(), Entry.Kind.NO_OP, Bytes.EMPTY);
               }
 invariant: acknowledged-is-committed
-seed: 53
-events: 3351
+seed: 90
+events: 4172

@@ -5,5 +5,5 @@ snippet: |-
 replacement: |-
   state.commitIndex
 invariant: acknowledged-is-committed
-seed: 1000000000001
-events: 5896
+seed: 5
+events: 2226

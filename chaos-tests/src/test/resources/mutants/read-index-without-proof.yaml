@@ -5,5 +5,5 @@ snippet: |-
 replacement: |-
   questions.peekFirst().round() <= Long.MAX_VALUE
 invariant: acknowledged-is-committed
-seed: 1000000000150
-events: 410
+seed: 67
+events: 1726

@@ -5,5 +5,5 @@ snippet: |-
 replacement: |-
   lastRound = now;
 invariant: heartbeats-are-due
-seed: 1000000000000
-events: 896
+seed: 1
+events: 551

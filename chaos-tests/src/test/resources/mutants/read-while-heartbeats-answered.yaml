@@ -10,5 +10,5 @@ replacement: |-
                   append(read.request(), Entry.Kind.NO_OP, Bytes.EMPTY);
               }
 invariant: acknowledged-is-committed
-seed: 1
-events: 2656
+seed: 7
+events: 3909

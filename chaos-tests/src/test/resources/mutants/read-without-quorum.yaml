@@ -9,5 +9,5 @@ replacement: |-
       out.reply(new Reply.Done(read.request(), state.lastApplied));
   }
 invariant: acknowledged-is-committed
-seed: 1
-events: 2656
+seed: 7
+events: 3909

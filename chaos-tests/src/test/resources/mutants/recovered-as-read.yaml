@@ -5,5 +5,5 @@ snippet: |-
 replacement: |-
   ;
 invariant: promises-are-durable
-seed: 4000000000025
-events: 1533
+seed: 5
+events: 1317

@@ -5,6 +5,6 @@ snippet: |-
 replacement: |-
   this.durability = new Durability(log.lastIndex());
           this.commitIndex = log.lastIndex();
-invariant: first-commit-is-told
+invariant: committed-on-quorum
 seed: 1
-events: 1655
+events: 1642

@@ -5,5 +5,5 @@ snippet: |-
 replacement: |-
   new Durability(0)
 invariant: commit-is-prompt
-seed: 1
-events: 1655
+seed: 5
+events: 333

@@ -4,6 +4,6 @@ snippet: |-
   this.votedFor = recovered.hardState().votedFor();
 replacement: |-
   this.votedFor = Optional.empty();
-invariant: one-vote
-seed: 16
-events: 4264
+invariant: votes-are-given
+seed: 32
+events: 6837

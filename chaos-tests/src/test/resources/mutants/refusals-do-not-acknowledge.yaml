@@ -7,5 +7,5 @@ replacement: |-
   if (reply.success()) {
               leadership.acknowledged(progress, state.now);
 invariant: quorum-keeps-leader
-seed: 4
-events: 2955
+seed: 17
+events: 2858

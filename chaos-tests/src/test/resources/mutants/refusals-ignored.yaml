@@ -5,4 +5,4 @@ snippet: |-
 replacement: ""
 invariant: conflict-is-skipped
 seed: 1
-events: 2963
+events: 2334

@@ -6,5 +6,5 @@ replacement: |-
   ownVote = true;
   state.voters += state.votes ? 0 : 1;
 invariant: voters-decide
-seed: 2000000000040
-events: 5190
+seed: 10
+events: 14603

@@ -5,5 +5,5 @@ snippet: |-
 replacement: |-
   : state.id == null &&
 invariant: members-lead
-seed: 2000000000016
-events: 1162
+seed: 9
+events: 505

@@ -5,5 +5,5 @@ snippet: |-
 replacement: |-
   } else if (one.index() >= 0) {
 invariant: liveness
-seed: 2000000000553
-events: 5426
+seed: 302
+events: 22174

@@ -5,5 +5,5 @@ snippet: |-
 replacement: |-
   if (leadership() != null && peers.length == 0) {
 invariant: voters-decide
-seed: 2000000000040
-events: 1190
+seed: 10
+events: 14603

@@ -5,5 +5,5 @@ snippet: |-
 replacement: |-
   if (known != null && known == null) {
 invariant: applied-once
-seed: 1000000000002
-events: 698
+seed: 2
+events: 3344

@@ -5,5 +5,5 @@ snippet: |-
 replacement: |-
   if (one.index() >= 0) {
 invariant: requests-are-answered
-seed: 2
-events: 1683
+seed: 1
+events: 2425

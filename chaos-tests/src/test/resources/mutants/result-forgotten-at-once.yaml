@@ -5,5 +5,5 @@ snippet: |-
 replacement: |-
   session.results.remove(once.number());
 invariant: applied-once
-seed: 1000000000002
-events: 698
+seed: 2
+events: 3344

@@ -4,6 +4,6 @@ snippet: |-
   results.get((int) (index - firstResult))
 replacement: |-
   results.get(results.size() - 1)
-invariant: linearizable
-seed: 10000000000000
-events: 2017
+invariant: unique-versions
+seed: 1
+events: 4581

@@ -6,4 +6,4 @@ replacement: |-
   progress.matched(progress.nextIndex() - 1, state.now);
 invariant: window-is-kept
 seed: 1
-events: 558
+events: 565

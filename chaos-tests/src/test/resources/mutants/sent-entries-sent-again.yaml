@@ -6,5 +6,5 @@ snippet: |-
 replacement: |-
   inFlight.addLast(new InFlight(nextIndex, lastIndex, now));
 invariant: window-is-kept
-seed: 2
-events: 619
+seed: 30
+events: 649

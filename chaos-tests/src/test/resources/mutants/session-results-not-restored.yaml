@@ -5,5 +5,5 @@ snippet: |-
 replacement: |-
   ;
 invariant: snapshot-equals-log
-seed: 10000000000001
-events: 592
+seed: 19
+events: 857

@@ -5,5 +5,5 @@ snippet: |-
 replacement: |-
   if (state.isVoter(peer) && emptyAt.getOrDefault(peer, 0L) == NEVER) {
 invariant: one-vote
-seed: 4000000000009
-events: 3400
+seed: 4
+events: 2795

@@ -6,5 +6,5 @@ snippet: |-
 replacement: |-
   transitions
 invariant: last-contact
-seed: 4000000000001
-events: 1406
+seed: 8
+events: 381

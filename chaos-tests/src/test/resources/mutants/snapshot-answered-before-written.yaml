@@ -5,5 +5,5 @@ snippet: |-
 replacement: |-
   out.send(leader, new Message.InstallSnapshotReply(
 invariant: promises-are-durable
-seed: 1000000000001
-events: 5890
+seed: 5
+events: 7931

@@ -5,5 +5,5 @@ snippet: |-
 replacement: |-
   progress.matched(state.log.lastIndex(), state.now);
 invariant: match-is-monotonic
-seed: 1000000000001
-events: 5945
+seed: 5
+events: 7829

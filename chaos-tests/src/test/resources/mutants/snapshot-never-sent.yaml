@@ -4,5 +4,5 @@ snippet: |-
   snapshots.send(follower);
 replacement: ''
 invariant: liveness
-seed: 1000000000001
-events: 7899
+seed: 5
+events: 23780

@@ -5,5 +5,5 @@ snippet: |-
 replacement: |-
   frozen = false;
 invariant: snapshot-equals-log
-seed: 10000000000001
-events: 592
+seed: 3
+events: 550

@@ -5,5 +5,5 @@ snippet: |-
 replacement: |-
   && state.now < 0
 invariant: liveness
-seed: 1000000000008
-events: 28309
+seed: 10
+events: 29952

@@ -5,5 +5,5 @@ snippet: |-
 replacement: |-
   part.snapshot().lastIncludedIndex() <= state.snapshot.lastIncludedIndex()
 invariant: monotonic
-seed: 1000000000080
-events: 1564
+seed: 1775
+events: 3182

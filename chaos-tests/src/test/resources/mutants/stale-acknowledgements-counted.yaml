@@ -5,5 +5,5 @@ snippet: |-
 replacement: |-
   if (progress == null) {
 invariant: window-is-kept
-seed: 53
-events: 5738
+seed: 54
+events: 406

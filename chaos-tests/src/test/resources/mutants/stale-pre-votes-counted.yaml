@@ -4,5 +4,5 @@ snippet: |-
   && reply.requestTerm() == state.currentTerm + 1
 replacement: ""
 invariant: asked-first
-seed: 15
-events: 75
+seed: 49
+events: 3407

@@ -6,5 +6,5 @@ snippet: |-
 replacement: |-
   && reply.voteGranted())
 invariant: majority-elects
-seed: 17
-events: 547
+seed: 13
+events: 880

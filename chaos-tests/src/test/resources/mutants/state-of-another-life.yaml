@@ -6,5 +6,5 @@ snippet: |-
 replacement: |-
   for (
 invariant: snapshot-equals-log
-seed: 10000000000070
-events: 6207
+seed: 10
+events: 4055

@@ -4,5 +4,5 @@ snippet: |-
   !state.leader.get().equals(candidate) && 
 replacement: ""
 invariant: votes-are-given
-seed: 15
-events: 1021
+seed: 5
+events: 2672

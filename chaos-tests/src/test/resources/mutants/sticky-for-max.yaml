@@ -4,6 +4,6 @@ snippet: |-
   state.timeouts.min()
 replacement: |-
   state.timeouts.max()
-invariant: later-term-is-adopted
-seed: 3
-events: 2522
+invariant: votes-are-given
+seed: 32
+events: 2917

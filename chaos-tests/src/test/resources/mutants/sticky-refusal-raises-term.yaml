@@ -6,5 +6,5 @@ snippet: |-
           }
 replacement: ""
 invariant: leader-is-kept
-seed: 17
-events: 848
+seed: 16
+events: 1628

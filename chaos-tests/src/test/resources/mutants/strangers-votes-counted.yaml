@@ -4,6 +4,6 @@ snippet: |-
   if (state.isVoter(voter)) {
 replacement: |-
   if (voter != null) {
-invariant: voters-decide
-seed: 2000000000027
-events: 3487
+invariant: leader-completeness
+seed: 8
+events: 3313

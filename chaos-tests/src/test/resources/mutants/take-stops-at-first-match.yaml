@@ -6,4 +6,4 @@ replacement: |-
   break;
 invariant: promises-are-durable
 seed: 1
-events: 631
+events: 722

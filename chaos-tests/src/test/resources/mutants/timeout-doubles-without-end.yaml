@@ -4,6 +4,6 @@ snippet: |-
   atLeast(Math.min(2 * min, options.electionTimeoutMin()), Math.min(2 * max, options.electionTimeoutMax()))
 replacement: |-
   atLeast(2 * min, 2 * max)
-invariant: quorum-keeps-leader
-seed: 5000000000005
-events: 2037
+invariant: last-contact
+seed: 2
+events: 1082

@@ -5,5 +5,5 @@ snippet: |-
 replacement: |-
   random.nextLong(spread / 4 + 1)
 invariant: election-timer
-seed: 2
-events: 2850
+seed: 13
+events: 2278

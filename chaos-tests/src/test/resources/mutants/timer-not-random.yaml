@@ -5,5 +5,5 @@ snippet: |-
 replacement: |-
   spread / 2
 invariant: election-timer
-seed: 1
-events: 4547
+seed: 13
+events: 2863

@@ -4,6 +4,6 @@ snippet: |-
   random.nextLong(spread + 1)
 replacement: |-
   2 * random.nextLong(spread + 1)
-invariant: election-timer
-seed: 1
-events: 41
+invariant: last-contact
+seed: 2
+events: 18

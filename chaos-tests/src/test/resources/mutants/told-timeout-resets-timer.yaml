@@ -6,5 +6,5 @@ replacement: |-
   state.timeouts.follow(pace.electionTimeoutMin());
   transitions.resetElectionTimer();
 invariant: election-timer
-seed: 5000000000026
-events: 2726
+seed: 1
+events: 1054

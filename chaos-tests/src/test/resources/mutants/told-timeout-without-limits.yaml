@@ -5,5 +5,5 @@ snippet: |-
 replacement: |-
   Math.min(most(options), timeout)
 invariant: election-timer
-seed: 5000000000026
-events: 2744
+seed: 1
+events: 3250

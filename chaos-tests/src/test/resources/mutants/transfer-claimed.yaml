@@ -7,5 +7,5 @@ replacement: |-
   state.log.lastTerm(),
                   true);
 invariant: transfer-is-ordered
-seed: 1000000000000
-events: 37
+seed: 1
+events: 175

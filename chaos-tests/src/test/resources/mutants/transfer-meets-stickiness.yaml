@@ -5,5 +5,5 @@ snippet: |-
 replacement: |-
   stickiness
 invariant: later-term-is-adopted
-seed: 1000000000000
-events: 417
+seed: 5
+events: 1178

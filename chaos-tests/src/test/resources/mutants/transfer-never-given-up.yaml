@@ -5,5 +5,5 @@ snippet: |-
 replacement: |-
   false
 invariant: deadline-lies-ahead
-seed: 1000000000006
-events: 1864
+seed: 12
+events: 4031

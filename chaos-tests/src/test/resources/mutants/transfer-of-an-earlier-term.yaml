@@ -5,5 +5,5 @@ snippet: |-
 replacement: |-
   state.leadership() == null
 invariant: transfer-is-ordered
-seed: 1000000000006
-events: 1941
+seed: 5
+events: 1177

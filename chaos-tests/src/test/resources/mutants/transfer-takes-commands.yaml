@@ -5,5 +5,5 @@ snippet: |-
 replacement: |-
   leadership == null
 invariant: transfer-is-ordered
-seed: 1000000000006
-events: 1828
+seed: 17
+events: 1149

@@ -5,5 +5,5 @@ snippet: |-
 replacement: |-
   (handover.target()).matchIndex() >= 0
 invariant: transfer-is-ordered
-seed: 1000000000006
-events: 1806
+seed: 13
+events: 1891

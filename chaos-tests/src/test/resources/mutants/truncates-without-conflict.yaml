@@ -21,4 +21,4 @@ replacement: |-
   entries.forEach(out::append);
 invariant: committed-stays
 seed: 1
-events: 631
+events: 722

@@ -4,5 +4,5 @@ snippet: |-
   truncateFrom = OptionalLong.of(index);
 replacement: ""
 invariant: writes-follow
-seed: 3
-events: 2529
+seed: 5
+events: 2177

@@ -5,5 +5,5 @@ snippet: |-
 replacement: |-
   truncateFrom = OptionalLong.of(index + 1);
 invariant: writes-follow
-seed: 3
-events: 2529
+seed: 5
+events: 2177

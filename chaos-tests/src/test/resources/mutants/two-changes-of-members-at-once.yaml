@@ -5,5 +5,5 @@ snippet: |-
 replacement: |-
   leadership.joining() != null
 invariant: one-change-at-a-time
-seed: 2000000000037
-events: 6590
+seed: 31
+events: 572

@@ -5,5 +5,5 @@ snippet: |-
 replacement: |-
   out.reply(new Reply.NotLeader(one.request(), state.leader));
 invariant: refused-is-not-done
-seed: 2
-events: 1683
+seed: 1
+events: 2425

@@ -7,5 +7,5 @@ replacement: |-
   } else if (reply instanceof Reply.Unknown) {
               answer(reply.request(), Kind.NOT_LEADER);
 invariant: linearizable
-seed: 2
-events: 2795
+seed: 9
+events: 4785

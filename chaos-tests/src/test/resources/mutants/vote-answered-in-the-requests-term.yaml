@@ -5,5 +5,5 @@ snippet: |-
 replacement: |-
   new Message.RequestVoteReply(request.term(), voteGranted)
 invariant: messages-are-true
-seed: 15
-events: 98
+seed: 16
+events: 1352

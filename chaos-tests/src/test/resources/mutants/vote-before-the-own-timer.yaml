@@ -5,5 +5,5 @@ snippet: |-
 replacement: |-
   leadership == null && state.now < 0
 invariant: leader-is-kept
-seed: 4000000000001
-events: 1410
+seed: 26
+events: 2430

@@ -4,6 +4,6 @@ snippet: |-
   return term > state.currentTerm
 replacement: |-
   return term != state.currentTerm
-invariant: one-vote
-seed: 15
-events: 102
+invariant: votes-are-given
+seed: 5
+events: 2082

@@ -7,4 +7,4 @@ replacement: |-
   boolean voteGranted = !refused && mayVote(candidate, request.term());
 invariant: leader-completeness
 seed: 17
-events: 1163
+events: 1170

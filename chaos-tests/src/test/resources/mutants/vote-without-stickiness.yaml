@@ -5,5 +5,5 @@ snippet: |-
 replacement: |-
   boolean refused = false;
 invariant: leader-is-kept
-seed: 17
-events: 848
+seed: 16
+events: 1628

@@ -7,4 +7,4 @@ replacement: |-
   boolean sameTermAndVote = written.currentTerm() == state.currentTerm;
 invariant: promises-are-durable
 seed: 1
-events: 2843
+events: 2912

@@ -5,5 +5,5 @@ snippet: |-
 replacement: |-
   if (state.id == null) {
 invariant: promises-are-durable
-seed: 3000000000251
-events: 5501
+seed: 23
+events: 1540

@@ -4,6 +4,6 @@ snippet: |-
   private final TreeSet<ServerId> granted = new TreeSet<>();
 replacement: |-
   private final java.util.List<ServerId> granted = new java.util.ArrayList<>();
-invariant: asked-first
-seed: 1
-events: 2643
+invariant: majority-elects
+seed: 28
+events: 196

@@ -5,5 +5,5 @@ snippet: |-
 replacement: |-
   new Message.AppendEntriesReply(state.currentTerm, true, state.log.lastIndex(), 0, 0, request.sentAt())
 invariant: match-is-monotonic
-seed: 2
-events: 2098
+seed: 1
+events: 2154

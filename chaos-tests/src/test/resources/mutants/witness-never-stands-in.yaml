@@ -5,5 +5,5 @@ snippet: |-
 replacement: |-
   state.hasMoreThanACandidate &= !upToDate;
 invariant: liveness
-seed: 2000000001206
-events: 13716
+seed: 2321
+events: 17889

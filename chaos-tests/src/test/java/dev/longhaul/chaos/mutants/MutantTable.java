@@ -9,7 +9,7 @@ final class MutantTable {
             # Raft mutants
 
             A mutant is a bug planted on purpose, to prove that Longhaul's checks catch it. Each row names a mutant and
-            the simulator invariant that the mutant violates. The Seed column gives the first fuzzer seed that exposes
+            the simulator invariant that the mutant violates. The Seed column gives a fuzzer seed that exposes
             the mutant. The Events column counts the simulated events before the violation.
 
             The mutants change the Raft core, the node's state machine or the simulated node's request handling. Mutants

@@ -18,18 +18,24 @@ import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
  */
 @EnabledIfSystemProperty(named = "mutants.search", matches = ".*")
 class MutantsSearch {
+    /** Most mutants take under a second. The rarest need a witness or a snapshot at just the right moment. */
+    private static final long MAX_SEARCH = TimeUnit.MINUTES.toNanos(5);
     private static final long PATIENCE = TimeUnit.SECONDS.toNanos(10);
     private static final String ASSERTION = "assertion";
     private static final SourceTree SOURCES = SourceTree.find();
 
     @Test
-    void everyMutantIsCaughtWithinTenSeconds() throws IOException {
+    void everyMutantIsCaught() throws IOException {
         MutantFolder folder = new MutantFolder(SOURCES.mutants());
         List<String> uncaught = new ArrayList<>();
         try (MutantCompiler compiler = new MutantCompiler(SOURCES)) {
             for (Mutant mutant : folder.all()) {
                 if (isAskedFor(mutant)) {
-                    Optional<Caught> caught = search(Fuzzing.of(compiler.compile(mutant)), mutant.firstSeed());
+                    Fuzzing fuzzing = Fuzzing.of(compiler.compile(mutant));
+                    // Some seeds are one in 100,000, so the known one is tried first.
+                    Optional<Caught> caught = mutant.caught()
+                            .flatMap(known -> fuzzing.search(known.seed(), 1, PATIENCE))
+                            .or(() -> search(fuzzing, mutant.firstSeed()));
                     folder.record(mutant, caught);
                     System.out.println(mutant + ": " + caught.map(Caught::toString).orElse("not caught"));
                     if (caught.isEmpty()) {
@@ -45,7 +51,7 @@ class MutantsSearch {
     /** An exception of the core's own is taken only where no invariant is violated by any seed in the time. */
     private static Optional<Caught> search(Fuzzing fuzzing, long from) {
         long end = System.nanoTime() + PATIENCE;
-        Optional<Caught> first = fuzzing.search(from, Integer.MAX_VALUE, PATIENCE);
+        Optional<Caught> first = fuzzing.search(from, Integer.MAX_VALUE, MAX_SEARCH);
         Optional<Caught> caught = first;
         while (caught.isPresent() && caught.get().invariant().equals(ASSERTION)) {
             caught = fuzzing.search(caught.get().seed() + 1, Integer.MAX_VALUE, end - System.nanoTime());

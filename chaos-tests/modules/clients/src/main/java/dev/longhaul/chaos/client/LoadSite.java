@@ -130,7 +130,7 @@ public record LoadSite(String cluster, List<ClientSite> clients, LongSupplier no
         clients = List.copyOf(clients);
     }
 
-    /** Whether a burst can overload its leader.  A simulated node has no CPU to overload. */
+    /** Whether a burst can overload its leader. A simulated node has no CPU to overload. */
     public boolean hasProductLeader() {
         return patient && !leaderless;
     }

@@ -50,9 +50,10 @@ class LeaderRegionsTest {
         };
     }
 
-    @Test
-    void eachRegionGetsAnEqualShareOfEachFault() throws Exception {
-        Run run = failovers("processes", 20).run(runs);
+    @ParameterizedTest
+    @ValueSource(strings = {"processes", "simulated"})
+    void eachRegionGetsAnEqualShareOfEachFault(String cluster) throws Exception {
+        Run run = failovers(cluster, 20).run(runs);
 
         assertThat(byLeader(run, TrialKind.KILL)).containsExactlyInAnyOrder(7L, 7L, 6L);
         assertThat(byLeader(run, TrialKind.CUT_OFF)).containsExactlyInAnyOrder(7L, 7L, 6L);
@@ -70,14 +71,6 @@ class LeaderRegionsTest {
         assertThat(run.trials().subList(1, 5)).extracting(TrialRecord::kind).containsOnly(TrialKind.CUT_OFF);
         assertThat(byLeader(run, TrialKind.KILL)).containsExactly(2L, 2L, 2L);
         assertThat(byLeader(run, TrialKind.CUT_OFF)).containsExactly(2L, 2L, 2L);
-    }
-
-    @Test
-    void aSimulatedRunKeepsTheUnevenTrialsOfItsSeed() throws Exception {
-        Run run = failovers("simulated", 20).run(runs);
-
-        assertThat(byLeader(run, TrialKind.KILL).stream().anyMatch(count -> count > 7)
-                || byLeader(run, TrialKind.CUT_OFF).stream().anyMatch(count -> count > 7)).isTrue();
     }
 
     @Test

@@ -66,7 +66,8 @@ class RegionLossRunTest {
         Finished finished = new Experiment(properties.run(3), new PrintStream(OutputStream.nullOutputStream()))
                 .run(folder.resolve("runs"));
         FigureSet figures = finished.analysis().evaluation().assessments().get(0).figures();
-        assertEquals(3, RegionWait.slowest(figures.failovers().connected(TrialKind.REGION_LOSS), true)
+        // Each region is lost once, and stays connected twice.
+        assertEquals(2, RegionWait.slowest(figures.failovers().connected(TrialKind.REGION_LOSS), true)
                 .orElseThrow().writes().n());
         Sample back = RegionWait.slowest(figures.failovers().returns(), true).orElseThrow().writes();
         assertTrue(back.n() > 0 && back.censoredCount() == 0, back::toString);

@@ -42,6 +42,8 @@ public class TrialRunnerTest {
     private static final long SECOND = 1_000_000_000L;
     private static final String NO_LEADER = "2 consecutive trials ended without a leader";
     private static final Map<String, String> ALL_SUITES = Map.of("faults", "kill,cut-off", "trials", "3");
+    /** With this property, Longhaul does not move the leader from region to region. */
+    private static final String FIXED_LEADER = "node.preferred-leaders";
     private static final Altered NOTHING_TAKES_EFFECT = new Altered() {
         @Override
         public Effect apply(Cluster cluster, Fault fault) {
@@ -154,7 +156,8 @@ public class TrialRunnerTest {
                 .run(runs);
 
         assertThat(counts(run, QUIET)).containsExactly(1L);
-        assertThat(skipped(run)).extracting(LeftOut::why).containsOnly(NO_LEADER);
+        assertThat(skipped(run)).extracting(LeftOut::why).containsOnly(NO_LEADER,
+                "no node in ap-northeast-1 could be made leader");
         assertThat(run.trials().size() + skipped(run).stream().mapToInt(LeftOut::trials).sum())
                 .isEqualTo(TrialWords.total(run.header().cells().get(0).trials()));
     }
@@ -170,7 +173,7 @@ public class TrialRunnerTest {
                 local: {roundTrip: 0.3, source: assumed}
                 """);
         Run run = new ScheduledRun(Map.of("regions", topology.toString(), "faults", "kill,region", "suites",
-                "TimeToLeader", "trials", "5")).run(runs);
+                "TimeToLeader", "trials", "5", FIXED_LEADER, "0")).run(runs);
 
         assertThat(counts(run, KILL)).containsExactly(5L);
         assertThat(skipped(run))
@@ -289,7 +292,8 @@ public class TrialRunnerTest {
     @Test
     void starvedTrialsWithoutALeaderDoNotEndTheConfiguration() throws Exception {
         Run run = ofProduct(new ScheduledRun(Map.of("regions", "us-eu-ap", "timeouts", "50-100", "suites",
-                "TimeToLeader", "faults", "kill", "trials", "2"))).starvedUntil(Long.MAX_VALUE).run(runs);
+                "TimeToLeader", "faults", "kill", "trials", "2", FIXED_LEADER, "0"))).starvedUntil(Long.MAX_VALUE)
+                .run(runs);
 
         assertThat(run.trials()).hasSize(4).noneMatch(trial -> trial.valid() || trial.outcome() == Outcome.OK);
         assertThat(skipped(run)).isEmpty();
