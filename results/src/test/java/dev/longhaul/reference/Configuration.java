@@ -45,17 +45,24 @@ public final class Configuration {
         return Latencies.of(clusters);
     }
 
-    public Value elections(boolean onlySpurious) {
-        return clusters.stream().map(cluster -> new Elections(cluster).count(onlySpurious)).reduce(Value.exactly(0),
+    public Value elections() {
+        return clusters.stream().map(cluster -> new Elections(cluster).count()).reduce(Value.exactly(0),
                 Value::plus);
     }
 
-    long steadyState() {
-        return clusters.stream().mapToLong(cluster -> new Elections(cluster).observed()).sum();
+    Value steadyState() {
+        return clusters.stream().map(cluster -> new Elections(cluster).observed()).reduce(Value.exactly(0),
+                Value::plus);
     }
 
-    public long splitBrain() {
-        return clusters.stream().mapToLong(cluster -> new Leaders(cluster).splitBrain()).max().orElse(0);
+    /** Returns the longest time for which an old leader served beside its successor. */
+    public Value splitBrain() {
+        return clusters.stream().map(cluster -> new SplitBrains(cluster).longest()).reduce(Value.exactly(0),
+                Value::max);
+    }
+
+    public long roleOverlap() {
+        return clusters.stream().mapToLong(cluster -> new Leaders(cluster).roleOverlap()).max().orElse(0);
     }
 
     public long lostWrites() {

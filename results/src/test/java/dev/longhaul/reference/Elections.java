@@ -19,23 +19,43 @@ final class Elections {
     }
 
     /** Counts the elections that opened in steady state. */
-    Value count(boolean onlySpurious) {
+    Value count() {
         Value count = Value.exactly(0);
         for (long opened : openings()) {
-            boolean steady = steadyState().stream().anyMatch(period -> period.from <= opened && opened < period.to);
-            if (steady && !(onlySpurious && isNecessary(opened))) {
-                count = count.plus(followsStall(opened) ? Value.between(0, 1) : Value.exactly(1));
+            if (contains(faultFree(), opened) && !isDoubtful(opened)) {
+                count = count.plus(Value.exactly(1));
+            } else if (contains(faultFree(), opened) || contains(betweenFaults(), opened)) {
+                count = count.plus(Value.between(0, 1));
             }
         }
         return count;
     }
 
-    /** Returns the length of the steady state. */
-    long observed() {
-        return steadyState().stream().mapToLong(period -> period.to - period.from).sum();
+    private static boolean contains(List<Period> periods, long t) {
+        return periods.stream().anyMatch(period -> period.from <= t && t < period.to);
     }
 
-    private List<Period> steadyState() {
+    /** Returns the length of the steady state. */
+    Value observed() {
+        return Value.between(length(faultFree()), length(faultFree()) + length(betweenFaults()));
+    }
+
+    private static long length(List<Period> periods) {
+        return periods.stream().mapToLong(period -> period.to - period.from).sum();
+    }
+
+    /** The time from a recovery until the next fault counts as far as probes ran, and once the cluster has settled. */
+    private List<Period> betweenFaults() {
+        long lastProbe = cluster.probes().stream().mapToLong(Line::t).max().orElse(0);
+        return cluster.trials().stream().filter(trial -> trial.flag("valid") && trial.phase("live") > 0).map(trial -> {
+            long live = trial.phase("live");
+            return new Period(live, cluster.faults().stream().mapToLong(Line::t).filter(t -> t > live).min()
+                    .orElse(Math.max(live, lastProbe)));
+        }).toList();
+    }
+
+    /** Returns the parts of trials that always count. */
+    private List<Period> faultFree() {
         List<Period> periods = new ArrayList<>();
         for (Line trial : cluster.trials()) {
             boolean imprecise = !cluster.hasTargets()
@@ -50,7 +70,11 @@ final class Elections {
             } else if (trial.is("kind", "quiet", "writes")) {
                 periods.add(new Period(trial.phase("from"), trial.phase("to")));
             } else {
-                cluster.fault(trial).ifPresent(fault -> periods.add(new Period(trial.phase("warm"), fault.t())));
+                cluster.fault(trial)
+                        .ifPresent(fault -> periods.add(new Period(trial.phase("warm"),
+                                trial.is("backend", "installation")
+                                        ? Math.min(fault.number("planned"), fault.t())
+                                        : fault.t())));
             }
         }
         return periods.stream().filter(period -> period.from > 0 && period.to > period.from).toList();
@@ -82,11 +106,11 @@ final class Elections {
         return leaders.recognized().get(leaders.recognized().indexOf(leader) + 1).t();
     }
 
-    /** No fault is active in steady state, so only the absence or the exit of a leader makes an election necessary. */
-    private boolean isNecessary(long opened) {
-        Leaders.Leader last = leaders.lastBefore(opened);
-        return last.node() < 0 || cluster.events().stream().anyMatch(event -> event.is("event", "down")
-                && event.number("node") == last.node() && event.t() >= last.t() && event.t() <= opened);
+    /** Without a leader before it, or soon after a heal or a stall, the manual may excuse an election. */
+    private boolean isDoubtful(long opened) {
+        boolean mayBeFailback = cluster.faults().stream().map(fault -> opened - fault.number("heal_begun"))
+                .anyMatch(since -> since > 0 && since < 30 * Cluster.SECOND);
+        return leaders.lastBefore(opened).node() < 0 || mayBeFailback || followsStall(opened);
     }
 
     /** The manual says "just before", so any stall within a timeout and a second may explain an election. */

@@ -28,10 +28,18 @@ final class Latencies {
                 // All clients of an existing cluster run on Longhaul's host.
                 String client = cluster.trials().get(0).is("backend", "installation") ? "" : write.text("client");
                 pairs.computeIfAbsent(List.of(client, leaderRegion), pair -> new ArrayList<>())
-                        .add(Value.exactly(write.end() - write.t()));
+                        .add(latency(write));
             }
         }
         return pairs.values().stream().map(Values::new).toList();
+    }
+
+    /** A failed write is a lower bound. A figure may leave it out if the error came before the client's timeout. */
+    private static Value latency(Line write) {
+        long waited = write.end() - write.t();
+        return write.ok()
+                ? Value.exactly(waited)
+                : Value.atLeast(waited).omissibleIf(waited < Cluster.SECOND || write.is("outcome", "refused"));
     }
 
     private static List<Line> measuredWrites(Cluster cluster) {
@@ -40,7 +48,7 @@ final class Latencies {
             if (10 * Cluster.linkError(trial) > fastestCommit(cluster, trial)) {
                 continue;
             }
-            cluster.operations().stream().filter(operation -> operation.writes() && operation.ok())
+            cluster.operations().stream().filter(Line::writes)
                     .filter(write -> write.t() >= trial.phase("from") && write.t() < trial.phase("to"))
                     .forEach(writes::add);
         }

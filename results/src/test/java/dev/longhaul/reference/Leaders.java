@@ -125,7 +125,7 @@ final class Leaders {
     }
 
     /** Returns the longest time for which several running nodes had the role of leader. */
-    long splitBrain() {
+    long roleOverlap() {
         long longest = 0;
         long since = 0;
         for (int i = 1; i < claims.size(); i++) {

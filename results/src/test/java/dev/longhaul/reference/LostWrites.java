@@ -29,7 +29,7 @@ final class LostWrites {
         Map<String, Line> lost = new HashMap<>();
         for (Line probe : cluster.probes().stream().sorted(Comparator.comparingLong(Line::end)).toList()) {
             String key = probe.text("key");
-            if (probe.is("kind", "write") && probe.ok()) {
+            if (probe.is("kind", "write", "old_leader_write") && probe.ok()) {
                 written.put(key, probe);
             } else if (probe.is("kind", "delete") && probe.ok()) {
                 written.remove(key);

@@ -72,11 +72,13 @@ public final class SummaryCheck {
         }
         median("figure_write_latency", raw.writeLatencies());
         number("figure_lost_writes", Value.exactly(raw.lostWrites()), 1);
-        number("quiet_s", Value.exactly(raw.steadyState()), Cluster.SECOND);
+        number("quiet_s", raw.steadyState(), Cluster.SECOND);
         if (!raw.hasTargets()) {
-            number("elections", raw.elections(false), 1);
-            number("spurious_elections", raw.elections(true), 1);
+            number("elections", raw.elections(), 1);
+            number("spurious_elections", raw.elections(), 1);
         }
+        boolean untilHeal = !row.getOrDefault("figure_split_brain_over_ms", "").isEmpty();
+        number(untilHeal ? "figure_split_brain_over_ms" : "figure_split_brain_ms", raw.splitBrain(), MILLISECOND);
     }
 
     /** The figure is the highest median of any group, and its sample size is that group's. */
@@ -105,7 +107,8 @@ public final class SummaryCheck {
 
     /** An empty field says "not measured", which is right only if the raw files have nothing to count. */
     private void number(String column, Value expected, double unit) {
-        if (row.get(column).isEmpty() && expected.high() == 0) {
+        if (row.get(column).isEmpty()
+                && (expected.high() == 0 || column.contains("split_brain") && expected.low() == 0)) {
             return;
         }
         String range = String.format("%s, and the raw files give %s%.3f to %.3f", describe(column),

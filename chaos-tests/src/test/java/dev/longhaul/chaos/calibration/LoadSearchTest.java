@@ -187,9 +187,9 @@ class LoadSearchTest {
     }
 
     @Test
-    void onlyDecisionRunsWithProbesSearch() {
+    void onlyRunsWithProbesSearch() {
         World world = World.load("us-eu-ap");
-        assertThat(LoadLevel.choices(Plan.of(new RunProperties(given).run(1)).cells().get(0).in(world))).hasSize(1);
+        assertThat(LoadLevel.choices(Plan.of(new RunProperties(given).run(1)).cells().get(0).in(world))).hasSize(5);
 
         given.remove("systems");
         given.put("deployments", "stretched");

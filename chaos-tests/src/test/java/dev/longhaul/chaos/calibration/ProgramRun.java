@@ -45,7 +45,8 @@ import java.util.stream.LongStream;
 import java.util.stream.Stream;
 
 /**
- * Longhaul's trials against a store that runs a {@link Program}, in virtual time. The RTO is enforced.
+ * Longhaul's trials against a store that runs a {@link Program}, in virtual time. The RTO is enforced. The
+ * run is recorded as a shard, which need not lose each site.
  *
  * @param periods what the store really did
  */
@@ -106,12 +107,21 @@ record ProgramRun(VirtualCase spec, Run run, List<Program.Period> periods, Truth
             RunHeader header = spec.header(cell,
                     kinds.stream().collect(Collectors.toMap(kind -> kind, kind -> 1, Integer::sum)),
                     VirtualCase.config(properties).objectives());
-            return new ProgramRun(spec, Run.of(Path.of("."), header).withTrials(all(lines, TrialRecord.class))
-                    .withEvents(all(lines, RunEvent.class)).withFaults(all(lines, FaultRecord.class))
-                    .withOperations(all(lines, Operation.class)).withProbes(all(lines, Probe.class))
-                    .withMeasurements(all(lines, Measurement.class)), store.periods(),
-                    new Truth(log));
+            return new ProgramRun(spec, collect(asShard(header), lines), store.periods(), new Truth(log));
         }
+    }
+
+    private static RunHeader asShard(RunHeader old) {
+        return new RunHeader(old.format(), old.id(), old.startedAt(), "", old.seed(), old.backend(), "", Map.of(),
+                old.worlds(), old.systems(), old.cells(), old.objectives(), Map.of(), Map.of(), old.status(), 0, 0, 0,
+                List.of(), List.of(), old.backendDescription(), Map.of("shard", "1/1"));
+    }
+
+    static Run collect(RunHeader header, List<RunLine> lines) {
+        return Run.of(Path.of("."), header).withTrials(all(lines, TrialRecord.class))
+                .withEvents(all(lines, RunEvent.class)).withFaults(all(lines, FaultRecord.class))
+                .withOperations(all(lines, Operation.class)).withProbes(all(lines, Probe.class))
+                .withMeasurements(all(lines, Measurement.class));
     }
 
     private static Trial trial(Trials trials, TrialKind kind, String name, int index, RunSink sink) {
@@ -165,9 +175,10 @@ record ProgramRun(VirtualCase spec, Run run, List<Program.Period> periods, Truth
     ProgramRun ended(String status, long seed) {
         RunHeader old = run.header();
         return with(
-                run.withHeader(new RunHeader(old.format(), "case-" + seed, old.startedAt(), "", seed, old.backend(), "",
+                run.withHeader(asShard(new RunHeader(old.format(), "case-" + seed, old.startedAt(), "", seed,
+                        old.backend(), "",
                         Map.of(), old.worlds(), old.systems(), old.cells(), old.objectives(), Map.of(), Map.of(),
-                        status, 0, 0, 0)));
+                        status, 0, 0, 0))));
     }
 
     ProgramRun with(Run other) {

@@ -26,7 +26,7 @@ import java.util.stream.Stream;
 
 /** Writes the files that describe a cluster of {@link StoreServer}s to Longhaul, and checks a run of that cluster. */
 record RealCase(Path folder, Plant plant, boolean resyncs) {
-    private static final String IMAGES = "[\"eclipse-temurin:17-jre-noble\", \"longhaul/jre:17\"]";
+    static final String IMAGES = "[\"eclipse-temurin:17-jre-noble\", \"longhaul/jre:17\"]";
     /** The allowance for one request on a busy host, and for the store to notice the kill. */
     private static final long LATENCY = 500 * Plant.MILLISECOND;
 
@@ -112,12 +112,15 @@ record RealCase(Path folder, Plant plant, boolean resyncs) {
 
     /** Returns the server's whole class path. It has no class of Longhaul's, so the store cannot come to use one. */
     static byte[] jar() throws IOException {
+        return jar(StoreServer.class, CalibrationStore.class, PlantedLimits.class, Plant.class, Behavior.class,
+                Program.class);
+    }
+
+    static byte[] jar(Class<?>... types) throws IOException {
         ByteArrayOutputStream bytes = new ByteArrayOutputStream();
         try (JarOutputStream jar = new JarOutputStream(bytes)) {
-            for (Class<?> type : Stream
-                    .of(StoreServer.class, CalibrationStore.class, PlantedLimits.class, Plant.class, Behavior.class,
-                            Program.class)
-                    .<Class<?>>flatMap(host -> Stream.of(host.getNestMembers())).toList()) {
+            for (Class<?> type : Stream.of(types).<Class<?>>flatMap(host -> Stream.of(host.getNestMembers()))
+                    .toList()) {
                 String name = type.getName().replace('.', '/') + ".class";
                 jar.putNextEntry(new JarEntry(name));
                 try (InputStream in = type.getResourceAsStream("/" + name)) {

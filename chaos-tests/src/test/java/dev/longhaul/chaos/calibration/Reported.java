@@ -93,7 +93,7 @@ final class Reported {
     }
 
     Sample staleLeader() {
-        return figures.get(Figures.SPLIT_BRAIN).times();
+        return figures.twoLeaders().stale();
     }
 
     int trialsThatMissedTheRpo() {

@@ -25,6 +25,7 @@ import dev.longhaul.results.record.RunLine;
 import dev.longhaul.results.record.ServiceInstance;
 import dev.longhaul.results.record.TrialKind;
 import dev.longhaul.results.record.TrialRecord;
+import dev.longhaul.results.verdict.Goals;
 import dev.longhaul.results.verdict.Status;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -170,14 +171,16 @@ class RequiredFaultsTest {
         List<RoleRecord> roles = List.of(new RoleRecord(List.of(ServiceInstance.NODE), true));
         Map<TrialKind, Integer> failovers = Map.of(TrialKind.KILL, 1, TrialKind.CUT_OFF, 1, TrialKind.REGION_LOSS, 1);
 
-        Analysis narrowed = descriptor(failovers, roles);
+        Analysis narrowed = unenforced(descriptor(failovers, roles));
         assertThat(status(narrowed)).isEqualTo(Status.UNKNOWN);
         assertPagesSay(narrowed, "had 4 of the 10 faults", "kill and partition of a follower");
 
-        Analysis older = descriptor(failovers, List.of());
+        Analysis older = unenforced(descriptor(failovers, List.of()));
         assertThat(status(older)).isEqualTo(Status.PROVISIONAL);
         assertThat(narrowed.exitCode()).isEqualTo(older.exitCode()).isZero();
         assertPagesSay(older, "had 4 of the 10 faults", "keeps its verdict");
+
+        assertThat(descriptor(failovers, List.of()).exitCode()).as("an enforced RTO needs each site").isEqualTo(2);
 
         Map<TrialKind, Integer> whole = new HashMap<>(failovers);
         whole.put(TrialKind.ROLE_FAULT, 1);
@@ -198,5 +201,10 @@ class RequiredFaultsTest {
         assertThat(status(analysis)).isEqualTo(Status.FAIL);
         assertThat(analysis.exitCode()).isEqualTo(3);
         assertPagesSay(analysis, "point of failure: node 2");
+    }
+
+    private static Analysis unenforced(Analysis enforced) {
+        Run run = enforced.run();
+        return Analysis.of(run.withHeader(run.header().withObjectives(Map.of(Goals.ENFORCE, 0L))));
     }
 }

@@ -1,7 +1,6 @@
 package dev.longhaul.chaos.calibration;
 
 import dev.longhaul.chaos.client.Answer;
-import dev.longhaul.chaos.client.ClientGroup;
 import dev.longhaul.chaos.client.ClientSessions;
 import dev.longhaul.chaos.client.CpuTicks;
 import dev.longhaul.chaos.client.Load;
@@ -11,26 +10,16 @@ import dev.longhaul.chaos.client.Transport;
 import dev.longhaul.chaos.client.application.ClientHost;
 import dev.longhaul.chaos.client.probe.DeclaredKeys;
 import dev.longhaul.chaos.client.probe.Probes;
-import dev.longhaul.chaos.cluster.Backend;
-import dev.longhaul.chaos.cluster.Calibration;
-import dev.longhaul.chaos.cluster.Cluster;
-import dev.longhaul.chaos.cluster.ClusterView;
 import dev.longhaul.chaos.cluster.FilledCluster;
 import dev.longhaul.chaos.cluster.RunSink;
-import dev.longhaul.chaos.cluster.aim.Roles;
 import dev.longhaul.chaos.fault.Effect;
 import dev.longhaul.chaos.fault.Fault;
-import dev.longhaul.chaos.fault.FaultKind;
 import dev.longhaul.chaos.fault.Trouble;
-import dev.longhaul.chaos.random.Streams;
 import dev.longhaul.chaos.workload.Workload;
-import dev.longhaul.regions.LinkId;
-import dev.longhaul.regions.World;
 import dev.longhaul.results.record.ManualStep;
 import dev.longhaul.results.record.Measurement;
 import dev.longhaul.results.record.Role;
 import dev.longhaul.results.record.RunEvent;
-import dev.longhaul.results.record.TrialRecord;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -39,34 +28,23 @@ import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.IntConsumer;
 import java.util.function.LongUnaryOperator;
-import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
-import java.util.stream.IntStream;
 
 /**
  * A cluster in virtual time whose nodes all serve one {@link CalibrationStore}. A fault starts the planted behavior,
  * replaces the leader and isolates the clients of a region that is cut off. The failed node's address keeps serving, as
  * a load balancer would, so the other clients see no outage that is not in the store's log.
  */
-final class VirtualCluster implements Cluster {
+final class VirtualCluster extends VirtualNodes {
     private static final long ELECTION = 10 * Plant.MILLISECOND;
     private static final long RESTART = 200 * Plant.MILLISECOND;
 
-    private final VirtualClock clock = new VirtualClock();
-    private final VirtualCase spec;
-    private final World world;
     private final CalibrationStore store;
-    private final RunSink sink;
-    private final Roles roles;
-    private final List<Load> loads = new ArrayList<>();
     private final Probes probes;
     private final List<Measurement> measured = new ArrayList<>();
     private LongUnaryOperator busyUntil = time -> 0;
     private Set<String> isolated = Set.of();
-    private ClusterView view;
-    private ClusterView aimedAt;
-    private String trial = "";
     private int leader;
     private Optional<PlantedThreshold> threshold = Optional.empty();
     private int heals;
@@ -87,16 +65,9 @@ final class VirtualCluster implements Cluster {
     private boolean harmed = true;
 
     VirtualCluster(VirtualCase spec, RunSink sink, Consumer<String> truth) {
-        this.spec = spec;
-        this.sink = sink;
-        world = spec.world();
+        super(spec, sink);
         probes = new Probes(this::site, this::transports, Runnable::run, "", sink::accept);
         store = new CalibrationStore(spec.plant(), clock::now, truth);
-        roles = new Roles(world, new Streams(spec.seed()).named("faults").generator());
-        int size = world.nodes().size();
-        view = ClusterView.allDown(size, spec.style().leaderless() ? 0 : size / 2 + 1);
-        aimedAt = view;
-        except(List.of()).forEach(node -> publish(new RunEvent.Up(now(), id(), trial, node)));
         elect(except(List.of()));
         advanceTo(now() + RESTART);
     }
@@ -244,11 +215,7 @@ final class VirtualCluster implements Cluster {
     @Override
     public Load start(Workload workload) {
         declared.ifPresent(keys -> keys.reserve(workload.keys() + DeclaredKeys.BATCH));
-        String name = id() + "-l" + (loads.size() + 1);
-        Load load = new VirtualLoad(clock, new ClientGroup(name, site(), workload,
-                client -> new Streams(spec.seed()).named(name + "." + client).generator(), transports()));
-        loads.add(load);
-        return load;
+        return start(workload, site(), transports());
     }
 
     @Override
@@ -298,102 +265,15 @@ final class VirtualCluster implements Cluster {
         return heals;
     }
 
-    @Override
-    public List<Integer> entries(int client, int node) {
-        return spec.style() == VirtualCase.Style.ENDPOINTS ? site().clients().get(client).nearest() : List.of(node);
-    }
-
     private Transport connect(int client, IntConsumer idleLost) {
         return new VirtualTransport(this, store, spec.plant(), client);
-    }
-
-    @Override
-    public Backend backend() {
-        return VirtualCase.backend();
-    }
-
-    private List<Integer> except(List<Integer> nodes) {
-        return IntStream.range(0, world.nodes().size()).boxed().filter(node -> !nodes.contains(node)).toList();
-    }
-
-    private void publish(RunEvent event) {
-        sink.accept(event);
-        view = view.after(event);
     }
 
     CalibrationStore store() {
         return store;
     }
 
-    VirtualClock clock() {
-        return clock;
-    }
-
     boolean isolates(int client) {
         return isolated.contains(world.clients().get(client));
-    }
-
-    long roundTrip(int client, int node) {
-        return world.roundTrip(LinkId.client(client, node));
-    }
-
-    @Override
-    public long now() {
-        return clock.now();
-    }
-
-    @Override
-    public void advanceTo(long time) {
-        clock.runUntil(time, () -> false);
-    }
-
-    @Override
-    public boolean await(long deadline, Predicate<ClusterView> goal) {
-        return clock.runUntil(deadline, () -> goal.test(view));
-    }
-
-    @Override
-    public ClusterView view() {
-        return view;
-    }
-
-    @Override
-    public ClusterView aimedAt() {
-        return aimedAt;
-    }
-
-    @Override
-    public Calibration calibrate() {
-        return new Calibration(List.of(), true, "");
-    }
-
-    @Override
-    public Set<FaultKind> supports() {
-        return Set.of(FaultKind.KILL, FaultKind.CUT_OFF, FaultKind.REGION_LOSS);
-    }
-
-    @Override
-    public List<TrialRecord.Traffic> traffic() {
-        return List.of();
-    }
-
-    @Override
-    public void trial(String name) {
-        trial = name;
-    }
-
-    @Override
-    public World world() {
-        return world;
-    }
-
-    @Override
-    public String id() {
-        return "c1";
-    }
-
-    @Override
-    public void close() {
-        loads.forEach(Load::close);
     }
 }

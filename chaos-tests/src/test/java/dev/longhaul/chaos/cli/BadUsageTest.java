@@ -14,7 +14,7 @@ class BadUsageTest {
     @CsvSource(delimiter = '|', quoteCharacter = '"', value = {"fuzz --seeds many | 'many' is not a whole number",
             "run --regoins us-eu-ap | '--regions'?", "run --topolgy=us-eu-ap | '--topology'?",
             "run --regions | --regions needs a value", "run --regions --verbose | --regions needs a value",
-            "report DIR --regions us-eu-ap | unknown option --regions", "doctor extra | unexpected argument 'extra'"})
+            "recheck DIR --regions us-eu-ap | unknown option --regions", "doctor extra | unexpected argument 'extra'"})
     void aMistakeTakesOneLineAndPointsToTheHelpOfItsCommand(String arguments, String mistake) {
         List<String> lines = errors(arguments.split(" "));
 

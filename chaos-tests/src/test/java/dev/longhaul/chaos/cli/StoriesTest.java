@@ -89,17 +89,17 @@ class StoriesTest {
 
     @Test
     void whatIsNotTrueOfTheTrialIsFound() throws IOException {
-        StorySentences told = new StorySentences(new RecordedTrial(run, "t5"));
-        double kill = new RecordedTrial(run, "t5").struck();
-        String votes = "Ireland becomes leader in term 5, 1.5 s after the kill. Its own vote and Tokyo’s make a "
+        StorySentences told = new StorySentences(new RecordedTrial(run, "t6"));
+        double kill = new RecordedTrial(run, "t6").struck();
+        String votes = "Tokyo becomes leader in term 6, 1.35 s after the kill. Its own vote and Virginia’s make a "
                 + "quorum (2 of 3 nodes).";
-        assertEquals("", told.wrong(votes, kill + 1503));
-        for (String lie : List.of(votes.replace("Tokyo", "Virginia"), votes.replace("Ireland", "Virginia"),
-                votes.replace("term 5", "term 6"), votes.replace("1.5 s", "1.4 s"))) {
-            assertTrue(told.wrong(lie, kill + 1503).startsWith("untrue: "), lie);
+        assertEquals("", told.wrong(votes, kill + 1348));
+        for (String lie : List.of(votes.replace("Virginia", "Ireland"), votes.replace("Tokyo", "Ireland"),
+                votes.replace("term 6", "term 7"), votes.replace("1.35 s", "1.25 s"))) {
+            assertTrue(told.wrong(lie, kill + 1348).startsWith("untrue: "), lie);
         }
-        assertTrue(told.wrong(votes, kill + 1400).startsWith("untrue: "), "too early");
-        assertTrue(told.wrong(votes + " Nobody knows why.", kill + 1503).startsWith("not known: "));
+        assertTrue(told.wrong(votes, kill + 1250).startsWith("untrue: "), "too early");
+        assertTrue(told.wrong(votes + " Nobody knows why.", kill + 1348).startsWith("not known: "));
     }
 
     @Test

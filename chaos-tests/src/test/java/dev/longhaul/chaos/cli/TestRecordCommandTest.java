@@ -57,6 +57,20 @@ class TestRecordCommandTest {
     }
 
     @Test
+    void aReportJudgesStoredTrialsByOtherObjectivesAndLeavesTheRawFiles() throws IOException {
+        Path run = run("runs", "-Dobjective.rto=30s");
+        String header = Files.readString(run.resolve("run.json"));
+
+        assertThat(Main.line().execute("report", run.toString(), "--objective.rto", "100ms", "--objective.enforce=on"))
+                .isEqualTo(3);
+        assertThat(Files.readString(run.resolve("report.html"))).contains("rebuilt with --objective.rto 100ms");
+        assertThat(run.resolve("run.json")).hasContent(header);
+        assertThat(Main.line().execute("report", run.toString())).isZero();
+        assertThat(execute("report", run.toString(), "--objective.rto", "soon")).contains("objective.rto", "soon");
+        assertThat(execute("report", run.toString(), "--trials", "2")).contains("takes only");
+    }
+
+    @Test
     void wrongInputIsRefusedBeforeAnythingIsWritten() {
         assertThat(simulate("runs", "-Dbaseline=" + folder)).contains("-Dbaseline=" + folder, "not a run directory");
         assertThat(folder.resolve("runs")).doesNotExist();

@@ -44,9 +44,9 @@ class ComposeReportTest {
         ReportParts screen = firstScreen(FILES.get("report.html"));
         assertHas(screen.text(), "Single points of failure: lb and us (because of lb). Worst case: no writes for over "
                 + "15 s after the kill of lb", "✕ Fail.", "after up to 15 s", "Lost writes: 0 of",
-                "Split-brain: 500 ms");
-        assertEquals("lb | ✕ over 15 s reads over 15 s | untested | 100 ms", screen.row("lb"));
-        assertEquals("db1 | untested | 6.1 s reads 6.02 s, leader | 100 ms", screen.row("db1"));
+                "Split-brain: not tested");
+        assertEquals("lb | ✕ over 15 s reads over 15 s | untested | over 100 ms", screen.row("lb"));
+        assertEquals("db1 | untested | 6.1 s reads 6.02 s, leader | over 100 ms", screen.row("db1"));
         assertEquals("eu region | untested | see db2 | –", screen.row("eu region"));
         assertEquals("ap | 100 ms n = 10 | 20 ms n = 10", screen.row("ap |"));
         assertTrue(screen.text().split(" ").length <= 300, screen.text());

@@ -159,7 +159,7 @@ class DecisionPageTest {
     void thePageGivesDowntimeTimeoutsAndVersions() {
         assertHas(cell(quick(), KILL), "2 s n = 1", "Read downtime: 1.5 s");
         assertEquals("0", cell(quick(), "Manual steps"));
-        assertHas(cell(quick(), "Split-brain"), "Not measured", "never saw a node become leader");
+        assertHas(cell(quick(), "Split-brain"), "Not tested", "No client reached an old leader");
         assertHas(cell(quick(), "Election timeout (min-max/heartbeat)"), "1000-2000", "Vendor default");
         assertHas(text(quick()), "store 1.2 MIT store:1.2", "price", "power loss", "Three &lt;regions&gt;");
     }

@@ -162,7 +162,7 @@ class DecisionScreenTest {
         String page = page(deployments().run());
 
         assertHas(new ReportParts(page).row("database"),
-                "database | 2.1 s leader kill, n = 3; no figure for leader partition ! reads down 8.02 s; RTO 7 s");
+                "database | 2.1 s leader kill, n = 3; no figure for leader partition ! longest 8.02 s; RTO 7 s");
         assertHas(firstScreen(page), "stretched: Write downtime is 4 s longer", "database: Clients waited 8.02 s after",
                 "far-replica: 1 acknowledged write was lost", "database: What is the longest downtime",
                 "far-replica: Which setup keeps every acknowledged write?");

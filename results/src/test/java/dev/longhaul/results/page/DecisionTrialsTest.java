@@ -53,8 +53,8 @@ class DecisionTrialsTest {
     }
 
     @Test
-    void splitBrainThatWasNeverSeenHasABound() {
-        assertHas(cell(killed(3).leads(0), "Split-brain"), "None in 3 failures");
+    void killsDoNotTestSplitBrain() {
+        assertHas(cell(killed(3).leads(0), "Split-brain"), "Not tested");
         assertEquals("63%", cell(killed(3).leads(0), "n = 3"));
     }
 
@@ -192,7 +192,7 @@ class DecisionTrialsTest {
         for (int i = 0; i < 6; i++) {
             drill.write("eu", 1200 + i, 3200 + i, Outcome.UNKNOWN);
         }
-        assertHas(cell(drill, "Write latency"), "42 ms", "6 of 10 writes failed or timed out");
+        assertHas(cell(drill, "Write latency"), "Over 2 s", "6 of 10 writes failed or timed out");
         assertHas(DecisionPageTest.text(drill), "up to 60% of writes failed");
         assertHas(DecisionPageTest.files(drill).get("report.html"), "up to 60% of writes failed");
     }

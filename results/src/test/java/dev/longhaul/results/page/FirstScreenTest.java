@@ -49,7 +49,7 @@ class FirstScreenTest {
         assertTrue(screen.contains("simulated p99"), screen);
         assertTrue(screen.contains("○ Time to first write ≤ 10 s met"), screen);
         assertTrue(screen.contains("○ Spurious elections ≤ 1 per day met if the leader has at most one silence of "
-                + "over 0.4 s a day"), screen);
+                + "over 0.4 s a day (computed)"), screen);
     }
 
     @Test

@@ -75,17 +75,22 @@ class HeadlineFiguresTest {
         double expected = switch (figure) {
             case "time-to-leader" -> median(raw.timeToLeader("kill", "cut_off"));
             case "write-latency" -> worstMedian(raw.writeLatencies());
-            case "split-brain" -> raw.splitBrain();
-            case "spurious-elections" -> raw.elections(true).exact();
+            case "split-brain" -> raw.splitBrain().low();
+            case "spurious-elections" -> raw.elections().exact();
             case "lost-writes" -> raw.lostWrites();
             default ->
                 worstMedian(raw.downtimes(figure.replaceFirst("\\w+-downtime-", ""), figure.startsWith("write")));
         };
-        Matcher number = Pattern.compile("(?:\\S )?(?:None|([\\d,.]+)(?:\u00a0(ms|s))?)").matcher(text);
+        Matcher number = Pattern.compile("(?:\\S |Until the heal \\(over )?(?:None|([\\d,.]+)(?:\u00a0(ms|s))?)\\)?")
+                .matcher(text);
         assertTrue(number.matches(), where);
         double unit = number.group(2) == null ? 1 : number.group(2).equals("s") ? 1000 * MILLISECOND : MILLISECOND;
         double actual = number.group(1) == null ? 0 : unit * Double.parseDouble(number.group(1).replace(",", ""));
-        assertEquals(expected, actual, unit == 1 ? 0 : ROUNDING * expected, where);
+        if (figure.equals("split-brain")) {
+            assertTrue(expected <= actual && actual <= raw.splitBrain().high(), where);
+        } else {
+            assertEquals(expected, actual, unit == 1 ? 0 : ROUNDING * expected, where);
+        }
     }
 
     /** The Markdown report has the figures of the first screen, in the same order. */
@@ -107,7 +112,7 @@ class HeadlineFiguresTest {
         }
         assertEquals(worstMedian(raw.writeLatencies()),
                 largest(cell.get("writes"), any -> true, "/latency/median/value"), 1);
-        assertEquals(raw.splitBrain(), largest(cell.get("splitBrain"), any -> true, "/windows/max"));
+        assertEquals(raw.roleOverlap(), largest(cell.get("splitBrain"), any -> true, "/longest"));
         assertEquals(raw.lostWrites(),
                 largest(cell.get("checks"), check -> check.get("check").asText().contains("lost"), "/violations"));
         assertEquals(longestAfterKill(raw),
@@ -134,7 +139,10 @@ class HeadlineFiguresTest {
         checkColumn(median(raw.timeToLeader("kill")), row, "kill_median_ms");
         checkColumn(median(raw.timeToLeader("cut_off")), row, "cut_median_ms");
         checkColumn(worstMedian(raw.writeLatencies()), row, "write_worst_median_ms");
-        checkColumn(raw.splitBrain(), row, "stale_leader_longest_ms");
+        checkColumn(raw.roleOverlap(), row,
+                row.get("stale_leader_longest_over_ms").isEmpty()
+                        ? "stale_leader_longest_ms"
+                        : "stale_leader_longest_over_ms");
         checkColumn(longestAfterKill(raw), row,
                 "kill_no_writes_others_longest_ms", "kill_no_writes_region_hit_longest_ms");
     }

@@ -25,7 +25,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 class RecoveryReportTest {
-    private static final String PROXY = "optimistic: TCP proxy";
+    private static final String PROXY = "lower bound: TCP proxy";
 
     /** Adds recovery trials. Redundancy returns 500 ms after service, and a negative time is a lower bound. */
     private static Drill partitions(Drill drill, long seconds, long... served) {
@@ -70,7 +70,7 @@ class RecoveryReportTest {
             assertHas(section.visible().rows().toString(), "store | 10 s partition | 3 | 4 s | 5 s | 4.5 s | 5.5 s",
                     "store | 30 s partition | 3 | 29 s | 31 s | 29.5 s | 31.5 s");
             assertEquals("Recovery of redundancy", section.title("recovery-redundancy-0"));
-            assertFalse(files.get(page).contains("optimistic"));
+            assertFalse(files.get(page).contains(PROXY));
         }
         assertHas(files.get("report.md"), "29 s (n = 3; 30 s partition, worst of 2 lengths)");
         assertHas(new ReportParts(files.get(PageFiles.REPORT)).part("kernel").rows().toString(),
@@ -87,12 +87,12 @@ class RecoveryReportTest {
         assertHas(files.get(PageFiles.REPORT), "data-column=\"Recovery of service (" + PROXY + ")\"");
         assertHas(files.get("report.md"), PROXY);
         assertHas(files.get("pictures/recovery-service-0.svg"), "Time after the heal, s (" + PROXY + ")");
-        assertHas(files.get("summary.csv"), ",recovery,true,true,30000,3,0,29000,,30000,3,0,29500,,");
+        assertHas(files.get("summary.csv"), ",recovery,true,true,30000,3,0,,29000,30000,3,0,,29500,");
         JsonNode entry = new ObjectMapper().readTree(files.get("metrics.json")).at("/cells/0/recoveryAfterHeal/1");
         assertTrue(entry.get("optimistic").asBoolean());
         assertEquals(30_000 * MS, entry.at("/length/max").asLong());
         assertEquals(29_500 * MS, entry.at("/redundancy/median/value").asLong());
-        assertFalse(ReportParts.of(backingOff().installation().run()).html().contains("optimistic"));
+        assertFalse(ReportParts.of(backingOff().installation().run()).html().contains(PROXY));
     }
 
     @Test
@@ -205,7 +205,7 @@ class RecoveryReportTest {
         ComparisonPage page = new ComparisonPage(Comparison.of(Analysis.of(proxy.run()), Analysis.of(packets.run())));
         assertEquals("2 of 4 figures differ between the two runs", page.title());
         assertHas(firstScreen(page.document().html()), "Median recovery of service, 30 s partition",
-                "42.5 ms (optimistic) n = 6 29 s n = 6", "over 9 s (optimistic) n = 1");
+                "over 42.5 ms n = 6 29 s n = 6", "over 9 s n = 1");
         assertHas(new ReportParts(page.document().html()).part("recovery").text(), "First run " + PROXY,
                 "50 s n = 1 60 s partition, worst of 3 lengths");
     }

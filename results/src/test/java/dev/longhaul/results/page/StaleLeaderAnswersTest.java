@@ -27,7 +27,7 @@ class StaleLeaderAnswersTest {
                 .write("eu", 2400, 3100, Outcome.REFUSED).read("eu", 2500, 3100, Outcome.OK)
                 .readLocally("eu", 2400, 2402).readLocally("eu", 2600, 2602).readLocally("eu", 2800, 2802));
         DecisionPageTest.assertHas(DecisionPageTest.plain(files.get("decision.html")),
-                "400 ms The stale leader served 2 local reads and no write");
+                "The old leader served 2 local reads");
         JsonNode window = window(files);
         assertEquals(2, window.get("acknowledged").asInt());
         assertEquals("{\"acknowledged\":0,\"refused\":0,\"unknown\":0,\"local\":2,\"writes\":0,\"reads\":0}",
@@ -39,7 +39,8 @@ class StaleLeaderAnswersTest {
         Map<String, String> files = files(partition().read("eu", 2310, 2320, Outcome.OK)
                 .read("eu", 2330, 2340, Outcome.OK).write("eu", 1500, 2500, Outcome.OK)
                 .write("eu", 2400, 2690, Outcome.REFUSED).write("eu", 2400, 7400, Outcome.UNKNOWN));
-        assertEquals("{\"acknowledged\":3,\"refused\":1,\"unknown\":1,\"local\":0,\"writes\":1,\"reads\":2}",
+        // The write may have been committed before the window began.
+        assertEquals("{\"acknowledged\":2,\"refused\":1,\"unknown\":1,\"local\":0,\"writes\":0,\"reads\":2}",
                 window(files).get("atOldLeader").toString());
     }
 

@@ -94,7 +94,7 @@ class RunEvaluationTest {
     @Test
     void theRtoCoversEveryFaultThatWasMeasured() {
         Drill drill = client(enforced(Goals.RTO, 3000).trial(TrialKind.KILL), "eu", t -> t == 1000);
-        assertJudged(drill, Status.PROVISIONAL, 0);
+        assertJudged(drill, Status.UNKNOWN, 2);
         assertJudged(client(drill.trial(TrialKind.DEAF), "eu", t -> t < 6000), Status.MISSES_OBJECTIVE, 3);
     }
 

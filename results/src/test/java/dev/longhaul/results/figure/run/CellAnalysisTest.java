@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.longhaul.results.figure.statistics.Proportion;
+import dev.longhaul.results.figure.statistics.Sample;
 import dev.longhaul.results.measure.Analysis;
 import dev.longhaul.results.record.Cell;
 import dev.longhaul.results.record.Role;
@@ -105,8 +106,8 @@ class CellAnalysisTest {
                     again.recoveries().stream().map(Recovery::timeToLeader).toList());
             // A simulated cell keeps no clusters, so its interval is that of independent trials.
             assertEquals(cell.splitBrain().stream().map(split -> new SplitBrain(split.kind(), split.trials(),
-                    Proportion.of(split.affected().hits(), split.affected().n()), split.windows(), split.total(),
-                    split.sameTerm(), split.seen())).toList(), again.splitBrain());
+                    Proportion.of(split.affected().hits(), split.affected().n()), split.windows(), split.sameTerm(),
+                    split.seen(), 0, Sample.EMPTY)).toList(), again.splitBrain());
             assertEquals(cell.writes(), again.writes());
             assertEquals(cell.quiet().elections(), again.quiet().elections());
             TwinRecord twin = SimulatedCells.twin(kept, List.of(), 5, "twin1", 11);

@@ -5,7 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import dev.longhaul.results.figure.election.Story;
 import dev.longhaul.results.figure.statistics.Sample;
-import dev.longhaul.results.figure.trial.ClientView;
+import dev.longhaul.results.figure.trial.StaleLeaders;
 import dev.longhaul.results.figure.trial.TrialResult;
 import dev.longhaul.results.record.Cell;
 import dev.longhaul.results.record.FaultRecord;
@@ -70,6 +70,6 @@ class LostRegionsTest {
         FaultRecord fault = new FaultRecord(1, "c1", "t1", "kill", "leader", List.of(leader), 1, 1, 0, 0, "");
         return new TrialResult(trial, Optional.of(fault), Optional.empty(), new TreeMap<>(firstWrite),
                 Collections.emptySortedMap(), new TreeSet<>(), List.of(), List.of(),
-                List.of(), 0, 0, ClientView.NOTHING, 0);
+                List.of(), 0, 0, StaleLeaders.NONE, 0);
     }
 }

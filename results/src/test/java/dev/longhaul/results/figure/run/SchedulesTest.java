@@ -41,7 +41,7 @@ class SchedulesTest {
         trials.add(
                 new TrialResult(trial, KILL.fault(), KILL.takeover(), KILL.firstWrite(), Collections.emptySortedMap(),
                         KILL.cutOffClients(), List.of(), List.of(new Span(from - 10 * SECOND, from + without * SECOND)),
-                        KILL.elections(), 0, 0, KILL.seen(), 0));
+                        KILL.elections(), 0, 0, KILL.staleLeaders(), 0));
     }
 
     private List<Schedules> schedules(Violation... violations) {

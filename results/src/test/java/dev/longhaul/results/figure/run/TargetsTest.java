@@ -127,11 +127,14 @@ class TargetsTest {
                 .outage(KILL, "db1", 0, 2000).leads("db1", -1500, 0).leads("db2", 1800, 6000)
                 .outage(CUT_OFF, "db2", 0, 2000).leads("db2", -1500, 3000).leads("db3", 1200, 6000)
                 .outage(KILL, "lb", 0, 0).leads("db3", -1500, 1100).leads("db1", 1000, 6000).run());
-        assertEquals(List.of(new FaultRow.Leadership(List.of("db1"), Sample.of(LongStream.of(1800 * MS)), 0),
-                new FaultRow.Leadership(List.of("db2"), Sample.of(LongStream.of(1200 * MS)), 1800 * MS),
-                new FaultRow.Leadership(List.of("db3"), Sample.EMPTY, 0)),
-                analysis.cells().get(0).targets().faults().stream().map(FaultRow::leadership)
-                        .toList());
+        List<FaultRow.Leadership> polled = analysis.cells().get(0).targets().faults().stream().map(FaultRow::leadership)
+                .toList();
+        assertEquals(List.of(List.of("db1"), List.of("db2"), List.of("db3")),
+                polled.stream().map(FaultRow.Leadership::leaders).toList());
+        assertEquals(List.of(1800 * MS, 1200 * MS, 0L),
+                polled.stream().map(one -> one.timeToLeader().longest()).toList());
+        assertEquals(List.of(0L, 1800 * MS, 0L),
+                polled.stream().map(one -> one.staleLeaders().overlaps().longest()).toList());
         assertEquals(CheckResult.Answer.OK, analysis.safety().answer());
         assertFalse(analysis.safety().checks().stream()
                 .anyMatch(check -> check.name().equals(CheckResult.ONE_LEADER) && check.examined() > 0));

@@ -40,7 +40,7 @@ class ExactTrialsTest {
                 List.of(0), 0, 1000 * MS, 0, 0, "");
         TrialResult result = new TrialResult(trial, Optional.of(fault),
                 Optional.of(new Takeover(1000 * MS, 0, 0, (1000 + time) * MS, 0, 1, 2)), new TreeMap<>(),
-                new TreeMap<>(), new TreeSet<>(), List.of(), List.of(), List.of(), 0, 0, ClientView.NOTHING,
+                new TreeMap<>(), new TreeSet<>(), List.of(), List.of(), List.of(), 0, 0, StaleLeaders.NONE,
                 stalled * MS);
         trials.add(result);
         return result;

@@ -51,7 +51,7 @@ public final class ClientChoices {
         }
         values.defaultTo(Settings.PROBE_RATE,
                 Integer.toString(ProbeRate.of(systems.stream().flatMap(system -> system.running().stream()))));
-        if (values.isIn(Mode.DECISION) && values.isIn(Mode.WITH_PRODUCTS) && values.get(Settings.PROBE_RATE) > 0) {
+        if (comparesProducts(values) && values.isIn(Mode.WITH_PRODUCTS) && values.get(Settings.PROBE_RATE) > 0) {
             // Several clusters share the host, and the probes carry part of the load.
             values.defaultTo(Settings.CLIENT_RATE, "5");
         }
@@ -106,7 +106,12 @@ public final class ClientChoices {
 
     /** Returns whether a run's rates may be lowered for a product that cannot sustain them. */
     public static boolean mayAdapt(SettingValues values) {
-        return values.isIn(Mode.DECISION) && !values.isIn(Mode.SIMULATED) && !values.has(Settings.INSTALLATION)
+        return comparesProducts(values) && !values.isIn(Mode.SIMULATED) && !values.has(Settings.INSTALLATION)
                 && values.find(Settings.PROBE_RATE).orElse(0.0) > 0;
+    }
+
+    /** A scenario or a chaos run keeps the load that it describes. */
+    private static boolean comparesProducts(SettingValues values) {
+        return values.isIn(Mode.DECISION) || values.isIn(Mode.RUN);
     }
 }

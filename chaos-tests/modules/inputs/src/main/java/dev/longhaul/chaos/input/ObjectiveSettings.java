@@ -4,6 +4,8 @@ import dev.longhaul.results.figure.Figure;
 import dev.longhaul.results.verdict.Criterion;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
 
 /** The properties {@code -Dobjective.NAME}, which {@link Settings} registers. */
 public final class ObjectiveSettings {
@@ -14,19 +16,21 @@ public final class ObjectiveSettings {
             .help("Minimum requests per second of the application's mix, in the Throughput suite.");
     static final Setting<Long> LATENCY = objective("latency", "TIME", Parsers::duration)
             .help("Maximum p99 latency of each operation from each region, in the Operations or Throughput suite.");
+    private static final String TUNING_DEFAULT = " The default applies only to built-in or simulated nodes, and"
+            + " only without `-Dobjective.rto`.";
     static final List<Setting<Long>> ALL = withFigures(
             objective("timeToLeader", "TIME", Parsers::duration)
                     .spelled("objective.timeToLeader", "objective.failover")
                     .help("Maximum median time to leader, such as `2s`."),
-            objective("timeToFirstWrite", "TIME", Parsers::duration)
+            objective("timeToFirstWrite", "TIME", Parsers::duration).shownDefault("10s")
                     .help("Maximum time from a leader failure to the next successful write, at p99. If the run has too "
                             + "few trials for a p99 (under 299), every trial must meet the limit. A single slower "
-                            + "trial leaves the objective undecided."),
-            objective("spuriousPerDay", "N", Parsers.whole(1, MAX_OBJECTIVE))
+                            + "trial leaves the objective undecided." + TUNING_DEFAULT),
+            objective("spuriousPerDay", "N", Parsers.whole(1, MAX_OBJECTIVE)).shownDefault("1")
                     .help("Maximum number of spurious elections per day."),
-            objective("writeFactor", "N", Parsers.whole(1, MAX_OBJECTIVE))
+            objective("writeFactor", "N", Parsers.whole(1, MAX_OBJECTIVE)).shownDefault("3")
                     .help("Maximum write latency, relative to the fastest write that the network allows. For example, "
-                            + "`3` lets writes take three times that long."),
+                            + "`3` lets writes take three times that long." + TUNING_DEFAULT),
             THROUGHPUT, LATENCY,
             objective("rto", "TIME", Parsers::durationOrZero).shownDefault("60s")
                     .help("Recovery time objective: the longest acceptable downtime."),
@@ -37,9 +41,25 @@ public final class ObjectiveSettings {
                     .help("How long a revoked token or a replaced secret may still be accepted."),
             objective("enforce", "on/off", (name, text) -> Choices.isOn(name, text) ? 1L : 0L)
                     .shownDefault("off")
-                    .help("With `on`, the RTO, RPO and revocation objectives decide the exit code."));
+                    .help("With `on`, the RTO, RPO and revocation objectives decide the exit code, and the RTO "
+                            + "must hold for the loss of each site."));
 
     private ObjectiveSettings() {
+    }
+
+    /** Returns the properties, in the order of the help. */
+    public static List<Setting<?>> properties() {
+        return List.copyOf(Settings.OBJECTIVES);
+    }
+
+    /** Returns the objectives that the user set, as {@code run.json} stores them. */
+    public static Map<String, Long> chosen(SettingValues values) {
+        Map<String, Long> objectives = new TreeMap<>();
+        for (Setting<Long> objective : Settings.OBJECTIVES) {
+            values.find(objective).ifPresent(
+                    limit -> objectives.put(objective.name().substring(Settings.OBJECTIVE_PREFIX.length()), limit));
+        }
+        return objectives;
     }
 
     /** Adds a property for each objective that is declared with its figure. */

@@ -22,7 +22,7 @@ final class ProxyChoice {
 
     /**
      * Returns the user's links, or else the first of Toxiproxy, the embedded proxy and packet links that supports the
-     * run's faults. A run with a product prefers packet links.
+     * run's faults. A run with a product prefers packet links, and so does one that measures recovery.
      *
      * @throws BadChoice if the links that the user chose cannot serve the run
      */
@@ -46,6 +46,7 @@ final class ProxyChoice {
             return images(values, systems, preferred, false);
         }
         boolean prefersPackets = preferred.equals(Optional.of(LinkServer.LONGHAUL)) || values.has(Settings.FILL)
+                || values.get(Settings.SUITES).contains(Suite.RECOVERY) && !values.has(Settings.IMAGE_TOXIPROXY)
                 || systems.stream()
                         .flatMap(system -> system.running().stream())
                         .anyMatch(system -> system.descriptor().needsPackets());

@@ -26,7 +26,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 
@@ -259,7 +258,9 @@ final class RunConfigReader {
             throw values.error(Settings.REGIONS, needsPackets.get());
         }
         images = ProxyChoice.of(values, backend(), systems, worlds, schedules);
-        if (images.choosesPackets()) {
+        boolean runsAnywhere = images.mayFallBack() && !values.has(Settings.FILL)
+                && systems.stream().allMatch(SystemChoice::isOwnNode);
+        if (images.choosesPackets() && !runsAnywhere) {
             // 'auto' would fall back to local processes, and with them to a proxy.
             values.set(Settings.CLUSTER, Backend.CONTAINERS);
         }
@@ -314,13 +315,8 @@ final class RunConfigReader {
         systems = ApplicationChoices.apply(values, Maintenance.apply(values, systems));
         Maintenance.check(values, systems, worlds, schedules);
         checkRemedy();
-        Map<String, Long> objectives = new TreeMap<>();
-        for (Setting<Long> objective : Settings.OBJECTIVES) {
-            values.find(objective).ifPresent(
-                    limit -> objectives.put(objective.name().substring(Settings.OBJECTIVE_PREFIX.length()), limit));
-        }
         return new RunConfig(values, worlds, systems, tuning, images, faults, schedules, rounds,
-                ClientChoices.of(values, systems), objectives, values.effective(),
+                ClientChoices.of(values, systems), ObjectiveSettings.chosen(values), values.effective(),
                 commandWithoutSeed + " -Dseed=" + values.get(Settings.SEED), withLinks);
     }
 }

@@ -217,8 +217,8 @@ public final class Settings {
     public static final Setting<Double> CLIENT_RATE = add(SEPARATE, Setting
             .of(CLIENT, "client.rate", "N", ClientChoices::rate)
             .byDefault("20")
-            .help("Requests per second from each client, 0.1 to 1000. With a Compose project, with operator "
-                    + "steps or in a decision run, the default is 5. A decision run lowers it for a product that "
+            .help("Requests per second from each client, 0.1 to 1000. With a product, the default is 5, and Longhaul "
+                    + "lowers it for a product that "
                     + "[cannot sustain it](../explanation/probes.md#sustained-load)."));
     /** The value is empty if each region has its own keys. */
     public static final Setting<OptionalInt> CLIENT_KEYS = add(SEPARATE, Setting
@@ -282,8 +282,8 @@ public final class Settings {
             .help("How to emulate the network between containers. `packets` delays and drops IP packets. `toxiproxy` "
                     + "uses Toxiproxy, and `longhaul` uses Longhaul's [own TCP proxy](proxy.md). `none` adds no "
                     + "latency and allows no network faults. Unless you set this property, Longhaul [switches from "
-                    + "Toxiproxy to another method](systems.md#links) when the run's products or faults call for "
-                    + "one."));
+                    + "Toxiproxy to another method](systems.md#links) when the run's products, faults or "
+                    + "suites call for one."));
     public static final Setting<String> IMAGE_NODE = add(SETUP, image("node", ImageNames.NODE)
             .help("[Image](../guides/install.md#images) of the built-in node. If the default image is missing, "
                     + "Longhaul builds it."));

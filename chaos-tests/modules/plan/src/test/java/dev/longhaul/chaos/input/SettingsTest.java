@@ -48,7 +48,7 @@ class SettingsTest {
 
         assertThat(new RunProperties(given).run(7).settings())
                 .containsAllEntriesOf(Map.of("regions", "three-az", "timeouts", "default", "cluster", "containers",
-                        "client.rate", "20", "seed", "7"))
+                        "client.rate", "5", "seed", "7"))
                 .doesNotContainKeys("budget", "for", "protection", "verbose");
     }
 

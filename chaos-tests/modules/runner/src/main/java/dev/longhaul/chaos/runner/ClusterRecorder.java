@@ -214,7 +214,7 @@ final class ClusterRecorder implements RunSink {
             });
         }
         result.dualLeaders().stream().mapToLong(DualLeader::length).max()
-                .ifPresent(longest -> parts.add("two nodes acted as leader for " + Console.time(longest)));
+                .ifPresent(longest -> parts.add("two nodes had the role of leader for " + Console.time(longest)));
         if (!trial.reason().isEmpty()) {
             parts.add(trial.reason());
         }

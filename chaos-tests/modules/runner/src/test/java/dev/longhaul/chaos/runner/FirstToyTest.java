@@ -8,7 +8,6 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import dev.longhaul.chaos.input.RunProperties;
 import dev.longhaul.chaos.runner.Experiment.Finished;
 import dev.longhaul.results.figure.run.CellResult;
-import dev.longhaul.results.figure.statistics.Numbers;
 import dev.longhaul.results.record.TrialKind;
 import dev.longhaul.results.verdict.Evaluation;
 import dev.longhaul.results.verdict.Status;
@@ -41,7 +40,7 @@ class FirstToyTest {
         String report = report(finished);
         says(report, "# Longhaul: No tested setting works in us-eu-ap");
         says(report, "leader was elected in 0 of 1 trial (inbound partition)");
-        says(report, "| " + Numbers.duration(longestWithTwoLeaders(toy)) + " (longest; stale leader");
+        says(report, "| Until the heal (over ");
     }
 
     @Test
@@ -74,7 +73,6 @@ class FirstToyTest {
     }
 
     private static long longestWithTwoLeaders(CellResult cell) {
-        return cell.splitBrain().stream().flatMap(split -> split.windows().max().stream()).mapToLong(Long::longValue)
-                .max().orElse(0);
+        return cell.splitBrain().stream().mapToLong(split -> split.windows().longest()).max().orElse(0);
     }
 }

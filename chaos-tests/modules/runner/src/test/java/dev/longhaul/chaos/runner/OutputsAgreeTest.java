@@ -69,7 +69,7 @@ class OutputsAgreeTest {
     @ParameterizedTest
     @CsvSource({"timeouts, 30 00 22 30 30 20 30", "products, 30 00 22 30 30 20 20",
             "lost-writes, 11 11 11 11 11 11 11", "leaderless, 30 00 22 22 30 22 20",
-            "compose, 33 33 33 33 33 33 33", "scenario, 30 00 22 22 22 22 22",
+            "compose, 33 33 33 33 33 33 33", "scenario, 30 00 22 22 22 20 22",
             "existing-cluster, 30 00 22 30 30 20 22", "data-size, 30 00 22 30 30 22 22"})
     void storedRuns(String name, String exitCodes) throws IOException {
         assertThat(exitCodes(RunReader.read(STORED.resolve(name)))).isEqualTo(exitCodes);
@@ -145,6 +145,8 @@ class OutputsAgreeTest {
         for (long limit : List.of(objective.strict, objective.loose)) {
             ObjectNode header = (ObjectNode) JSON.readTree(run.directory().resolve("run.json").toFile());
             header.putObject("objectives").put(objective.key, limit).put("enforce", 1);
+            // These runs lost no site, which only a shard may do under an enforced RTO.
+            header.withObjectProperty("settings").put("shard", "1/1");
             JSON.writeValue(folder.resolve("run.json").toFile(), header);
             Analysis analysis = Analysis.of(run.withHeader(RunReader.header(folder)), safety);
             String console = Summary.ending(analysis, Report.write(analysis, folder));

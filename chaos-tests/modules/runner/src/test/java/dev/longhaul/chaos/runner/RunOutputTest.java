@@ -82,10 +82,10 @@ class RunOutputTest {
                 "150-300", "suites", "Recovery", "partitions", "1s,2s"));
         Finished run = new Experiment(chosen.run(1), new PrintStream(bytes)).run(runs);
 
-        assertThat(Summary.of(run.analysis())).contains("Median recovery (optimistic: simulated)", "retransmission")
+        assertThat(Summary.of(run.analysis())).contains("Median recovery (lower bound: simulated)", "retransmission")
                 .containsPattern("1 s partition .* n=1 .* n=1\\R.* 2 s partition .* n=1");
         assertThat(Agreement.told(Comparison.of(run.analysis(), run.analysis())))
-                .containsPattern("2 s partition, median recovery of redundancy .* \\(optimistic\\) .* n=1/1");
+                .containsPattern("2 s partition, median recovery of redundancy .*over .* n=1/1");
     }
 
     @Test

@@ -14,6 +14,7 @@ final class ActiveFault {
     private final TrialOutcome outcome;
     private final Readiness readiness;
     private final ProbeWatch probes;
+    private final OldLeaderWatch oldLeader;
     private final ApplicationWatch application;
     private final Service service;
     private final Effect effect;
@@ -27,6 +28,7 @@ final class ActiveFault {
         outcome = steps.outcome();
         readiness = steps.readiness();
         probes = steps.probes();
+        oldLeader = steps.oldLeader();
         application = steps.application();
         service = Service.of(cluster);
         before = cluster.aimedAt();
@@ -65,7 +67,10 @@ final class ActiveFault {
                 .findFirst();
     }
 
-    /** After {@link #servesAgain}: for a while until the furthest region is served, too, or its wait would have no end on record. */
+    /**
+     * After {@link #servesAgain}: for a while until the furthest region is served, too, or its wait would have no end
+     * on record.
+     */
     void othersServed() {
         Service regions = Service.ofClients(cluster);
         cluster.await(cluster.now() + trials.settle(), view -> regions.isBack(view, before, readiness.load(), effect));
@@ -83,6 +88,7 @@ final class ActiveFault {
         boolean resumed = probes.awaitResumed(effect, !trials.isBuiltIn(), deadline, trials.rtoWait());
         if (resumed) {
             application.awaitCalm();
+            oldLeader.awaitSilence();
         }
         return resumed;
     }

@@ -109,7 +109,10 @@ final class Healing {
         }
     }
 
-    /** After {@link #live()}: gives every client the time to be served, those of a region that has returned too. How long they wait is a figure. */
+    /**
+     * After {@link #live()}: gives every client the time to be served, those of a region that has returned too. How
+     * long they wait is a figure.
+     */
     void everybodyServed() {
         cluster.await(healed + recovery.limit(), view -> readiness.clients().everyClientAcknowledgedSince(healed));
     }

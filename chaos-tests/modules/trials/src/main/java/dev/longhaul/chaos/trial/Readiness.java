@@ -42,7 +42,10 @@ final class Readiness {
         return warm;
     }
 
-    /** Waits until the system serves, and for an acknowledgement of every client; without them there is nothing to break. */
+    /**
+     * Waits until the system serves, and for an acknowledgement of every client; without them there is nothing to
+     * break.
+     */
     boolean warm(Load load) {
         use(load);
         servedFrom = cluster.now();
@@ -96,8 +99,8 @@ final class Readiness {
     }
 
     /**
-     * A node that has missed the founding of its cluster votes only when a leader has lasted for a while. A fault before that would find a cluster of
-     * fewer nodes, which is not the setting's doing.
+     * A node that has missed the founding of its cluster votes only when a leader has lasted for a while. A fault
+     * before that would find a cluster of fewer nodes, which is not the setting's doing.
      *
      * @return whether all vote in time; else the trial does not count
      */

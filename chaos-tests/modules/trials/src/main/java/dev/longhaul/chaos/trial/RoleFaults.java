@@ -1,5 +1,6 @@
 package dev.longhaul.chaos.trial;
 
+import dev.longhaul.chaos.input.Settings;
 import dev.longhaul.regions.NodeRole;
 import dev.longhaul.regions.World;
 import dev.longhaul.results.figure.run.FaultStandard;
@@ -27,10 +28,20 @@ public final class RoleFaults {
 
     /** Returns the required faults of a descriptor. Those that its failovers should cover come last. */
     List<RequiredFault> all() {
+        if (onlySites()) {
+            return standard.siteLosses();
+        }
         List<Hit> some = failovers(false);
         List<Hit> all = failovers(true);
         return standard.faults().stream().sorted(Comparator.comparing((RequiredFault one) -> one.isCoveredBy(some))
                 .thenComparing(one -> one.isCoveredBy(all))).toList();
+    }
+
+    /** The built-in node and a short run need no more than an enforced RTO does. */
+    boolean onlySites() {
+        return trials.isBuiltIn()
+                || trials.settings().find(Settings.TRIALS).filter(count -> count < LeaderFault.DEFAULT_TRIALS)
+                        .isPresent();
     }
 
     /** Returns how many role faults a descriptor needs beside its failovers. */

@@ -14,6 +14,7 @@ import dev.longhaul.results.figure.run.RequiredFault;
 import dev.longhaul.results.record.FaultRecord;
 import dev.longhaul.results.record.ManualStep;
 import dev.longhaul.results.record.TrialKind;
+import dev.longhaul.results.verdict.Goals;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -38,19 +39,25 @@ public record ServiceFaultTrial(TrialKind kind, Function<Target, Fault> fault, T
     /** An operator promotes a replica only if writes have stopped for this long. */
     private static final long OPERATOR_PATIENCE = 3 * Trials.SECOND;
 
-    /** A run that the user has narrowed gets no faults that it did not ask for. */
+    /** A run that the user has narrowed gets no faults that it did not ask for, unless it enforces the RTO. */
     private static int roleFaults(Configuration configuration) {
         RunConfig config = configuration.config();
         SystemChoice system = configuration.system();
+        if (!config.get(Settings.LOAD) || !TrialType.Need.CLIENTS.isMet(configuration)
+                || system.traits().faultsServices() || config.installation().isPresent()) {
+            return 0;
+        }
+        RoleFaults required = new RoleFaults(configuration.trials());
         boolean losesRegions = config.faults().contains(TrialKind.REGION_LOSS);
+        boolean mayLoseRegions = losesRegions || !config.values().has(Settings.FAULTS);
+        if (required.onlySites()) {
+            boolean reference = system.isOwnNode() && !config.systems().stream().allMatch(SystemChoice::isOwnNode);
+            return Goals.of(config.objectives()).enforced() && mayLoseRegions && !reference ? required.all().size() : 0;
+        }
         boolean allFaults = config.faults().containsAll(List.of(TrialKind.KILL, TrialKind.CUT_OFF))
-                && (losesRegions || !config.values().has(Settings.FAULTS)
-
-                        || !TrialType.Need.SEVERAL_REGIONS.isMet(configuration));
-        boolean wanted = allFaults && LeaderFault.failovers(configuration) >= LeaderFault.DEFAULT_TRIALS
-                && config.get(Settings.LOAD) && TrialType.Need.CLIENTS.isMet(configuration);
-        return wanted && !system.isOwnNode() && !system.traits().faultsServices() && config.installation().isEmpty()
-                ? new RoleFaults(configuration.trials()).count(losesRegions)
+                && (mayLoseRegions || !TrialType.Need.SEVERAL_REGIONS.isMet(configuration));
+        return allFaults && LeaderFault.failovers(configuration) >= LeaderFault.DEFAULT_TRIALS
+                ? required.count(losesRegions)
                 : 0;
     }
 

@@ -25,6 +25,7 @@ final class TrialSteps implements SchedulePlayer.Hands {
     private final Readiness readiness;
     private final RecoveryWatch recovery;
     private final ProbeWatch probes;
+    private final OldLeaderWatch oldLeader;
     private final ApplicationWatch application;
     private final TrialFaults faults;
     private final TrialLinks links;
@@ -43,6 +44,7 @@ final class TrialSteps implements SchedulePlayer.Hands {
         readiness = new Readiness(cluster, trials, outcome);
         recovery = new RecoveryWatch(cluster, trials);
         probes = new ProbeWatch(cluster);
+        oldLeader = new OldLeaderWatch(cluster);
         application = new ApplicationWatch(cluster, trials);
         faults = new TrialFaults(cluster, outcome, recovery, application);
         links = new TrialLinks(cluster, outcome);
@@ -59,6 +61,10 @@ final class TrialSteps implements SchedulePlayer.Hands {
 
     ProbeWatch probes() {
         return probes;
+    }
+
+    OldLeaderWatch oldLeader() {
+        return oldLeader;
     }
 
     ApplicationWatch application() {
@@ -237,11 +243,13 @@ final class TrialSteps implements SchedulePlayer.Hands {
         }
         leader = cluster.aimedAt().leader();
         from = injected.inEffect();
+        oldLeader.faultBegan(injected);
         return Optional.of(new ActiveFault(cluster, trials, this, injected));
     }
 
     /** Ends the measured window now. */
     void end() {
+        oldLeader.stop();
         to = cluster.now();
         links.endWindow();
     }

@@ -5,7 +5,7 @@ import dev.longhaul.results.figure.run.WriteLatency;
 import java.util.Comparator;
 import java.util.Optional;
 
-/** The writes of one route that failed while latency was measured. A median of acknowledged writes hides them. */
+/** The writes of one route that failed while latency was measured.  A median can hide them. */
 public record FailedWrites(long count, long total) {
     private static final double NOTABLE = 0.05;
 
@@ -17,7 +17,7 @@ public record FailedWrites(long count, long total) {
 
     private static FailedWrites of(WriteLatency route) {
         long failed = route.refused() + route.unknown();
-        return new FailedWrites(failed, failed + route.moved() + route.latency().n());
+        return new FailedWrites(failed, failed + route.moved() + route.latency().observedCount());
     }
 
     private double share() {

@@ -36,7 +36,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
-import java.util.stream.LongStream;
 import java.util.stream.Stream;
 
 /**
@@ -65,14 +64,17 @@ public final class FigureSet {
     private List<ProcedureRun> procedures;
 
     /**
-     * The periods in which two nodes claimed leadership.
+     * The periods with two leaders.
      *
      * @param trials valid trials that were watched for two leaders
-     * @param stale durations of the periods with leaders of different terms
+     * @param tested those of them in which a client could reach an old leader
+     * @param served durations of the periods in which two nodes answered as leader
+     * @param stale durations of the periods in which two nodes of different terms had the role of leader
      * @param sameTerm periods with two leaders of one term, which are safety violations
      * @param servedByStaleLeader what the older leader answered in these periods
      */
-    public record TwoLeaders(int trials, Sample stale, int sameTerm, ClientView.Outcomes servedByStaleLeader) {}
+    public record TwoLeaders(int trials, int tested, Sample served, Sample stale, int sameTerm,
+            ClientView.Outcomes servedByStaleLeader) {}
 
     /**
      * Acknowledged writes that a later read did not find.
@@ -272,7 +274,7 @@ public final class FigureSet {
     }
 
     FigureValue recoveryTime(RecoveryTimes.Stage stage) {
-        return Optional.of(FigureValue.of(Targets.pooled(result.targets().faults(), FaultRow::recovery)))
+        return Optional.of(FigureValue.of(Targets.pooled(result.targets().faults(), FaultRow::recoveryTime)))
                 .filter(any -> stage == RecoveryTimes.Stage.SERVICE && hidesElections())
                 .filter(FigureValue::measured).map(value -> value.with("all faults"))
                 .or(() -> recovery(stage).map(times -> FigureValue.of(times.times(stage))
@@ -280,17 +282,12 @@ public final class FigureSet {
                 .orElse(FigureValue.NONE);
     }
 
-    /** Nothing is known about split-brain unless Longhaul has seen a leader. */
     FigureValue splitBrain() {
-        return Optional.of(result.targets()).filter(project -> project.leaderSeen() && !project.faults().isEmpty())
-                .map(project -> FigureValue
-                        .of(Sample.of(LongStream.of(project.splitBrain()).filter(time -> time > 0)),
-                                project.faults().size())
-                        .with("by leader polls every 100 ms"))
-                .orElseGet(() -> clients.stream().allMatch(ClientResults::seenToLead)
-                        ? FigureValue.of(twoLeaders().stale(), twoLeaders().trials())
-                                .with(twoLeaders().stale().isEmpty() ? "" : "stale leader")
-                        : FigureValue.NONE);
+        TwoLeaders two = twoLeaders();
+        if (two.tested() == 0) {
+            return two.trials() == 0 ? ofLeader(FigureValue.NONE) : FigureValue.NONE.with(Figures.NOT_TESTED);
+        }
+        return FigureValue.of(two.served(), two.tested());
     }
 
     Sample revocationDelay() {
@@ -352,11 +349,11 @@ public final class FigureSet {
      */
     public Optional<SpuriousElections> spuriousElections() {
         Rate real = result.quiet().spurious();
-        return result.twin().filter(twin -> !twin.disagrees()).map(Twin::spurious)
+        return result.twin().filter(twin -> !twin.disagrees() && !result.leaderless()).map(Twin::spurious)
                 .filter(rate -> rate.nanos() > 0 && (rate.events() > 0 || real.events() == 0))
                 .map(rate -> new SpuriousElections(rate, true))
                 .or(() -> Optional.of(new SpuriousElections(real, false)).filter(any -> !result.quiet().tooShort()))
-                .filter(any -> !result.leaderless() && has(Sensor.LEADER))
+                .filter(found -> found.rate().nanos() > 0 && has(Sensor.LEADER))
                 .filter(any -> analysis.isPresent() || result.trials().containsKey(TrialKind.QUIET));
     }
 
@@ -364,6 +361,8 @@ public final class FigureSet {
     public TwoLeaders twoLeaders() {
         List<SplitBrain> all = result.splitBrain();
         return new TwoLeaders(all.stream().mapToInt(SplitBrain::trials).sum(),
+                all.stream().mapToInt(SplitBrain::tested).sum(),
+                all.stream().map(SplitBrain::served).reduce(Sample.EMPTY, Sample::plus),
                 all.stream().map(SplitBrain::windows).reduce(Sample.EMPTY, Sample::plus),
                 all.stream().mapToInt(SplitBrain::sameTerm).sum(),
                 duringSplitBrain().atOldLeader());

@@ -23,6 +23,9 @@ import java.util.stream.Stream;
  * figure also appears in the summary tables of the console and the pages.
  */
 public final class Figures {
+    /** The note of a figure that no trial could have shown. */
+    public static final String NOT_TESTED = "not tested";
+
     private static final List<Figure> ALL = new ArrayList<>();
     private static final List<Figure> HEADLINE = new ArrayList<>();
     private static final List<TrialKind> FAULTS = List.of(TrialKind.KILL, TrialKind.CUT_OFF, TrialKind.REGION_LOSS);
@@ -56,13 +59,13 @@ public final class Figures {
             Statistic.MEDIAN, Sensor.REQUESTS, Scope.of("slowest region"), set -> FigureValue.of(set.writeLatency())
                     .with(FailedWrites.of(set.result()).map(FailedWrites::note).orElse(""))));
     public static final Figure SPURIOUS_ELECTIONS = headline(new Figure("spurious-elections", "Spurious elections",
-            "elections that replaced a healthy leader in steady state", Statistic.EVENTS, Sensor.LEADER, Scope.ALL,
+            "elections in steady state that Longhaul did not cause", Statistic.EVENTS, Sensor.LEADER, Scope.ALL,
             set -> set.spuriousElections().map(found -> FigureValue.of(found.rate(), found.simulated()))
                     .orElse(FigureValue.NONE)));
     public static final Figure SPLIT_BRAIN = headline(new Figure("split-brain", "Split-brain",
-            "longest time for which an old leader kept its role after a new leader was elected", Statistic.MAXIMUM,
+            "longest time for which an old leader served requests after a new leader was elected", Statistic.MAXIMUM,
             Sensor.LEADER,
-            Scope.ALL, set -> set.ofLeader(set.splitBrain())));
+            Scope.ALL, FigureSet::splitBrain));
     public static final Figure LOST_WRITES = headline(new Figure("lost-writes", "Lost writes",
             "acknowledged writes that a later read did not find, of those that were checked", Statistic.TOTAL,
             Sensor.READ_BACK,
@@ -183,11 +186,18 @@ public final class Figures {
         Set<String> labels = Stream.of(elsewhere).map(Figure::label).collect(Collectors.toCollection(HashSet::new));
         List<Figure> columns = new ArrayList<>();
         for (Figure figure : HEADLINE) {
-            if (rows.stream().anyMatch(row -> row.get(figure).measured()) && labels.add(figure.label())) {
+            if (rows.stream().anyMatch(row -> isShown(figure, row)) && labels.add(figure.label())) {
                 columns.add(figure);
             }
         }
         return columns;
+    }
+
+    /** After a partition, a missing column would suggest that there was no split-brain. */
+    private static boolean isShown(Figure figure, FigureSet row) {
+        FigureValue value = row.get(figure);
+        return value.measured() || value.note().equals(NOT_TESTED) && row.result().splitBrain().stream()
+                .anyMatch(split -> split.kind() == TrialKind.CUT_OFF && split.trials() > 0);
     }
 
     /** Returns the write downtime after any fault, registered or not. */

@@ -4,6 +4,7 @@ import dev.longhaul.results.figure.run.CellResult;
 import dev.longhaul.results.figure.run.Disturbance;
 import dev.longhaul.results.figure.run.Recovery;
 import dev.longhaul.results.figure.run.SimulatedCells;
+import dev.longhaul.results.figure.run.SplitBrain;
 import dev.longhaul.results.figure.run.TrialCount;
 import dev.longhaul.results.figure.statistics.Estimate;
 import dev.longhaul.results.figure.statistics.Proportion;
@@ -95,9 +96,8 @@ public final class SweepFigures {
         return result.trials().values().stream().mapToInt(count).sum();
     }
 
-    /** Returns the longest period with a stale leader, or 0 if there was none. */
-    public long longestStaleLeader() {
-        return result.splitBrain().stream().flatMap(split -> split.windows().max().stream())
-                .max(Comparator.naturalOrder()).orElse(0L);
+    /** Returns the periods in which an old leader kept its role. */
+    public Sample staleLeaders() {
+        return result.splitBrain().stream().map(SplitBrain::windows).reduce(Sample.EMPTY, Sample::plus);
     }
 }

@@ -53,7 +53,7 @@ public record SysctlEffect(Cell fast, Cell slow, Optional<Stage> stage, TrialKin
         List<Long> lengths = new ArrayList<>();
         for (RecoveryTimes one : fast.recoveries()) {
             one.sameLength(slow.recoveries()).ifPresent(other -> {
-                pairs.add(new Pair(one.times(stage), other.times(stage)));
+                pairs.add(new Pair(one.observed(stage), other.observed(stage)));
                 lengths.add(one.length());
             });
         }

@@ -149,14 +149,18 @@ public enum FaultNature {
         return leader != Leader.MAY_STAY && leader != Leader.ENDS_WHEN_IT_WRITES;
     }
 
+    /** Returns whether a leader that it hits keeps running, but loses contact with the other nodes. */
+    public boolean partitionsTheLeader() {
+        return leader == Leader.CUT_OFF || leader == Leader.CUT_OFF_ONE_WAY;
+    }
+
     /** The same in a cluster where only the nodes in {@code voting} count toward a quorum. */
     public boolean takesTheLeader(List<Integer> hit, List<Integer> voting) {
         return takesTheLeader(hit.size(), hit.stream().filter(voting::contains).count(), voting.size());
     }
 
     private boolean takesTheLeader(int hit, long votesHit, int votes) {
-        boolean runs = leader == Leader.CUT_OFF || leader == Leader.CUT_OFF_ONE_WAY;
-        return takesTheLeader() && (!runs || 2 * votesHit <= votes && !isBetween(hit));
+        return takesTheLeader() && (!partitionsTheLeader() || 2 * votesHit <= votes && !isBetween(hit));
     }
 
     /** Whether clients that have no other node near them are cut off with so many nodes. */

@@ -46,7 +46,11 @@ public record Probe(long t, String cluster, String trial, String client, Kind ki
         /** Logs in because the system has rejected the clients' token. The reason is the status of that rejection. */
         SESSION,
         /** Checks an endpoint or a recovery, or prepares a delete. It is part of no figure. */
-        CHECK;
+        CHECK,
+        /** The only write of its key, sent to a partitioned leader whoever leads by then. */
+        OLD_LEADER_WRITE,
+        /** Asks that node for a key. The reason is "not found" if a linearizable read missed it. */
+        OLD_LEADER_READ;
 
         /** Returns the kind that stands for all probes whose outages are found together with this one's. */
         public Kind series() {
@@ -61,6 +65,11 @@ public record Probe(long t, String cluster, String trial, String client, Kind ki
         /** Returns whether such probes count toward write downtime. */
         public boolean changesData() {
             return series() == WRITE || this == UPDATE || this == DELETE;
+        }
+
+        /** Returns whether such probes stay with a partitioned leader. They measure split-brain, and no downtime. */
+        public boolean staysWithOldLeader() {
+            return this == OLD_LEADER_WRITE || this == OLD_LEADER_READ;
         }
     }
 
@@ -116,9 +125,10 @@ public record Probe(long t, String cluster, String trial, String client, Kind ki
 
     /** Returns this probe in the form that measurements and violations share with the workload's requests. */
     public Operation request() {
-        String op = kind == Kind.DELETE ? "delete" : kind.changesData() ? "put" : "get";
+        boolean writesItsKey = writes() || kind == Kind.OLD_LEADER_WRITE;
+        String op = kind == Kind.DELETE ? "delete" : kind.changesData() || writesItsKey ? "put" : "get";
         return new Operation(t, cluster, trial, client, PROCESS, op, key,
-                writes() || result == Result.RETURNED ? key : value,
+                writesItsKey || result == Result.RETURNED ? key : value,
                 result == Result.FAILED ? Operation.Outcome.UNKNOWN : Operation.Outcome.OK, t, end, node, 0, 0,
                 RunEvent.NO_LEADER);
     }

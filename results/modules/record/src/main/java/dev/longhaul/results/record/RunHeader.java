@@ -121,6 +121,15 @@ public record RunHeader(int format, String id, String startedAt, String command,
                 harnessFailures, backendDescription, settings, inputs, origins);
     }
 
+    /** Returns this header with some objectives added or replaced. */
+    public RunHeader withObjectives(Map<String, Long> changed) {
+        Map<String, Long> all = new TreeMap<>(objectives);
+        all.putAll(changed);
+        return new RunHeader(format, id, startedAt, command, seed, backend, backendReason, backendFacts, worlds,
+                systems, cells, all, machine, versions, status, exitCode, wall, insideTrials, earlierRuns,
+                harnessFailures, backendDescription, settings, inputs, origins);
+    }
+
     public RunHeader withHarnessFailures(List<HarnessFailure> others) {
         return new RunHeader(format, id, startedAt, command, seed, backend, backendReason, backendFacts, worlds,
                 systems, cells, objectives, machine, versions, status, exitCode, wall, insideTrials, earlierRuns,

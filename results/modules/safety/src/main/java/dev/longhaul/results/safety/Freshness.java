@@ -38,6 +38,7 @@ final class Freshness {
     Freshness(Predicate<String> others, ProbeWrites probes) {
         this.probes = probes;
         probes.addTo(lost);
+        probes.staleReads().forEach(stale::examinedViolation);
         this.others = others;
     }
 

@@ -7,6 +7,7 @@ import dev.longhaul.results.record.Probe.Result;
 import dev.longhaul.results.record.RunLine;
 import dev.longhaul.results.safety.answer.CheckResult;
 import dev.longhaul.results.safety.answer.Violation;
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
@@ -25,6 +26,7 @@ public final class ProbeWrites {
             Result.UNREADABLE);
 
     private final Map<List<String>, Tally> trials = new HashMap<>();
+    private final List<Violation> staleReads = new ArrayList<>();
     private final List<Write> writes;
     private final List<FaultRecord> faults;
 
@@ -85,7 +87,8 @@ public final class ProbeWrites {
         this.faults = faults;
         Map<List<String>, Write> byKey = new LinkedHashMap<>();
         probes.stream().filter(probe -> probe.writes() || probe.kind() == Probe.Kind.DELETE
-                || probe.kind() == Probe.Kind.READ_BACK).sorted(Comparator.comparingLong(Probe::end))
+                || probe.kind() == Probe.Kind.READ_BACK || probe.kind().staysWithOldLeader())
+                .sorted(Comparator.comparingLong(Probe::end))
                 .forEach(probe -> accept(probe, byKey));
         writes = List.copyOf(byKey.values());
         for (Write write : writes) {
@@ -110,8 +113,9 @@ public final class ProbeWrites {
         Write write = byKey.get(key);
         if (probe.kind() == Probe.Kind.OVERWRITE) {
             tally(probe.cluster(), probe.trial()).capped = true;
-        } else if ((probe.kind() == Probe.Kind.WRITE || probe.kind() == Probe.Kind.DELETE)
-                && probe.result() == Result.OK) {
+        } else if (probe.kind() == Probe.Kind.OLD_LEADER_READ) {
+            checkFreshness(probe, write);
+        } else if (probe.kind() != Probe.Kind.READ_BACK && probe.result() == Result.OK) {
             byKey.put(key, new Write(probe));
         } else if (write != null && DAMAGED.contains(probe.result())) {
             write.missed = write.missed == null ? probe : write.missed;
@@ -124,6 +128,19 @@ public final class ProbeWrites {
             write.missed = null;
             write.failed = null;
         }
+    }
+
+    private void checkFreshness(Probe read, Write write) {
+        boolean missed = read.result() == Result.OK && read.reason().equals(Probe.NOT_FOUND);
+        if (missed && write != null && write.probe.end() < read.t()) {
+            staleReads.add(Violation.of(Violation.Kind.STALE_READ, "a partitioned leader did not find key " + read.key()
+                    + " after its write had been acknowledged", write.probe.request(), read.request()));
+        }
+    }
+
+    /** Returns the linearizable reads at a partitioned leader that missed an acknowledged write. */
+    List<Violation> staleReads() {
+        return staleReads;
     }
 
     /** If only the cluster's last read-back shows a loss, the earliest fault that can have caused it gets the blame. */

@@ -36,21 +36,20 @@ public final class Applicability {
 
     /** Returns whether an objective is about leaders, and so meant for the other systems of the run. */
     boolean isForOthers(Criterion objective, Cell cell) {
-        return lacksLeader(objective, cell) && !run.has(cell, SystemTrait.HIDDEN_ELECTIONS)
+        return lacksLeader(objective, cell)
                 && cells().anyMatch(other -> !lacksLeader(objective, other) && !isReference(other));
     }
 
+    /** The leader polls of a Compose project show its elections, if it has any. */
     private boolean lacksLeader(Criterion objective, Cell cell) {
-        return run.leaderless(cell) && (objective == Criterion.SPURIOUS_ELECTIONS
-                || objective == Criterion.TIME_TO_LEADER && !run.has(cell, SystemTrait.HIDDEN_ELECTIONS));
+        return run.leaderless(cell) && !run.has(cell, SystemTrait.HIDDEN_ELECTIONS)
+                && (objective == Criterion.SPURIOUS_ELECTIONS || objective == Criterion.TIME_TO_LEADER);
     }
 
     /** Returns why the run cannot measure an objective in a configuration. */
     public Optional<String> obstacle(Criterion objective, Cell cell) {
         if (lacksLeader(objective, cell)) {
-            return Optional.of(run.has(cell, SystemTrait.HIDDEN_ELECTIONS)
-                    ? "Longhaul cannot see the elections of a Compose project or chart"
-                    : "the system has no leader");
+            return Optional.of("the system has no leader");
         }
         Optional<String> missing = Optional.ofNullable(objective.needs).flatMap(needs -> needs(cell,
                 needs.trials().or(kind -> needs == Criterion.Needs.FAILOVERS && kind == TrialKind.REGION_LOSS

@@ -14,6 +14,7 @@ import dev.longhaul.results.figure.statistics.Sample;
 import dev.longhaul.results.figure.trial.TrialResult;
 import dev.longhaul.results.record.FaultNature;
 import dev.longhaul.results.record.FaultRecord;
+import dev.longhaul.results.record.Probe;
 import dev.longhaul.results.record.RunHeader;
 import dev.longhaul.results.record.TrialKind;
 import dev.longhaul.results.verdict.CriterionResult.Outcome;
@@ -59,16 +60,17 @@ public record Confidence(List<Claim> claims) {
      * @param undecided trials that ended too early to tell; they support neither {@code MET} nor {@code MISSED}
      * @param observed the times that the objective limits
      * @param discarded how many of the misses and of the undecided trials were discarded
+     * @param failing for the RTO, the requests behind the longest wait
      */
     public record Claim(Criterion objective, List<TrialKind> kinds, int trials, int misses, int undecided,
-            Sample observed, int discarded) {
+            Sample observed, int discarded, Optional<Downtime.Failing> failing) {
         public Claim {
             kinds = List.copyOf(kinds);
         }
 
         public Claim(Criterion objective, List<TrialKind> kinds, int trials, int misses, int undecided,
                 Sample observed) {
-            this(objective, kinds, trials, misses, undecided, observed, 0);
+            this(objective, kinds, trials, misses, undecided, observed, 0, Optional.empty());
         }
 
         /** Returns what the trials showed. A single miss is a miss, whatever it proves about the rate. */
@@ -77,6 +79,11 @@ public record Confidence(List<Claim> claims) {
                 return misses > 0 ? Outcome.MISSED : Outcome.NOT_MEASURED;
             }
             return status() == Status.MET ? Outcome.CONFIRMED : undecided > 0 ? Outcome.UNDECIDED : Outcome.MET;
+        }
+
+        /** Returns the requests that waited longest, unless they were writes, which most figures are about. */
+        public Optional<Downtime.Failing> otherRequests() {
+            return failing.filter(requests -> requests.kind() != Probe.Kind.WRITE);
         }
 
         /** Returns whether a pass needs this claim confirmed. The RTO needs that only for the main faults. */
@@ -151,7 +158,10 @@ public record Confidence(List<Claim> claims) {
     }
 
     /** The longest wait of one trial. */
-    private record Evidence(Wait longest, boolean discarded) {
+    private record Evidence(Wait longest, boolean discarded, Optional<Downtime.Failing> failing) {
+        Evidence(Wait longest, boolean discarded) {
+            this(longest, discarded, Optional.empty());
+        }
         /** Only a valid failure with punctual clients can meet the RTO. Any trial counts if it may have missed it. */
         static Optional<Evidence> of(Downtime trial, long rto, Disruptions all) {
             boolean failure = Downtime.measures(trial.trial().kind());
@@ -161,7 +171,7 @@ public record Confidence(List<Claim> claims) {
                     .map(wait -> wait.censoredIf(exact && trial.blind()))
                     .filter(wait -> exact || wait.upper() > rto || failure && !wait.over() && !trial.trial().valid()
                             && (trial.trial().cause().finished() || wait.most() > usual(trial, all)))
-                    .map(wait -> new Evidence(wait, !trial.trial().valid()));
+                    .map(wait -> new Evidence(wait, !trial.trial().valid(), Optional.of(trial.longestFailing())));
         }
 
         /** A run can stop in the middle of an ordinary failover, which says nothing against the RTO. */
@@ -186,7 +196,8 @@ public record Confidence(List<Claim> claims) {
                     : wait.lowerBound());
         }
         return new Claim(Criterion.RTO, List.of(fault), trials.size(), misses, undecided, longest,
-                (int) trials.stream().filter(Evidence::discarded).count());
+                (int) trials.stream().filter(Evidence::discarded).count(), trials.stream()
+                        .max(Comparator.comparingLong(trial -> trial.longest.most())).flatMap(Evidence::failing));
     }
 
     private static Claim rpo(Lost lost, List<TrialKind> faults, Goals goals) {

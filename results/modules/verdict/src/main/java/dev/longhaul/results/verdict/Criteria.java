@@ -1,6 +1,7 @@
 package dev.longhaul.results.verdict;
 
 import dev.longhaul.results.figure.FigureSet;
+import dev.longhaul.results.figure.Figures;
 import dev.longhaul.results.figure.ScenarioFigures;
 import dev.longhaul.results.figure.downtime.Cause;
 import dev.longhaul.results.figure.run.FaultRow;
@@ -13,7 +14,6 @@ import dev.longhaul.results.figure.statistics.Proportion;
 import dev.longhaul.results.figure.statistics.Sample;
 import dev.longhaul.results.figure.tolerance.Forecast;
 import dev.longhaul.results.figure.tolerance.ObservedRate;
-import dev.longhaul.results.figure.tolerance.Tolerance;
 import dev.longhaul.results.figure.trial.TrialResult;
 import dev.longhaul.results.record.Cell;
 import dev.longhaul.results.record.DisturbanceKind;
@@ -25,6 +25,7 @@ import dev.longhaul.results.verdict.Confidence.Claim;
 import dev.longhaul.results.verdict.Criterion.Role;
 import dev.longhaul.results.verdict.CriterionResult.Limit;
 import dev.longhaul.results.verdict.CriterionResult.Outcome;
+import dev.longhaul.results.verdict.CriterionResult.Silence;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -58,40 +59,9 @@ final class Criteria {
     Evaluation evaluate(FigureSet figures, Confidence confidence) {
         Evaluation measured = new TuningCriteria(figures.result(), Objectives.of(run.objectives())).evaluate();
         Cell cell = measured.cell();
-        List<CriterionResult> results = new ArrayList<>(List.of(safety(measured)));
-        schedules(cell).ifPresent(results::add);
-        figures.disruptions().unrecovered().stream().limit(1).forEach(trial -> results
-                .add(CriterionResult.of(Criterion.RECOVERS, Outcome.MISSED).with(Outcome.MISSED, trial.problem())));
-        givenUp(cell).ifPresent(results::add);
-        measured.results().stream().filter(one -> one.criterion().role() == Role.REQUIREMENT)
-                .filter(one -> tuning || !scenario && countsForProduct(one, figures, confidence)).forEach(results::add);
-        if (!tuning) {
-            results.add(CriterionResult.of(Criterion.DOWNTIME_OBSERVED,
-                    observed(confidence) && confidence.claims().stream().noneMatch(
-                            claim -> claim.discarded() > 0 && claim.outcome() == Outcome.UNDECIDED)
-                                    ? Outcome.CONFIRMED
-                                    : Outcome.UNDECIDED));
-            uncheckedWrites(figures).ifPresent(results::add);
-            if (!scenario) {
-                CoverageRule.of(run, figures.result(), goals).ifPresent(results::add);
-            }
-            faultFreeFailures(figures, cell).ifPresent(results::add);
-        }
-        for (Criterion objective : Criterion.values()) {
-            boolean chosen = Criterion.chosen(run).contains(objective) && !plan.isAddedControl(cell);
-            if (objective.role() == Role.SERVICE_OBJECTIVE && (chosen || isServiceDefault(objective, cell))) {
-                results.add(applied(service(objective, confidence, cell, chosen), cell));
-            } else if (objective.role() == Role.TUNING_OBJECTIVE && chosen) {
-                results.add(applied(tuning(measured, objective, figures)
-                        .or(() -> ApplicationObjectives.judge(analysis.run(), cell, objective))
-                        .or(() -> objective.figure().map(figure -> CriterionResult.of(objective,
-                                figure.estimate(figures.get(figure)), run.objectives().get(objective.key()))))
-                        .orElse(CriterionResult.of(objective, Outcome.NOT_MEASURED))
-                        .with(new Limit(run.objectives().get(objective.key()), true, true)), cell));
-            } else if (objective.role() == Role.TUNING_OBJECTIVE && tuning) {
-                tuning(measured, objective, figures).ifPresent(results::add);
-            }
-        }
+        List<CriterionResult> results = requirements(measured, figures, confidence);
+        Stream.of(Criterion.values()).filter(Criterion::isObjective)
+                .forEach(objective -> objective(objective, measured, figures, confidence).ifPresent(results::add));
         results.replaceAll(one -> one.criterion() == Criterion.SPURIOUS_ELECTIONS ? withExposure(one, figures) : one);
         results.replaceAll(one -> withEvidence(one, figures, cell));
         results.replaceAll(one -> enforced(one, cell));
@@ -99,10 +69,58 @@ final class Criteria {
         Proportion tested = targets.coverage();
         results.replaceAll(result -> scenario || targets.required().isEmpty() ? result : covered(result, tested));
         // An outage or an exit without a known cause keeps a pass provisional.
-        return new Evaluation(figures.result(), results,
+        return new Evaluation(figures.result(), scenario ? results : SiteRule.apply(analysis, cell, results),
                 (!tuning || measured.verdict() == Status.PASS)
                         && figures.disruptions().outages(Cause.Type.UNKNOWN).isEmpty()
                         && figures.disruptions().exits().isEmpty());
+    }
+
+    private List<CriterionResult> requirements(Evaluation measured, FigureSet figures, Confidence confidence) {
+        Cell cell = measured.cell();
+        List<CriterionResult> results = new ArrayList<>(List.of(safety(measured)));
+        schedules(cell).ifPresent(results::add);
+        figures.disruptions().unrecovered().stream().limit(1).forEach(trial -> results
+                .add(CriterionResult.of(Criterion.RECOVERS, Outcome.MISSED).with(Outcome.MISSED, trial.problem())));
+        givenUp(cell).ifPresent(results::add);
+        measured.results().stream().filter(one -> one.criterion().role() == Role.REQUIREMENT)
+                .filter(one -> tuning || !scenario && countsForProduct(one, figures, confidence)).forEach(results::add);
+        if (!scenario) {
+            CoverageRule.of(run, figures.result(), goals).ifPresent(results::add);
+        }
+        if (!tuning) {
+            results.add(CriterionResult.of(Criterion.DOWNTIME_OBSERVED,
+                    observed(confidence) && confidence.claims().stream().noneMatch(
+                            claim -> claim.discarded() > 0 && claim.outcome() == Outcome.UNDECIDED)
+                                    ? Outcome.CONFIRMED
+                                    : Outcome.UNDECIDED));
+            uncheckedWrites(figures).ifPresent(results::add);
+            faultFreeFailures(figures, cell).ifPresent(results::add);
+        }
+        return results;
+    }
+
+    /** Returns the result of an objective, if the configuration is judged by it. */
+    private Optional<CriterionResult> objective(Criterion objective, Evaluation measured, FigureSet figures,
+            Confidence confidence) {
+        Cell cell = measured.cell();
+        boolean chosen = Criterion.chosen(run).contains(objective) && !plan.isAddedControl(cell);
+        if (objective.role() == Role.SERVICE_OBJECTIVE) {
+            return chosen || isServiceDefault(objective, cell)
+                    ? Optional.of(applied(service(objective, confidence, cell, chosen), cell))
+                    : Optional.empty();
+        }
+        Optional<CriterionResult> found = tuning(measured, objective, figures);
+        if (chosen) {
+            long limit = run.objectives().get(objective.key());
+            return Optional.of(applied(found.or(() -> ApplicationObjectives.judge(analysis.run(), cell, objective))
+                    .or(() -> objective.figure()
+                            .map(figure -> CriterionResult.of(objective, figure.estimate(figures.get(figure)), limit)))
+                    .orElse(CriterionResult.of(objective, Outcome.NOT_MEASURED)).with(new Limit(limit, true, true)),
+                    cell));
+        }
+        // A product's steady state is too short to meet the limit on elections, but long enough to miss it.
+        return found.filter(result -> tuning || objective == Criterion.SPURIOUS_ELECTIONS && result.missed()
+                && !result.simulated());
     }
 
     /** A configuration that does not work misses every objective, so it fails a run that enforces them. */
@@ -159,8 +177,10 @@ final class Criteria {
             return result;
         }
         long byTimers = figures.result().cell().own() ? Math.max(0, figures.result().toleratedPause()) : 0;
-        return result.conditionalOn(
-                figures.tolerances().get(DisturbanceKind.SILENCE).map(Tolerance::low).orElse(byTimers));
+        boolean simulated = run.backendDescription().simulated() || figures.get(Figures.TOLERANCE).simulated();
+        String source = simulated ? Finding.SIMULATED : "";
+        return result.conditionalOn(figures.tolerances().get(DisturbanceKind.SILENCE)
+                .map(found -> new Silence(found.low(), source)).orElse(new Silence(byTimers, Silence.COMPUTED)));
     }
 
     /**

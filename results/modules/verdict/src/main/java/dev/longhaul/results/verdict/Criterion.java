@@ -35,6 +35,8 @@ public enum Criterion {
     DOWNTIME_OBSERVED("downtimeObserved", Role.REQUIREMENT, null),
     /** Every acknowledged probe write could be read back. Only a doubt is listed. */
     WRITES_CHECKED("writesChecked", Role.REQUIREMENT, null),
+    /** Each site was lost, as an enforced RTO requires. Only a doubt is listed. */
+    SITES_TESTED("sitesTested", Role.REQUIREMENT, null),
     RTO("rto", Role.SERVICE_OBJECTIVE, null, Needs.FAULTS),
     RPO("rpo", Role.SERVICE_OBJECTIVE, null, Needs.FAULTS),
     REVOCATION("revocation", Role.SERVICE_OBJECTIVE, null,
@@ -104,7 +106,7 @@ public enum Criterion {
     }
 
     /** Returns the evidence without which an objective is not measured. */
-    Sensor sensor() {
+    public Sensor sensor() {
         return switch (this) {
             case SPURIOUS_ELECTIONS, TIME_TO_LEADER -> Sensor.LEADER;
             case RPO -> Sensor.READ_BACK;

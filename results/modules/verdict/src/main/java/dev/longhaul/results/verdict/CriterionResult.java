@@ -2,9 +2,9 @@ package dev.longhaul.results.verdict;
 
 import dev.longhaul.results.figure.statistics.Estimate;
 import dev.longhaul.results.verdict.Confidence.Claim;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
-import java.util.OptionalLong;
 
 /**
  * How one configuration fared against one criterion.
@@ -14,10 +14,10 @@ import java.util.OptionalLong;
  * @param figure the evidence, if the criterion has a {@link Criterion#figure() figure}
  * @param obstacle why the run could not measure or decide an objective, or what did not recover; otherwise empty
  * @param tolerated if the limit on spurious elections depends on the sites: the longest silence that causes no
- *            election in nanoseconds, or 0 if that is unknown
+ *            election
  */
 public record CriterionResult(Criterion criterion, Outcome outcome, Limit limit, Optional<Finding> finding,
-        List<Claim> claims, Estimate figure, String obstacle, OptionalLong tolerated) {
+        List<Claim> claims, Estimate figure, String obstacle, Optional<Silence> tolerated) {
     /** From best to worst. */
     public enum Outcome {
         /** The objective is meant for other configurations of the run. */
@@ -45,9 +45,19 @@ public record CriterionResult(Criterion criterion, Outcome outcome, Limit limit,
         static final Limit NONE = new Limit(0, false, false);
     }
 
+    /**
+     * A silence of the leader.
+     *
+     * @param nanos its length, or 0 if that is unknown
+     * @param source empty if real trials measured it; otherwise {@link Finding#SIMULATED} or {@link #COMPUTED}
+     */
+    public record Silence(long nanos, String source) {
+        public static final String COMPUTED = "computed";
+    }
+
     CriterionResult(Criterion criterion, Outcome outcome, Limit limit, Optional<Finding> finding, List<Claim> claims,
             Estimate figure, String obstacle) {
-        this(criterion, outcome, limit, finding, claims, figure, obstacle, OptionalLong.empty());
+        this(criterion, outcome, limit, finding, claims, figure, obstacle, Optional.empty());
     }
 
     static CriterionResult of(Criterion criterion, Outcome outcome) {
@@ -82,9 +92,9 @@ public record CriterionResult(Criterion criterion, Outcome outcome, Limit limit,
     }
 
     /** A limit that the user set stays undecided, because a run too short to check it must not exit with 0. */
-    CriterionResult conditionalOn(long silence) {
+    CriterionResult conditionalOn(Silence silence) {
         return new CriterionResult(criterion, open() && limit.chosen ? outcome : Outcome.CONDITIONAL, limit, finding,
-                claims, figure, obstacle, OptionalLong.of(silence));
+                claims, figure, obstacle, Optional.of(silence));
     }
 
     public boolean met() {
@@ -93,6 +103,12 @@ public record CriterionResult(Criterion criterion, Outcome outcome, Limit limit,
 
     public boolean missed() {
         return outcome == Outcome.MISSED;
+    }
+
+    /** Returns the missed claim of a service objective with the longest time. */
+    public Optional<Claim> worstMiss() {
+        return claims.stream().filter(claim -> claim.misses() > 0)
+                .max(Comparator.comparingLong(claim -> claim.observed().longest()));
     }
 
     /** Returns whether the criterion applies, but the run has too little evidence to judge it. */

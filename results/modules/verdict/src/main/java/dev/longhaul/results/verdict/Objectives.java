@@ -29,8 +29,11 @@ public final class Objectives {
     public static List<Objective> of(Map<String, Long> chosen) {
         Map<Metric, Objective> result = new LinkedHashMap<>();
         result.put(Metric.SPURIOUS_PER_DAY, new Objective(Metric.SPURIOUS_PER_DAY, DAY_SPURIOUS, false));
-        result.put(Metric.TIME_TO_FIRST_WRITE, new Objective(Metric.TIME_TO_FIRST_WRITE, FIRST_WRITE, false));
-        result.put(Metric.WRITE_FACTOR, new Objective(Metric.WRITE_FACTOR, WRITE_FACTOR, false));
+        // The user's RTO replaces the default limits on downtime and latency.
+        if (!chosen.containsKey(Goals.RTO)) {
+            result.put(Metric.TIME_TO_FIRST_WRITE, new Objective(Metric.TIME_TO_FIRST_WRITE, FIRST_WRITE, false));
+            result.put(Metric.WRITE_FACTOR, new Objective(Metric.WRITE_FACTOR, WRITE_FACTOR, false));
+        }
         chosen.forEach((name, limit) -> {
             if (OF_THE_DECISION.contains(name) || !NAMES.containsKey(name)
                     && Stream.of(Criterion.values()).anyMatch(one -> one.isObjective() && one.key().equals(name))) {

@@ -71,7 +71,7 @@ final class TuningCriteria {
     /** Each target gets few trials, so one trial is enough to miss an objective. */
     private Optional<Finding> ofTargets(Objective objective) {
         Metric metric = objective.metric();
-        if (!objective.chosen() && metric != Metric.TIME_TO_FIRST_WRITE) {
+        if (!objective.chosen() && metric == Metric.WRITE_FACTOR) {
             return Optional.empty();
         }
         Targets targets = cell.targets();
@@ -79,6 +79,7 @@ final class TuningCriteria {
             case TIME_TO_FIRST_WRITE -> RealFindings.time(metric,
                     targets.worst().flatMap(worst -> worst.writes().median()), objective.limit(), "longest wait");
             case TIME_TO_LEADER -> RealFindings.median(metric, targets.timeToLeader(), objective.limit(), "");
+            case SPURIOUS_PER_DAY -> real.held(objective);
             default -> RealFindings.unmeasured(metric, objective.limit());
         });
     }

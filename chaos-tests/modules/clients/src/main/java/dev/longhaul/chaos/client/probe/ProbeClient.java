@@ -99,6 +99,11 @@ final class ProbeClient {
         transport.end();
     }
 
+    /** Sends a request to this node alone. Its answer does not affect which node the other probes ask. */
+    Handle sendTo(int node, Call call, Transport.Exchange exchange) {
+        return transport.send(node, call, plan.timeout(), exchange);
+    }
+
     private void sendWaiting() {
         List.copyOf(waiting).stream().filter(waiting::remove).forEach(Request::send);
     }

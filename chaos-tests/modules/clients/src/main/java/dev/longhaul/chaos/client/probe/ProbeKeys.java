@@ -4,8 +4,11 @@ import dev.longhaul.results.record.Probe;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
 import java.util.Random;
 import java.util.Set;
 import java.util.SplittableRandom;
@@ -29,6 +32,8 @@ final class ProbeKeys {
     /** The keys that updates have created. */
     private final Set<String> existing = new HashSet<>();
     private final Set<String> unreadable = new HashSet<>();
+    /** The latest key of each node, in the order of their acknowledgments. */
+    private final Map<Integer, String> latest = new LinkedHashMap<>();
     private BooleanSupplier hasRoom = () -> true;
     private final Set<List<Object>> served = ConcurrentHashMap.newKeySet();
     private volatile boolean full;
@@ -115,6 +120,19 @@ final class ProbeKeys {
 
     void acknowledged(String key) {
         unverified.add(key);
+    }
+
+    /** Also notes which node acknowledged the write. */
+    void acknowledged(String key, int node) {
+        acknowledged(key);
+        latest.remove(node);
+        latest.put(node, key);
+    }
+
+    /** Returns the key that any other node has acknowledged last. A partitioned node cannot have heard of it. */
+    Optional<String> latestNotAt(int node) {
+        return latest.entrySet().stream().filter(entry -> entry.getKey() != node).map(Map.Entry::getValue)
+                .reduce((earlier, later) -> later);
     }
 
     /** The delete of a key was acknowledged, so its read-back must not find it. */

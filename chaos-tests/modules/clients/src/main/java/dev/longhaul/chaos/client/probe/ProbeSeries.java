@@ -126,7 +126,7 @@ final class ProbeSeries {
             boolean served = failure.isEmpty();
             String body = reply.answer().body();
             if (served && kind == Kind.WRITE) {
-                keys.acknowledged(key);
+                keys.acknowledged(key, reply.node());
                 if (plan.application()) {
                     keys.old.acknowledged(key);
                 }

@@ -45,6 +45,7 @@ public final class Probes {
     private final List<ProbeSeries> series = new CopyOnWriteArrayList<>();
     private final List<OccasionalProbes> occasional = new CopyOnWriteArrayList<>();
     private final ProbeHistory history = new ProbeHistory();
+    private volatile Optional<OldLeaderProbes> atOldLeader = Optional.empty();
     private LoadSite site;
     private Plan plan;
     private volatile boolean running;
@@ -187,6 +188,26 @@ public final class Probes {
     /** Multiplies the rate of some regions for as long as their probes succeed promptly. */
     public void accelerate(Predicate<String> regions, double factor) {
         series.stream().filter(one -> regions.test(one.region())).forEach(one -> one.accelerate(factor));
+    }
+
+    /** Makes a client send further probes to one node, whoever leads, until {@link #leaveOldLeader}. */
+    public void stayWithOldLeader(int client, int node) {
+        thread.execute(() -> {
+            atOldLeader = Optional.of(new OldLeaderProbes(clients.get(client), node, site, plan, keys, sink));
+            atOldLeader.get().start();
+        });
+    }
+
+    /** Returns when that node last served a write or a linearizable read; 0 if it has not. */
+    public long lastServedByOldLeader() {
+        return atOldLeader.map(OldLeaderProbes::lastServed).orElse(0L);
+    }
+
+    public void leaveOldLeader() {
+        thread.execute(() -> {
+            atOldLeader.ifPresent(OldLeaderProbes::stop);
+            atOldLeader = Optional.empty();
+        });
     }
 
     /** Returns the regions with a successful write that was due since a time, or a read if the probes only read. */

@@ -94,19 +94,24 @@ final class StatusPoll implements AutoCloseable {
         contact = new Contact(true, asked, before.up() ? before.since() : asked,
                 Math.min(before.roundTrip(), at - asked));
         if (!before.up()) {
-            own = null;
             followed = null;
             journal.publish(new Up(at, cluster, journal.trial(), node));
             compareClocks();
         }
         boolean leads = answer.kind() == Answer.Kind.DONE && answer.leader() == node;
-        if (leads && own == null) {
-            own = claims.claimed(node, answer.term());
-            followed = own;
-            journal.publish(new RoleChanged(at, cluster, journal.trial(), node, Role.Leader, own.term()));
-            journal.publish(new LeaderChanged(at, cluster, journal.trial(), node, node, own.term()));
-        } else if (!leads) {
+        if (leads) {
+            lead(at, claims.claimed(node, answer.term(), Optional.ofNullable(own)));
+        } else {
             follow(at);
+        }
+    }
+
+    private void lead(long at, Claim claim) {
+        own = claim;
+        if (!claim.equals(followed)) {
+            followed = claim;
+            journal.publish(new RoleChanged(at, cluster, journal.trial(), node, Role.Leader, claim.term()));
+            journal.publish(new LeaderChanged(at, cluster, journal.trial(), node, node, claim.term()));
         }
     }
 
@@ -114,6 +119,7 @@ final class StatusPoll implements AutoCloseable {
         if (own != null) {
             journal.publish(new RoleChanged(at, cluster, journal.trial(), node, Role.Follower, own.term()));
             journal.publish(new LeaderChanged(at, cluster, journal.trial(), node, RunEvent.NO_LEADER, own.term()));
+            claims.lapsed(own);
             own = null;
         }
         Claim latest = claims.latest();
@@ -126,6 +132,9 @@ final class StatusPoll implements AutoCloseable {
     private void silent(long asked) {
         contact = new Contact(false, contact.answered(), asked, contact.roundTrip());
         journal.publish(new Down(asked, cluster, journal.trial(), node));
+        if (own != null) {
+            claims.lapsed(own);
+        }
     }
 
     /** What it finds is known no more exactly than the gap between two answers. */

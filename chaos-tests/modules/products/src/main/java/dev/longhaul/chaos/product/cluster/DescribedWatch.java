@@ -12,6 +12,7 @@ import dev.longhaul.chaos.product.log.LogReader;
 import dev.longhaul.chaos.product.log.NodeStory;
 import dev.longhaul.chaos.product.log.Sign;
 import dev.longhaul.chaos.product.request.ClusterNames;
+import dev.longhaul.results.record.Role;
 import dev.longhaul.results.record.Timeouts;
 import java.time.Duration;
 import java.util.Map;
@@ -186,7 +187,7 @@ final class DescribedWatch implements Watch {
                         Optional<HttpAnswer> response = cluster.ask(node, poll, POLL_WITHIN);
                         responded = response.isPresent();
                         response.flatMap(answer -> poll.leader().map(answer::text))
-                                .ifPresent(leader -> story.polled(cluster.named(leader), System.nanoTime()));
+                                .ifPresent(leader -> polled(story, cluster.named(leader)));
                     }
                     Thread.sleep(Math.max(1, (interval(poll) - (System.nanoTime() - begun)) / 1_000_000));
                 }
@@ -196,5 +197,17 @@ final class DescribedWatch implements Watch {
         } catch (SystemFailure | ClusterFailure over) {
             // whoever waits for the node tells what it printed, or has ended it
         }
+    }
+
+    private void polled(NodeStory story, int named) {
+        story.polled(named, System.nanoTime());
+        if (named != node && !logsStepDown()) {
+            story.disclaimed(System.nanoTime());
+        }
+    }
+
+    private boolean logsStepDown() {
+        return cluster.system().roles().log().stream().flatMap(form -> form.rules().stream())
+                .flatMap(rule -> rule.role().stream()).anyMatch(role -> role != Role.Leader);
     }
 }

@@ -83,12 +83,28 @@ public final class NodeStory {
         return told == Sign.NEXT ? leaderships.begin(node) : Math.max(leads ? 1 : 0, Math.max(term, told));
     }
 
-    /** It has named another node as the one that leads; -1 for none. */
+    /** It has named another node as the one that leads; -1 for none. The winner of a later term ends its own role. */
     public synchronized void polled(int named, long at) {
         if (isNews(named)) {
             long won = leaderships.term(named).orElseThrow();
+            stepDown(won, at);
             term = Math.max(term, won);
             follows(named, won, at);
+        }
+    }
+
+    /** It has not named itself. If the log cannot show a step-down, that ends its role once there is a successor. */
+    public synchronized void disclaimed(long at) {
+        if (leader == node && needsPoll()) {
+            stepDown(term, at);
+            follows(Sign.NOBODY, term, at);
+        }
+    }
+
+    private void stepDown(long inTerm, long at) {
+        if (leads) {
+            leads = false;
+            told.event(at, (t, cluster, trial, id) -> new RoleChanged(t, cluster, trial, id, Role.Follower, inTerm));
         }
     }
 
@@ -99,9 +115,14 @@ public final class NodeStory {
 
     private boolean isNews(int named) {
         OptionalLong won = leaderships.term(named);
+        if (named == node || won.isEmpty()) {
+            return false;
+        }
+        if (leader == node) {
+            return won.getAsLong() > term;
+        }
         boolean ledBriefly = leaderships.areCounted() && leaderships.term(node).orElse(0) == term;
-        return named != node && leader != node && won.isPresent() && (won.getAsLong() >= term || ledBriefly)
-                && (named != leader || won.getAsLong() != leaderTerm);
+        return (won.getAsLong() >= term || ledBriefly) && (named != leader || won.getAsLong() != leaderTerm);
     }
 
     private void follows(int named, long inTerm, long at) {

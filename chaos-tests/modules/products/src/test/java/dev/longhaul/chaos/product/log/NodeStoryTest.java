@@ -55,6 +55,17 @@ class NodeStoryTest {
     }
 
     @Test
+    void aPollThatNamesALaterWinnerEndsTheRoleOfALeader() {
+        NodeStory old = story(0);
+        old.logged(role(Role.Leader, 1, 0), 10);
+        story(1).logged(role(Role.Leader, 2, 1), 20);
+        events.clear();
+        old.polled(1, 30);
+        assertEquals(new RoleChanged(30, "c", "", 0, Role.Follower, 2), events.get(0));
+        assertEquals(1, old.present().leader());
+    }
+
+    @Test
     void aFollowerThatEntersTheNextTermOfItsLeaderStillFollowsIt() {
         NodeStory leader = story(1);
         NodeStory follower = story(0);

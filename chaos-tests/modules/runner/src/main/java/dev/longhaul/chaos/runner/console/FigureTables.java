@@ -1,5 +1,6 @@
 package dev.longhaul.chaos.runner.console;
 
+import dev.longhaul.results.verdict.CriterionResult.Silence;
 import dev.longhaul.results.figure.Figure;
 import dev.longhaul.results.figure.FigureSet;
 import dev.longhaul.results.figure.Figures;
@@ -21,6 +22,7 @@ import dev.longhaul.results.record.DisturbanceKind;
 import dev.longhaul.results.record.EarlierVariant;
 import dev.longhaul.results.record.TrialKind;
 import dev.longhaul.results.verdict.Criterion;
+import dev.longhaul.results.verdict.CriterionResult;
 import dev.longhaul.results.verdict.Status;
 import java.nio.charset.Charset;
 import java.util.ArrayList;
@@ -72,12 +74,20 @@ final class FigureTables {
                 shown.stream().map(figure -> column(figure.label().replaceFirst("( |(?<=-))(?=\\w+$)", "\n"), figure)),
                 Stream.of(new Column("Verdict", row -> verdict(facts.status(row.result()))))).toList();
         String table = table("Configuration\n(timeouts in ms)", columns);
-        String legend = (table.contains(FROM) ? FROM_LEGEND : "") + (table.contains("*") ? " * Simulated." : "");
+        String legend = legend(table);
         return table + Stream.concat(
                 shown.stream().filter(any -> verbose).map(figure -> FigureText.definition(figure, facts.header())),
                 Stream.of(legend.strip(), rates && verbose ? Words.SIMULATED_RATES : ""))
                 .filter(note -> !note.isEmpty()).map(note -> TerminalText.paragraph(note) + System.lineSeparator())
                 .collect(Collectors.joining());
+    }
+
+    private String legend(String table) {
+        boolean computed = all.stream().flatMap(row -> tolerated(row).stream())
+                .anyMatch(silence -> silence.source().equals(Silence.COMPUTED));
+        String notMeasured = computed ? " * Simulated, or computed from the timers." : " * Simulated.";
+        return (table.contains(FROM) ? FROM_LEGEND : "") + (table.contains("*") ? notMeasured : "")
+                + (table.contains(FigureText.UNTIL_HEAL_MARK) ? " ^ Until the heal." : "");
     }
 
     private String cell(Figure figure, FigureSet row) {
@@ -87,15 +97,15 @@ final class FigureTables {
             return "";
         }
         return tolerated(row).filter(any -> figure == Figures.SPURIOUS_ELECTIONS)
-                .map(nanos -> FROM + ObjectiveText.silence(nanos) + (row.get(Figures.TOLERANCE).simulated() ? "*" : ""))
+                .map(silence -> FROM + ObjectiveText.silence(silence.nanos()) + (silence.source().isEmpty() ? "" : "*"))
                 .orElseGet(() -> FigureText.terminal(figure, row));
     }
 
     /** Returns the silence that a configuration tolerates, if that says more than its count of zero elections. */
-    private Optional<Long> tolerated(FigureSet row) {
+    private Optional<Silence> tolerated(FigureSet row) {
         return facts.evaluation(row.result()).result(Criterion.SPURIOUS_ELECTIONS)
-                .filter(any -> brief() && row.get(Figures.SPURIOUS_ELECTIONS).measured()).stream()
-                .flatMapToLong(result -> result.tolerated().stream()).filter(nanos -> nanos > 0).boxed().findFirst();
+                .filter(any -> brief() && row.get(Figures.SPURIOUS_ELECTIONS).measured())
+                .flatMap(CriterionResult::tolerated).filter(silence -> silence.nanos() > 0);
     }
 
     private static boolean plans(FigureSet row, TrialKind kind) {
@@ -135,8 +145,8 @@ final class FigureTables {
                     .filter(any -> !brief() || !RecoveryTimes.optimistic(facts.header()));
             figures.recoveries().stream().filter(times -> times.fixedLength() || headline.equals(Optional.of(times)))
                     .forEach(times -> rows.add(List.of("  " + cell.world() + " " + name(cell),
-                            RecoveryText.fault(times, figures.result().leaderless()), median(times.service()),
-                            median(times.redundancy()) + (times.caughtUp() ? "" : "*"))));
+                            RecoveryText.fault(times, figures.result().leaderless()), median(times, Stage.SERVICE),
+                            median(times, Stage.REDUNDANCY) + (times.caughtUp() ? "" : "*"))));
         }
         Stream<String> notes = rows.isEmpty()
                 ? Stream.empty()
@@ -218,6 +228,10 @@ final class FigureTables {
             case "none" -> " unprotected";
             default -> " " + cell.protection();
         };
+    }
+
+    private static String median(RecoveryTimes times, Stage stage) {
+        return median(times.times(stage));
     }
 
     static String median(Sample sample) {

@@ -29,7 +29,7 @@ final class ServiceTable {
         List<List<String>> rows = new ArrayList<>(List.of(List.of("Write downtime in " + facts.label(result.cell()),
                 "Kill or region loss", "Partition", "Longest recovery")));
         for (Target target : project.targets()) {
-            Sample recovery = Targets.pooled(project.of(target), FaultRow::recovery);
+            Sample recovery = Targets.pooled(project.of(target), FaultRow::recoveryTime);
             rows.add(Stream.of((target.wholeRegion() ? "" : "  ") + target.name(),
                     downtime(project, target, ServiceText.takeDown(target)),
                     downtime(project, target, TrialKind.CUT_OFF),

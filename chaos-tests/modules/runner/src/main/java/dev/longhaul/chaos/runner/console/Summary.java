@@ -159,7 +159,7 @@ public final class Summary {
         List<Cell> shown = facts.featured().stream().map(CellResult::cell).toList();
         List<String> lines = new ArrayList<>(ObjectiveText.lines(facts, shown));
         if (!lines.isEmpty()) {
-            lines.add(0, "Objectives" + (facts.comparesTimeouts() && facts.settings().size() > 1
+            lines.add(0, ObjectiveText.heading(facts) + (facts.comparesTimeouts() && facts.settings().size() > 1
                     ? " with " + Words.list(shown.stream().map(facts::text).distinct().toList()) + " timeouts"
                     : ""));
         }

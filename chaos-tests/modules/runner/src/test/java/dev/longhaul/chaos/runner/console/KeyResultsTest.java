@@ -107,7 +107,8 @@ class KeyResultsTest {
         assertThat(chart("election-frequency")).contains("elections per 100 silences")
                 .containsPattern("three-az, 800-1200 ms: 7\\d\\d–8\\d\\d ms, simulated")
                 .containsPattern("us-eu-ap, 50-100 ms: [\\d,]+ in [\\d.]+ \\w+ of steady state");
-        assertThat(chart("longest-split-brain")).containsPattern(">[\\d.]+ m?s, n = 2<").contains(">none, n = ");
+        assertThat(chart("longest-split-brain")).containsPattern(">until the heal \\(over [\\d.]+ m?s\\), n = 2<")
+                .contains(">none, n = ");
     }
 
     @Test
@@ -164,11 +165,11 @@ class KeyResultsTest {
     @Test
     void theEndingFitsOneScreenUnlessItIsVerbose() throws IOException {
         Analysis analysis = report(any -> true, 0);
-        // Unlike real trials, simulated ones do not rotate the leader. A default run also has no test record.
+        // A default run has no test record.
         assertThat(console.lines().filter(line -> !line.matches("test record: .*|In .* not measured with .*")))
                 .hasSizeLessThanOrEqualTo(23).last().asString().startsWith("report: ");
         assertThat(console).doesNotContain("Time to leader:", "write latency was not measured")
-                .containsPattern("800-1200 .* from 0.[678]\\d? s .*Provisional pass");
+                .containsPattern("800-1200 .* from 0.[678]\\d? s\\* .*Provisional pass");
         assertThat(Summary.ending(analysis, folder.resolve(PageFiles.REPORT), true)).contains("Time to leader: median",
                 "Read downtime", "Elections start at", "Probes measure downtime");
     }

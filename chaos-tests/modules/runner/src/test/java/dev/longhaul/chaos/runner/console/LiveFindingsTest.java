@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.longhaul.results.figure.run.FaultRow;
 import dev.longhaul.results.figure.statistics.Proportion;
 import dev.longhaul.results.figure.statistics.Sample;
+import dev.longhaul.results.figure.trial.StaleLeaders;
 import dev.longhaul.results.record.Cell;
 import dev.longhaul.results.record.Probe;
 import dev.longhaul.results.record.RunEvent;
@@ -31,8 +32,8 @@ class LiveFindingsTest {
                         RunEvent.NO_LEADER, List.of(), List.of(), List.of()),
                 Optional.of(new FaultRow("s1", TrialKind.KILL, new FaultRow.Target(service, "us", false),
                         List.of(0), length, List.of(), List.of(), downtime, downtime,
-                        stopped, 1, true, Proportion.of(0, 0), Sample.EMPTY, OptionalLong.empty(),
-                        0, new FaultRow.Leadership(List.of(), Sample.EMPTY, 0), Optional.empty())));
+                        stopped, 1, true, Proportion.of(0, 0), Sample.EMPTY, false, OptionalLong.empty(), 0,
+                        new FaultRow.Leadership(List.of(), Sample.EMPTY, StaleLeaders.NONE), Optional.empty())));
     }
 
     private void readBack(String key, Probe.Result result) {

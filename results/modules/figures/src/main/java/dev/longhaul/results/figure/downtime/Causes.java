@@ -85,7 +85,13 @@ final class Causes {
     Optional<FaultRecord> isolation(String client, Span span) {
         return recent(span.from(), span.to()).stream()
                 .filter(fault -> span.from() - Wait.IN_FLIGHT < active(fault).to() && isolates(fault, client))
-                .findFirst();
+                .filter(fault -> !isSuperseded(fault, span.from())).findFirst();
+    }
+
+    /** An isolation that is over does not excuse an outage which the next fault may have begun. */
+    private boolean isSuperseded(FaultRecord isolation, long outageBegin) {
+        long healed = active(isolation).to();
+        return healed <= outageBegin && !faults(healed, outageBegin + Wait.IN_FLIGHT).isEmpty();
     }
 
     /** Returns how much of a wait the host's overload may explain. */

@@ -44,6 +44,9 @@ public final class Downtime {
         }
     }
 
+    /** A kind of request that failed, and its commonest reason, which may be empty. */
+    public record Failing(Probe.Kind kind, String reason) {}
+
     /** @param workload the lateness of the workload, if the requests are not probes */
     Downtime(TrialRecord trial, Timeline timeline, List<Operation> requests, Optional<Lateness> workload,
             boolean hasLeader) {
@@ -82,6 +85,19 @@ public final class Downtime {
         Stream<Outage> ofLogins = outages().stream()
                 .filter(outage -> outage.kind() == Probe.Kind.LOGIN && !outage.is(Type.ISOLATION));
         return Optional.of(ofLogins.map(this::length).reduce(Wait.ZERO, Wait::orLonger));
+    }
+
+    /** Returns the requests behind {@link #longest()}. Writes win against others that failed about as long. */
+    public Failing longestFailing() {
+        Optional<Outage> worst = outages().stream().filter(outage -> !outage.is(Type.ISOLATION))
+                .max(Comparator.comparingLong(
+                        outage -> length(outage).most() + (outage.kind() == Probe.Kind.WRITE ? Wait.IN_FLIGHT : 0)));
+        if (worst.isPresent()) {
+            return new Failing(worst.get().kind(), worst.get().reason());
+        }
+        long writes = longest(Region::writes).map(Wait::most).orElse(0L);
+        boolean reads = longest().filter(wait -> wait.most() > writes + Wait.IN_FLIGHT).isPresent();
+        return new Failing(reads ? Probe.Kind.READ : Probe.Kind.WRITE, "");
     }
 
     /** Returns the writes and the reads of each region that sent any. */

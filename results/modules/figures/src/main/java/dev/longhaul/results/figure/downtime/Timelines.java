@@ -162,7 +162,7 @@ public final class Timelines {
     }
 
     /** Has all probes of the cluster, except those that belong to the disturbances of a {@link #search}. */
-    private Timeline timeline(TrialRecord trial) {
+    public Timeline timeline(TrialRecord trial) {
         return timelines.computeIfAbsent(trial.cluster(), cluster -> {
             Map<String, Long> until = new HashMap<>(Map.of("", Long.MAX_VALUE));
             trials.getOrDefault(cluster, List.of(trial)).forEach(one -> until.put(one.trial(),

@@ -1,6 +1,9 @@
 package dev.longhaul.results.figure.election;
 
+import dev.longhaul.results.figure.statistics.Span;
 import java.util.List;
+import java.util.Set;
+import java.util.TreeSet;
 
 /**
  * Two or more nodes in role Leader at once.
@@ -21,5 +24,23 @@ public record DualLeader(String cluster, long from, long to, List<NodeTerm> lead
     /** Length in ns. */
     public long length() {
         return to - from;
+    }
+
+    public Span span() {
+        return new Span(from, to);
+    }
+
+    /** Returns whether it has any time in common with a period. */
+    public boolean overlaps(long start, long end) {
+        return start < to && end > from;
+    }
+
+    /** Returns the nodes that led, but not in the highest term. */
+    public Set<Integer> old() {
+        long newest = leaders.stream().mapToLong(NodeTerm::term).max().orElse(0);
+        Set<Integer> old = new TreeSet<>();
+        leaders.stream().filter(leader -> leader.term() < newest).forEach(leader -> old.add(leader.node()));
+        leaders.stream().filter(leader -> leader.term() == newest).forEach(leader -> old.remove(leader.node()));
+        return old;
     }
 }

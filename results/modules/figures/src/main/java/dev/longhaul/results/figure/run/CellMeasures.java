@@ -1,6 +1,5 @@
 package dev.longhaul.results.figure.run;
 
-import dev.longhaul.results.figure.election.DualLeader;
 import dev.longhaul.results.figure.election.Takeover;
 import dev.longhaul.results.figure.statistics.Draw;
 import dev.longhaul.results.figure.statistics.Proportion;
@@ -13,6 +12,7 @@ import dev.longhaul.results.figure.trial.ClusterRun;
 import dev.longhaul.results.figure.trial.ExactTrials;
 import dev.longhaul.results.figure.trial.Quiet;
 import dev.longhaul.results.figure.trial.QuietTime;
+import dev.longhaul.results.figure.trial.SplitWindow;
 import dev.longhaul.results.figure.trial.Stalls;
 import dev.longhaul.results.figure.trial.TrialError;
 import dev.longhaul.results.figure.trial.TrialMeasures;
@@ -51,6 +51,8 @@ final class CellMeasures {
     private final List<TrialResult> results = new ArrayList<>();
     private final Map<TrialKind, List<TrialResult>> byKind = new EnumMap<>(TrialKind.class);
     private Optional<TwinRecord> twin = Optional.empty();
+    /** Whether the system has a leader, or polls have found that of a Compose project. */
+    private boolean hasLeaders;
     private OptionalLong clockError = OptionalLong.empty();
     private final Map<TrialKind, TreeMap<String, ClientLoad.Windows>> windows = new TreeMap<>();
     private final Map<TrialKind, TreeMap<String, Integer>> clientTrials = new TreeMap<>();
@@ -63,6 +65,7 @@ final class CellMeasures {
         this.cell = cell;
         this.expectations = expectations;
         leaderless = header.leaderless(cell);
+        hasLeaders = !leaderless;
         // Bulk simulations keep only totals.
         faultTrials = expectations ? Optional.of(new FaultRowCollector(header, world, cell)) : Optional.empty();
     }
@@ -71,6 +74,7 @@ final class CellMeasures {
     void accept(ClusterRun run, TrialResult result, List<Violation> violations) {
         faultTrials.ifPresent(all -> all.accept(run, result, violations));
         TrialRecord trial = result.trial();
+        hasLeaders |= !run.claims.isEmpty();
         TrialResult kept = kept(result);
         results.add(kept);
         byKind.computeIfAbsent(trial.kind(), kind -> new ArrayList<>()).add(kept);
@@ -82,7 +86,7 @@ final class CellMeasures {
         }
         long links = result.error().links();
         if (leaderless || TrialError.small(links, cell.timeouts().least())) {
-            QuietTime.of(run, result).ifPresent(span -> quiet.accept(run, span));
+            run.steadyState().of(result).forEach(span -> quiet.accept(run, span));
         }
         if (links == 0 || TrialError.small(links, leastWrite(trial))) {
             writes.accept(run, trial);
@@ -122,7 +126,7 @@ final class CellMeasures {
     private static TrialResult kept(TrialResult r) {
         return new TrialResult(r.trial().withoutLinks(), r.fault(), r.takeover(), r.firstWrite(), r.lateClients(),
                 r.cutOffClients(), r.dualLeaders(),
-                List.of(), List.of(), r.rounds(), r.failedRounds(), r.seen(), r.stalled(), r.decisiveStall());
+                List.of(), List.of(), r.rounds(), r.failedRounds(), r.staleLeaders(), r.stalled(), r.decisiveStall());
     }
 
     /** Of the valid trials of a kind so far. */
@@ -178,7 +182,7 @@ final class CellMeasures {
             if (valid.stream().anyMatch(this::lost)) {
                 recoveries.add(recovery(kind, valid));
             }
-            if (!valid.isEmpty() && kind != TrialKind.COLD_START && !leaderless) {
+            if (!valid.isEmpty() && kind != TrialKind.COLD_START && hasLeaders) {
                 splits.add(split(kind, valid));
             }
         }
@@ -186,7 +190,7 @@ final class CellMeasures {
         windows.forEach((kind, clients) -> clients.forEach((client, seen) -> availability
                 .add(new Availability(kind, client, Proportion.of(seen.served(), seen.all()), seen.outages(),
                         clientTrials.get(kind).get(client)))));
-        Quiet seen = leaderless ? quiet.result().withoutLeaders() : quiet.result();
+        Quiet seen = hasLeaders ? quiet.result() : quiet.result().withoutLeaders();
         Optional<Twin> measured = twin
                 .map(t -> TwinMeasures.of(t, busy ? List.of() : recoveries, busy ? Quiet.NONE : seen, header.seed()));
         boolean simulated = !results.isEmpty() && header.backendDescription().simulated();
@@ -249,17 +253,22 @@ final class CellMeasures {
     }
 
     private SplitBrain split(TrialKind kind, List<TrialResult> valid) {
-        List<TrialResult> dual = valid.stream().filter(r -> !r.dualLeaders().isEmpty()).toList();
-        List<DualLeader> all = dual.stream().flatMap(r -> r.dualLeaders().stream()).toList();
-        Sample stale = Sample.of(all.stream().filter(d -> !d.sameTerm()).mapToLong(DualLeader::length));
+        List<SplitWindow> windows = valid.stream().flatMap(r -> r.staleLeaders().windows().stream()).toList();
         List<Draw> affected = valid.stream().map(r -> new Draw(r.trial().cluster(), r.trial().t(),
-                r.dualLeaders().stream().anyMatch(d -> !d.sameTerm()) ? 1 : 0, false)).toList();
+                overlaps(r.staleLeaders().windows()).isEmpty() ? 0 : 1, false)).toList();
         Proportion share = Proportion.of(header.backendDescription().simulated()
                 ? Sample.of(affected.stream().mapToLong(Draw::value))
                 : Sample.of(affected));
-        return new SplitBrain(kind, valid.size(), share, stale, stale.sum(),
-                (int) all.stream().filter(DualLeader::sameTerm).count(),
-                dual.stream().map(TrialResult::seen).reduce(ClientView.NOTHING, ClientView::plus));
+        return new SplitBrain(kind, valid.size(), share, overlaps(windows),
+                (int) windows.stream().filter(one -> one.window().sameTerm()).count(),
+                valid.stream().map(r -> r.staleLeaders().seen()).reduce(ClientView.NOTHING, ClientView::plus),
+                (int) valid.stream().filter(r -> r.staleLeaders().tested()).count(),
+                windows.stream().map(SplitWindow::servedTime).reduce(Sample.EMPTY, Sample::plus));
+    }
+
+    private static Sample overlaps(List<SplitWindow> windows) {
+        return windows.stream().filter(one -> !one.window().sameTerm()).map(SplitWindow::overlap)
+                .reduce(Sample.EMPTY, Sample::plus);
     }
 
     private static TrafficRate rate(TrialKind kind, Traffic t, long nanos) {

@@ -6,7 +6,6 @@ import dev.longhaul.results.figure.statistics.Span;
 import dev.longhaul.results.figure.trial.ClientLoad;
 import dev.longhaul.results.figure.trial.ClusterRun;
 import dev.longhaul.results.figure.trial.Example;
-import dev.longhaul.results.figure.trial.SplitViews;
 import dev.longhaul.results.figure.trial.SplitWindow;
 import dev.longhaul.results.figure.trial.TrialResult;
 import dev.longhaul.results.record.Cell;
@@ -61,18 +60,9 @@ final class ClientMeasures {
             }
         }
         for (TrialResult trial : trials) {
-            for (DualLeader dual : trial.dualLeaders()) {
-                windows.add(new SplitWindow(trial.trial().trial(), dual, old(dual),
-                        new SplitViews(run, violations).of(List.of(dual))));
-            }
+            windows.addAll(trial.staleLeaders().windows());
             heal(run, trial.trial());
         }
-    }
-
-    private static Optional<DualLeader.NodeTerm> old(DualLeader dual) {
-        return dual.sameTerm()
-                ? Optional.empty()
-                : dual.leaders().stream().min(Comparator.comparingLong(DualLeader.NodeTerm::term));
     }
 
     private static Reader reader(Operation read) {
@@ -150,7 +140,7 @@ final class ClientMeasures {
         ClusterRun run = runs.get(violation.cluster());
         return run == null
                 ? Optional.empty()
-                : run.found.duals.stream().filter(d -> SplitViews.overlap(d, violation.t(), violation.end()))
+                : run.found.duals.stream().filter(d -> d.overlaps(violation.t(), violation.end()))
                         .findFirst();
     }
 }

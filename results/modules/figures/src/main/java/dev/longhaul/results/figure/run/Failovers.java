@@ -55,7 +55,7 @@ public record Failovers(List<FaultRow> trials) {
 
     /** Returns the longest wait of any connected region in each trial of a fault. */
     public Sample times(TrialKind fault, boolean writes) {
-        return Targets.pooled(trials(fault), trial -> trial.longestWait(writes));
+        return Targets.pooled(trials(fault), trial -> trial.downtime(writes));
     }
 
     /** Returns the same for the target's own region, or for the others. */

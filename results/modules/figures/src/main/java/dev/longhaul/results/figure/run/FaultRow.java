@@ -4,6 +4,7 @@ import dev.longhaul.results.figure.downtime.Cause;
 import dev.longhaul.results.figure.downtime.Outage;
 import dev.longhaul.results.figure.statistics.Proportion;
 import dev.longhaul.results.figure.statistics.Sample;
+import dev.longhaul.results.figure.trial.StaleLeaders;
 import dev.longhaul.results.record.TrialKind;
 import java.util.Comparator;
 import java.util.List;
@@ -27,12 +28,14 @@ import java.util.stream.Stream;
  * @param conclusive whether the trial shows that writes either stopped or went on
  * @param failed the requests that were refused or got no answer
  * @param recovery from the heal until the regions of the returned services could write
+ * @param proxied whether the links hid TCP's back-off
  * @param lostWrites empty if no loss was found, but some writes could not be checked
  * @param outage the one behind the write downtime
  */
 public record FaultRow(String trial, TrialKind kind, Target target, List<Integer> nodes, long length,
         List<RegionWait> waits, List<RegionWait> returns, Sample writes, Sample reads, List<String> stopped,
-        int clients, boolean conclusive, Proportion failed, Sample recovery, OptionalLong lostWrites, long staleReads,
+        int clients, boolean conclusive, Proportion failed, Sample recovery, boolean proxied, OptionalLong lostWrites,
+        long staleReads,
         Leadership leadership, Optional<Outage> outage) {
     /**
      * A node or a service, or a region with all of them.
@@ -53,10 +56,9 @@ public record FaultRow(String trial, TrialKind kind, Target target, List<Integer
      *
      * @param leaders the services that claimed leadership when the fault began
      * @param timeToLeader until another service claimed leadership; empty unless the fault hit every leader
-     * @param splitBrain the longest time with two claimants, from the fault to the end of the trial
      */
-    public record Leadership(List<String> leaders, Sample timeToLeader, long splitBrain) {
-        static final Leadership NOT_POLLED = new Leadership(List.of(), Sample.EMPTY, 0);
+    public record Leadership(List<String> leaders, Sample timeToLeader, StaleLeaders staleLeaders) {
+        static final Leadership NOT_POLLED = new Leadership(List.of(), Sample.EMPTY, StaleLeaders.NONE);
     }
 
     /** Client regions, by where the target is. */
@@ -70,6 +72,20 @@ public record FaultRow(String trial, TrialKind kind, Target target, List<Integer
     /** Returns the region of the target; empty if it is unknown. */
     public String region() {
         return target.region();
+    }
+
+    /** Returns the recovery time as figures show it. Behind a proxy, it is a lower bound. */
+    public Sample recoveryTime() {
+        return proxied ? recovery.asLowerBounds() : recovery;
+    }
+
+    /** Returns the downtime as figures show it. It is a lower bound if Longhaul was too late to see all of it. */
+    public Sample downtime(boolean ofWrites) {
+        Sample longest = longestWait(ofWrites);
+        boolean late = connected().stream()
+                .anyMatch(wait -> wait.lateTrials() > 0
+                        || wait.late() > 0 && wait.times(ofWrites).longest() + wait.late() > longest.longest());
+        return late ? longest.asLowerBounds() : longest;
     }
 
     /** Returns the waits of the regions that the fault did not isolate. */

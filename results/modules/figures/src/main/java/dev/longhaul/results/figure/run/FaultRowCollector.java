@@ -57,7 +57,9 @@ final class FaultRowCollector {
         required = header.has(cell, SystemTrait.SERVICE_FAULTS) ? Targets.KINDS : List.of();
         inTurn = header.leaderless(cell);
         boolean builtIn = cell.yardstick() || cell.timersOnly();
-        coverage = builtIn
+        boolean losesSites = header.cells().stream()
+                .anyMatch(planned -> planned.cell().equals(cell) && planned.trials().containsKey(TrialKind.ROLE_FAULT));
+        coverage = builtIn && !losesSites
                 ? Optional.empty()
                 : Optional.of(new Coverage.Builder(header, topology, cell, !required.isEmpty()));
     }
@@ -86,7 +88,7 @@ final class FaultRowCollector {
         }
         Leadership leadership = Leadership.NOT_POLLED;
         if (inTurn) {
-            LeaderClaims claims = new LeaderClaims(cluster.events);
+            LeaderClaims claims = cluster.claims;
             leaderSeen |= !claims.isEmpty();
             noteRequests(cluster, trial, window);
             if (result.fault().isPresent()) {
@@ -157,8 +159,7 @@ final class FaultRowCollector {
     private Leadership leadership(LeaderClaims claims, TrialResult result, Span window) {
         FaultRecord fault = result.fault().orElseThrow();
         List<String> leaders = claims.before(fault).stream().map(node -> nodes.get(node).name()).toList();
-        Span untilTrialEnds = new Span(fault.inEffect(), result.trial().phases().end());
-        return new Leadership(leaders, claims.timeToLeader(fault, window), claims.splitBrain(untilTrialEnds));
+        return new Leadership(leaders, claims.timeToLeader(fault, window), result.staleLeaders());
     }
 
     /** Notes whether the clients read locally, and the read latency of a write latency trial. */

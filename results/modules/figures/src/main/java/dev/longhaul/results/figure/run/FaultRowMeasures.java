@@ -61,7 +61,8 @@ final class FaultRowMeasures {
         long staleReads = violations.stream().filter(violation -> violation.age() > 0).count();
         return new FaultRow(trial.trial(), kind, target, List.copyOf(fault.nodes()), length, waits(kind), returns(),
                 longestWait(true), longestWait(false), stopped, writers.size(), conclusive,
-                downtime.failed(request -> true), recovery, lostWrites(), staleReads, leadership,
+                downtime.failed(request -> true), recovery, RecoveryTimes.optimistic(header.of(trial.cell())),
+                lostWrites(), staleReads, leadership,
                 downtime.worst(true).flatMap(Downtime.Region::worst));
     }
 

@@ -53,6 +53,11 @@ public record FaultStandard(List<ServiceInstance> instances, List<String> client
         return Stream.concat(ofRoles, ofRegions).distinct().sorted(Comparator.comparing(RequiredFault::scope)).toList();
     }
 
+    /** Returns the required losses of regions, which an enforced RTO needs in every run. */
+    public List<RequiredFault> siteLosses() {
+        return faults().stream().filter(fault -> fault.kind() == TrialKind.REGION_LOSS).toList();
+    }
+
     private Stream<RequiredFault> faults(TrialKind kind, Role role) {
         List<ServiceInstance> members = role.members();
         Map<Boolean, List<ServiceInstance>> single = members.stream()

@@ -24,8 +24,10 @@ import java.util.function.ToLongFunction;
  *
  * @param lengths how long each fault lasted; all the same for {@link TrialKind#RECOVERY}
  * @param caughtUp whether every recovery of redundancy was proven by replicated data, and not only by node roles
+ * @param lowerBound whether the links hid TCP's back-off, so that real recovery takes at least this long
  */
-public record RecoveryTimes(TrialKind kind, Sample lengths, Sample service, Sample redundancy, boolean caughtUp) {
+public record RecoveryTimes(TrialKind kind, Sample lengths, Sample service, Sample redundancy, boolean caughtUp,
+        boolean lowerBound) {
     /** The faults that can stand for a configuration's recovery, in order of preference. */
     private static final List<TrialKind> HEADLINE = List.of(TrialKind.RECOVERY, TrialKind.CUT_OFF,
             TrialKind.REGION_LOSS);
@@ -59,7 +61,8 @@ public record RecoveryTimes(TrialKind kind, Sample lengths, Sample service, Samp
         List<RecoveryRecord> seen = trials.stream().flatMap(trial -> trial.recovery().stream()).toList();
         return new RecoveryTimes(kind, Sample.of(seen.stream().mapToLong(RecoveryRecord::length)),
                 sinceHeal(trials, run, RecoveryRecord::served), sinceHeal(trials, run, RecoveryRecord::redundant),
-                seen.stream().allMatch(one -> one.caughtUp() || one.redundant() == 0));
+                seen.stream().allMatch(one -> one.caughtUp() || one.redundant() == 0),
+                optimistic(run.of(trials.get(0).cell())));
     }
 
     private static Sample sinceHeal(List<TrialRecord> trials, RunHeader run, ToLongFunction<RecoveryRecord> instant) {
@@ -89,8 +92,13 @@ public record RecoveryTimes(TrialKind kind, Sample lengths, Sample service, Samp
                 || LinkKind.of(run).filter(links -> links != LinkKind.PACKETS && links != LinkKind.NONE).isPresent();
     }
 
-    /** Returns the times of one stage. A recovery that had not finished when its trial ended is censored. */
+    /** Returns the times of one stage as figures show them. Behind a proxy, all are censored. */
     public Sample times(Stage stage) {
+        return lowerBound ? observed(stage).asLowerBounds() : observed(stage);
+    }
+
+    /** Returns the times as the run saw them. Only a recovery that had not finished with its trial is censored. */
+    public Sample observed(Stage stage) {
         return stage == Stage.SERVICE ? service : redundancy;
     }
 

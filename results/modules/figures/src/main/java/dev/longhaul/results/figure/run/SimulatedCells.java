@@ -86,8 +86,8 @@ public final class SimulatedCells {
 
     private static TwinRecord.Loss loss(KindTotals kind) {
         return new TwinRecord.Loss(kind.kind(), kind.timeToLeader().observed(), kind.timeToLeader().censored().size(),
-                kind.cap(), firstWriteP99(kind), kind.windows().observed().size(),
-                kind.windows().observed().stream().mapToLong(Long::longValue).max().orElse(0), kind.sameTerm());
+                kind.cap(), firstWriteP99(kind), sample(kind.windows()).n(),
+                sample(kind.windows()).longest(), kind.sameTerm());
     }
 
     private static long firstWriteP99(KindTotals kind) {
@@ -100,7 +100,8 @@ public final class SimulatedCells {
         Recovery r = cell.recovery(kind).orElse(new Recovery(kind, Sample.EMPTY, Sample.EMPTY, Sample.EMPTY,
                 Sample.EMPTY, Proportion.of(0, 0), new TreeMap<>(), new TreeMap<>(), 0, Optional.empty()));
         SplitBrain split = cell.splitBrain().stream().filter(s -> s.kind() == kind).findFirst()
-                .orElse(new SplitBrain(kind, 0, Proportion.of(0, 0), Sample.EMPTY, 0, 0, ClientView.NOTHING));
+                .orElse(new SplitBrain(kind, 0, Proportion.of(0, 0), Sample.EMPTY, 0, ClientView.NOTHING, 0,
+                        Sample.EMPTY));
         ClientView seen = split.seen();
         return new KindTotals(kind,
                 new Trials(n.planned(), n.run(), n.valid(), n.censored(), n.failedToStart(), n.failedToRecover()),
@@ -172,8 +173,9 @@ public final class SimulatedCells {
         Seen seen = totals.seen();
         return new SplitBrain(totals.kind(), totals.trials().valid(),
                 Proportion.of(totals.dual(), totals.trials().valid()),
-                windows, windows.sum(), totals.sameTerm(), new ClientView(seen.acknowledged(), seen.refused(),
-                        seen.unknown(), seen.staleReads(), seen.lost()));
+                windows, totals.sameTerm(), new ClientView(seen.acknowledged(), seen.refused(),
+                        seen.unknown(), seen.staleReads(), seen.lost()),
+                0, Sample.EMPTY);
     }
 
     private static Quiet quiet(QuietTotals q) {

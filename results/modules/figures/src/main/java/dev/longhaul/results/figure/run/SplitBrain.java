@@ -6,14 +6,15 @@ import dev.longhaul.results.figure.trial.ClientView;
 import dev.longhaul.results.record.TrialKind;
 
 /**
- * Two leaders at once, over the valid trials of one kind in one cell.
+ * Two leaders at once, over the valid trials of one kind in one configuration. Times are nanoseconds, and one that the
+ * heal ended is censored.
  *
- * @param trials valid trials with their windows
- * @param affected trials with at least one stale-leader window, of all
- * @param windows lengths of the stale-leader windows (different terms), ns
- * @param total their sum, ns
- * @param sameTerm intervals with two leaders of one term: violations
- * @param seen what clients saw of operations that overlap such intervals
+ * @param affected the trials in which two nodes of different terms had the role of leader
+ * @param windows the length of each such overlap
+ * @param sameTerm the periods with two leaders of one term, which are violations
+ * @param seen what clients saw in all these periods
+ * @param tested the trials in which a client could reach an old leader; 0 in a sweep, which stores only overlaps
+ * @param served the length of each period in which two nodes answered as leader
  */
-public record SplitBrain(TrialKind kind, int trials, Proportion affected, Sample windows, long total, int sameTerm,
-        ClientView seen) {}
+public record SplitBrain(TrialKind kind, int trials, Proportion affected, Sample windows, int sameTerm,
+        ClientView seen, int tested, Sample served) {}

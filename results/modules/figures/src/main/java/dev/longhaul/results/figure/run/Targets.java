@@ -142,7 +142,7 @@ public record Targets(List<Target> targets, List<String> clients, List<FaultRow>
      * for the leader alone, which moves between trials. A service keeps the trials in which it did not lead.
      */
     public Optional<TargetDowntime> worstTarget(TrialKind kind, boolean writes) {
-        Function<FaultRow, Sample> downtime = writes ? FaultRow::writes : FaultRow::reads;
+        Function<FaultRow, Sample> downtime = fault -> fault.downtime(writes);
         List<TargetDowntime> candidates = new ArrayList<>();
         for (Target target : targets) {
             List<FaultRow> notLeading = of(target, kind).stream().filter(fault -> !fault.hitLeader()).toList();
@@ -210,10 +210,5 @@ public record Targets(List<Target> targets, List<String> clients, List<FaultRow>
     /** Returns the time to leader of all trials that hit the leader. */
     public Sample timeToLeader() {
         return pooled(faults, fault -> fault.leadership().timeToLeader());
-    }
-
-    /** Returns the longest time with two claimants in any trial, in nanoseconds. */
-    public long splitBrain() {
-        return faults.stream().mapToLong(fault -> fault.leadership().splitBrain()).max().orElse(0);
     }
 }

@@ -9,7 +9,7 @@ import java.util.OptionalLong;
  * @param client region
  * @param leader region, or {@link #NO_LEADER}
  * @param bound lower bound by the world's round trips: RTT(client, leader) + commit bound, without a leader by the node that is best for the client; empty where a link is not known
- * @param latency of the acknowledged, ns
+ * @param latency in ns; censored for the writes that timed out
  * @param refused writes certainly not done
  * @param unknown writes that may have been done
  * @param moved acknowledged writes during which the leadership changed, in no latency

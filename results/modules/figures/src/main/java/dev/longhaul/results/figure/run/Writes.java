@@ -1,6 +1,7 @@
 package dev.longhaul.results.figure.run;
 
 import dev.longhaul.results.figure.election.Observation;
+import dev.longhaul.results.figure.statistics.Quantile;
 import dev.longhaul.results.figure.statistics.Sample;
 import dev.longhaul.results.figure.statistics.Span;
 import dev.longhaul.results.figure.trial.ClusterRun;
@@ -22,6 +23,9 @@ import java.util.stream.IntStream;
 
 /** Write latency of a cell per client region and leader region, from its writes trials. */
 final class Writes {
+    /** An error that comes at most this many nanoseconds later than the usual answer is no timeout. */
+    private static final long PROMPT_ERROR = 50_000_000;
+
     private final TreeMap<String, Pair> pairs = new TreeMap<>();
 
     void accept(ClusterRun run, TrialRecord trial) {
@@ -32,7 +36,7 @@ final class Writes {
             if (run.leaderless) {
                 if (write.writes()) {
                     pairs.computeIfAbsent(write.client(), client -> new Pair(run.world, client, RunEvent.NO_LEADER))
-                            .accept(write, true);
+                            .accept(write, true, run.excuses(write));
                 }
                 continue;
             }
@@ -41,7 +45,7 @@ final class Writes {
                 boolean stayed = run.found.leaderAt(write.end()).filter(leader.get()::equals).isPresent();
                 int node = leader.get().leader();
                 pairs.computeIfAbsent(write.client() + "\n" + run.world.nodes().get(node),
-                        key -> new Pair(run.world, write.client(), node)).accept(write, stayed);
+                        key -> new Pair(run.world, write.client(), node)).accept(write, stayed, run.excuses(write));
             }
         }
     }
@@ -110,6 +114,8 @@ final class Writes {
         final String client;
         final int leader;
         final List<Long> latencies = new ArrayList<>();
+        /** How long the writes without an acknowledgment waited. */
+        final List<Long> unanswered = new ArrayList<>();
         long refused;
         long unknown;
         long moved;
@@ -120,11 +126,14 @@ final class Writes {
             this.leader = leader;
         }
 
-        void accept(Operation write, boolean stayed) {
+        void accept(Operation write, boolean stayed, boolean late) {
             if (write.outcome() == Outcome.REFUSED) {
                 refused++;
             } else if (write.outcome() == Outcome.UNKNOWN) {
                 unknown++;
+                if (stayed && !late) {
+                    unanswered.add(write.end() - write.t());
+                }
             } else if (stayed) {
                 latencies.add(write.end() - write.t());
             } else {
@@ -136,7 +145,15 @@ final class Writes {
             boolean led = leader != RunEvent.NO_LEADER;
             return new WriteLatency(client, led ? world.nodes().get(leader) : WriteLatency.NO_LEADER,
                     led ? bound(world, client, leader) : bound(world, client),
-                    Sample.of(latencies.stream().mapToLong(Long::longValue)), refused, unknown, moved);
+                    latency(), refused, unknown, moved);
+        }
+
+        /** A write that timed out stays in the sample as a lower bound. A prompt error says nothing about latency. */
+        private Sample latency() {
+            Sample acknowledged = Sample.of(latencies.stream().mapToLong(Long::longValue));
+            long prompt = acknowledged.median().map(Quantile::value).orElse(0L) + PROMPT_ERROR;
+            return Sample.of(acknowledged.observed(),
+                    unanswered.stream().mapToLong(Long::longValue).filter(waited -> waited >= prompt));
         }
     }
 }

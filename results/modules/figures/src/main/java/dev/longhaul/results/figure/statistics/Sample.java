@@ -104,6 +104,13 @@ public final class Sample {
         return new Sample(observed, censored, least, most, List.of());
     }
 
+    /** Returns the same values as lower bounds. */
+    public Sample asLowerBounds() {
+        return hasTrials()
+                ? of(draws.stream().map(draw -> new Draw(draw.cluster(), draw.start(), draw.value(), true)).toList())
+                : of(LongStream.empty(), LongStream.concat(observed(), censored()));
+    }
+
     public Dependence dependence() {
         // Racing threads compute equal immutable values.
         Dependence known = dependence;

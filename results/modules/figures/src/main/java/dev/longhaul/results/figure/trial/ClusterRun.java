@@ -2,10 +2,14 @@ package dev.longhaul.results.figure.trial;
 
 import dev.longhaul.results.figure.downtime.Downtime;
 import dev.longhaul.results.figure.downtime.Lateness;
+import dev.longhaul.results.figure.downtime.Timeline;
 import dev.longhaul.results.figure.downtime.Timelines;
+import dev.longhaul.results.figure.election.DualLeader;
+import dev.longhaul.results.figure.election.Election;
 import dev.longhaul.results.figure.election.ElectionObserver;
 import dev.longhaul.results.figure.election.Findings;
 import dev.longhaul.results.figure.election.Fold;
+import dev.longhaul.results.figure.election.Observation;
 import dev.longhaul.results.figure.statistics.InOrder;
 import dev.longhaul.results.figure.statistics.Span;
 import dev.longhaul.results.record.Cell;
@@ -65,10 +69,13 @@ public final class ClusterRun {
     public final Findings found;
     /** Largest error of a node's clock, ns; empty where the nodes' clock is the harness's. */
     public final OptionalLong clockError;
+    /** All that is known about the leaders of a Compose project; empty for other systems. */
+    public final LeaderClaims claims;
     private final long longest;
     private final Map<String, FaultRecord> firstFaults = new HashMap<>();
     private final Map<String, Long> usualWrites = new HashMap<>();
     private Stalls stalls;
+    private SteadyState steadyState;
     private ProbeWrites probeWrites;
     final Lateness lateness;
     final List<Probe> probes;
@@ -96,6 +103,7 @@ public final class ClusterRun {
                 : operations.stream().mapToLong(o -> o.end() - o.t()).max().orElseThrow();
         this.events = inOrder(lines.events()) ? lines.events() : sorted(lines.events(), BY_EVENT);
         this.clockError = clockError(events);
+        this.claims = new LeaderClaims(leaderless ? events : List.of());
         this.found = fold.next();
         fold(events, fold.observer);
     }
@@ -173,6 +181,28 @@ public final class ClusterRun {
                 : Optional.ofNullable(firstFaults.get(trial.trial()));
     }
 
+    List<FaultRecord> faults(TrialRecord trial) {
+        return faults.stream().filter(fault -> fault.trial().equals(trial.trial())).toList();
+    }
+
+    /** Returns when each leader was recognized, or when a Compose service claimed to be one. */
+    List<Observation.Recognised> leaders() {
+        return leaderless ? claims.leaders() : found.recognised;
+    }
+
+    List<Election> elections() {
+        return leaderless ? claims.elections(cluster) : found.elections;
+    }
+
+    /** Returns the periods in which several nodes had the role of leader. */
+    List<DualLeader> overlaps() {
+        return leaderless ? claims.overlaps(cluster, trials.get(trials.size() - 1).phases().end()) : found.duals;
+    }
+
+    Timeline timeline() {
+        return Timelines.of(run).timeline(trials.get(0));
+    }
+
     /** Operations that were meant to start in the span. */
     public List<Operation> operations(Span span) {
         return InOrder.between(operations, Operation::t, span.from(), span.to());
@@ -203,6 +233,13 @@ public final class ClusterRun {
             stalls = new Stalls(this);
         }
         return stalls;
+    }
+
+    public SteadyState steadyState() {
+        if (steadyState == null) {
+            steadyState = new SteadyState(this);
+        }
+        return steadyState;
     }
 
     /** A change of a link, or the begin or end of a fault, at its time. */
@@ -266,7 +303,7 @@ public final class ClusterRun {
     }
 
     /** A fault is in force until its healing begins; one with no healing of its own, such as a kill of all, until its trial ends. */
-    private long ends(FaultRecord fault) {
+    long ends(FaultRecord fault) {
         if (fault.healBegun() > 0 || fault.healed() > 0) {
             return fault.healBegun() > 0 ? fault.healBegun() : fault.healed();
         }
@@ -304,5 +341,10 @@ public final class ClusterRun {
         List<T> sorted = new ArrayList<>(lines);
         sorted.sort(order);
         return sorted;
+    }
+
+    /** Returns whether a request failed after Longhaul had sent it late. */
+    public boolean excuses(Operation request) {
+        return lateness.excuses(request);
     }
 }

@@ -3,6 +3,7 @@ package dev.longhaul.results.figure.trial;
 import dev.longhaul.results.figure.election.Takeover;
 import dev.longhaul.results.figure.statistics.Sample;
 import dev.longhaul.results.figure.statistics.Span;
+import dev.longhaul.results.record.FaultRecord;
 import java.util.List;
 import java.util.function.ToLongFunction;
 import java.util.stream.LongStream;
@@ -43,7 +44,8 @@ public final class ExactTrials {
     public static boolean waitedInVain(TrialResult result) {
         long waited = result.takeover().map(Takeover::total)
                 .or(() -> result.fault().map(fault -> result.trial().phases().to() - fault.inEffect()))
-                .or(() -> QuietTime.of(result.trial(), result.fault()).map(Span::length)).orElse(0L);
+                .or(() -> SteadyState.planned(result.trial(), result.fault().map(FaultRecord::t)).map(Span::length))
+                .orElse(0L);
         long error = result.error().ofElection();
         return error == 0 || TrialError.small(error, waited);
     }

@@ -1,21 +1,26 @@
 package dev.longhaul.results.figure.trial;
 
+import dev.longhaul.results.figure.election.DualLeader;
+import dev.longhaul.results.figure.election.Election;
+import dev.longhaul.results.figure.election.Observation;
 import dev.longhaul.results.figure.statistics.Sample;
 import dev.longhaul.results.figure.statistics.Span;
 import dev.longhaul.results.record.FaultRecord;
 import dev.longhaul.results.record.Role;
 import dev.longhaul.results.record.RunEvent;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.OptionalLong;
 import java.util.TreeMap;
+import java.util.stream.IntStream;
 import java.util.stream.LongStream;
 
 /** When each service of a Compose project claimed leadership, according to the leader polls. */
 public final class LeaderClaims {
     /** Services are polled every 100 ms and not at the same instant, so a clean handover can look like an overlap. */
-    private static final long POLLING_ERROR = 200_000_000;
+    static final long POLLING_ERROR = 200_000_000;
 
     private record Claim(int node, Span span) {}
 
@@ -33,10 +38,51 @@ public final class LeaderClaims {
             }
         }
         since.forEach((node, from) -> claims.add(new Claim(node, new Span(from, Long.MAX_VALUE))));
+        claims.sort(Comparator.comparingLong(claim -> claim.span().from()));
     }
 
     public boolean isEmpty() {
         return claims.isEmpty();
+    }
+
+    /** Returns the start of each claim, in order. Longhaul numbers them, in place of terms. */
+    List<Observation.Recognised> leaders() {
+        return IntStream.range(0, claims.size()).mapToObj(
+                at -> new Observation.Recognised(claims.get(at).span().from(), claims.get(at).node(), at + 1)).toList();
+    }
+
+    /** Returns an election for each claim by another service than the previous one. */
+    List<Election> elections(String cluster) {
+        List<Election> elections = new ArrayList<>();
+        for (int at = 1; at < claims.size(); at++) {
+            Claim previous = claims.get(at - 1);
+            Claim next = claims.get(at);
+            if (next.node() != previous.node()) {
+                long time = next.span().from();
+                elections.add(new Election(cluster, time, time, next.node(), previous.node(), at + 1, at + 1,
+                        Election.Class.SPURIOUS));
+            }
+        }
+        return elections;
+    }
+
+    /** Returns the periods up to {@code end} in which two services both claimed leadership, in order. */
+    List<DualLeader> overlaps(String cluster, long end) {
+        List<DualLeader> overlaps = new ArrayList<>();
+        for (int later = 1; later < claims.size(); later++) {
+            Claim next = claims.get(later);
+            for (int earlier = 0; earlier < later; earlier++) {
+                Claim old = claims.get(earlier);
+                long to = Math.min(end, Math.min(old.span().to(), next.span().to()));
+                if (to - next.span().from() > POLLING_ERROR) {
+                    overlaps.add(new DualLeader(cluster, next.span().from(), to,
+                            List.of(new DualLeader.NodeTerm(old.node(), earlier + 1),
+                                    new DualLeader.NodeTerm(next.node(), later + 1)),
+                            false));
+                }
+            }
+        }
+        return overlaps;
     }
 
     /** Returns the nodes that claimed leadership just before a fault. */
@@ -54,18 +100,5 @@ public final class LeaderClaims {
         return next.isPresent()
                 ? Sample.of(LongStream.of(Math.max(0, next.getAsLong() - window.from())))
                 : Sample.of(LongStream.empty(), LongStream.of(window.length()));
-    }
-
-    /** Returns the longest time within a window for which two nodes both claimed leadership. */
-    public long splitBrain(Span window) {
-        long longest = 0;
-        for (Claim first : claims) {
-            for (Claim second : claims) {
-                long from = Math.max(window.from(), Math.max(first.span().from(), second.span().from()));
-                long to = Math.min(window.to(), Math.min(first.span().to(), second.span().to()));
-                longest = first.node() == second.node() ? longest : Math.max(longest, to - from);
-            }
-        }
-        return longest > POLLING_ERROR ? longest : 0;
     }
 }

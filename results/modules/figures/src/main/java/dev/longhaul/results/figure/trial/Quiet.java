@@ -9,8 +9,8 @@ import dev.longhaul.results.figure.statistics.Rate;
  * @param windows number of stretches pooled
  * @param elections all that started in the time, the machine's left out
  * @param campaigns terms in which somebody became Candidate, those of the machine's elections left out
- * @param spurious elections with a leader up, connected and no fault active
- * @param needed elections whose leader was down or had lost its majority
+ * @param spurious elections that neither Longhaul nor the host caused
+ * @param needed elections that Longhaul may have caused, or that may not have happened
  * @param machine elections laid to a stall of a process; in no rate
  * @param failedRounds terms that elected nobody
  * @param refusedPreVotes pre-candidacies that ended with no term rising

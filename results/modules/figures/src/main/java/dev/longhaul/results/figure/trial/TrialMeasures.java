@@ -41,7 +41,7 @@ public final class TrialMeasures {
         long stalled = awaited.map(span -> run.stalls().stalled(span)).orElse(0L);
         return new TrialResult(trial, fault, takeover, writes.timed(), writes.late(), writes.cutOff(), duals,
                 run.found.leaderless(whole), begun(run.found.elections, Election::from, whole), rounds.all(),
-                rounds.failed(), new SplitViews(run, violations).of(duals), stalled,
+                rounds.failed(), StaleLeaderFinder.find(run, trial, violations), stalled,
                 takeover.flatMap(any -> awaited).map(span -> run.stalls().decisive(span)).orElse(stalled));
     }
 
@@ -84,7 +84,7 @@ public final class TrialMeasures {
     /** Nodes that start have much to do: that is in the time of a cold start. */
     private static Optional<Span> awaited(TrialRecord trial, Optional<FaultRecord> fault, Optional<Takeover> takeover) {
         if (trial.outcome() == Outcome.FAILED_TO_START) {
-            return QuietTime.of(trial, fault);
+            return SteadyState.planned(trial, fault.map(FaultRecord::t));
         }
         return takeover.filter(t -> t.censored() || trial.kind() != TrialKind.COLD_START)
                 .map(t -> new Span(t.inEffect(), t.inEffect() + t.total()));

@@ -28,21 +28,21 @@ import java.util.SortedSet;
  * @param elections that started in the trial
  * @param rounds terms in which somebody stood between the fault and the next recognised leader, or the end of the wait for one
  * @param failedRounds of those, terms that elected nobody: a split vote or a time-out
- * @param seen by clients inside its dual-leader intervals
+ * @param staleLeaders what old leaders served beside their successors
  * @param stalled for how long a process of the machine stood still while a leader was waited for, ns
  * @param decisiveStall the nanoseconds of stalls that decide whether its times are used; see {@link Stalls#decisive}
  */
 public record TrialResult(TrialRecord trial, Optional<FaultRecord> fault, Optional<Takeover> takeover,
         SortedMap<String, Sample> firstWrite, SortedMap<String, Sample> lateClients, SortedSet<String> cutOffClients,
         List<DualLeader> dualLeaders, List<Span> leaderless, List<Election> elections, int rounds, int failedRounds,
-        ClientView seen, long stalled, long decisiveStall) {
+        StaleLeaders staleLeaders, long stalled, long decisiveStall) {
     /** A trial whose stalls are all decisive. */
     public TrialResult(TrialRecord trial, Optional<FaultRecord> fault, Optional<Takeover> takeover,
             SortedMap<String, Sample> firstWrite, SortedMap<String, Sample> lateClients,
             SortedSet<String> cutOffClients, List<DualLeader> dualLeaders, List<Span> leaderless,
-            List<Election> elections, int rounds, int failedRounds, ClientView seen, long stalled) {
+            List<Election> elections, int rounds, int failedRounds, StaleLeaders staleLeaders, long stalled) {
         this(trial, fault, takeover, firstWrite, lateClients, cutOffClients, dualLeaders, leaderless, elections, rounds,
-                failedRounds, seen, stalled, stalled);
+                failedRounds, staleLeaders, stalled, stalled);
     }
 
     /** Whether it counts, and was exact enough for a time to a leader by itself; {@link ExactTrials} looks at all of them together. */

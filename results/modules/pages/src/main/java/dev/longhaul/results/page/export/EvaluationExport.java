@@ -50,6 +50,23 @@ final class EvaluationExport {
         return row;
     }
 
+    static Stream<String> boundsHead() {
+        return times().map(figure -> "figure_" + figure.key().replace('-', '_') + "_over_ms");
+    }
+
+    /** Returns the times that are only lower bounds. */
+    static List<String> bounds(Facts facts, CellResult configuration) {
+        FigureSet figures = facts.figures(configuration.cell());
+        return times().map(figure -> figure.estimate(figures.get(figure)))
+                .map(estimate -> estimate.beyond() ? SummaryCsv.milliseconds(estimate.value()) : "").toList();
+    }
+
+    /** The lower bound of a threshold or a forecast is the end of an interval, which only metrics.json has. */
+    private static Stream<Figure> times() {
+        return Figures.all().stream().filter(figure -> figure.unit() == Figure.Unit.NANOSECONDS
+                && (figure.statistic() == Figure.Statistic.MEDIAN || figure.statistic() == Figure.Statistic.MAXIMUM));
+    }
+
     static void addTo(ObjectNode node, Facts facts, CellResult configuration) {
         node.put("status", facts.status(configuration).key());
         node.put("deciding", VerdictWords.decided(facts.evaluation(configuration)));

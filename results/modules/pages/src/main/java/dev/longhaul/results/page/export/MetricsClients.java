@@ -44,6 +44,9 @@ final class MetricsClients {
                 .put("staleReads", seen.staleReads()).put("lost", seen.lost())
                 .put("staleLocalReads", seen.staleLocal());
         node.set("atOldLeader", outcomes(seen.atOldLeader()));
+        w.served().ifPresent(served -> node.putObject("served").put("value", served.least())
+                .put("beyond", !served.over()).put("low", served.lower())
+                .put("high", served.over() ? Long.valueOf(served.upper()) : null));
         return node;
     }
 

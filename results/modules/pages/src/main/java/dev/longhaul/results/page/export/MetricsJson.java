@@ -196,7 +196,9 @@ public final class MetricsJson {
         ObjectNode node = NODES.objectNode().put("kind", s.kind().name()).put("trials", s.trials())
                 .put("affected", s.affected().hits());
         node.set("windows", sample(s.windows()));
-        return node.put("total", s.total()).put("sameTerm", s.sameTerm()).put("acknowledged", s.seen().acknowledged())
+        node.put("longest", s.windows().longest()).put("tested", s.tested()).set("served", sample(s.served()));
+        return node.put("total", s.windows().sum()).put("sameTerm", s.sameTerm())
+                .put("acknowledged", s.seen().acknowledged())
                 .put("refused", s.seen().refused()).put("unknown", s.seen().unknown())
                 .put("staleReads", s.seen().staleReads()).put("lost", s.seen().lost())
                 .put("staleLocalReads", s.seen().staleLocal()).set("atOldLeader",

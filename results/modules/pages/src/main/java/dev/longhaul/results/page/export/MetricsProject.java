@@ -7,6 +7,7 @@ import dev.longhaul.results.figure.run.FaultRow;
 import dev.longhaul.results.figure.run.FaultRow.Target;
 import dev.longhaul.results.figure.run.Targets;
 import dev.longhaul.results.figure.statistics.Sample;
+import dev.longhaul.results.figure.trial.StaleLeaders;
 import dev.longhaul.results.page.text.CoverageText;
 import dev.longhaul.results.record.ServiceInstance;
 
@@ -67,13 +68,16 @@ final class MetricsProject {
         time(node, "readDowntime", fault.reads());
         fault.stopped().forEach(node.putArray("stoppedClients")::add);
         node.put("requests", fault.failed().n()).put("failedRequests", fault.failed().hits());
-        time(node, "recovery", fault.recovery());
+        time(node, "recovery", fault.recoveryTime());
         node.put("lostWrites", fault.lostWrites().isPresent() ? Long.valueOf(fault.lostWrites().getAsLong()) : null)
                 .put("staleReads", fault.staleReads());
         if (leaderSeen) {
             fault.leadership().leaders().forEach(node.putArray("leaders")::add);
             time(node, "timeToLeader", fault.leadership().timeToLeader());
-            node.put("splitBrain", fault.leadership().splitBrain());
+            StaleLeaders stale = fault.leadership().staleLeaders();
+            node.put("splitBrain", stale.tested() ? Long.valueOf(stale.served().longest()) : null)
+                    .put("splitBrainBeyond", stale.served().censoredCount() > 0);
+            time(node, "roleOverlap", stale.overlaps());
         }
     }
 

@@ -61,6 +61,7 @@ final class RecoveryExport {
         Quantile median = sample.median().orElseThrow();
         String value = SummaryCsv.milliseconds(median.value());
         return List.of(SummaryCsv.milliseconds(times.length()), Integer.toString(sample.n()),
-                Integer.toString(sample.censoredCount()), median.beyond() ? "" : value, median.beyond() ? value : "");
+                Integer.toString(times.observed(stage).censoredCount()), median.beyond() ? "" : value,
+                median.beyond() ? value : "");
     }
 }

@@ -34,7 +34,8 @@ public final class SummaryCsv {
     public static final List<String> HEAD = Stream
             .of(REAL.stream(), SummaryTwin.HEAD.stream(), SummaryClients.HEAD.stream(), Stream.of("system"),
                     SummaryDowntime.HEAD.stream(), RecoveryExport.HEAD.stream(), DataSizeExport.HEAD.stream(),
-                    EvaluationExport.head())
+                    EvaluationExport.head(), EvaluationExport.boundsHead(),
+                    Stream.of("stale_leader_longest_over_ms", "split_brain_occurrences"))
             .flatMap(names -> names).toList();
 
     private SummaryCsv() {
@@ -60,6 +61,10 @@ public final class SummaryCsv {
             row.addAll(RecoveryExport.row(facts, cell.cell()));
             row.addAll(DataSizeExport.row(facts, cell.cell()));
             row.addAll(EvaluationExport.row(facts, cell));
+            row.addAll(EvaluationExport.bounds(facts, cell));
+            FigureSet.TwoLeaders two = facts.figures(cell.cell()).twoLeaders();
+            row.add(two.stale().censoredCount() > 0 ? milliseconds(two.stale().longest()) : "");
+            row.add(two.tested() > 0 ? Integer.toString(two.served().n()) : "");
             out.append(Csv.row(row));
         }
         return out.toString();
@@ -77,16 +82,16 @@ public final class SummaryCsv {
     }
 
     private static void quiet(List<String> row, CellResult cell) {
-        boolean measured = cell.quiet().nanos() > 0 && !cell.leaderless();
+        boolean measured = cell.quiet().elections().nanos() > 0;
         Rate elections = cell.quiet().elections();
         row.add(number(cell.quiet().nanos() / 1e9));
         row.add(measured ? Long.toString(elections.events()) : "");
         row.add(measured ? number(elections.perHour()) : "");
         row.add(measured ? number(elections.interval().low()) : "");
         row.add(measured ? number(elections.interval().high()) : "");
-        row.add(measured ? number(cell.quiet().campaigns().perHour()) : "");
+        row.add(measured && !cell.leaderless() ? number(cell.quiet().campaigns().perHour()) : "");
         row.add(measured ? Long.toString(cell.quiet().spurious().events()) : "");
-        row.add(measured ? number(cell.quiet().leaderlessShare()) : "");
+        row.add(measured && !cell.leaderless() ? number(cell.quiet().leaderlessShare()) : "");
     }
 
     private static void timeToLeader(List<String> row, Sample sample) {
@@ -111,15 +116,22 @@ public final class SummaryCsv {
         FigureSet.TwoLeaders twoLeaders = figures.twoLeaders();
         boolean measured = !cell.splitBrain().isEmpty();
         row.add(measured ? Long.toString(twoLeaders.stale().n()) : "");
-        row.add(twoLeaders.stale().max().map(SummaryCsv::milliseconds).orElse(""));
+        row.add(twoLeaders.stale().censoredCount() > 0
+                ? ""
+                : twoLeaders.stale().max().map(SummaryCsv::milliseconds).orElse(""));
         row.add(measured ? Long.toString(twoLeaders.sameTerm()) : "");
         row.add(measured ? Long.toString(figures.duringSplitBrain().staleReads()) : "");
         row.add(measured ? Long.toString(figures.duringSplitBrain().lost()) : "");
     }
 
+    /** Returns the highest median, or nothing if a median is only a lower bound, and so may be higher still. */
     private static String worst(List<Sample> samples) {
-        return samples.stream().flatMap(s -> s.median().stream()).filter(q -> !q.beyond()).map(Quantile::value)
-                .max(Comparator.naturalOrder()).map(SummaryCsv::milliseconds).orElse("");
+        List<Quantile> medians = samples.stream().flatMap(sample -> sample.median().stream()).toList();
+        if (medians.stream().anyMatch(Quantile::beyond)) {
+            return "";
+        }
+        return medians.stream().map(Quantile::value).max(Comparator.naturalOrder()).map(SummaryCsv::milliseconds)
+                .orElse("");
     }
 
     public static String milliseconds(double nanos) {

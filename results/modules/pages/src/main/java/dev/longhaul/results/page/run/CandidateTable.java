@@ -4,7 +4,6 @@ import dev.longhaul.results.figure.Figure;
 import dev.longhaul.results.figure.FigureValue;
 import dev.longhaul.results.figure.Figures;
 import dev.longhaul.results.figure.ScenarioFigures;
-import dev.longhaul.results.figure.downtime.Downtime;
 import dev.longhaul.results.figure.run.Failovers;
 import dev.longhaul.results.figure.run.FaultRow;
 import dev.longhaul.results.figure.run.Targets;
@@ -24,7 +23,6 @@ import dev.longhaul.results.verdict.Confidence.Claim;
 import dev.longhaul.results.verdict.Criterion;
 import dev.longhaul.results.verdict.CriterionResult;
 import dev.longhaul.results.verdict.Status;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.DoubleFunction;
@@ -125,24 +123,18 @@ record CandidateTable(Facts facts, List<Product> products) {
     }
 
     private static Answer withMissedRto(Product product, Answer median) {
-        return product.assessment().claims(Criterion.RTO).stream().filter(claim -> claim.misses() > 0)
-                .max(Comparator.comparingLong(claim -> claim.observed().longest()))
+        return product.assessment().evaluation().result(Criterion.RTO).flatMap(CriterionResult::worstMiss)
                 .map(worst -> median.mark(Status.MISSES_OBJECTIVE, longestOutage(product, worst))).orElse(median);
     }
 
     private static String longestOutage(Product product, Claim rto) {
-        return (isReadOutage(product, rto) ? "reads down " : "longest ") + Words.longest(rto.observed())
+        // The RTO also limits other requests, whose outage must not pass for one of writes.
+        return rto.otherRequests()
+                .map(failing -> ProbeText.requests(failing.kind()) + " down " + Words.longest(rto.observed())
+                        + ProbeText.reason(failing.reason()))
+                .orElse("longest " + Words.longest(rto.observed()))
                 + share(ServiceText.partial(product.figures().result().targets(), rto.kinds().get(0), rto.observed()))
                 + "; RTO " + Numbers.duration(product.assessment().goals().service());
-    }
-
-    /** The RTO also limits reads, whose outage must not pass for one of writes. */
-    private static boolean isReadOutage(Product product, Claim rto) {
-        return rto.kinds().stream().noneMatch(kind -> kind.isUndisturbed() || kind == TrialKind.TOLERANCE)
-                && product.figures().disruptions().trials().stream()
-                        .filter(trial -> rto.kinds().contains(trial.trial().kind()))
-                        .flatMap(trial -> trial.longest(Downtime.Region::writes).stream())
-                        .noneMatch(wait -> wait.most() >= rto.observed().longest());
     }
 
     /** A forecast says the most about elections, and a count in a few quiet minutes the least. */

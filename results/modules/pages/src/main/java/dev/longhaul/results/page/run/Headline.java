@@ -115,7 +115,9 @@ public final class Headline {
         String timeouts = timeouts(facts, best.get().cell()).replace("%", "%%");
         boolean alone = facts.usual(topology).size() == 1;
         return switch (facts.status(best.get())) {
-            case MISSES_OBJECTIVE -> timeouts + (alone ? "" : " are best but") + " miss an objective%s";
+            case MISSES_OBJECTIVE ->
+                timeouts + (alone ? "" : " are best but") + (facts.evaluation(best.get()).deciding()
+                        .orElseThrow().limit().chosen() ? " miss an objective%s" : " miss a default objective%s");
             case FRAGILE -> timeouts + (alone ? " work" : " are best") + "%s, but are fragile";
             default -> alone ? timeouts + " work%s" : "use " + timeouts + "%s";
         } + (facts.evaluation(best.get()).simulated() ? " (based on simulation only)" : "");

@@ -25,6 +25,7 @@ import dev.longhaul.results.page.text.FigureText;
 import dev.longhaul.results.page.text.ObjectiveText;
 import dev.longhaul.results.page.text.ProbeText;
 import dev.longhaul.results.page.text.ServiceText;
+import dev.longhaul.results.page.text.SplitBrainText;
 import dev.longhaul.results.record.Cell;
 import dev.longhaul.results.record.CompanionRecord;
 import dev.longhaul.results.record.FollowerTimer;
@@ -202,7 +203,7 @@ record Product(Facts facts, Assessment assessment, String name) {
     Answer recovery(Figure figure, Stage stage) {
         return figures().recovery(stage).map(times -> {
             Sample sample = times.times(stage);
-            String n = "n = " + Words.n(sample);
+            String n = "n = " + Words.n(times.observed(stage));
             String fault = RecoveryText.headlineFault(figures(), times);
             String doubt = RecoveryText.doubt(times, stage);
             String more = doubt.isEmpty() ? "" : " · " + doubt;
@@ -277,31 +278,25 @@ record Product(Facts facts, Assessment assessment, String name) {
 
     Answer splitBrain() {
         FigureSet.TwoLeaders two = figures().twoLeaders();
-        if (figures().result().leaderless() || !figures().get(Figures.SPLIT_BRAIN).measured()) {
-            return plain(Figures.SPLIT_BRAIN)
-                    .detail(two.trials() == 0 ? "" : "Longhaul never saw a node become leader");
-        }
         if (two.sameTerm() > 0) {
             return Answer.of("Same term").flag(true, Status.UNSAFE)
                     .detail(Words.count(two.sameTerm(), "period", "periods") + " with two leaders in one term");
         }
-        if (two.stale().isEmpty()) {
-            int failures = assessment.watchedFailures();
-            return Answer.of("None").figure("split-brain").detail(failures == 0
-                    ? "No failure was measured"
-                    : "in " + Words.count(failures, "failure", "failures"));
+        String note = SplitBrainText.note(two);
+        if (!figures().get(Figures.SPLIT_BRAIN).measured()) {
+            return plain(Figures.SPLIT_BRAIN).detail(two.trials() == 0 ? "" : "No client reached an old leader")
+                    .detail(Words.sentence(note));
+        }
+        Answer answer = Answer.of(Words.sentence(SplitBrainText.longest(two.served()))).figure("split-brain");
+        if (two.served().isEmpty()) {
+            return answer.brief(SplitBrainText.brief(two))
+                    .detail("in " + Words.count(two.tested(), "partition", "partitions"))
+                    .detail(Words.sentence(note));
         }
         ClientView seen = figures().duringSplitBrain();
-        ClientView.Outcomes served = two.servedByStaleLeader();
-        String requests = Words.list(Stream.of(some(served.writes(), "write"), some(served.reads(),
-                "linearizable read"), some(served.local(), "local read")).filter(text -> !text.isEmpty()).toList());
-        String note = "stale leader served " + (requests.isEmpty() ? "no request" : requests)
-                + (served.writes() == 0 && !requests.isEmpty() ? " and no write" : "");
-        boolean harmless = assessment.passes() && served.writes() == 0 && seen.lost() == 0;
-        return Answer.of(Numbers.duration(two.stale().longest())).figure("split-brain")
-                .brief(harmless ? "no violation: old leader completed no write" : note)
-                .detail("The " + note)
-                .detail(some(seen.lost(), "lost write")).detail(some(seen.staleReads(), "stale read"));
+        String served = "old leader served " + SplitBrainText.requests(two.servedByStaleLeader());
+        return answer.brief(served).detail(note).detail("The " + served).detail(some(seen.lost(), "lost write"))
+                .detail(some(seen.staleReads(), "stale read"));
     }
 
     private static String some(long n, String noun) {
@@ -331,7 +326,7 @@ record Product(Facts facts, Assessment assessment, String name) {
     private Answer withFailedWrites(Answer answer) {
         FailedWrites.of(figures().result()).ifPresent(failed -> answer.brief(failed.note())
                 .detail("On the worst route, " + Numbers.count(failed.count()) + " of " + Numbers.count(failed.total())
-                        + " writes failed or timed out, and are in no median"));
+                        + " writes failed or timed out"));
         return answer;
     }
 

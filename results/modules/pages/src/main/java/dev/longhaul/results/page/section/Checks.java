@@ -1,5 +1,6 @@
 package dev.longhaul.results.page.section;
 
+import dev.longhaul.results.figure.run.RecoveryTimes.Stage;
 import dev.longhaul.results.figure.Disruptions;
 import dev.longhaul.results.figure.FigureSet;
 import dev.longhaul.results.figure.Withdrawn;
@@ -17,6 +18,7 @@ import dev.longhaul.results.page.text.Facts;
 import dev.longhaul.results.page.text.ObjectiveText;
 import dev.longhaul.results.page.text.OutageText;
 import dev.longhaul.results.page.text.ServiceText;
+import dev.longhaul.results.page.text.SplitBrainText;
 import dev.longhaul.results.page.text.TimelineText;
 import dev.longhaul.results.page.text.VerdictWords;
 import dev.longhaul.results.record.TrialCause;
@@ -256,13 +258,12 @@ final class Checks {
                     "After its successor was elected, the old leader completed "
                             + Words.count(served.writes(), "write", "writes") + " and "
                             + Words.count(served.reads(), "linearizable read", "linearizable reads") + " in "
-                            + trials(split.trials()) + ". Two nodes claimed leadership for up to "
-                            + Words.longest(split.windows()) + ". A stale leader is not in itself a safety violation.",
+                            + trials(split.trials()) + ". Longest split-brain: "
+                            + SplitBrainText.longest(split.served()) + ".",
                     "Make the leader confirm its quorum before it answers, or fence it sooner than a successor can "
                             + "be elected."));
-        } else if (figures.clients().seenToLead()) {
-            all.add(Check.of(name("stale-leader", split.kind()),
-                    Math.min(split.trials(), figures.failovers().measured(split.kind()).size())));
+        } else if (split.tested() > 0) {
+            all.add(Check.of(name("stale-leader", split.kind()), split.tested()));
         }
     }
 
@@ -298,8 +299,8 @@ final class Checks {
                 : name("slow-recovery", times.kind()), slower.n());
         if (slower.longest() >= SlowRecovery.SLOW) {
             all.add(check.found("Slow recovery: " + fault,
-                    "After the heal, the affected region waited " + Words.longest(times.service())
-                            + " for service, and the cluster needed " + Words.longest(times.redundancy())
+                    "After the heal, the affected region waited " + Words.longest(times.times(Stage.SERVICE))
+                            + " for service, and the cluster needed " + Words.longest(times.times(Stage.REDUNDANCY))
                             + " to regain redundancy (worst of " + trials(slower.n())
                             + "). The RTO limits downtime after a failure, not the time that nodes take to rejoin.",
                     times.kind() == TrialKind.RECOVERY || times.kind() == TrialKind.CUT_OFF

@@ -14,6 +14,7 @@ import dev.longhaul.results.page.document.Words;
 import dev.longhaul.results.page.text.CoverageText;
 import dev.longhaul.results.page.text.Facts;
 import dev.longhaul.results.page.text.ServiceText;
+import dev.longhaul.results.page.text.SplitBrainText;
 import dev.longhaul.results.page.text.SystemNotes;
 import dev.longhaul.results.record.RunEvent;
 import dev.longhaul.results.record.TrialKind;
@@ -54,7 +55,8 @@ record FaultsSection(Configurations run) {
     private List<Prose> recoveries(CellResult result) {
         return RecoveryTimes.of(run.facts().analysis.figures(), result.cell()).stream()
                 .filter(RecoveryTimes::fixedLength)
-                .map(times -> Prose.of("Recovery after a " + times.label() + ": " + Words.middle(times.service())
+                .map(times -> Prose.of("Recovery after a " + times.label() + ": "
+                        + Words.middle(times.times(RecoveryTimes.Stage.SERVICE))
                         + " (median, n = " + Words.n(times.service()) + ")."))
                 .toList();
     }
@@ -65,7 +67,7 @@ record FaultsSection(Configurations run) {
                 + "Both exclude clients that the fault isolated. Clients never retry. Recovery is the time from the "
                 + "heal until clients can write in every region that the fault hit. “Over” marks a lower bound.";
         String polls = " Leaders were polled every 100 ms. Split-brain is the longest time for which two services both "
-                + "claimed leadership.";
+                + "served requests as leader.";
         section.chart(chart("faults-" + id, project)).text(legend + (project.leaderSeen() ? polls : ""))
                 .table("Figures of each fault", table(project));
         run.facts().trials(result.cell(), worst.kind()).stream()
@@ -119,13 +121,14 @@ record FaultsSection(Configurations run) {
                 + ServiceText.fault(fault), Tables.time(fault.length()), Tables.longest(fault.writes()),
                 Tables.longest(fault.reads()),
                 fault.failed().n() == 0 ? Tables.NONE : Tables.percent(fault.failed().share()),
-                Tables.longest(fault.recovery()),
+                Tables.longest(fault.recoveryTime()),
                 fault.lostWrites().isPresent()
                         ? Tables.count(fault.lostWrites().getAsLong())
                         : Table.Cell.of("not checked", -1),
                 Tables.count(fault.staleReads()),
                 leadership.leaders().isEmpty() ? "not seen" : Words.list(leadership.leaders()),
                 Tables.longest(leadership.timeToLeader()),
-                Table.Cell.of(ServiceText.splitBrain(leadership.splitBrain()), leadership.splitBrain()));
+                Table.Cell.of(SplitBrainText.of(leadership.staleLeaders()),
+                        leadership.staleLeaders().served().longest()));
     }
 }

@@ -41,7 +41,7 @@ public final class KeyCharts {
                 .toList();
         // Every trial is watched for two leaders, but "none" says little unless a leader was replaced.
         boolean failovers = all.stream().map(run::figures).anyMatch(set -> !set.timeToLeader().isEmpty()
-                || !set.twoLeaders().stale().isEmpty() || set.twoLeaders().sameTerm() > 0);
+                || set.twoLeaders().tested() > 0 || set.twoLeaders().sameTerm() > 0);
         Section section = page.section("charts", "Key charts");
         bars(Figures.EXPECTED_ELECTIONS, exposed, "Election frequency", "elections a month (whisker: range)",
                 "Each bar is the number of spurious elections that the topology’s disturbances would cause.")
@@ -53,8 +53,8 @@ public final class KeyCharts {
                         "Each bar is the median time to leader of one configuration. A whisker shows the 95% "
                                 + "confidence interval (CI), which needs at least six trials."),
                 bars(Figures.SPLIT_BRAIN, failovers ? all : List.of(), "Longest split-brain",
-                        "seconds with two leaders", "Each bar is the longest time for which an old leader kept its "
-                                + "role after a new leader was elected."))
+                        "seconds with two leaders", "Each bar is the longest time for which an old leader served "
+                                + "requests after a new leader was elected."))
                 .flatMap(Optional::stream).toList());
         if (all.stream().anyMatch(one -> !gap(one, Figures.TIME_TO_LEADER).isEmpty())) {
             section.note("† Not measured with the leader in every region. The chart’s data names the missing ones.");
@@ -104,11 +104,13 @@ public final class KeyCharts {
 
     private String text(Figure figure, FigureSet figures) {
         FigureValue value = figures.get(figure);
-        if (!value.measured()) {
-            return ElectionCharts.whyMissing(run, figures.result());
-        }
         if (figure == Figures.SPLIT_BRAIN && figures.twoLeaders().sameTerm() > 0) {
             return "two leaders in one term";
+        }
+        if (!value.measured()) {
+            return value.note().equals(Figures.NOT_TESTED)
+                    ? value.note()
+                    : ElectionCharts.whyMissing(run, figures.result());
         }
         return FigureText.stall(figure, figures).orElseGet(() -> Stream.of(FigureText.value(figure, value),
                 figure == Figures.EXPECTED_ELECTIONS ? ElectionCharts.steadyState(figures) : "n = " + value.total(),

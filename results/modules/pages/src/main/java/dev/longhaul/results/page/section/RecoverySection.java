@@ -40,7 +40,7 @@ public record RecoverySection(Facts facts) {
         section.warning(Prose.of(RecoveryText.whyOptimistic(facts.header())));
         facts.worlds().forEach(topology -> section.charts(
                 Stream.of(Stage.values()).flatMap(stage -> chart(topology, stage)).toList()));
-        section.text(RecoveryText.DEFINITION + " “Over” marks a lower bound: the trial ended before recovery."
+        section.text(RecoveryText.DEFINITION + " “Over” marks a lower bound."
                 + catchUp());
         Table lengths = table(cells().toList(), RecoveryTimes::fixedLength, Stage.values());
         section.table("Recovery by partition length", lengths);
@@ -92,7 +92,7 @@ public record RecoverySection(Facts facts) {
 
     private static RecoveryChart.Point point(RecoveryTimes times, Stage stage) {
         return new RecoveryChart.Point(times.length() / SECOND, times.median(stage) / SECOND,
-                seconds(times.times(stage).observed()), seconds(times.times(stage).censored()));
+                seconds(times.observed(stage).observed()), seconds(times.observed(stage).censored()));
     }
 
     private static List<Double> seconds(LongStream nanos) {
@@ -126,9 +126,8 @@ public record RecoverySection(Facts facts) {
             Sample sample = times.times(stage);
             row.add(Table.Cell.of(Words.median(sample), times.median(stage)));
             row.add(Table.Cell.of(Words.longest(sample), sample.longest()));
-            notes.add(sample.censoredCount() == 0
-                    ? ""
-                    : RecoveryText.key(stage) + " timed out in " + sample.censoredCount() + " of " + n);
+            int unfinished = times.observed(stage).censoredCount();
+            notes.add(unfinished == 0 ? "" : RecoveryText.key(stage) + " timed out in " + unfinished + " of " + n);
             notes.add(RecoveryText.doubt(times, stage));
         }
         row.add(String.join("; ", notes.stream().filter(note -> !note.isEmpty()).toList()));

@@ -71,15 +71,15 @@ public final class RecoveryText {
         return Numbers.duration(length) + " partition";
     }
 
-    /** Returns the mark that every recovery figure of this run needs: "optimistic: TCP proxy", or nothing. */
+    /** Returns the mark that every recovery figure of this run needs: "lower bound: TCP proxy", or nothing. */
     public static String mark(RunHeader run) {
         if (!RecoveryTimes.optimistic(run)) {
             return "";
         }
         if (run.origins().stream().anyMatch(one -> !RecoveryTimes.optimistic(one.view(run)))) {
-            return "optimistic if behind a TCP proxy";
+            return "lower bound if behind a TCP proxy";
         }
-        return "optimistic: " + (run.backendDescription().simulated() ? "simulated" : "TCP proxy");
+        return "lower bound: " + (run.backendDescription().simulated() ? "simulated" : "TCP proxy");
     }
 
     /** Returns a title or figure, followed by the run's {@link #mark} if it has one. */
@@ -92,11 +92,11 @@ public final class RecoveryText {
         if (!RecoveryTimes.optimistic(run)) {
             return "";
         }
-        return "These recovery times are " + mark(run).replaceFirst(":.*", "")
+        return "Each recovery time is a " + mark(run).replaceFirst(":.*", "")
                 + ". On a real network, TCP backs off during a partition, and a "
                 + "connection can stay silent long after the heal. "
                 + Words.sentence(links(run))
-                + " has no such back-off. To measure realistic recovery times, run real nodes with -Dlinks=packets.";
+                + " has no such back-off. To measure realistic recovery times, run -Dsuites=Recovery in containers.";
     }
 
     /** Returns the reason for the run's {@link #mark} in one sentence, or nothing if no figure has the mark. */
@@ -118,15 +118,14 @@ public final class RecoveryText {
     /** Returns the median with its n. The caller must show the fault and the run's {@link #mark}. */
     public static Value median(RecoveryTimes times, Stage stage) {
         return Value.of(Words.middle(times.times(stage))).bar(times.median(stage))
-                .note("n = " + Words.n(times.times(stage))).note(doubt(times, stage));
+                .note("n = " + Words.n(times.observed(stage))).note(doubt(times, stage));
     }
 
-    /** Returns one run's side of a compared recovery time, with its lower-bound sign and its mark. */
+    /** Returns one run's side of a compared recovery time, with the sign of a lower bound. */
     public static String compared(Analysis run, Cell cell, Difference difference) {
         RecoveryTimes times = RecoveryTimes.of(run.figures(), cell).stream()
                 .filter(one -> one.fixedLength() && one.label().equals(difference.about())).findFirst().orElseThrow();
-        return Words.middle(times.times(difference.figure().stage().orElseThrow()))
-                + (RecoveryTimes.optimistic(run.run().header()) ? " (optimistic)" : "");
+        return Words.middle(times.times(difference.figure().stage().orElseThrow()));
     }
 
     /** Returns the answer of a run that measured only recovery, and so cannot judge a setting or a product. */
@@ -146,7 +145,7 @@ public final class RecoveryText {
                         .map(times -> new Found(result.cell(), times)).stream())
                 .max(Comparator.comparingLong(found -> found.times.median(Stage.SERVICE)))
                 .map(found -> (several ? "Slowest recovery: " : "") + configuration(facts, found.cell) + " needs "
-                        + Words.middle(found.times.service()) + " to serve a region again after a "
+                        + Words.middle(found.times.times(Stage.SERVICE)) + " to serve a region again after a "
                         + partition(found.times.length()));
     }
 

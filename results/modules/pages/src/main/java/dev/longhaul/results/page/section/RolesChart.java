@@ -5,6 +5,7 @@ import dev.longhaul.results.figure.election.Lane;
 import dev.longhaul.results.figure.election.Lanes;
 import dev.longhaul.results.figure.statistics.Numbers;
 import dev.longhaul.results.figure.statistics.Span;
+import dev.longhaul.results.figure.trial.SplitWindow;
 import dev.longhaul.results.figure.trial.TrialResult;
 import dev.longhaul.results.page.chart.Picture;
 import dev.longhaul.results.page.chart.SwimLanes;
@@ -19,25 +20,41 @@ import java.util.Optional;
 
 /** The role of each node over time, in the trial with the worst split-brain. */
 final class RolesChart {
-    /** Two leaders in one term are worse than any stale leader; otherwise longer is worse. */
-    static final Comparator<DualLeader> SEVERITY = Comparator.comparing(DualLeader::sameTerm)
-            .thenComparingLong(DualLeader::length);
+    /** Two leaders in one term are the worst. An old leader that served is worse than one that only kept its role. */
+    static final Comparator<SplitWindow> SEVERITY = Comparator.comparing((SplitWindow one) -> one.window().sameTerm())
+            .thenComparingLong(one -> one.servedTime().longest()).thenComparingLong(one -> one.window().length());
 
     private RolesChart() {
     }
 
     static Optional<Picture> worst(Configurations run) {
         return run.facts().analysis.trials().stream()
-                .filter(trial -> trial.trial().valid() && !trial.dualLeaders().isEmpty())
+                .filter(trial -> trial.trial().valid() && !trial.dualLeaders().isEmpty() && !windows(trial).isEmpty())
                 .max(Comparator.comparing(RolesChart::worst, SEVERITY)).map(trial -> draw(run, trial));
     }
 
-    private static DualLeader worst(TrialResult trial) {
-        return Collections.max(trial.dualLeaders(), SEVERITY);
+    private static List<SplitWindow> windows(TrialResult trial) {
+        return trial.staleLeaders().windows();
+    }
+
+    private static SplitWindow worst(TrialResult trial) {
+        return Collections.max(windows(trial), SEVERITY);
+    }
+
+    private static String title(TrialResult trial) {
+        SplitWindow worst = worst(trial);
+        if (worst.window().sameTerm()) {
+            return "Two nodes were leader in the same term for " + Numbers.duration(worst.window().length());
+        }
+        if (worst.served().isPresent()) {
+            return "An old leader served requests for " + Words.longest(worst.servedTime());
+        }
+        return "An old leader kept its role for " + Words.longest(worst.overlap())
+                + (trial.staleLeaders().tested() ? ", but served nothing" : "");
     }
 
     private static Picture draw(Configurations run, TrialResult trial) {
-        DualLeader worst = worst(trial);
+        DualLeader worst = worst(trial).window();
         long zero = trial.fault().map(FaultRecord::inEffect).orElse(worst.from());
         Span shown = shown(trial, Math.min(zero, worst.from()));
         Table data = new Table("Node", "Role", "Term", "From", "To");
@@ -52,14 +69,11 @@ final class RolesChart {
         String kind = Words.kind(trial.trial().kind());
         List<SwimLanes.Stretch> faults = trial.fault().stream().map(fault -> new SwimLanes.Stretch(fault.inEffect(),
                 fault.healBegun() > 0 ? Math.min(shown.to(), fault.healBegun()) : shown.to(), kind)).toList();
-        List<SwimLanes.Stretch> splits = trial.dualLeaders().stream().map(split -> new SwimLanes.Stretch(split.from(),
-                split.to(), split.sameTerm() ? "two leaders, same term" : "two leaders")).toList();
-        String title = (worst.sameTerm()
-                ? "Two nodes were leader in the same term for "
-                : "The longest-lived stale "
-                        + "leader kept its role for ")
-                + Numbers.duration(worst.length()) + " ("
-                + run.name(trial.trial().cell()) + ")";
+        List<SwimLanes.Stretch> splits = windows(trial).stream().map(SplitWindow::window)
+                .map(split -> new SwimLanes.Stretch(split.from(),
+                        split.to(), split.sameTerm() ? "two leaders, same term" : "two leaders"))
+                .toList();
+        String title = title(trial) + " (" + run.name(trial.trial().cell()) + ")";
         String description = "Each lane is one node in trial " + trial.trial().trial() + ". L marks a leader, C a "
                 + "candidate and P a pre-candidate; the number after the letter is the Raft term. A thin bar is a "
                 + "follower, and a dashed line is a node that is down. Shading marks the fault, and stripes mark the "
@@ -71,7 +85,7 @@ final class RolesChart {
 
     /** Returns the time from {@code first} to the end of the split-brain or a prompt healing, with margins. */
     private static Span shown(TrialResult trial, long first) {
-        long last = trial.dualLeaders().stream().mapToLong(DualLeader::to).max().orElseThrow();
+        long last = windows(trial).stream().map(SplitWindow::window).mapToLong(DualLeader::to).max().orElseThrow();
         long healed = trial.fault().map(FaultRecord::healBegun).filter(time -> time > first).orElse(last);
         long length = Math.max(last, Math.min(healed, last + (last - first) / 2)) - first;
         return new Span(Math.max(trial.trial().t(), first - length / 4), first + length + length / 3);

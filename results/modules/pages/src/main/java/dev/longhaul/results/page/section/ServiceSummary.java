@@ -71,7 +71,7 @@ public final class ServiceSummary {
                 .note("write downtime"), Value.of("Partition").note("write downtime"),
                 Value.of("Recovery").note(RecoveryText.marked("longest, after the heal", facts.header())))).compact();
         for (Target target : project.targets()) {
-            Sample recovery = Targets.pooled(project.of(target), FaultRow::recovery);
+            Sample recovery = Targets.pooled(project.of(target), FaultRow::recoveryTime);
             grid.row(List.of(Value.of(target.name()).note(target.wholeRegion() ? "region" : "")
                     .indent(!target.wholeRegion()), downtime(target, ServiceText.takeDown(target)),
                     downtime(target, TrialKind.CUT_OFF),

@@ -12,13 +12,13 @@ import dev.longhaul.results.page.document.Grid;
 import dev.longhaul.results.page.document.Section;
 import dev.longhaul.results.page.document.Value;
 import dev.longhaul.results.page.document.Words;
+import dev.longhaul.results.page.text.SplitBrainText;
 import dev.longhaul.results.record.Cell;
 import dev.longhaul.results.record.FaultNature;
 import dev.longhaul.results.verdict.Status;
 import java.util.Comparator;
 import java.util.List;
 import java.util.OptionalLong;
-import java.util.stream.Stream;
 
 /** Periods in which two nodes claimed leadership, and what clients saw in them. */
 record SplitBrainSection(Configurations run) {
@@ -29,11 +29,12 @@ record SplitBrainSection(Configurations run) {
         Grid grid = grid();
         RolesChart.worst(run).ifPresent(section::chart);
         if (!grid.isEmpty()) {
-            section.text("Two leaders in the same term are a safety violation. A stale leader belongs to an older "
-                    + "term: it cannot commit writes, but it may still answer reads." + protections())
+            section.text("Split-brain is the time in which an old leader served requests beside its successor. An "
+                    + "overlap of roles in which it served nothing is harmless, unless both leaders have one term."
+                    + protections())
                     .grid(grid);
         } else if (partitions > 0) {
-            section.text("No two nodes were leader at the same time in "
+            section.text("No two nodes had the role of leader at the same time in "
                     + Words.count(partitions, "partition trial", "partition trials") + ".");
         }
         Tables.collapsed(section, "split-brain-table", "Split-brain by fault", "The last six columns count client "
@@ -42,7 +43,8 @@ record SplitBrainSection(Configurations run) {
                 byFault());
         OptionalLong clocks = run.facts().analysis.figures().clockError();
         Tables.collapsed(section, "split-brain-windows", "The longest periods with two leaders",
-                "Each row is one period with two leaders. The last five columns count the requests sent to the stale "
+                "Each row is one period with two leaders. “Over” marks one that lasted until the heal. "
+                        + "The last five columns count the requests sent to the stale "
                         + "leader, by outcome."
                         + (clocks.isEmpty()
                                 ? ""
@@ -70,32 +72,43 @@ record SplitBrainSection(Configurations run) {
     }
 
     private Grid grid() {
-        Grid grid = new Grid(List.of(Value.of("Configuration"), Value.of("Two leaders in one term"),
-                Value.of("Longest stale leader"), Value.of("Served by the stale leader"))).compact();
+        Grid grid = new Grid(List.of(Value.of("Configuration"), Value.of("Split-brain"),
+                Value.of("Served by the old leader"), Value.of("Longest role overlap"))).compact();
         for (CellResult one : run.all()) {
             FigureSet.TwoLeaders two = run.figures(one).twoLeaders();
-            if (two.sameTerm() > 0 || !two.stale().isEmpty()) {
+            if (two.sameTerm() > 0 || !two.stale().isEmpty() || !two.served().isEmpty()) {
                 grid.row(List.of(run.label(one).note(Words.count(two.trials(), "trial", "trials")),
-                        two.sameTerm() == 0
-                                ? Value.of("Never")
-                                : Value.of(Words.count(two.sameTerm(), "time", "times")).status(Status.UNSAFE),
-                        two.stale().isEmpty() ? Value.of("None") : Value.of(Words.longest(two.stale())),
-                        Value.of(served(two.servedByStaleLeader()))));
+                        splitBrain(two), served(two), Value.of(Words.sentence(SplitBrainText.longest(two.stale())))
+                                .note(two.tested() > 0 && two.served().isEmpty() && two.sameTerm() == 0
+                                        ? "harmless"
+                                        : "")));
             }
         }
         return grid;
     }
 
-    private static String served(ClientView.Outcomes outcomes) {
-        List<String> parts = Stream.of(Words.count(outcomes.writes(), "write", "writes"),
-                Words.count(outcomes.reads(), "linearizable read", "linearizable reads"),
-                Words.count(outcomes.local(), "local read", "local reads")).filter(part -> !part.startsWith("0 "))
-                .toList();
-        return parts.isEmpty() ? "Nothing" : String.join(", ", parts);
+    private static Value splitBrain(FigureSet.TwoLeaders two) {
+        if (two.sameTerm() > 0) {
+            return Value.of("Two leaders in one term").note(Words.count(two.sameTerm(), "time", "times"))
+                    .status(Status.UNSAFE);
+        }
+        if (two.served().isEmpty()) {
+            return two.tested() == 0 ? Value.missing("Not tested") : Value.of("None");
+        }
+        return Value.of(Words.sentence(SplitBrainText.longest(two.served()))).note(SplitBrainText.note(two));
+    }
+
+    private static Value served(FigureSet.TwoLeaders two) {
+        String requests = SplitBrainText.requests(two.servedByStaleLeader());
+        if (requests.isEmpty()) {
+            return two.tested() == 0 ? Value.missing("No client reached it") : Value.of("Nothing");
+        }
+        return Value.of(requests);
     }
 
     private Table byFault() {
-        Table table = new Table("Configuration", "Fault", "Trials", "With a stale leader", "Longest", "Total",
+        Table table = new Table("Configuration", "Fault", "Trials", "Tested", "Split-brain", "With a role overlap",
+                "Longest overlap",
                 "Same term", "Acknowledged", "Refused", "Outcome unknown", "Stale reads, all", "Stale local reads",
                 "Lost writes");
         for (CellResult one : run.all()) {
@@ -105,8 +118,9 @@ record SplitBrainSection(Configurations run) {
                         || split.sameTerm() > 0) {
                     ClientView seen = split.seen();
                     table.row(run.name(one.cell()), Words.kind(split.kind()), Tables.count(split.trials()),
+                            Tables.count(split.tested()), Tables.longest(split.served()),
                             Tables.count(split.affected().hits()), Tables.longest(split.windows()),
-                            Tables.timeIfAny(split.total()), Tables.count(split.sameTerm()),
+                            Tables.count(split.sameTerm()),
                             Tables.count(seen.acknowledged()), Tables.count(seen.refused()),
                             Tables.count(seen.unknown()), Tables.count(seen.staleReads()),
                             Tables.count(seen.staleLocal()), Tables.count(seen.lost()));
@@ -118,11 +132,12 @@ record SplitBrainSection(Configurations run) {
 
     private Table periods() {
         record Period(Cell cell, SplitWindow split) {}
-        Table table = new Table("Configuration", "Trial", "Stale leader", "Duration", "Writes", "Linearizable reads",
+        Table table = new Table("Configuration", "Trial", "Old leader", "Split-brain", "Role overlap", "Writes",
+                "Linearizable reads",
                 "Local reads", "Refused", "Never answered");
         run.facts().analysis.figures().clients().stream()
                 .flatMap(clients -> clients.windows().stream().map(split -> new Period(clients.cell(), split)))
-                .sorted(Comparator.comparing(period -> period.split().window(), RolesChart.SEVERITY.reversed()))
+                .sorted(Comparator.comparing(Period::split, RolesChart.SEVERITY.reversed()))
                 .limit(MOST_PERIODS).forEach(period -> {
                     SplitWindow split = period.split();
                     ClientView.Outcomes old = split.seen().atOldLeader();
@@ -130,7 +145,8 @@ record SplitBrainSection(Configurations run) {
                             split.old()
                                     .map(leader -> run.node(period.cell(), leader.node()) + ", term " + leader.term())
                                     .orElse("both in the same term"),
-                            Tables.time(split.window().length()), Tables.count(old.writes()), Tables.count(old.reads()),
+                            Tables.longest(split.servedTime()), Tables.longest(split.overlap()),
+                            Tables.count(old.writes()), Tables.count(old.reads()),
                             Tables.count(old.local()), Tables.count(old.refused()), Tables.count(old.unknown()));
                 });
         return table;

@@ -114,7 +114,7 @@ record Change(Cell cell, String key, String scope, String name, String unit, Sid
                     .get(one.about().split(", ", 2)[1]);
             default -> one.figure().stage().flatMap(stage -> figures.recoveries().stream()
                     .filter(times -> times.fixedLength() && times.label().equals(one.about())).findFirst()
-                    .map(times -> times.times(stage))).orElse(Sample.EMPTY);
+                    .map(times -> times.observed(stage))).orElse(Sample.EMPTY);
         };
     }
 

@@ -43,7 +43,7 @@ final class SweepCsv {
                 Long.toString(figures.trials(TrialCount::run)),
                 Long.toString(figures.trials(TrialCount::failedToStart)),
                 Long.toString(figures.trials(TrialCount::censored)), number(result.quiet().nanos() / 1e9),
-                number(figures.longestStaleLeader() / MILLISECOND)));
+                number(figures.staleLeaders().longest() / MILLISECOND)));
         for (Column column : columns) {
             Estimate estimate = column.estimate().apply(figures);
             double scale = column.metric().isTime() ? 1 / MILLISECOND : 1;

@@ -13,6 +13,7 @@ import dev.longhaul.results.page.document.Prose;
 import dev.longhaul.results.page.document.Section;
 import dev.longhaul.results.page.document.Value;
 import dev.longhaul.results.page.document.Words;
+import dev.longhaul.results.page.text.SplitBrainText;
 import dev.longhaul.results.page.text.VerdictWords;
 import dev.longhaul.results.record.Cell;
 import dev.longhaul.results.record.SweepHeader;
@@ -118,7 +119,7 @@ public final class SweepPage {
     }
 
     private Table configurations() {
-        return table(List.of("Verdict", "Evidence", "Trials", "Timed out", "Longest stale leader", "Steady state"),
+        return table(List.of("Verdict", "Evidence", "Trials", "Timed out", "Longest role overlap", "Steady state"),
                 figures -> {
                     CellResult result = figures.result();
                     List<Object> cells = new ArrayList<>(
@@ -126,9 +127,10 @@ public final class SweepPage {
                                     VerdictWords.decided(Evaluation.ofTotals(result))));
                     Stream.of(figures.trials(TrialCount::run), figures.trials(TrialCount::censored))
                             .forEach(count -> cells.add(Table.Cell.of(Numbers.count(count), count)));
-                    Stream.of(figures.longestStaleLeader(), result.quiet().nanos())
-                            .forEach(time -> cells
-                                    .add(Table.Cell.of(time == 0 ? "none" : Numbers.duration(time), time)));
+                    cells.add(Table.Cell.of(SplitBrainText.longest(figures.staleLeaders()),
+                            figures.staleLeaders().longest()));
+                    long steady = result.quiet().nanos();
+                    cells.add(Table.Cell.of(steady == 0 ? "none" : Numbers.duration(steady), steady));
                     return cells;
                 });
     }

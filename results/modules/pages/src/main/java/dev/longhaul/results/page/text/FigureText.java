@@ -27,6 +27,8 @@ public final class FigureText {
     public static final String OPERATOR = "operator + ";
     /** Replaces a median that would pool failovers that end with failovers that never do. */
     public static final String WRITES_STOP = "writes stop";
+    /** Marks a split-brain on the console that lasted until the heal. */
+    public static final String UNTIL_HEAL_MARK = "^";
     private static final double SMALLEST_EXPECTED = 0.01;
     private static final String UNDECIDED = "undecided";
 
@@ -55,6 +57,9 @@ public final class FigureText {
     /** Returns a measured value alone: "1.62 s", "over 10 s", "none", "3" or "12%". */
     public static String value(Figure figure, FigureValue value) {
         Estimate estimate = figure.estimate(value);
+        if (figure == Figures.SPLIT_BRAIN) {
+            return value.measured() ? SplitBrainText.longest(value.times()) : value.note();
+        }
         if (figure.statistic() == Figure.Statistic.THRESHOLD) {
             return threshold(estimate, Numbers::duration);
         }
@@ -123,11 +128,15 @@ public final class FigureText {
     /** Returns a cell of a grid. A detailed one has the confidence interval. */
     public static Value cell(Figure figure, FigureSet figures, boolean detailed) {
         FigureValue value = figures.get(figure);
+        if (sameTerm(figure, figures)) {
+            return Value.of("Two leaders in one term").status(Status.UNSAFE);
+        }
         if (!value.measured()) {
             return Value.missing(value.note().isEmpty() ? "Not measured" : Words.sentence(value.note()));
         }
-        if (sameTerm(figure, figures)) {
-            return Value.of("Two leaders in one term").status(Status.UNSAFE);
+        if (figure == Figures.SPLIT_BRAIN) {
+            return Value.of(Words.sentence(value(figure, value))).note(SplitBrainText.brief(figures.twoLeaders()))
+                    .figure(figure.key(), figures.result().cell());
         }
         Optional<String> stall = figures.coverage(figure).stall();
         if (stall.isPresent()) {
@@ -149,8 +158,14 @@ public final class FigureText {
     /** Returns a cell of a console table. An asterisk marks a simulated value. */
     public static String terminal(Figure figure, FigureSet figures) {
         FigureValue value = figures.get(figure);
-        if (!value.measured() || sameTerm(figure, figures)) {
-            return value.measured() ? "same term" : "-";
+        if (sameTerm(figure, figures)) {
+            return "same term";
+        }
+        if (!value.measured()) {
+            return value.note().equals(Figures.NOT_TESTED) ? Figures.NOT_TESTED : "-";
+        }
+        if (figure == Figures.SPLIT_BRAIN && value.times().censoredCount() > 0) {
+            return ">" + Numbers.duration(value.times().longest()) + UNTIL_HEAL_MARK;
         }
         if (figures.coverage(figure).stall().isPresent()) {
             return WRITES_STOP;

@@ -2,6 +2,7 @@ package dev.longhaul.results.page.text;
 
 import dev.longhaul.results.figure.Figure;
 import dev.longhaul.results.figure.ScenarioFigures;
+import dev.longhaul.results.figure.Sensor;
 import dev.longhaul.results.figure.statistics.Numbers;
 import dev.longhaul.results.figure.statistics.Rate;
 import dev.longhaul.results.page.document.Prose;
@@ -17,6 +18,7 @@ import dev.longhaul.results.verdict.Criterion;
 import dev.longhaul.results.verdict.CriterionResult;
 import dev.longhaul.results.verdict.CriterionResult.Outcome;
 import dev.longhaul.results.verdict.RunEvaluation;
+import dev.longhaul.results.verdict.SiteRule;
 import dev.longhaul.results.verdict.Status;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -27,6 +29,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** The words for objectives and their results, shared by the console, the pages and {@code junit.xml}. */
 public final class ObjectiveText {
@@ -75,9 +78,10 @@ public final class ObjectiveText {
     /** Returns "met if the leader has at most one silence of over 0.8 s a day", if the result has a condition. */
     public static Optional<String> condition(CriterionResult result) {
         double limit = result.limit().value();
-        return result.tolerated().stream().mapToObj(nanos -> "met if the leader has at most "
+        return result.tolerated().map(silence -> "met if the leader has at most "
                 + (limit == 1 ? "one silence" : Numbers.significant(limit) + " silences")
-                + (nanos == 0 ? "" : " of over " + silence(nanos)) + " a day").findFirst();
+                + (silence.nanos() == 0 ? "" : " of over " + silence(silence.nanos())) + " a day"
+                + (silence.nanos() == 0 || silence.source().isEmpty() ? "" : " (" + silence.source() + ")"));
     }
 
     /** Returns the length of a tolerated silence: "0.75 s". */
@@ -85,9 +89,14 @@ public final class ObjectiveText {
         return Numbers.rough(nanos / 1e9) + " s";
     }
 
+    /** Returns an objective's name, marked if the user did not set it: "RTO 60 s (default)". */
+    public static String label(CriterionResult result) {
+        return name(result) + (result.limit().chosen() ? "" : " (default)");
+    }
+
     /** Returns "RTO 5 s missed". */
     public static String result(CriterionResult result) {
-        return name(result) + " " + outcome(result.outcome())
+        return label(result) + " " + outcome(result.outcome())
                 + (result.missed() && result.simulated() ? " (simulated)" : "");
     }
 
@@ -96,8 +105,8 @@ public final class ObjectiveText {
         if (result.outcome() == Outcome.NOT_MEASURED || result.outcome() == Outcome.NOT_APPLICABLE) {
             return result.obstacle().isEmpty() ? "no valid trial measured it" : result.obstacle();
         }
-        if (result.outcome() == Outcome.UNDECIDED && run.has(cell, SystemTrait.HIDDEN_ELECTIONS)
-                && !result.obstacle().isEmpty()) {
+        if (result.outcome() == Outcome.UNDECIDED && !result.obstacle().isEmpty()
+                && (run.has(cell, SystemTrait.HIDDEN_ELECTIONS) || result.criterion() == Criterion.RTO)) {
             return result.obstacle();
         }
         if (result.criterion().figure().isPresent()) {
@@ -147,7 +156,9 @@ public final class ObjectiveText {
         int all = facts.evaluation().assessments().size();
         List<String> parts = new ArrayList<>();
         facts.evaluation().unmet().stream().filter(one -> one.result().limit().enforced() || all == 1)
-                .collect(Collectors.groupingBy(one -> result(one.result()), LinkedHashMap::new, Collectors.counting()))
+                .collect(Collectors.groupingBy(
+                        one -> result(one.result()) + (all == 1 ? otherRequests(one.result()) : ""), LinkedHashMap::new,
+                        Collectors.counting()))
                 .forEach((result, n) -> parts.add(result + (all == 1 ? "" : " in " + share(n, all))));
         parts.addAll(TimelineText.title(facts));
         if (facts.evaluation().isSafetyInconclusive() && !facts.analysis.trials().isEmpty()
@@ -157,26 +168,40 @@ public final class ObjectiveText {
         return parts.isEmpty() ? title : title + ". " + Words.sentence(String.join("; ", parts));
     }
 
+    /** Names the requests that missed the RTO, because the rest of a title is about writes. */
+    private static String otherRequests(CriterionResult result) {
+        return result.worstMiss()
+                .flatMap(claim -> claim.otherRequests()
+                        .map(failing -> ": " + ProbeText.requests(failing.kind()) + " failed for "
+                                + Words.longest(claim.observed()) + ProbeText.reason(failing.reason())))
+                .orElse("");
+    }
+
     private static String share(long some, int all) {
         return some + " of " + all + " configurations";
     }
 
     /** Adds the objectives of some configurations to a first screen, and alerts for those that fail the run. */
     public static void addTo(Section top, Facts facts, List<Cell> shown, String link) {
-        List<Value> strip = new ArrayList<>();
-        byObjective(facts, shown).forEach((name, entries) -> strip.add(Value.of(name).link(link)
-                .status(symbol(worst(entries)))
-                .note(summary(facts, entries) + (entries.stream().map(RunEvaluation.Entry::result)
-                        .anyMatch(one -> one.missed() && one.limit().chosen() && !one.limit().enforced())
-                                ? ", not enforced"
-                                : ""))));
-        if (!strip.isEmpty()) {
-            strip.add(0, Value.of("Objectives:"));
+        List<Value> chosen = new ArrayList<>();
+        List<Value> defaults = new ArrayList<>();
+        for (List<RunEvaluation.Entry> entries : byObjective(facts, shown).values()) {
+            CriterionResult first = entries.get(0).result();
+            boolean unenforced = entries.stream().map(RunEvaluation.Entry::result)
+                    .anyMatch(one -> one.missed() && one.limit().chosen() && !one.limit().enforced());
+            (first.limit().chosen() ? chosen : defaults).add(Value.of(Words.sentence(name(first))).link(link)
+                    .status(symbol(worst(entries)))
+                    .note(summary(facts, entries) + (unenforced ? ", not enforced" : "")));
         }
-        top.strip(strip);
+        if (!defaults.isEmpty()) {
+            defaults.add(0, Value.of(chosen.isEmpty() ? "Default objectives:" : "Defaults:"));
+        }
+        if (!chosen.isEmpty()) {
+            chosen.add(0, Value.of("Objectives:"));
+        }
+        top.strip(Stream.concat(chosen.stream(), defaults.stream()).toList());
         facts.evaluation().unmet().stream().filter(one -> one.result().limit().enforced()).limit(LISTED)
                 .forEach(one -> top.error(Prose.of(sentence(facts.header(), one))));
-
     }
 
     /** Returns the same for the console, with every objective of the user's that is not met. */
@@ -191,12 +216,23 @@ public final class ObjectiveText {
         return lines;
     }
 
+    /** Returns the heading of a list of objectives. */
+    public static String heading(Facts facts) {
+        return onlyDefaults(facts) ? "Default objectives" : "Objectives";
+    }
+
+    private static boolean onlyDefaults(Facts facts) {
+        return Criterion.chosen(facts.header()).isEmpty();
+    }
+
     private static Map<String, List<RunEvaluation.Entry>> byObjective(Facts facts, List<Cell> cells) {
         return cells.stream()
                 .flatMap(cell -> facts.evaluation().of(cell).objectives().stream()
                         .map(result -> new RunEvaluation.Entry(cell, result)))
                 .filter(one -> one.result().outcome() != Outcome.NOT_APPLICABLE)
-                .collect(Collectors.groupingBy(one -> Words.sentence(name(one.result())), LinkedHashMap::new,
+                .collect(Collectors.groupingBy(
+                        one -> Words.sentence(onlyDefaults(facts) ? name(one.result()) : label(one.result())),
+                        LinkedHashMap::new,
                         Collectors.toList()));
     }
 
@@ -208,22 +244,29 @@ public final class ObjectiveText {
     private static String summary(Facts facts, List<RunEvaluation.Entry> entries) {
         if (worst(entries) == Outcome.CONDITIONAL) {
             return entries.stream().map(RunEvaluation.Entry::result).filter(one -> one.tolerated().isPresent())
-                    .min(Comparator.comparingLong(one -> one.tolerated().getAsLong())).flatMap(ObjectiveText::condition)
+                    .min(Comparator.comparingLong(one -> one.tolerated().orElseThrow().nanos()))
+                    .flatMap(ObjectiveText::condition)
                     .orElseThrow();
         }
         String worst = outcome(worst(entries));
         List<Cell> cells = entries.stream().filter(one -> outcome(one.result().outcome()).equals(worst))
                 .map(RunEvaluation.Entry::cell).toList();
+        boolean simulated = facts.backend().simulated() || entries.stream()
+                .anyMatch(one -> cells.contains(one.cell()) && one.result().simulated());
+        return worst + where(facts, cells, entries) + (simulated ? " (simulated)" : "");
+    }
+
+    private static String where(Facts facts, List<Cell> cells, List<RunEvaluation.Entry> entries) {
         if (cells.size() == entries.size()) {
-            return worst;
+            return "";
         }
         boolean byTopology = !facts.products()
                 && entries.stream().map(one -> one.cell().world()).distinct().count() == entries.size();
         if (cells.size() > LISTED || !byTopology && facts.evaluation().rankings().size() > 1) {
-            return worst + " in " + share(cells.size(), entries.size());
+            return " in " + share(cells.size(), entries.size());
         }
         ChoiceNames names = new ChoiceNames(facts.header());
-        return worst + (byTopology ? " in " : " for ")
+        return (byTopology ? " in " : " for ")
                 + Words.list(cells.stream().map(cell -> byTopology ? cell.world() : names.of(cell)).toList());
     }
 
@@ -241,11 +284,15 @@ public final class ObjectiveText {
             Map<String, List<String>> affected = new LinkedHashMap<>();
             cells.forEach(cell -> plan.obstacle(objective, cell)
                     .or(() -> Optional.of("the project's file has no 'leader' request")
-                            .filter(any -> objective == Criterion.TIME_TO_LEADER && unpolled.contains(cell.system())))
+                            .filter(any -> objective.sensor() == Sensor.LEADER && unpolled.contains(cell.system())))
                     .ifPresent(why -> affected.computeIfAbsent(why, any -> new ArrayList<>()).add(run.label(cell))));
             affected.forEach((why, names) -> warnings.add("Warning: this run cannot measure -Dobjective."
                     + objective.key() + (names.size() == cells.size() ? "" : " in " + Words.list(names)) + ": " + why
                     + ". The objective will not count as met."));
+        }
+        if (cells.stream().anyMatch(cell -> SiteRule.cannotBeMet(run, cell))) {
+            warnings.add("Warning: an enforced RTO needs the loss of each site. Add 'region' to -Dfaults, or the RTO"
+                    + " will not count as met.");
         }
         long perDay = run.objectives().getOrDefault(Criterion.SPURIOUS_ELECTIONS.key(), 0L);
         if (perDay > 0 && cells.stream().anyMatch(plan::hasLittleSteadyState)) {

@@ -47,7 +47,12 @@ public final class ProbeText {
 
     /** Returns " (mostly 503)", or nothing if the run has no reasons. */
     public static String reason(Outage outage) {
-        return outage.reason().isEmpty() ? "" : " (mostly " + outage.reason() + ")";
+        return reason(outage.reason());
+    }
+
+    /** Returns the same for a reason that may be empty. */
+    public static String reason(String commonest) {
+        return commonest.isEmpty() ? "" : " (mostly " + commonest + ")";
     }
 
     /** Returns "50% failed". */

@@ -187,9 +187,4 @@ public final class ServiceText {
     private static boolean localReads(FigureSet figures) {
         return figures.result().targets().localReads();
     }
-
-    /** Returns the longest time with two claimants, or "none". */
-    public static String splitBrain(long nanos) {
-        return nanos == 0 ? "none" : Numbers.duration(nanos);
-    }
 }

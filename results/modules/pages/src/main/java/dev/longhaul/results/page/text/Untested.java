@@ -47,6 +47,9 @@ public final class Untested {
                     .and(any -> !DiskFigures.of(facts.analysis.figures()).isEmpty()));
             tested.put("upgrades", one -> !one.figures().procedures().isEmpty());
         }
+        // Without a partition, this needs no entry of its own.
+        tested.put("split-brain", ran(TrialKind.CUT_OFF).negate()
+                .or(one -> !one.figures().get(Figures.SPLIT_BRAIN).note().equals(Figures.NOT_TESTED)));
         tested.put("lost writes", has(Figures.LOST_WRITES));
         // A run that lacks old secrets has no logins either, which needs no entry of its own.
         Predicate<Assessment> old = one -> one.cell().yardstick()
