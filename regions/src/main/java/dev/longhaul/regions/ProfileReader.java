@@ -22,13 +22,18 @@ final class ProfileReader {
     private final Fields fields;
     private final Map<String, String> sources = new LinkedHashMap<>();
 
-    private ProfileReader(ProfileFiles.Found profile) {
+    private ProfileReader(ProfileFiles.Found profile, String path, Yaml document) {
         this.profile = profile;
-        this.fields = Fields.of(profile.label(), "", Yaml.parse(profile.label(), profile.text()), KEYS);
+        this.fields = Fields.of(profile.label(), path, document, KEYS);
     }
 
     static World read(ProfileFiles.Found profile) {
-        ProfileReader reader = new ProfileReader(profile);
+        return read(profile, "", Yaml.parse(profile.label(), profile.text()));
+    }
+
+    /** @param path the key under which the document stands in its file */
+    static World read(ProfileFiles.Found profile, String path, Yaml document) {
+        ProfileReader reader = new ProfileReader(profile, path, document);
         World world = PacketsReader.apply(reader.fields, LossReader.apply(reader.fields, reader.world()));
         return ExposureReader.apply(profile, reader.fields, world);
     }

@@ -190,6 +190,11 @@ public record World(String name, String title, List<String> nodes, List<String> 
                 packets, newExposure, spare);
     }
 
+    public World withTitle(String newTitle) {
+        return new World(name, newTitle, nodes, clients, oneWay, jitterShare, drift, episodes, sources, roles, loss,
+                packets, exposure, spare);
+    }
+
     /** The ids of the nodes that count toward a quorum: voters and witnesses. */
     public List<Integer> votingNodes() {
         return IntStream.range(0, nodes.size()).filter(node -> roles.get(node).votes()).boxed().toList();

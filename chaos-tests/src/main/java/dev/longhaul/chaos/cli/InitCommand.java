@@ -7,6 +7,7 @@ import dev.longhaul.chaos.input.BadChoice;
 import dev.longhaul.chaos.input.RunProperties;
 import dev.longhaul.chaos.input.Setting;
 import dev.longhaul.chaos.input.Settings;
+import dev.longhaul.chaos.input.Study;
 import dev.longhaul.chaos.product.descriptor.ConfigurationFile;
 import dev.longhaul.chaos.product.draft.ChartDraft;
 import dev.longhaul.chaos.product.draft.ComposeFiles;
@@ -35,6 +36,7 @@ import picocli.CommandLine.Parameters;
         "With --chart or --manifests, it does the same for a release on Kubernetes.",
         "The command places the services, and fills in the requests for products that it knows. It starts no"
                 + " container."}, footer = {
+                        "  longhaul init --study",
                         "  longhaul init",
                         "  longhaul init compose.yaml compose.ha.yaml --regions three-az",
                         "  longhaul init --profile cluster --output vault.yaml",
@@ -72,6 +74,9 @@ final class InitCommand implements Callable<Integer>, Flags.TakesProperties {
             + " openbao, if its image and files do not reveal it.")
     private Optional<String> product = Optional.empty();
 
+    @Option(names = "--study", description = "Writes study.yaml instead: your sites, load, objectives and candidates.")
+    private boolean study;
+
     @Option(names = "--force", description = "Overwrites the file if it exists.")
     private boolean force;
 
@@ -98,6 +103,10 @@ final class InitCommand implements Callable<Integer>, Flags.TakesProperties {
     public Integer call() throws IOException {
         refuseOthers("init", properties.given, "");
         if (properties.printHelp()) {
+            return 0;
+        }
+        if (study) {
+            writeStudy();
             return 0;
         }
         Map<String, String> given = RunProperties.withReleasedNames(properties.given);
@@ -130,6 +139,23 @@ final class InitCommand implements Callable<Integer>, Flags.TakesProperties {
         Files.writeString(file, draft.text());
         print(draft.plan(), draft.hazards(), draft.gaps(), file, "");
         return 0;
+    }
+
+    private void writeStudy() throws IOException {
+        if (!named.isEmpty() || !profiles.isEmpty() || directory.isPresent() || service.isPresent()
+                || product.isPresent()
+                || kubernetes.isUsed() || !properties.given.isEmpty()) {
+            throw new BadFile("--study takes only --output and --force. Edit the file that it writes.");
+        }
+        Path file = output.orElse(Path.of("study.yaml"));
+        check(List.of(), file);
+        Files.createDirectories(file.toAbsolutePath().getParent());
+        Files.writeString(file, Study.example());
+        String word = ConfigurationFile.word(file.toString());
+        System.out
+                .println("Wrote " + file + ". Enter your sites, load and objectives. Then check the plan, and run it:");
+        System.out.println("  longhaul run " + word + " --plan");
+        System.out.println("  longhaul run " + word);
     }
 
     private static String written(String topology, Path file) {

@@ -22,10 +22,11 @@ import picocli.CommandLine.Parameters;
                         "  longhaul run --cluster simulated --regions us-eu-ap",
                         "  longhaul run --systems etcd --regions us-eu-ap --faults kill,partition --trials 10",
                         "  longhaul run --timeouts 150-300,1000-2000/100 --objective.timeToLeader 2s",
+                        "  longhaul run study.yaml --plan",
                         "  longhaul run vault.hcl --regions us-eu-ap",
                         "  longhaul run my-scenario.yaml"})
 final class RunCommand extends RunOptions {
-    @Parameters(paramLabel = "FILE", arity = "0..1", description = "A scenario file with a topology, timeouts,"
+    @Parameters(paramLabel = "FILE", arity = "0..1", description = "A study file, a scenario file with a topology, timeouts,"
             + " a workload and a"
             + " fault schedule, or the file that 'longhaul init' wrote for a Compose project. Properties"
             + " override the file. It can also be a product's configuration file, such as vault.hcl.")

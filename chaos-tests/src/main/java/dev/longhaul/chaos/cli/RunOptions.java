@@ -6,6 +6,7 @@ import dev.longhaul.chaos.input.RunProperties;
 import dev.longhaul.chaos.plan.Plan;
 import dev.longhaul.chaos.product.descriptor.ConfigurationFile;
 import dev.longhaul.chaos.runner.Experiment;
+import dev.longhaul.chaos.runner.PlanText;
 import dev.longhaul.chaos.runner.console.TopologyText;
 import dev.longhaul.chaos.tool.spark.ShardProcess;
 import dev.longhaul.chaos.tool.spark.SparkDriver;
@@ -29,6 +30,9 @@ abstract class RunOptions implements Callable<Integer>, Flags.TakesProperties {
     @Option(names = "--runs", paramLabel = "DIR", defaultValue = "results/runs", description = "Parent of the"
             + " new run directory. Default: ${DEFAULT-VALUE}")
     private Path runs = Path.of("results/runs");
+
+    @Option(names = "--plan", description = "Prints the trials and their duration, and starts nothing.")
+    private boolean plan;
 
     abstract RunConfig config(RunProperties given, long freshSeed);
 
@@ -54,6 +58,12 @@ abstract class RunOptions implements Callable<Integer>, Flags.TakesProperties {
         }
         Optional<ConfigurationFile> configuration = configuration();
         configuration.ifPresent(file -> ConfigurationRun.apply(file, properties.given, System.out::println));
+        if (plan) {
+            RunConfig run = config(properties.parsed(), System.nanoTime());
+            configuration.ifPresent(file -> ConfigurationRun.compare(file, run, System.out::println));
+            System.out.println(new PlanText(run).whole());
+            return 0;
+        }
         if (SparkDriver.isHere() && !words().isEmpty()) {
             Writable.directory("--runs", runs);
             return new SparkRun(this, properties.given, spark(), runs).call(configuration);

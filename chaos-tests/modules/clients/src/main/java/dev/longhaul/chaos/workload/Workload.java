@@ -135,6 +135,11 @@ public record Workload(Mix mix, double rate, int keys, KeyDistribution distribut
         return new Workload(mix, perSecond, keys, distribution, valueBytes, opTimeout, keyPrefix);
     }
 
+    /** Returns this workload with other shares of operations. */
+    public Workload withMix(Mix other) {
+        return new Workload(other, rate, keys, distribution, valueBytes, opTimeout, keyPrefix);
+    }
+
     /** The same on so many keys. */
     public Workload onKeys(int number) {
         return new Workload(mix, rate, number, distribution, valueBytes, opTimeout, keyPrefix);

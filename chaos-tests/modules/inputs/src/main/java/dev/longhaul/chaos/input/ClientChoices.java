@@ -2,11 +2,15 @@ package dev.longhaul.chaos.input;
 
 import dev.longhaul.chaos.product.cluster.DescribedSystem;
 import dev.longhaul.chaos.workload.KeyDistribution;
+import dev.longhaul.chaos.workload.Mix;
 import dev.longhaul.chaos.workload.Workload;
+import dev.longhaul.regions.World;
 import dev.longhaul.results.record.SystemTrait;
 import dev.longhaul.text.NumberText;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
@@ -17,21 +21,44 @@ public final class ClientChoices {
     private static final String OWN_KEYS = "own";
     private static final int MAX_KEYS = 1000;
     private static final double MIN_RATE = 0.1;
-    private static final double MAX_RATE = 1000;
+    static final double MAX_RATE = 1000;
     private static final long MAX_TIMEOUT = TimeUnit.SECONDS.toNanos(60);
     /** The workload of a run without properties. */
-    public static final Workload USUAL = of(new SettingValues(Map.of()), List.of());
+    public static final Workload USUAL = of(new SettingValues(Map.of()), List.of(), List.of());
 
     private ClientChoices() {
     }
 
     /** @throws BadChoice if one of the systems does not support the workload */
-    static Workload of(SettingValues values, List<SystemChoice> systems) {
+    static Workload of(SettingValues values, List<SystemChoice> systems, List<World> topologies) {
         Workload.Kind kind = values.get(Settings.WORKLOAD);
         systems.stream().flatMap(system -> system.lacks(kind.mix()).stream()).findFirst().ifPresent(lack -> {
             throw new BadChoice(Settings.WORKLOAD.name(), kind.text(),
                     lack + ". Workloads that all selected systems support: " + supported(systems));
         });
+        Optional<Mix> stated = values.find(Settings.STUDY).map(Study::read).flatMap(Study::load)
+                .map(load -> useAsDefault(load, values, topologies));
+        setDefaults(values, systems);
+        OptionalInt keys = values.get(Settings.CLIENT_KEYS);
+        Workload shared = Workload.of(kind, values.get(Settings.CLIENT_RATE), "")
+                .onKeys(keys.orElseGet(() -> USUAL.keys())).withOpTimeout(values.get(Settings.CLIENT_TIMEOUT));
+        if (stated.isPresent() && !values.has(Settings.WORKLOAD)) {
+            shared = shared.withMix(stated.get());
+        }
+        return keys.isPresent() ? shared : shared.spread(new KeyDistribution.Own());
+    }
+
+    /** Divides a study's load among the sites with clients, and returns its share of writes. */
+    private static Mix useAsDefault(StatedLoad load, SettingValues values, List<World> topologies) {
+        int sites = Math.max(1, topologies.get(0).clients().size());
+        double rate = load.rate(sites);
+        values.defaultTo(Settings.CLIENT_RATE, String.format(Locale.ROOT, "%.2f", rate));
+        // The write latency trials send nothing but writes.
+        values.defaultTo(Settings.LATENCY_RATE, String.format(Locale.ROOT, "%.2f", Math.min(5, rate)));
+        return load.mix(sites);
+    }
+
+    private static void setDefaults(SettingValues values, List<SystemChoice> systems) {
         if (values.isIn(Mode.DEPLOYMENTS) && (values.isIn(Mode.SIMULATED) || !mayAdapt(values)
                 && values.has(Settings.PROBE_RATE))) {
             // Some deployments are easily overloaded, and no search will protect them.
@@ -55,10 +82,6 @@ public final class ClientChoices {
             // Several clusters share the host, and the probes carry part of the load.
             values.defaultTo(Settings.CLIENT_RATE, "5");
         }
-        OptionalInt keys = values.get(Settings.CLIENT_KEYS);
-        Workload shared = Workload.of(kind, values.get(Settings.CLIENT_RATE), "")
-                .onKeys(keys.orElseGet(() -> USUAL.keys())).withOpTimeout(values.get(Settings.CLIENT_TIMEOUT));
-        return keys.isPresent() ? shared : shared.spread(new KeyDistribution.Own());
     }
 
     private static String supported(List<SystemChoice> systems) {

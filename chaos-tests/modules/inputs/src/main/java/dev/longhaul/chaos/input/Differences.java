@@ -123,8 +123,12 @@ public final class Differences {
 
     /** Returns a sentence for each difference from a product's file that can affect availability or safety. */
     public static List<String> of(RunConfig run, TuningReading file) {
+        return of(run, file, run.systems());
+    }
+
+    static List<String> of(RunConfig run, TuningReading file, List<SystemChoice> systems) {
         Set<String> all = new LinkedHashSet<>();
-        run.systems().forEach(system -> all.addAll(of(file, system, run)));
+        systems.forEach(system -> all.addAll(of(file, system, run)));
         file.assumption().ifPresent(all::add);
         all.addAll(file.conflicts());
         all.addAll(file.untested());
@@ -145,7 +149,8 @@ public final class Differences {
         List<String> all = new ArrayList<>(system.timersOnly()
                 ? file.others().unsimulated()
                 : file.others().differences(tested.get(), system.name()));
-        if (system.running().filter(product -> !product.name().equals(file.system())).isPresent()) {
+        if (system.running().filter(product -> !product.name().equals(file.system())).isPresent()
+                && !run.values().has(Settings.STUDY)) {
             all.add("Your file is closest to " + file.system() + ", but the run tests " + system.name() + ".");
         }
         all.addAll(ofSize(file, run.worlds().stream().map(system::place).toList()));

@@ -139,7 +139,7 @@ public record RunConfig(SettingValues values, List<World> worlds, List<SystemCho
         systems.stream().filter(SystemChoice::timersOnly).findFirst().ifPresent(product -> {
             throw new BadChoice(Settings.CLUSTER.name(), backend(), product.described().orElseThrow().name()
                     + " needs containers. Use -Dcluster=containers. To simulate only its election timers, use"
-                    + " 'longhaul run'.");
+                    + " 'longhaul run'" + (values.has(Settings.STUDY) ? " with -Dsystems, and without a study." : "."));
         });
         return this;
     }

@@ -51,6 +51,17 @@ final class RunConfigReader {
         this.commandWithoutSeed = commandWithoutSeed;
     }
 
+    /** Reads a run that compares products. A study supplies the values that the user did not give. */
+    RunConfig decision(long freshSeed) {
+        Optional<Study> study = values.find(Settings.STUDY).map(Study::read);
+        if (study.isPresent() && !values.has(Settings.INSTALLATION)) {
+            study.get().fill(values);
+        }
+        RunConfig run = suites(Mode.DECISION, freshSeed).withRealProducts();
+        study.ifPresent(file -> file.candidates().forEach(candidate -> candidate.compare(run)));
+        return run;
+    }
+
     /** Reads a run that measures the chosen suites. */
     RunConfig suites(Mode command, long freshSeed) {
         if (values.has(Settings.INSTALLATION)) {
@@ -316,7 +327,7 @@ final class RunConfigReader {
         Maintenance.check(values, systems, worlds, schedules);
         checkRemedy();
         return new RunConfig(values, worlds, systems, tuning, images, faults, schedules, rounds,
-                ClientChoices.of(values, systems), ObjectiveSettings.chosen(values), values.effective(),
+                ClientChoices.of(values, systems, worlds), ObjectiveSettings.chosen(values), values.effective(),
                 commandWithoutSeed + " -Dseed=" + values.get(Settings.SEED), withLinks);
     }
 }

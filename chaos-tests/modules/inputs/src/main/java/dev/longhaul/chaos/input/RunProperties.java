@@ -111,14 +111,17 @@ public final class RunProperties {
 
     /** The configuration of {@code longhaul run}. */
     public RunConfig run(long freshSeed) {
-        return read(maven ? "mvn verify -Pcross-region" : "longhaul run", reader -> reader.suites(Mode.RUN, freshSeed));
+        return read(maven ? "mvn verify -Pcross-region" : "longhaul run",
+                reader -> given.containsKey(Settings.STUDY.name())
+                        ? reader.decision(freshSeed)
+                        : reader.suites(Mode.RUN, freshSeed));
     }
 
     /** The configuration of {@code longhaul decision}. */
     public RunConfig decision(long freshSeed) {
         return read(!maven || given.containsKey(Settings.INSTALLATION.name())
                 ? "longhaul decision"
-                : "mvn verify -Pdecision", reader -> reader.suites(Mode.DECISION, freshSeed).withRealProducts());
+                : "mvn verify -Pdecision", reader -> reader.decision(freshSeed));
     }
 
     /** The configuration of {@code longhaul chaos}. */
@@ -127,12 +130,17 @@ public final class RunProperties {
     }
 
     /**
-     * The configuration of {@code longhaul run FILE}. Properties override the file. The file is a scenario, or the
-     * file of a Compose project, which runs like a system.
+     * The configuration of {@code longhaul run FILE}. Properties override the file. The file is a scenario, a study,
+     * or the file of a Compose project, which runs like a system.
      *
      * @throws ProfileException if the file is invalid
      */
     public RunConfig scenario(Path file, long freshSeed) {
+        if (Study.is(file) && !given.containsKey(Settings.STUDY.name())) {
+            Map<String, String> all = new TreeMap<>(given);
+            all.put(Settings.STUDY.name(), file.toString());
+            return new RunProperties(all, maven).run(freshSeed);
+        }
         if (Files.isRegularFile(file) && ComposeFile.is(Yaml.read(file))) {
             Map<String, String> all = new TreeMap<>(given);
             all.merge(Settings.SYSTEMS.name(), UserPaths.isPath(file.toString()) ? file.toString() : "./" + file,

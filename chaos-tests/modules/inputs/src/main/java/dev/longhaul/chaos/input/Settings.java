@@ -95,6 +95,11 @@ public final class Settings {
                     + "name `longhaul` selects the built-in Raft node. Third-party products need a container engine. "
                     + "With `-Dcluster=simulated`, Longhaul runs its own node with the product's election timers "
                     + "instead."));
+    public static final Setting<Path> STUDY = add(SEPARATE, Setting.of(SUBJECT, "study", "FILE", Study::path)
+            .refusedIn(EXISTING_CLUSTER, FIXED_BY_CLUSTER).refusedIn(CHAOS, NOT_IN_CHAOS)
+            .refusedIn(SCENARIO, "a run takes either a study or a scenario. Remove one of them.")
+            .help("A [study file](../guides/study.md) with your sites, load, objectives and candidates. Properties "
+                    + "override the file."));
     public static final Setting<List<String>> OPTIONS = add(SETUP, Setting
             .of(SUBJECT, "options", "NAMES", Parsers::words)
             .spelled("deployments", "deployment").refusedIn(EXISTING_CLUSTER, FIXED_BY_CLUSTER)

@@ -320,4 +320,9 @@ public record SystemChoice(Optional<DescribedSystem> described, List<Timeouts> t
     private String onlyTimers() {
         return "the simulation imitates only the election timers of " + timersOf() + ", which do not model ";
     }
+
+    /** Returns a deployment under another name. */
+    SystemChoice called(String name, String title) {
+        return new SystemChoice(described().map(system -> system.called(name, title)), timeouts(), option());
+    }
 }

@@ -2,8 +2,10 @@ package dev.longhaul.chaos.input;
 
 import dev.longhaul.regions.CloudSites;
 import dev.longhaul.regions.World;
+import dev.longhaul.text.UserPaths;
 import dev.longhaul.text.yaml.ProfileException;
 import java.util.List;
+import java.util.Optional;
 
 /** The topologies of a run: those that {@code -Dregions} names, or the one that {@code -Dsites} lists. */
 final class TopologyChoices {
@@ -30,9 +32,15 @@ final class TopologyChoices {
         if (CloudSites.isList(text)) {
             return sites(name, text);
         }
-        List<World> worlds = Parsers.namesOrPaths(World::names).parse(name, text).stream().map(World::load).toList();
+        List<World> worlds = Parsers.namesOrPaths(World::names).parse(name, text).stream()
+                .map(word -> topology(name, word)).toList();
         Parsers.refuseDuplicates(name, worlds.stream().map(World::name).toList());
         return worlds;
+    }
+
+    private static World topology(String name, String word) {
+        return Optional.of(word).filter(UserPaths::isPath).map(path -> Parsers.path(name, path)).filter(Study::is)
+                .map(file -> Study.read(file).topology()).orElseGet(() -> World.load(word));
     }
 
     /** Parses {@code -Dsites}. */

@@ -5,11 +5,8 @@ import dev.longhaul.chaos.cluster.Backend;
 import dev.longhaul.chaos.input.RunConfig;
 import dev.longhaul.chaos.input.Settings;
 import dev.longhaul.chaos.input.WorldRecords;
-import dev.longhaul.chaos.plan.Budget;
 import dev.longhaul.chaos.plan.Plan;
 import dev.longhaul.chaos.plan.Plan.WorldPlan;
-import dev.longhaul.chaos.plan.Sharding;
-import dev.longhaul.results.verdict.ExitCode;
 import dev.longhaul.chaos.runner.console.Progress;
 import dev.longhaul.chaos.runner.console.TrialWords;
 import dev.longhaul.chaos.runner.host.Machine;
@@ -29,9 +26,9 @@ import dev.longhaul.results.record.RunHeader;
 import dev.longhaul.results.record.RunHeader.LeftOut;
 import dev.longhaul.results.record.RunHeader.PlannedCell;
 import dev.longhaul.results.record.RunHeader.WorldRecord;
-import dev.longhaul.results.record.Shard;
 import dev.longhaul.results.record.SystemRecord;
 import dev.longhaul.results.record.TrialKind;
+import dev.longhaul.results.verdict.ExitCode;
 import java.time.Instant;
 import java.time.ZoneId;
 import java.time.format.DateTimeFormatter;
@@ -167,8 +164,7 @@ public final class Header {
         if (plan.endless()) {
             lines.add("Duration: " + seconds + " s" + (simulated ? " of simulated time" : ""));
         } else if (config.budget() != RunConfig.NO_BUDGET && !simulated) {
-            lines.add(budgetLine(seconds));
-            untestedTargets().map(TerminalText::paragraph).forEach(lines::add);
+            lines.addAll(new PlanText(config).budget());
         }
         int trials = plan.cells().stream().mapToInt(cell -> TrialWords.total(cell.trials())).sum();
         lines.add("Plan: " + (plan.endless() ? "fault schedules" : TrialWords.count(trials, "trial")) + " in "
@@ -190,26 +186,6 @@ public final class Header {
         ImitatedTimers.notice(running()).map(TerminalText::paragraph).ifPresent(lines::add);
         lines.addAll(ImitatedTimers.settings(running()));
         return String.join(System.lineSeparator(), lines);
-    }
-
-    private String budgetLine(long seconds) {
-        Plan whole = Plan.unlimited(config);
-        int shards = config.find(Settings.SHARD).map(Shard::count).orElse(1);
-        int dropped = Sharding.trials(whole) - Sharding.trials(Budget.fit(whole, config.budget(), shards));
-        return "Time budget: " + seconds + " s" + (dropped == 0
-                ? "."
-                : ", which leaves out " + dropped + " of " + Sharding.trials(whole) + " trials. All of them need about "
-                        + Progress.roughly(whole.length() / shards) + ".");
-    }
-
-    /** A product gets no provisional pass until it has survived each required fault. */
-    private Stream<String> untestedTargets() {
-        int shards = config.find(Settings.SHARD).map(Shard::count).orElse(1);
-        Plan whole = Plan.unlimited(config);
-        return Budget.withoutVerdict(whole, config.budget(), shards).stream()
-                .map(cell -> "Warning: the time budget is too short for a verdict on " + cell.system()
-                        + ", which needs faults on each region and role. Use -Dbudget="
-                        + (whole.length() / shards / 60_000_000_000L + 1) + "m, or remove -Dbudget.");
     }
 
     /** The owner of an existing cluster has to delete these keys afterwards. */

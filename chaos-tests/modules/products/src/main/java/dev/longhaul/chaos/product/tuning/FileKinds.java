@@ -5,7 +5,7 @@ import java.util.regex.Pattern;
 
 /** Tells what a file is when it is not a product's configuration. */
 public final class FileKinds {
-    private static final String OWN_KEYS = "(?i:title|like|compose|schedule|processes|regions|topology)";
+    private static final String OWN_KEYS = "(?i:title|like|compose|schedule|processes|regions|topology|candidates)";
     private static final Pattern OWN_LINE = Pattern
             .compile("(?m)(?:^|\\A\\s*+\\{?\\s*+)\"?(?:" + OWN_KEYS + "|services)\"?[ \\t]*:");
     /** RKE's cluster.yml has 'services' too. */

@@ -49,8 +49,13 @@ public final class Words {
     /** Returns the name of a trial kind in one configuration. A Compose project's partitions also hit regions. */
     public static String kind(TrialKind kind, RunHeader run, Cell cell) {
         return run.has(cell, SystemTrait.SERVICE_FAULTS)
-                ? kind(kind).replace("leader partition", "partition").replace("leader ", "service ")
+                ? ofServices(kind)
                 : kind(kind, run.leaderless(cell));
+    }
+
+    /** Returns the name of a trial kind in a Compose project or chart. */
+    public static String ofServices(TrialKind kind) {
+        return kind(kind).replace("leader partition", "partition").replace("leader ", "service ");
     }
 
     /** Returns the name of a trial kind that fits every configuration of a run, or else the usual name. */

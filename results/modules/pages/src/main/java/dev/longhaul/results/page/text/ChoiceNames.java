@@ -63,6 +63,9 @@ public final class ChoiceNames {
         if (Cell.isYardstick(system.name()) || run.imitatedProducts().containsKey(system.name())) {
             return builtIn(system.name());
         }
+        if (run.settings().containsKey("study") && Facts.slug(system.title()).equals(system.name())) {
+            return system.title();
+        }
         String[] parts = Cell.withoutFill(system.name()).split("\\+(?=\\w+=)", 2);
         // Files keep the released name of this deployment.
         String name = parts[0].replaceFirst("^(openbao-)?far-copy$", "$1far-replica");

@@ -1,0 +1,47 @@
+package dev.longhaul.chaos.input;
+
+import dev.longhaul.chaos.workload.Mix;
+import dev.longhaul.text.yaml.Fields;
+import java.util.Map;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/** The requests per second that the user's applications send, from all sites together. */
+record StatedLoad(double reads, double writes, Fields file, String key) {
+    private static final Pattern RATE = Pattern.compile("(\\d+(?:\\.\\d{1,2})?) ?/ ?(s|min|h)");
+    private static final Map<String, Integer> SECONDS = Map.of("s", 1, "min", 60, "h", 3600);
+    /** Trials wait for each site's writes, so fewer than this many a second would only prolong them. */
+    private static final double MIN_WRITES_PER_SITE = 0.5;
+
+    static StatedLoad read(Fields file, String key) {
+        Fields load = file.fields(key, "reads", "writes");
+        return new StatedLoad(rate(load, "reads"), rate(load, "writes"), file, key);
+    }
+
+    private static double rate(Fields load, String key) {
+        Matcher rate = RATE.matcher(load.text(key).strip());
+        if (!rate.matches()) {
+            throw load.error(key, "'" + load.text(key) + "' is not a rate. Write 40/s, 0.5/s or 100/min, without"
+                    + " thousands separators.");
+        }
+        return Double.parseDouble(rate.group(1)) / SECONDS.get(rate.group(2));
+    }
+
+    /** Returns the requests per second of each site, when that many share the load. */
+    double rate(int sites) {
+        double rate = reads / sites + writesOfEach(sites);
+        if (rate > ClientChoices.MAX_RATE) {
+            throw file.error(key, "each site would send over " + (int) ClientChoices.MAX_RATE + " requests a second."
+                    + " Lower the load, and measure the peak with -Dsuites=Throughput.");
+        }
+        return rate;
+    }
+
+    Mix mix(int sites) {
+        return Mix.ofPuts(writesOfEach(sites) / rate(sites), 0);
+    }
+
+    private double writesOfEach(int sites) {
+        return Math.max(MIN_WRITES_PER_SITE, writes / sites);
+    }
+}

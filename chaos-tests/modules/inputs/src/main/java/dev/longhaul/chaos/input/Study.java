@@ -1,0 +1,139 @@
+package dev.longhaul.chaos.input;
+
+import dev.longhaul.chaos.product.descriptor.ProjectFiles;
+import dev.longhaul.regions.InlineTopology;
+import dev.longhaul.regions.World;
+import dev.longhaul.text.UserPaths;
+import dev.longhaul.text.yaml.Fields;
+import dev.longhaul.text.yaml.ProfileException;
+import dev.longhaul.text.yaml.Yaml;
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/**
+ * A study file: sites, load, objectives, candidates and a time budget. It only supplies the values of properties. The
+ * file itself is the value of {@code -Dregions} and {@code -Ddeployments}, which each read their own key.
+ */
+public final class Study {
+    private static final String CANDIDATES = "candidates";
+    private static final String TOPOLOGY = "topology";
+    private static final String OBJECTIVES = "objectives";
+    private static final List<String> KEYS = List.of("title", TOPOLOGY, "load", OBJECTIVES, "budget", CANDIDATES);
+
+    private final Path file;
+    private final Fields fields;
+
+    private Study(Path file) {
+        this.file = file;
+        fields = Fields.of(file.toString(), "", Yaml.read(file), KEYS);
+    }
+
+    /** Returns whether a file is meant as a study. */
+    public static boolean is(Path file) {
+        return Files.isRegularFile(file) && Yaml.read(file) instanceof Yaml.Mapping document
+                && document.fields().containsKey(CANDIDATES);
+    }
+
+    static Study read(Path file) {
+        return new Study(file);
+    }
+
+    /** Parses {@code -Dstudy}. */
+    static Path path(String name, String text) {
+        Path file = Parsers.path(name, text);
+        if (!is(file)) {
+            throw new BadChoice(name, text,
+                    (Files.isRegularFile(file) ? "the file has no 'candidates'." : "no such file.")
+                            + " To write a study file, run 'longhaul init --study'.");
+        }
+        return file;
+    }
+
+    /** Returns the commented file that {@code init --study} writes. */
+    public static String example() throws IOException {
+        try (InputStream text = Study.class.getResourceAsStream("study.yaml")) {
+            return new String(text.readAllBytes(), StandardCharsets.UTF_8);
+        }
+    }
+
+    /** Gives each property that the user did not set the file's value. */
+    void fill(SettingValues values) {
+        String self = UserPaths.isPath(file.toString()) ? file.toString() : "./" + file;
+        if (self.contains(",")) {
+            throw values.error(Settings.STUDY,
+                    "the path has a comma, which separates values. Rename or move the file.");
+        }
+        if (!values.has(Settings.REGIONS) && !values.has(Settings.SITES)) {
+            values.set(Settings.REGIONS, self);
+        }
+        if (!values.has(Settings.OPTIONS)) {
+            values.set(Settings.OPTIONS, self);
+        }
+        fill(values, Settings.BUDGET, fields, "budget");
+        if (fields.has(OBJECTIVES)) {
+            int prefix = Settings.OBJECTIVE_PREFIX.length();
+            Fields objectives = fields.fields(OBJECTIVES,
+                    Settings.OBJECTIVES.stream().map(one -> one.name().substring(prefix)).toArray(String[]::new));
+            Settings.OBJECTIVES.forEach(one -> fill(values, one, objectives, one.name().substring(prefix)));
+        }
+    }
+
+    private static void fill(SettingValues values, Setting<?> setting, Fields source, String key) {
+        if (!source.has(key)) {
+            return;
+        }
+        String text = source.text(key);
+        try {
+            setting.parser().parse(setting.name(), text);
+        } catch (BadChoice wrong) {
+            throw source.error(key, "'" + text + "': " + wrong.cure());
+        }
+        if (!values.has(setting)) {
+            values.set(setting, text);
+        }
+    }
+
+    World topology() {
+        String title = fields.has("title") ? fields.text("title") : ProjectFiles.stem(file);
+        if (fields.value(TOPOLOGY) instanceof Yaml.Mapping keys) {
+            return InlineTopology.read(file, TOPOLOGY, keys, "sites", title);
+        }
+        String name = fields.text(TOPOLOGY);
+        try {
+            World named = World.load(name, file);
+            return fields.has("title") ? named.withTitle(title) : named;
+        } catch (ProfileException wrong) {
+            throw fields.error(TOPOLOGY, wrong.getMessage());
+        }
+    }
+
+    Optional<StatedLoad> load() {
+        return fields.has("load") ? Optional.of(StatedLoad.read(fields, "load")) : Optional.empty();
+    }
+
+    List<Candidate> candidates() {
+        if (!(fields.value(CANDIDATES) instanceof Yaml.Mapping named) || named.fields().isEmpty()) {
+            throw fields.error(CANDIDATES, "give each candidate a name, as in 'OpenBao on Raft: stretched'.");
+        }
+        Fields all = fields.fields(CANDIDATES, named.fields().keySet().toArray(String[]::new));
+        Map<String, String> titles = new HashMap<>();
+        List<Candidate> candidates = new ArrayList<>();
+        for (String title : all.keys()) {
+            Candidate candidate = Candidate.read(file, all, title);
+            String twin = titles.put(candidate.system().name(), title);
+            if (twin != null) {
+                throw all.error(title, "this name has the same letters and digits as '" + twin + "'. Change one.");
+            }
+            candidates.add(candidate);
+        }
+        return candidates;
+    }
+}
