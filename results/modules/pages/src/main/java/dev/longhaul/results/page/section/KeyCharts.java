@@ -13,6 +13,7 @@ import dev.longhaul.results.page.document.Document;
 import dev.longhaul.results.page.document.Section;
 import dev.longhaul.results.page.text.Facts;
 import dev.longhaul.results.page.text.FigureText;
+import dev.longhaul.results.page.text.SplitBrainText;
 import dev.longhaul.results.verdict.Applicability;
 import java.util.ArrayList;
 import java.util.List;
@@ -114,7 +115,8 @@ public final class KeyCharts {
         }
         return FigureText.stall(figure, figures).orElseGet(() -> Stream.of(FigureText.value(figure, value),
                 figure == Figures.EXPECTED_ELECTIONS ? ElectionCharts.steadyState(figures) : "n = " + value.total(),
-                value.simulated() ? "simulated" : "").filter(part -> !part.isEmpty())
+                figure == Figures.SPLIT_BRAIN && value.times().isEmpty() ? SplitBrainText.brief(figures.twoLeaders()) : "",
+ value.simulated() ? "simulated" : "").filter(part -> !part.isEmpty())
                 .collect(Collectors.joining(", ")));
     }
 }
