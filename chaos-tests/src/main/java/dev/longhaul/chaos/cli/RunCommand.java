@@ -5,6 +5,7 @@ import dev.longhaul.chaos.input.RunConfig;
 import dev.longhaul.chaos.input.RunProperties;
 import dev.longhaul.chaos.input.Setting;
 import dev.longhaul.chaos.input.Settings;
+import dev.longhaul.chaos.input.Study;
 import dev.longhaul.chaos.product.descriptor.ConfigurationFile;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -73,7 +74,7 @@ final class RunCommand extends RunOptions {
                     "  longhaul decision --deployments all --budget 40m",
                     "  longhaul decision --existing-cluster my-cluster.yaml"})
     static final class Decision extends RunOptions {
-        @Parameters(paramLabel = "FILE", arity = "0..1", description = "A product's configuration file, such as"
+        @Parameters(paramLabel = "FILE", arity = "0..1", description = "A study file, or a product's configuration file, such as"
                 + " vault.hcl, whose timing settings are tested.")
         private Optional<Path> file = Optional.empty();
 
@@ -87,12 +88,17 @@ final class RunCommand extends RunOptions {
 
         @Override
         Optional<ConfigurationFile> configuration() {
-            return file.map(ConfigurationFile::read);
+            return isStudy() ? Optional.empty() : file.map(ConfigurationFile::read);
         }
 
         @Override
         List<String> words() {
-            return List.of("decision");
+            return isStudy() ? List.of("decision", file.get().toString()) : List.of("decision");
+        }
+
+        private boolean isStudy() {
+            return file.filter(path -> path.toString().matches("(?s).*\\.ya?ml") && Files.isRegularFile(path))
+                    .filter(path -> ConfigurationFile.find(path).isEmpty() && Study.is(path)).isPresent();
         }
 
         @Override
@@ -102,7 +108,7 @@ final class RunCommand extends RunOptions {
 
         @Override
         RunConfig config(RunProperties given, long freshSeed) {
-            return given.decision(freshSeed);
+            return isStudy() ? given.scenario(file.get(), freshSeed) : given.decision(freshSeed);
         }
     }
 

@@ -60,6 +60,7 @@ abstract class RunOptions implements Callable<Integer>, Flags.TakesProperties {
         configuration.ifPresent(file -> ConfigurationRun.apply(file, properties.given, System.out::println));
         if (plan) {
             RunConfig run = config(properties.parsed(), System.nanoTime());
+            TopologyText.print(run, System.out);
             configuration.ifPresent(file -> ConfigurationRun.compare(file, run, System.out::println));
             System.out.println(new PlanText(run).whole());
             return 0;

@@ -48,7 +48,7 @@ final class Comparison {
             // A read that overlaps the write that it missed is legal, and the store cannot see whether it does.
             long count = reported.staleReads();
             figure(Quantity.STALE_READS, count,
-                    Math.max(truth.staleReads(reported.latency()), Math.min(count, truth.staleReads(0))), 0);
+                    Math.max(truth.staleReads(reported.latency()), Math.min(count, truth.allStaleReads())), 0);
         }
         require(reported.sameTermLeaders() == truth.sameTermLeaders(), "wrong count of terms with two leaders");
         figure(Quantity.STALE_LEADER, millis(reported.staleLeader().longest()), millis(truth.staleLeader()), 0);

@@ -75,6 +75,19 @@ class StudyTest {
     }
 
     @Test
+    void anyNameWillDoAndWritesAreOptional() throws IOException {
+        edit("OpenBao on Raft:", "Москва 1:");
+        edit("OpenBao on Raft, short timeouts", "Zürich");
+        edit("OpenBao on PostgreSQL: two-region-database", "zurich: far-replica");
+        edit(", writes: 2/s", "");
+
+        assertThat(read(Map.of()).systems()).extracting(SystemChoice::name).containsExactly("candidate-1", "zurich",
+                "candidate-3");
+        assertThat(new PlanText(read(Map.of())).whole()).contains("Москва 1", "Objectives: rpo 0, rto 30s");
+        assertThat(Main.line().execute("decision", file.toString(), "--plan")).isZero();
+    }
+
+    @Test
     void candidatesCanBeProductsAndFilesBesideTheStudy() throws IOException {
         Files.writeString(folder.resolve("bao.hcl"), "storage \"raft\" {\n  performance_multiplier = 2\n}\n");
         Files.writeString(folder.resolve("ours.yaml"), "title: Ours\nsystem: etcd\ntimeouts: 2000-4000/200\n");
@@ -106,7 +119,8 @@ class StudyTest {
             "40/s | 1.000/s | 14 | without thousands separators", "40/s | 9000/s | 14 | Lower the load",
             "dc2: 6 | dc9: 6 | 10 | no such region", "stretched-tuned | streched-tuned | 26 | did you mean",
             "two-region-database | {system: etdc} | 27 | did you mean 'etcd'?",
-            "OpenBao on PostgreSQL | openbao ON raft | 27 | same letters and digits"})
+            "two-region-database | {system: etcd, nodes: [dc1, dc1, dc7]} | 27 | does not fit",
+            "candidates: | canditates: | 24 | did you mean 'candidates'?"})
     void aMistakeGetsItsLineAndTheFix(String from, String to, int line, String fix) throws IOException {
         edit(from, to);
 

@@ -3,7 +3,6 @@ package dev.longhaul.chaos.suite;
 import static org.junit.jupiter.api.DynamicTest.dynamicTest;
 
 import dev.longhaul.chaos.runner.Experiment.Finished;
-import dev.longhaul.results.verdict.ExitCode;
 import dev.longhaul.chaos.runner.console.Summary;
 import dev.longhaul.chaos.runner.console.Unmeasured;
 import dev.longhaul.chaos.runner.host.OutputDirectory;
@@ -12,6 +11,8 @@ import dev.longhaul.results.page.text.ObjectiveText;
 import dev.longhaul.results.record.HarnessFailure;
 import dev.longhaul.results.record.RunHeader.LeftOut;
 import dev.longhaul.results.record.RunHeader.PlannedCell;
+import dev.longhaul.results.verdict.Ending;
+import dev.longhaul.results.verdict.ExitCode;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -84,6 +85,7 @@ final class RunChecks {
                 .map(one -> ObjectiveText.sentence(run.analysis().run().header(), one))
                 .reduce((first, next) -> first + " " + next)
                 .or(() -> Summary.exitReason(new Facts(run.analysis()))
-                        .filter(any -> run.exit() == ExitCode.OBJECTIVE_MISSED));
+                        .filter(any -> run.exit() == ExitCode.OBJECTIVE_MISSED
+                                || run.analysis().evaluation().ending().cause() == Ending.Cause.OPEN_CRITERION));
     }
 }

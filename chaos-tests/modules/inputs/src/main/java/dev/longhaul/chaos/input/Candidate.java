@@ -3,8 +3,7 @@ package dev.longhaul.chaos.input;
 import dev.longhaul.chaos.product.descriptor.ConfigurationFile;
 import dev.longhaul.chaos.product.descriptor.SysctlForms;
 import dev.longhaul.chaos.product.tuning.Terms;
-import dev.longhaul.results.page.text.Facts;
-import dev.longhaul.results.record.Cell;
+import dev.longhaul.text.Aliases;
 import dev.longhaul.text.BadFile;
 import dev.longhaul.text.Nearest;
 import dev.longhaul.text.UserPaths;
@@ -28,15 +27,9 @@ record Candidate(SystemChoice system, Optional<ConfigurationFile> configuration)
     private static final String SYSTEM = "system";
     private static final String TIMEOUTS = "timeouts";
     private static final List<String> KEYS = List.of(SYSTEM, CONFIG, TIMEOUTS, "nodes", SysctlForms.KEY);
-    private static final int MAX_NAME = 60;
 
     /** Reads a name, a path or the keys of a deployment. */
-    static Candidate read(Path study, Fields all, String title) {
-        String name = Facts.slug(title);
-        if (name.isEmpty() || name.equals(Cell.OWN) || title.length() > MAX_NAME) {
-            throw all.error(title, "use a name of at most " + MAX_NAME + " characters with a Latin letter or a digit,"
-                    + " other than '" + Cell.OWN + "'.");
-        }
+    static Candidate read(Path study, Fields all, String title, String name) {
         Optional<Path> folder = Optional.ofNullable(study.toAbsolutePath().getParent());
         try {
             if (all.value(title) instanceof Yaml.Mapping) {
@@ -54,15 +47,16 @@ record Candidate(SystemChoice system, Optional<ConfigurationFile> configuration)
         String word = all.text(title);
         Optional<Path> folder = Optional.ofNullable(study.toAbsolutePath().getParent());
         String key = SYSTEM;
-        if (OptionChoices.names().contains(word)) {
+        if (OptionChoices.names().contains(Aliases.WORDS.resolve(word, OptionChoices.names()))) {
             return new Candidate(OptionChoices.ofProject(word).called(name, title), Optional.empty());
         } else if (!SystemChoices.allNames().contains(word)) {
             Path file = folder.orElseThrow().resolve(word);
             if (!Files.isRegularFile(file)) {
                 List<String> known = Stream.concat(OptionChoices.names().stream(), SystemChoices.names().stream())
                         .toList();
-                throw all.error(title, "'" + word + "' is no deployment, product or file" + Nearest.hint(word, known)
-                        + " (deployments: " + String.join(", ", OptionChoices.names()) + ")");
+                throw all.error(title, "'" + word + "' is no deployment or product, and no file in " + folder.get()
+                        + Nearest.hint(word, known)
+                        + " (deployments: " + String.join(", ", Choices.preferred(OptionChoices.names())) + ")");
             }
             if (ConfigurationFile.find(file).isPresent()) {
                 key = CONFIG;
@@ -92,6 +86,11 @@ record Candidate(SystemChoice system, Optional<ConfigurationFile> configuration)
         // Spelled out, the product's defaults override the timeouts of a tuned variant.
         if (timeouts.isEmpty() && !system.equals(file.reading().system())) {
             timeouts = Terms.text(file.reading().tuning().defaults());
+        }
+        if (keys.has(SYSTEM) && Differences
+                .tested(file.reading(), OptionChoices.read(keys, system, "", name, title, folder)).isEmpty()) {
+            throw keys.error(SYSTEM, keys.text(CONFIG) + " configures " + file.reading().tuning().title() + ", which '"
+                    + system + "' does not run. Change or remove one of the two keys.");
         }
         return new Candidate(OptionChoices.read(keys, system, timeouts, name, title, folder), Optional.of(file));
     }

@@ -19,6 +19,9 @@ record StatedLoad(double reads, double writes, Fields file, String key) {
     }
 
     private static double rate(Fields load, String key) {
+        if (!load.has(key)) {
+            return 0;
+        }
         Matcher rate = RATE.matcher(load.text(key).strip());
         if (!rate.matches()) {
             throw load.error(key, "'" + load.text(key) + "' is not a rate. Write 40/s, 0.5/s or 100/min, without"

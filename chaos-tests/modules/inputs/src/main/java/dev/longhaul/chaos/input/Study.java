@@ -3,6 +3,9 @@ package dev.longhaul.chaos.input;
 import dev.longhaul.chaos.product.descriptor.ProjectFiles;
 import dev.longhaul.regions.InlineTopology;
 import dev.longhaul.regions.World;
+import dev.longhaul.results.page.text.Facts;
+import dev.longhaul.results.record.Cell;
+import dev.longhaul.text.Nearest;
 import dev.longhaul.text.UserPaths;
 import dev.longhaul.text.yaml.Fields;
 import dev.longhaul.text.yaml.ProfileException;
@@ -12,10 +15,9 @@ import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.text.Normalizer;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 
 /**
@@ -36,10 +38,10 @@ public final class Study {
         fields = Fields.of(file.toString(), "", Yaml.read(file), KEYS);
     }
 
-    /** Returns whether a file is meant as a study. */
+    /** Returns whether a file is meant as a study, even if it misspells {@code candidates}. */
     public static boolean is(Path file) {
         return Files.isRegularFile(file) && Yaml.read(file) instanceof Yaml.Mapping document
-                && document.fields().containsKey(CANDIDATES);
+                && document.fields().keySet().stream().anyMatch(key -> Nearest.distance(key, CANDIDATES) <= 2);
     }
 
     static Study read(Path file) {
@@ -71,7 +73,11 @@ public final class Study {
             throw values.error(Settings.STUDY,
                     "the path has a comma, which separates values. Rename or move the file.");
         }
-        if (!values.has(Settings.REGIONS) && !values.has(Settings.SITES)) {
+        boolean ownSites = !values.has(Settings.REGIONS) && !values.has(Settings.SITES);
+        if (ownSites && !values.has(Settings.OPTIONS)) {
+            checkPlacement();
+        }
+        if (ownSites) {
             values.set(Settings.REGIONS, self);
         }
         if (!values.has(Settings.OPTIONS)) {
@@ -103,6 +109,10 @@ public final class Study {
 
     World topology() {
         String title = fields.has("title") ? fields.text("title") : ProjectFiles.stem(file);
+        if (!fields.has(TOPOLOGY)) {
+            throw fields.error(TOPOLOGY, "required key is missing. Name one of 'longhaul topologies', or list your"
+                    + " sites as 'longhaul init --study' shows.");
+        }
         if (fields.value(TOPOLOGY) instanceof Yaml.Mapping keys) {
             return InlineTopology.read(file, TOPOLOGY, keys, "sites", title);
         }
@@ -120,20 +130,40 @@ public final class Study {
     }
 
     List<Candidate> candidates() {
+        Fields all = entries();
+        List<Candidate> candidates = new ArrayList<>();
+        for (String title : all.keys()) {
+            candidates.add(Candidate.read(file, all, title, identifier(title, candidates)));
+        }
+        return candidates;
+    }
+
+    private Fields entries() {
         if (!(fields.value(CANDIDATES) instanceof Yaml.Mapping named) || named.fields().isEmpty()) {
             throw fields.error(CANDIDATES, "give each candidate a name, as in 'OpenBao on Raft: stretched'.");
         }
-        Fields all = fields.fields(CANDIDATES, named.fields().keySet().toArray(String[]::new));
-        Map<String, String> titles = new HashMap<>();
-        List<Candidate> candidates = new ArrayList<>();
-        for (String title : all.keys()) {
-            Candidate candidate = Candidate.read(file, all, title);
-            String twin = titles.put(candidate.system().name(), title);
-            if (twin != null) {
-                throw all.error(title, "this name has the same letters and digits as '" + twin + "'. Change one.");
+        return fields.fields(CANDIDATES, named.fields().keySet().toArray(String[]::new));
+    }
+
+    /** Files and containers need a short name of plain letters, which no other system has. */
+    private static String identifier(String title, List<Candidate> earlier) {
+        String name = Facts.slug(Normalizer.normalize(title, Normalizer.Form.NFD).replaceAll("\\p{M}", ""));
+        boolean usable = name.matches("[a-z].{0,39}") && !Cell.isYardstick(name) && !name.startsWith("candidate-")
+                && earlier.stream().noneMatch(other -> other.system().name().equals(name));
+        return usable ? name : "candidate-" + (earlier.size() + 1);
+    }
+
+    /** A run would blame a property that the user never typed. */
+    private void checkPlacement() {
+        World topology = topology();
+        Fields all = entries();
+        List<Candidate> candidates = candidates();
+        for (int index = 0; index < candidates.size(); index++) {
+            try {
+                candidates.get(index).system().place(topology);
+            } catch (BadChoice nowhere) {
+                throw all.error(all.keys().get(index), "it does not fit the study's topology: " + nowhere.cure());
             }
-            candidates.add(candidate);
         }
-        return candidates;
     }
 }

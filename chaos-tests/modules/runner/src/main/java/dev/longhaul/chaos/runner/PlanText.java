@@ -33,6 +33,10 @@ public record PlanText(RunConfig config) {
         boolean simulated = config.backend().equals(Backend.SIMULATED);
         List<String> lines = new ArrayList<>();
         plan.worlds().forEach(world -> world.cells().forEach(cell -> lines.addAll(lines(cell))));
+        config.settings().entrySet().stream().filter(setting -> setting.getKey().startsWith(Settings.OBJECTIVE_PREFIX))
+                .map(setting -> setting.getKey().substring(Settings.OBJECTIVE_PREFIX.length()) + " "
+                        + setting.getValue())
+                .reduce((first, next) -> first + ", " + next).ifPresent(text -> lines.add("Objectives: " + text));
         int trials = plan.cells().stream().mapToInt(cell -> TrialWords.total(cell.trials())).sum();
         lines.add("Plan: " + TrialWords.count(trials, "trial") + " in "
                 + TrialWords.count(plan.cells().size(), "configuration")

@@ -115,8 +115,10 @@ public final class KeyCharts {
         }
         return FigureText.stall(figure, figures).orElseGet(() -> Stream.of(FigureText.value(figure, value),
                 figure == Figures.EXPECTED_ELECTIONS ? ElectionCharts.steadyState(figures) : "n = " + value.total(),
-                figure == Figures.SPLIT_BRAIN && value.times().isEmpty() ? SplitBrainText.brief(figures.twoLeaders()) : "",
- value.simulated() ? "simulated" : "").filter(part -> !part.isEmpty())
+                figure == Figures.SPLIT_BRAIN && value.times().isEmpty()
+                        ? SplitBrainText.brief(figures.twoLeaders())
+                        : "",
+                value.simulated() ? "simulated" : "").filter(part -> !part.isEmpty())
                 .collect(Collectors.joining(", ")));
     }
 }

@@ -5,6 +5,7 @@ import dev.longhaul.results.record.EarlierVariant;
 import dev.longhaul.results.record.FillRecord;
 import dev.longhaul.results.record.RunHeader;
 import dev.longhaul.results.record.SystemRecord;
+import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.Map;
 import java.util.regex.Pattern;
@@ -63,7 +64,7 @@ public final class ChoiceNames {
         if (Cell.isYardstick(system.name()) || run.imitatedProducts().containsKey(system.name())) {
             return builtIn(system.name());
         }
-        if (run.settings().containsKey("study") && Facts.slug(system.title()).equals(system.name())) {
+        if (isCandidate(system)) {
             return system.title();
         }
         String[] parts = Cell.withoutFill(system.name()).split("\\+(?=\\w+=)", 2);
@@ -72,6 +73,14 @@ public final class ChoiceNames {
         return Arrays.stream(name.split("(?<=-)")).map(part -> spelled(part, system.title()))
                 .collect(Collectors.joining()) + (parts.length == 1 ? "" : " with " + parts[1].replace("+", ", "))
                 + fill(system.name()) + EarlierVariant.note(system.name());
+    }
+
+    /** The title of a study's candidate is the user's name for it. Fills and sysctls add to a system's name. */
+    private boolean isCandidate(SystemRecord system) {
+        String study = run.settings().getOrDefault("study", "");
+        return !study.isEmpty()
+                && run.settings().getOrDefault("options", "").endsWith(Path.of(study).getFileName().toString())
+                && !system.name().contains("+");
     }
 
     private String builtIn(String system) {
