@@ -53,6 +53,11 @@ record Truth(List<String> lines) {
                 && !read.word.contains(UPDATED)).count();
     }
 
+    /** Also counts the probes, of which only those at an old leader are checked. */
+    long allStaleReads() {
+        return events("stale").count();
+    }
+
     /** Whether the store never dropped a write and never served a stale read. */
     boolean consistent() {
         return dropped() + events("stale").count() == 0;
