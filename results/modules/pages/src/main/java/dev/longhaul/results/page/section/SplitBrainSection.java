@@ -29,9 +29,8 @@ record SplitBrainSection(Configurations run) {
         Grid grid = grid();
         RolesChart.worst(run).ifPresent(section::chart);
         if (!grid.isEmpty()) {
-            section.text("Split-brain is the time in which an old leader served requests beside its successor. An "
-                    + "overlap of roles in which it served nothing is harmless, unless both leaders have one term."
-                    + protections())
+            section.text("Split-brain is the time in which an old leader served beside its successor. "
+                    + "Overlaps without service are harmless if the terms differ." + protections())
                     .grid(grid);
         } else if (partitions > 0) {
             section.text("No two nodes had the role of leader at the same time in "
