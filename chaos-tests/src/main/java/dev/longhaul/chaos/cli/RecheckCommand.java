@@ -64,7 +64,7 @@ final class RecheckCommand implements Callable<Integer> {
         Analysis analysis = Analysis.of(run, safety);
         Summary.exitReason(new Facts(analysis)).ifPresent(out::println);
         out.flush();
-        return ExitCode.ofStored(analysis).code();
+        return analysis.evaluation().ending().code();
     }
 
     private static void line(PrintWriter out, CheckResult check, long nanos) {

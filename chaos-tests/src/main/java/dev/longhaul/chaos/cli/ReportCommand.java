@@ -1,6 +1,5 @@
 package dev.longhaul.chaos.cli;
 
-import picocli.CommandLine.Mixin;
 import dev.longhaul.chaos.input.BadChoice;
 import dev.longhaul.chaos.input.DocumentedFile;
 import dev.longhaul.chaos.input.ObjectiveSettings;
@@ -21,7 +20,6 @@ import dev.longhaul.results.record.Run;
 import dev.longhaul.results.record.RunHeader;
 import dev.longhaul.results.record.RunReader;
 import dev.longhaul.results.record.store.SweepDirectory;
-import dev.longhaul.results.verdict.ExitCode;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -30,6 +28,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
@@ -108,7 +107,7 @@ final class ReportCommand implements Callable<Integer>, Flags.TakesProperties {
         Analysis analysis = Analysis.of(judgedBy(objectives, RunReader.read(directory)));
         Path page = Report.write(analysis, directory);
         System.out.println(Summary.ending(analysis, page));
-        return ExitCode.ofStored(analysis).code();
+        return analysis.evaluation().ending().code();
     }
 
     private Run judgedBy(Map<String, Long> objectives, Run run) {

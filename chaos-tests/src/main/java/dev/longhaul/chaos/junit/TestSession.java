@@ -237,7 +237,7 @@ final class TestSession implements AutoCloseable {
         try (recording) {
             cluster.close();
             recording.end();
-            ExitCode exit = ExitCode.of(Analysis.of(RunReader.readOwn(recording.directory())), harness);
+            ExitCode exit = Analysis.of(RunReader.readOwn(recording.directory())).evaluation().ending(harness).exit();
             recording.header(harness ? "failed" : "complete", exit);
         } finally {
             unhook();

@@ -9,7 +9,6 @@ import dev.longhaul.chaos.calibration.Program.Effect;
 import dev.longhaul.chaos.calibration.Program.Episode;
 import dev.longhaul.chaos.cli.Main;
 import dev.longhaul.chaos.random.Streams;
-import dev.longhaul.results.verdict.ExitCode;
 import dev.longhaul.results.page.document.PageFiles;
 import dev.longhaul.results.record.RunReader;
 import dev.longhaul.results.record.Shard;
@@ -99,7 +98,7 @@ class OneDecisionTest {
                 "watch=5s", "objective.enforce=" + (random.nextBoolean() ? "on" : "off"));
 
         assertThat(agreed(run.write(folder.resolve("run"))).exit())
-                .isEqualTo(ExitCode.of(run.analysis(), false).code());
+                .isEqualTo(run.analysis().evaluation().ending(false).code());
     }
 
     @ParameterizedTest

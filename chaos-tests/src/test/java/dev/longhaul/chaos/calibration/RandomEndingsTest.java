@@ -111,7 +111,7 @@ class RandomEndingsTest {
         boolean outage = Math.max(longestSeen(recorded, false), longestWithoutProbes(recorded, kind)) > RTO + MARGIN;
         if (lost || outage) {
             assertThat(found.passes()).as(name).isFalse();
-            assertThat(ExitCode.ofStored(analysis)).as(name)
+            assertThat(analysis.evaluation().ending().exit()).as(name)
                     .isEqualTo(lost ? ExitCode.UNSAFE : ExitCode.OBJECTIVE_MISSED);
             assertThat(folder.resolve("junit.xml")).as(name).content().contains("<failure");
             assertThat(folder.resolve("findings.json")).as(name).content()
@@ -120,9 +120,9 @@ class RandomEndingsTest {
                     .contains(lost ? "Lost writes: " : "RTO missed: ");
         } else if (longestSeen(recorded, true) > RTO + MARGIN) {
             assertThat(found.passes()).as(name).isFalse();
-            assertThat(ExitCode.ofStored(analysis)).as(name).isNotEqualTo(ExitCode.AS_WANTED);
+            assertThat(analysis.evaluation().ending().exit()).as(name).isNotEqualTo(ExitCode.AS_WANTED);
         } else if (effect == Effect.DOWN && episode.length() == SECOND) {
-            assertThat(ExitCode.ofStored(analysis)).as(name).isIn(ExitCode.AS_WANTED, ExitCode.UNKNOWN);
+            assertThat(analysis.evaluation().ending().exit()).as(name).isIn(ExitCode.AS_WANTED, ExitCode.UNKNOWN);
             assertThat(found.status().rejects()).as(name).isFalse();
         }
     }

@@ -75,20 +75,20 @@ class TrueFiguresTest {
     void anEnforcedRtoCoversTheLossOfEachSite() throws IOException {
         String topology = "regions=" + Files.writeString(folder.resolve("two-sites.yaml"), TWO_SITES);
         Analysis run = simulate(topology, "systems=openbao", "objective.rto=30s", "objective.enforce=on");
-        assertThat(ExitCode.ofStored(run)).isEqualTo(ExitCode.OBJECTIVE_MISSED);
+        assertThat(run.evaluation().ending().exit()).isEqualTo(ExitCode.OBJECTIVE_MISSED);
         assertThat(page(run, "junit.xml")).contains("<failure", "dc1");
 
         Analysis narrowed = simulate(topology, "systems=openbao", "objective.rto=30s", "objective.enforce=on",
                 "faults=kill");
-        assertThat(ExitCode.ofStored(narrowed)).isEqualTo(ExitCode.UNKNOWN);
+        assertThat(narrowed.evaluation().ending().exit()).isEqualTo(ExitCode.UNKNOWN);
         assertThat(Summary.of(narrowed)).containsIgnoringWhitespaces("no valid trial lost dc1 or dc2");
     }
 
     @Test
     void aLayoutThatSurvivesEachSiteMeetsAnEnforcedRto() throws IOException {
         for (String topology : List.of("regions=us-eu-ap", "regions=single-zone")) {
-            assertThat(ExitCode.ofStored(simulate(topology, "timeouts=800-1200", "suites=TimeToLeader",
-                    "objective.enforce=on"))).as(topology).isEqualTo(ExitCode.AS_WANTED);
+            assertThat(simulate(topology, "timeouts=800-1200", "suites=TimeToLeader",
+                    "objective.enforce=on").evaluation().ending().exit()).as(topology).isEqualTo(ExitCode.AS_WANTED);
         }
     }
 

@@ -134,7 +134,7 @@ class WholeRecordTest {
         report(stoppedAfterLastKill(kills(failoversAnd(Effect.DOWN, Anchor.FAULT, 3, 60), 3), stoppedAfter).run());
 
         assertThat(outcome(Criterion.RTO)).isEqualTo(rto);
-        assertThat(ExitCode.ofStored(analysis).code()).isEqualTo(exitCode);
+        assertThat(analysis.evaluation().ending().code()).isEqualTo(exitCode);
         assertThat(found.figures().writeDowntime(TrialKind.KILL).n()).isEqualTo(2);
         assertThat(console.contains("An unfinished trial had a downtime of over")).isEqualTo(rto != Outcome.MET);
         assertThat(console.contains("Exit code 2: not every trial finished")).isEqualTo(exitCode == 2);

@@ -149,7 +149,7 @@ public final class Merge {
             throw FileFailure.at(directory, failed);
         }
         out.println(System.lineSeparator() + Summary.ending(ended, directory.resolve(PageFiles.REPORT)));
-        return ExitCode.ofStored(ended);
+        return ended.evaluation().ending().exit();
     }
 
     /** The directory gets its name last, so that a failed merge leaves nothing and can be repeated. */
@@ -167,7 +167,7 @@ public final class Merge {
         writer.header(header(directory, status, ExitCode.UNKNOWN.code()));
         try {
             Analysis analysis = Analysis.of(RunReader.readOwn(writer.directory()));
-            Analysis ended = analysis.with(header(directory, status, ExitCode.ofStored(analysis).code()));
+            Analysis ended = analysis.with(header(directory, status, analysis.evaluation().ending().code()));
             Report.write(ended, writer.directory());
             writer.header(ended.run().header());
             writer.publish();

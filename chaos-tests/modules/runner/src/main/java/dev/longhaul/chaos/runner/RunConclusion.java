@@ -53,7 +53,8 @@ record RunConclusion(RunConfig config, Console console, RunWriter writer, Header
     /** The disk took no more: the verdict is of what it has, and open unless that is a violation. */
     private Finished cutShort(Analysis analysis) {
         Path directory = writer.directory();
-        ExitCode exit = ExitCode.of(analysis, false) == ExitCode.UNSAFE ? ExitCode.UNSAFE : ExitCode.UNKNOWN;
+        boolean unsafe = analysis.evaluation().ending(false).exit() == ExitCode.UNSAFE;
+        ExitCode exit = unsafe ? ExitCode.UNSAFE : ExitCode.UNKNOWN;
         String end = "";
         try {
             stop.header(header.cutShort(exit));
@@ -69,7 +70,7 @@ record RunConclusion(RunConfig config, Console console, RunWriter writer, Header
     }
 
     private Finished finish(Analysis analysis, boolean failed) {
-        ExitCode exit = ExitCode.of(analysis, failed);
+        ExitCode exit = analysis.evaluation().ending(failed).exit();
         RunHeader ended = header.ended(exit);
         Path report;
         try {

@@ -80,7 +80,7 @@ class FailedRestartTest {
 
         assertThat(run.trials()).hasSize(1);
         assertThat(scheduled.printed()).contains(GAVE_UP);
-        assertThat(ExitCode.ofStored(Analysis.of(run))).isEqualTo(ExitCode.UNKNOWN);
+        assertThat(Analysis.of(run).evaluation().ending().exit()).isEqualTo(ExitCode.UNKNOWN);
         assertThat(Report.headline(Analysis.of(run))).contains("Not enough data", "did not restart");
     }
 

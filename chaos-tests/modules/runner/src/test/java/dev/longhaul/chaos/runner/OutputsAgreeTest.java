@@ -150,7 +150,7 @@ class OutputsAgreeTest {
             JSON.writeValue(folder.resolve("run.json").toFile(), header);
             Analysis analysis = Analysis.of(run.withHeader(RunReader.header(folder)), safety);
             String console = Summary.ending(analysis, Report.write(analysis, folder));
-            int exit = ExitCode.of(analysis, false).code();
+            int exit = analysis.evaluation().ending(false).code();
             Map<String, String> outputs = outputs(folder, console);
             assertStatusesAgree(folder, outputs);
             assertObjectiveAgrees(objective, exit, outputs);

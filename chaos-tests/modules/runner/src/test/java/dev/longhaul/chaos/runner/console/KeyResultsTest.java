@@ -113,7 +113,7 @@ class KeyResultsTest {
 
     @Test
     void zeroElectionsMeetTheLimitOnlyOnACondition() throws IOException {
-        assertThat(ExitCode.of(report(any -> true, 0), false)).isEqualTo(ExitCode.AS_WANTED);
+        assertThat(report(any -> true, 0).evaluation().ending(false).exit()).isEqualTo(ExitCode.AS_WANTED);
         assertThat(console.replaceAll("\\s+", " ")).containsPattern(CONDITION).contains("Result: Use 800-1200 ms");
         for (String file : List.of(PageFiles.REPORT, PageFiles.RECORD, "report.md", "metrics.json", "junit.xml")) {
             assertThat(text(file)).as(file).containsPattern(CONDITION);
@@ -125,7 +125,7 @@ class KeyResultsTest {
 
     @Test
     void aLimitThatTheUserSetKeepsItsExitCode() throws IOException {
-        assertThat(ExitCode.of(report(any -> true, 1_000_000), false)).isEqualTo(ExitCode.AS_WANTED);
+        assertThat(report(any -> true, 1_000_000).evaluation().ending(false).exit()).isEqualTo(ExitCode.AS_WANTED);
         assertThat(text("junit.xml")).contains("<skipped message=\"Objective conditional").doesNotContain("<error");
         report(any -> true, 1);
         assertThat(spurious(LONGEST).get("outcome").asText()).isEqualTo("undecided");

@@ -81,7 +81,7 @@ class UnmeasuredTest {
     void aRunThatMeasuredNothingIsNeitherASuccessNorUnsafeAndSaysWhatHelps() {
         trial(0, TrialKind.KILL, DOES_NOT, Outcome.OK);
         trial(2, TrialKind.CUT_OFF, DOES_NOT, Outcome.OK);
-        assertEquals(ExitCode.UNKNOWN, ExitCode.of(analysis(), false));
+        assertEquals(ExitCode.UNKNOWN, analysis().evaluation().ending(false).exit());
         String told = Unmeasured.told(analysis()).orElseThrow();
         assertTrue(told.startsWith("Not measured: single-zone, us-eu-ap. The host was too busy for real trials.")
                 && told.contains("Close other programs"), told);
@@ -90,7 +90,7 @@ class UnmeasuredTest {
     @Test
     void junitXmlHasAnErrorForEachTopologyThatWasNotMeasured() {
         trial(0, TrialKind.KILL, COUNTS, Outcome.FAILED_TO_START);
-        assertEquals(ExitCode.UNKNOWN, ExitCode.of(analysis(), false));
+        assertEquals(ExitCode.UNKNOWN, analysis().evaluation().ending(false).exit());
         String xml = JunitXml.of(new Facts(analysis()));
         assertTrue(xml.contains("<error message=\"Not measured: us-eu-ap.") && !xml.contains("measured: single"), xml);
     }
