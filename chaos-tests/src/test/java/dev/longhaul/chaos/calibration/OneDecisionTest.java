@@ -95,7 +95,7 @@ class OneDecisionTest {
                 seed % 5 == 0 ? 0.15 : 0);
         ProgramRun run = ProgramRun.of(ProgramRun.spec(VirtualCase.Style.values()[random.nextInt(4)], "three-az",
                 TrialKind.KILL, Plant.Symptom.values()[random.nextInt(4)]), program, 2, seed % 2 == 0 ? 6 : 600,
-                "watch=5s", "objective.enforce=" + (random.nextBoolean() ? "on" : "off"));
+                "watch=5s", "objective.enforce=" + (random.nextBoolean() ? "on" : "off")).whole();
 
         assertThat(agreed(run.write(folder.resolve("run"))).exit())
                 .isEqualTo(run.analysis().evaluation().ending(false).code());

@@ -111,10 +111,19 @@ record ProgramRun(VirtualCase spec, Run run, List<Program.Period> periods, Truth
         }
     }
 
+    /** Returns the same trials as a whole run, which must lose each site. */
+    ProgramRun whole() {
+        return with(run.withHeader(withSettings(run.header(), Map.of())));
+    }
+
     private static RunHeader asShard(RunHeader old) {
+        return withSettings(old, Map.of("shard", "1/1"));
+    }
+
+    private static RunHeader withSettings(RunHeader old, Map<String, String> settings) {
         return new RunHeader(old.format(), old.id(), old.startedAt(), "", old.seed(), old.backend(), "", Map.of(),
                 old.worlds(), old.systems(), old.cells(), old.objectives(), Map.of(), Map.of(), old.status(), 0, 0, 0,
-                List.of(), List.of(), old.backendDescription(), Map.of("shard", "1/1"));
+                List.of(), List.of(), old.backendDescription(), settings);
     }
 
     static Run collect(RunHeader header, List<RunLine> lines) {
