@@ -91,10 +91,11 @@ class HouseTest {
                     ".*[.](MetricsJson|TestSetup|SparkShards|ShutdownHook|EarlierTrials|Origin|OlderPlans)")
             .should().callMethod(RunHeader.class, "exitCode");
 
-    /** Other code may read an outage or a wait, but not find one. */
+    /** Other code may read an outage or a wait, but not find one. Split-brain has the same kind of bounds. */
     @ArchTest
     static final ArchRule onlyTheTimelineComputesDowntime = noClasses().that()
-            .resideOutsideOfPackage("dev.longhaul.results.figure.downtime").should()
+            .resideOutsideOfPackage("dev.longhaul.results.figure.downtime")
+            .and().doNotHaveSimpleName("StaleLeaderFinder").should()
             .accessTargetWhere(describe("finds or makes an outage", access -> access.getTarget().getFullName()
                     .matches(".*[.]downtime[.]((Wait|Outage|SlowPeriod)[.]<init>|PartialOutage[.]find)[(].*")));
 
