@@ -1,5 +1,6 @@
 package dev.longhaul.chaos.runner;
 
+import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -89,8 +90,8 @@ class KilledHarnessIT {
         harness.destroy();
         assertEquals(128 + 15, harness.waitFor());
         List<String> told = told();
-        assertEquals("stopped: the results so far are in " + directory + ". Run 'longhaul report " + directory
-                + "' to write the report.", told.get(told.size() - 1), () -> String.join("\n", told));
+        assertThat(told).containsOnlyOnce("stopped: the results so far are in " + directory + ". Writing the report.")
+                .noneMatch(line -> line.contains("Exception")).last().asString().startsWith("report: ");
         assertEquals("interrupted", RunReader.read(directory).header().status());
         await().atMost(Duration.ofSeconds(30)).untilAsserted(() -> assertEquals(List.of(), left()));
     }

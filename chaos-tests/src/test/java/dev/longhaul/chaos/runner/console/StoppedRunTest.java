@@ -1,16 +1,18 @@
 package dev.longhaul.chaos.runner.console;
 
+import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.longhaul.results.verdict.ExitCode;
 import dev.longhaul.chaos.cli.Main;
 import dev.longhaul.results.record.RunHeader;
 import dev.longhaul.results.record.RunReader;
+import dev.longhaul.results.verdict.ExitCode;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -55,8 +57,11 @@ class StoppedRunTest {
     @Test
     void toldToStopItIsInterruptedAndSaysWhereItsTrialsAre() throws IOException, InterruptedException {
         run.toHandle().destroy();
-        String last = out.lines().reduce("", (before, line) -> line);
-        assertTrue(last.startsWith("stopped: the results so far are in " + runs), last);
+        List<String> lines = out.lines().toList();
+        assertThat(lines).anyMatch(line -> line.startsWith("stopped: the results so far are in " + runs));
+        assertThat(lines).last().asString().startsWith("report: ");
+        assertThat(Path.of(lines.get(lines.size() - 1).substring("report: ".length()))).content()
+                .contains("The run was interrupted.");
         run.waitFor();
         assertEquals("interrupted", header().status());
         assertEquals(ExitCode.UNKNOWN.code(), header().exitCode());

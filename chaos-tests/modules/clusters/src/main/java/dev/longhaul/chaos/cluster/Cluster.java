@@ -232,6 +232,11 @@ public interface Cluster extends AutoCloseable {
     /** Messages and bytes sent from each node to each other since the cluster's start, over all lives of the nodes; empty where that is not known. */
     List<Traffic> traffic();
 
+    /** Takes what the trial is waiting for. Nobody waits for virtual time, so the default forgets it. */
+    default Activity activity() {
+        return new Activity();
+    }
+
     /** From now on lines carry this trial; empty for none. */
     void trial(String name);
 

@@ -179,8 +179,7 @@ public final class Settings {
     public static final Setting<List<DisturbanceKind>> DISTURBANCES = add(POOLED, DisturbanceChoices.setting(TRIAL));
     public static final Setting<Long> BUDGET = add(POOLED, Setting.of(TRIAL, "budget", "TIME", Parsers::duration)
             .refusedIn(CHAOS, NOT_IN_CHAOS).ignoredIn(SCENARIO)
-            .help("[Shrinks the plan](#time-budget) beforehand, so that the trials take about this long on two "
-                    + "cores."));
+            .help("A [deadline](#time-budget) for the trials. The most important ones run first."));
     public static final Setting<Boolean> UNTIL_CONFIDENT = add(POOLED, Setting.flag(TRIAL, "until-confident")
             .refusedIn(CHAOS, NOT_IN_CHAOS).ignoredIn(SCENARIO)
             .help("[Adds trials](../guides/compare-systems.md#run-until-the-result-is-certain) until there is enough "

@@ -17,8 +17,8 @@ objectives:
   rto: 30s                     # the longest acceptable outage
   rpo: 0                       # how many seconds of acknowledged writes may be lost
 
-# Uncomment this to run fewer trials. The plan warns if too few remain for a verdict.
-# budget: 30m
+# The run stops then. Each candidate first gets the trials that a verdict needs, and then repeats.
+budget: 1h
 
 # Your name for each candidate, and then a deployment, a product or a file.
 candidates:

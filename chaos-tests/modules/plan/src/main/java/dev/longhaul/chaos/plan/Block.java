@@ -1,5 +1,6 @@
 package dev.longhaul.chaos.plan;
 
+import dev.longhaul.chaos.input.Settings;
 import dev.longhaul.chaos.plan.Plan.CellPlan;
 import dev.longhaul.chaos.trial.TrialType;
 import dev.longhaul.chaos.trial.TrialType.Stage;
@@ -18,13 +19,16 @@ public final class Block {
      * @param index see {@link TrialType.Request}
      * @param region where the leader must be; empty if it may be anywhere
      * @param estimate the expected nanoseconds
+     * @param priority see {@link Priorities}
      * @param repeat whether it replaces a discarded or imprecise trial
      * @param runsAlone whether the other clusters must be idle
      */
-    public record Step(TrialType type, int index, String region, long estimate, boolean repeat, boolean runsAlone) {
+    public record Step(TrialType type, int index, String region, long estimate, int priority, boolean repeat,
+            boolean runsAlone) {
+
         /** A trial of the plan. Measurements of latency and throughput run alone. */
         public Step(TrialType type, int index, String region, long estimate) {
-            this(type, index, region, estimate, false,
+            this(type, index, region, estimate, Priorities.VERDICT, false,
                     type.stage() == Stage.WRITE_LATENCY || type.kind().measuresApplication());
         }
 
@@ -41,12 +45,16 @@ public final class Block {
         }
 
         public Step withIndex(int other) {
-            return new Step(type, other, region, estimate, repeat, runsAlone);
+            return new Step(type, other, region, estimate, priority, repeat, runsAlone);
+        }
+
+        public Step withPriority(int other) {
+            return new Step(type, index, region, estimate, other, repeat, runsAlone);
         }
 
         /** The repeat of a discarded trial runs alone, because other clusters are the most likely cause. */
         public Step repeated(boolean discarded) {
-            return new Step(type, index, region, estimate, true, runsAlone || discarded);
+            return new Step(type, index, region, estimate, priority, true, runsAlone || discarded);
         }
     }
 
@@ -83,6 +91,11 @@ public final class Block {
     /** Returns the expected nanoseconds of the trials that run alone, or of the others. */
     long estimate(boolean alone) {
         return steps.stream().filter(step -> step.runsAlone() == alone).mapToLong(Step::estimate).sum();
+    }
+
+    /** Returns whether a new cluster can continue the block at little cost. Loading data takes long. */
+    public boolean isResumable() {
+        return plan.fill().isEmpty() && !plan.settings().has(Settings.INSTALLATION);
     }
 
     /** Returns the expected nanoseconds to open and close the cluster. */

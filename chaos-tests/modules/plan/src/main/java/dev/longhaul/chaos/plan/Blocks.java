@@ -11,9 +11,12 @@ import dev.longhaul.chaos.trial.TrialTypes;
 import dev.longhaul.chaos.trial.Trials;
 import dev.longhaul.regions.NodeRole;
 import dev.longhaul.regions.World;
+import dev.longhaul.results.record.TrialKind;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.EnumMap;
 import java.util.List;
+import java.util.Map;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
@@ -38,7 +41,7 @@ final class Blocks {
         this.hitsOnlyLeaders = trials.traits().faultsServices() && plan.hitsOnlyLeaders(topology);
     }
 
-    /** Returns all trials as one block, for a simulated cluster. Their order is that of real clusters. */
+    /** Returns all trials as one block, for a simulated cluster. A simulation has no deadline, and so no rounds. */
     Block simulated() {
         return firstBlock(steps(Stage.WRITE_LATENCY), failovers(), afterFailovers());
     }
@@ -49,8 +52,8 @@ final class Blocks {
     }
 
     /**
-     * Returns the blocks for real clusters, which take about equally long. The first one starts with the write latency.
-     * The faults come before the other trials.
+     * Returns the blocks for real clusters, which take about equally long. Within each priority, write latency comes
+     * first, then the faults, and then the other trials.
      *
      * @param clusters the least number of blocks, if the trials can be divided
      */
@@ -59,6 +62,7 @@ final class Blocks {
         int limit = clusterLimit();
         int count = isDivisible() ? Math.max(clusters, (left.size() + limit - 1) / limit) : 1;
         left.addAll(afterFailovers());
+        left.sort(Comparator.comparingInt(Step::priority));
         List<Block> blocks = new ArrayList<>();
         do {
             List<Step> share = left.subList(0, shareSize(left, count - blocks.size(), limit));
@@ -77,11 +81,19 @@ final class Blocks {
         }
         long share = left.stream().mapToLong(Step::estimate).sum() / blocks;
         long failovers = left.stream().filter(step -> step.is(Stage.FAILOVER)).count();
-        long least = Math.max(1, failovers - (blocks - 1L) * limit);
+        long leastFailovers = failovers - (blocks - 1L) * limit;
         int size = 0;
-        for (long time = 0; size < left.size() && (size < limit || size >= failovers)
-                && (size < least || time + left.get(size).estimate() / 2 <= share); size++) {
-            time += left.get(size).estimate();
+        int taken = 0;
+        long time = 0;
+        for (Step step : left) {
+            boolean full = step.is(Stage.FAILOVER) && taken == limit;
+            boolean needed = size == 0 || taken < leastFailovers;
+            if (full || !needed && time + step.estimate() / 2 > share) {
+                break;
+            }
+            size++;
+            taken += step.is(Stage.FAILOVER) ? 1 : 0;
+            time += step.estimate();
         }
         return size;
     }
@@ -92,6 +104,7 @@ final class Blocks {
         for (List<Step> part : parts) {
             all.addAll(part);
         }
+        all.sort(Comparator.comparingInt(Step::priority));
         return new Block(plan, topology, 0, all);
     }
 
@@ -122,9 +135,18 @@ final class Blocks {
                 .flatMap(this::steps).toList();
     }
 
+    /** Returns how many trials of each kind have this priority or a lower one. */
+    Map<TrialKind, Integer> counts(int priority) {
+        Map<TrialKind, Integer> counts = new EnumMap<>(TrialKind.class);
+        steps(Stage.values()).stream().filter(step -> step.priority() <= priority)
+                .forEach(step -> counts.merge(step.type().kind(), 1, Integer::sum));
+        return counts;
+    }
+
     private Stream<Step> steps(TrialType type) {
+        Priorities priorities = new Priorities(plan, topology);
         return IntStream.range(0, plan.count(type.kind())).map(position -> first(type) + position)
-                .mapToObj(ordinal -> step(type, ordinal));
+                .mapToObj(ordinal -> step(type, ordinal).withPriority(priorities.of(type, ordinal)));
     }
 
     /** Returns the ordinal of a type's first trial. Other shards or earlier batches have the lower ones. */

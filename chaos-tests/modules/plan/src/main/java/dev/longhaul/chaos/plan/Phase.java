@@ -1,6 +1,7 @@
 package dev.longhaul.chaos.plan;
 
 import dev.longhaul.chaos.input.Settings;
+import dev.longhaul.chaos.plan.Block.Step;
 import dev.longhaul.chaos.plan.Plan.CellPlan;
 import dev.longhaul.chaos.plan.Plan.WorldPlan;
 import dev.longhaul.chaos.trial.LoadSearch;
@@ -11,6 +12,8 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.PriorityQueue;
+import java.util.stream.DoubleStream;
+import java.util.stream.LongStream;
 import java.util.stream.Stream;
 
 /**
@@ -60,14 +63,16 @@ public record Phase(List<Block> blocks) {
         List<List<Block>> parts = new ArrayList<>(blocks.stream().filter(block -> block.round() == 0)
                 .map(first -> blocks.stream().filter(block -> block.plan() == first.plan()).toList()).toList());
         List<List<Block>> settled = new ArrayList<>();
-        for (int count = blocks.size(); count < clusters(workers) && !parts.isEmpty();) {
+        for (int count = weight(workers); count < clusters(workers) && !parts.isEmpty();) {
             List<Block> longest = Collections.max(parts, Comparator.comparingLong(Phase::meanLength));
             Block first = longest.get(0);
             List<Block> finer = new Blocks(first.plan(), first.topology()).real(longest.size() + 1);
             parts.remove(longest);
-            if (finer.size() > longest.size() && meanLength(finer) >= Math.max(WORTH_A_CLUSTER, first.opening())) {
+            int weight = weight(first, workers);
+            if (finer.size() > longest.size() && count + weight <= clusters(workers)
+                    && meanLength(finer) >= Math.max(WORTH_A_CLUSTER, first.opening())) {
                 parts.add(finer);
-                count += finer.size() - longest.size();
+                count += weight * (finer.size() - longest.size());
             } else {
                 settled.add(longest);
             }
@@ -99,7 +104,7 @@ public record Phase(List<Block> blocks) {
         if (cell.cell().yardstick()) {
             return BUILT_IN_PER_CORE;
         }
-        if (trials.hasMaintenance() || cell.cell().timeouts().least() < MIN_SHARED_TIMEOUT) {
+        if (isSensitive(block)) {
             return 1 / CORES_PER_DEMANDING_CLUSTER;
         }
         if (trials.traits().faultsServices()) {
@@ -111,18 +116,39 @@ public record Phase(List<Block> blocks) {
                         : PRODUCTS_PER_CORE;
     }
 
-    /** Returns how many clusters work at once on a host with this many cores, unless the user chose the number. */
+    private static boolean isSensitive(Block block) {
+        CellPlan cell = block.plan();
+        return cell.in(block.topology()).hasMaintenance() || cell.cell().timeouts().least() < MIN_SHARED_TIMEOUT;
+    }
+
+    /** A worker has the CPU time of the lightest cluster. If a cluster suffers from neighbors, all get its share. */
+    private double workersPerCore() {
+        DoubleStream each = blocks.stream().mapToDouble(Phase::clustersPerCore);
+        return (blocks.stream().anyMatch(Phase::isSensitive) ? each.min() : each.max()).orElseThrow();
+    }
+
+    /** Returns how many of the workers a block's cluster occupies. */
+    public int weight(Block block, int workers) {
+        long weight = hasChosenWorkers() ? 1 : Math.round(workersPerCore() / clustersPerCore(block));
+        return (int) Math.max(1, Math.min(workers, weight));
+    }
+
+    private int weight(int workers) {
+        return blocks.stream().mapToInt(block -> weight(block, workers)).sum();
+    }
+
+    /** Returns the number of workers on a host with this many cores, unless the user chose it. */
     public int workers(int cores) {
-        double carried = cores * blocks.stream().mapToDouble(Phase::clustersPerCore).min().orElseThrow();
+        double carried = cores * workersPerCore();
         // Loading and moving data takes all cores.
         int usual = blocks.stream().anyMatch(block -> block.plan().fill().isPresent())
                 ? 1
                 : (int) Math.max(1, Math.min(MAX_CLUSTERS, carried));
         int wanted = concurrency().map(Long::intValue).orElse(usual);
-        return Math.min(divided(wanted).blocks.size(), wanted);
+        return Math.min(divided(wanted).weight(wanted), wanted);
     }
 
-    /** Returns how many clusters are open beside this many workers. A cluster that moves its leader needs no worker. */
+    /** Returns the weight of the open clusters, given the workers. A cluster that moves its leader needs no worker. */
     public int clusters(int workers) {
         boolean oftenIdle = !hasChosenWorkers()
                 && blocks.stream().anyMatch(block -> block.plan().in(block.topology()).move() >= SLOW_MOVE);
@@ -140,15 +166,31 @@ public record Phase(List<Block> blocks) {
 
     /** Returns the expected nanoseconds of the phase. */
     public long duration(int workers) {
-        PriorityQueue<Long> ends = new PriorityQueue<>(Collections.nCopies(clusters(workers), 0L));
-        divided(workers).blocks.forEach(block -> ends.add(ends.remove() + block.opening() + block.estimate(false)));
         long searches = blocks.stream().filter(block -> block.round() == 0 && block.estimate(true) > 0)
                 .mapToLong(block -> LoadSearch.estimate(block.plan().in(block.topology()))).sum();
         long restarts = blocks.stream().filter(block -> block.plan().cell().yardstick())
                 .flatMap(block -> block.steps().stream())
                 .filter(step -> step.estimate() > 0 && step.restartsNode())
                 .count();
-        return Collections.max(ends) + searches + restarts * WARM_UP * (workers - 1) / workers
+        return divided(workers).sharedDuration(workers) + searches + restarts * WARM_UP * (workers - 1) / workers
                 + blocks.stream().mapToLong(block -> block.estimate(true)).sum();
+    }
+
+    /** Returns the expected nanoseconds of the trials that run side by side. */
+    private long sharedDuration(int workers) {
+        boolean takeTurns = blocks.stream().filter(block -> block.round() == 0)
+                .mapToInt(block -> weight(block, workers)).sum() > clusters(workers);
+        PriorityQueue<Long> ends = new PriorityQueue<>(Collections.nCopies(clusters(workers), 0L));
+        long oneAtATime = 0;
+        for (Block block : blocks) {
+            long rounds = block.steps().stream().map(Step::priority).distinct().count();
+            long openings = takeTurns && block.isResumable() ? Math.max(1, rounds) : 1;
+            long length = openings * block.opening() + block.estimate(false);
+            int weight = weight(block, workers);
+            long start = LongStream.generate(ends::remove).limit(weight).max().orElseThrow();
+            ends.addAll(Collections.nCopies(weight, start + length));
+            oneAtATime += weight > 1 && 2 * weight > workers ? length : 0;
+        }
+        return Math.max(Collections.max(ends), oneAtATime);
     }
 }

@@ -33,7 +33,6 @@ import dev.longhaul.results.record.Cell;
 import dev.longhaul.results.record.DisturbanceKind;
 import dev.longhaul.results.record.FillRecord;
 import dev.longhaul.results.record.RunHeader.LeftOut;
-import dev.longhaul.results.record.Shard;
 import dev.longhaul.results.record.SkipCause;
 import dev.longhaul.results.record.Timeouts;
 import dev.longhaul.results.record.TrialKind;
@@ -159,22 +158,11 @@ public record Plan(List<WorldPlan> worlds) {
      * @throws BadChoice if nothing is left to run
      */
     public static Plan of(RunConfig config) {
-        Plan whole = unlimited(config);
-        Optional<Shard> shard = config.find(Settings.SHARD);
-        Plan plan = isLimited(config)
-                ? Budget.fit(whole, config.budget(), shard.map(Shard::count).orElse(1))
-                : whole;
-        return shard.map(part -> Sharding.part(plan, part)).orElse(plan);
+        Plan whole = ofAllShards(config);
+        return config.find(Settings.SHARD).map(part -> Sharding.part(whole, part)).orElse(whole);
     }
 
-    /** Simulated time is free, and the duration of a chaos run is no budget. */
-    private static boolean isLimited(RunConfig config) {
-        return config.budget() != RunConfig.NO_BUDGET && !config.backend().equals(Backend.SIMULATED)
-                && config.rounds() != Rounds.ENDLESS;
-    }
-
-    /** Returns the plan of all shards without a budget. */
-    public static Plan unlimited(RunConfig config) {
+    private static Plan ofAllShards(RunConfig config) {
         Plan plan = new Plan(
                 config.worlds().stream().flatMap(world -> placed(config, world).stream()).toList());
         if (plan.cells().isEmpty()) {
@@ -193,21 +181,31 @@ public record Plan(List<WorldPlan> worlds) {
         return plan;
     }
 
-    /** What is to be said where the budget has no room for the first trials of all cells. */
+    /** Returns a warning if the run is expected to reach its deadline before each configuration has a verdict. */
     public static Optional<String> tooShort(RunConfig config) {
         if (config.budget() == RunConfig.NO_BUDGET || config.backend().equals(Backend.SIMULATED)) {
             return Optional.empty();
         }
-        Plan plan = of(config);
+        Plan plan = of(config).upTo(Priorities.VERDICT);
         long least = plan.length();
-        return least <= config.budget()
-                ? Optional.empty()
-                : Optional.of((plan.endless() ? "-Dfor=" : "-Dbudget=") + config.budget() / Trials.SECOND
-                        + "s is too short: the first trials"
-                        + (plan.cells().size() == 1 ? "" : " of all " + plan.cells().size() + " configurations")
-                        + " take about " + least / Trials.SECOND + " s, and a verdict needs them. "
-                        + (plan.endless() ? "Increase -Dfor, or" : "They run anyway. To save time,")
-                        + " select fewer systems, topologies, timeouts or suites.");
+        if (least <= config.budget()) {
+            return Optional.empty();
+        }
+        String property = plan.endless() ? "-Dfor" : "-Dbudget";
+        return Optional.of(property + "=" + config.budget() / Trials.SECOND + "s is too short: a verdict"
+                + (plan.cells().size() == 1 ? "" : " on all " + plan.cells().size() + " configurations")
+                + " takes about " + least / Trials.SECOND + " s on two cores. Increase " + property
+                + ", or select fewer systems, topologies, timeouts or suites.");
+    }
+
+    /** Returns the plan's first rounds, up to one of the {@link Priorities}. */
+    public Plan upTo(int priority) {
+        if (endless()) {
+            return this;
+        }
+        return new Plan(worlds.stream().map(world -> new WorldPlan(world.world(), world.cells().stream()
+                .map(cell -> cell.with(new Blocks(cell, world.world()).counts(priority), cell.share().first()))
+                .toList())).toList());
     }
 
     /** Returns the expected nanoseconds of the plan on real clusters and two cores. */

@@ -11,7 +11,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.longhaul.chaos.input.RunConfig;
 import dev.longhaul.chaos.input.RunProperties;
 import dev.longhaul.chaos.plan.Block.Step;
-import dev.longhaul.chaos.plan.Plan.CellPlan;
 import dev.longhaul.chaos.trial.TrialType.Stage;
 import dev.longhaul.chaos.trial.Trials;
 import dev.longhaul.results.record.TrialKind;
@@ -98,13 +97,13 @@ class PhaseTest {
 
     @ParameterizedTest
     @ValueSource(ints = {1, 2, 5, 16})
-    void dividingKeepsEveryTrialAndPutsTheFaultsFirst(int workers) {
+    void dividingKeepsEveryTrialInTheOrderOfPriority(int workers) {
         Phase phase = Phase.real(Plan.of(properties("systems=openbao").decision(1))).get(0);
         List<Step> divided = phase.divided(workers).blocks().stream().flatMap(block -> block.steps().stream()).toList();
 
         assertThat(divided).isEqualTo(phase.blocks().stream().flatMap(block -> block.steps().stream()).toList());
-        assertThat(divided.stream().dropWhile(Step::runsAlone).dropWhile(Step::isFault)).isNotEmpty()
-                .noneMatch(Step::isFault);
+        assertThat(divided).map(Step::priority).isSorted();
+        assertThat(divided.get(0).type().kind()).isEqualTo(REGION_LOSS);
     }
 
     @ParameterizedTest
@@ -127,36 +126,33 @@ class PhaseTest {
                 KILL).keySet().stream())).hasSize(3).doesNotHaveDuplicates();
     }
 
-    @ParameterizedTest
-    @ValueSource(ints = {4, 6, 10, 20})
-    void aBudgetShrinksAllConfigurationsEqually(int minutes) {
-        Plan plan = plan("trials=100", "budget=" + minutes + "m");
-        List<Integer> kills = plan.cells().stream().filter(cell -> cell.cell().protection().equals("all"))
-                .map(cell -> cell.count(KILL)).distinct().toList();
-
-        assertThat(kills).singleElement().matches(count -> count < 3 || count % 3 == 0);
-        assertThat(plan.length()).isLessThanOrEqualTo(minutes * 60 * Trials.SECOND);
-        assertThat(plan("trials=" + (kills.get(0) + 3)).length()).isGreaterThan(minutes * 60 * Trials.SECOND);
-    }
-
     @Test
-    void aBudgetThatIsTooShortKeepsOneTrialOfEachFaultAndSaysWhatItNeeds() {
+    void aBudgetKeepsThePlanAndWarnsIfItIsTooShortForAVerdict() {
         RunConfig config = properties("budget=10s").run(1);
-        Plan plan = Plan.of(config);
+        Plan verdict = Plan.of(config).upTo(Priorities.VERDICT);
 
-        assertThat(plan.cells()).map(cell -> cell.count(CUT_OFF)).containsOnly(1);
+        assertThat(Plan.of(config).cells()).map(cell -> cell.count(CUT_OFF))
+                .isEqualTo(plan().cells().stream().map(cell -> cell.count(CUT_OFF)).toList());
+        assertThat(verdict.length()).isLessThan(Plan.of(config).length());
         assertThat(Plan.tooShort(config)).get().asString().contains("-Dbudget=10s is too short",
-                "about " + plan.length() / Trials.SECOND + " s");
+                "about " + verdict.length() / Trials.SECOND + " s");
         assertThat(Plan.tooShort(properties("budget=1h").run(1))).isEmpty();
-        assertThat(plan("budget=1h").cells()).map(CellPlan::trials)
-                .isEqualTo(plan().cells().stream().map(CellPlan::trials).toList());
     }
 
     @Test
-    void theShardsOfAPlanWithABudgetAgree() {
-        assertThat(Stream.of("shard=1/2", "shard=2/2")
-                .map(shard -> plan("trials=100", "budget=5m", shard).cells().get(0).share().whole()).distinct())
-                .singleElement().matches(whole -> whole.get(KILL) < 100);
+    void twoNodesOnADatabaseAreExpectedToFailOver() {
+        assertThat(blocks(Plan.of(properties("deployments=two-region-database").decision(1))))
+                .flatMap(Block::steps).filteredOn(step -> step.is(Stage.FAILOVER))
+                .allMatch(step -> step.estimate() > 0 && step.estimate() < 300 * Trials.SECOND);
+    }
+
+    @Test
+    void aHeavyClusterOccupiesSeveralWorkers() {
+        Phase phase = Phase.real(Plan.of(properties("deployments=stretched,two-region-database").decision(1))).get(0);
+
+        assertThat(phase.workers(2)).isEqualTo(4);
+        assertThat(phase.blocks()).map(block -> block.plan().cell().system() + " " + phase.weight(block, 4))
+                .containsOnly("stretched 1", "two-region-database 3");
     }
 
     @ParameterizedTest

@@ -55,12 +55,12 @@ class FaultPlanTest {
     }
 
     @Test
-    void aProjectGetsEachRoleOnceAndItsUnreplicatedServicesFirst() {
+    void aProjectGetsEachRoleOnceAndItsUnreplicatedServicesEarly() {
         List<String> faults = faults(decision(BARBICAN));
 
         assertThat(faults).hasSize(18).doesNotHaveDuplicates()
                 .as("only barbican1 creates the schema")
-                .startsWith("kill barbican1", "partition barbican1", "kill the leader", "partition the leader")
+                .startsWith("loss us-east-1", "kill barbican1", "partition barbican1", "kill the leader")
                 .contains("loss eu-west-1", "partition eu-west-1", "kill one of barbican2/barbican3",
                         "partition one of etcd1/etcd2/etcd3", "kill one of haproxy1/haproxy2/haproxy3")
                 .endsWith("kill a follower", "partition a follower");

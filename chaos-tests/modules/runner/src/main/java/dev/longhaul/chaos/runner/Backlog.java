@@ -3,6 +3,7 @@ package dev.longhaul.chaos.runner;
 import dev.longhaul.chaos.plan.Block;
 import dev.longhaul.chaos.plan.Block.Step;
 import dev.longhaul.chaos.plan.Plan.CellPlan;
+import dev.longhaul.chaos.plan.Priorities;
 import dev.longhaul.chaos.trial.LoadLevel;
 import dev.longhaul.chaos.trial.TrialType.Stage;
 import dev.longhaul.chaos.trial.TrialTypes;
@@ -84,12 +85,12 @@ final class Backlog {
     /** Returns the trials that a block's cluster may run, the most urgent first. */
     private Stream<Step> offered(Block block) {
         if (open.size() < 2) {
-            return pending.get(block).stream();
+            return pending.get(block).stream().sorted(Comparator.comparingInt(Step::priority));
         }
         return pending.keySet().stream().filter(open::contains)
                 .flatMap(owner -> pending.get(owner).stream()
                         .filter(step -> owner == block || !step.is(Stage.START) && !step.repeat()))
-                .sorted(Comparator.comparingLong(Backlog::urgency));
+                .sorted(Comparator.comparingInt(Step::priority).thenComparingLong(Backlog::urgency));
     }
 
     /** The faults keep their order. The longest of the other trials start first, so that no cluster ends much later. */
@@ -98,6 +99,11 @@ final class Backlog {
             return Long.MIN_VALUE + step.type().stage().ordinal();
         }
         return step.isFault() ? Long.MIN_VALUE / 2 : -step.estimate();
+    }
+
+    /** Returns the priority of a block's own next trial. */
+    synchronized int priority(Block block) {
+        return pending.get(block).stream().mapToInt(Step::priority).min().orElse(Priorities.VERDICT);
     }
 
     synchronized Optional<Step> peek(Block block) {
@@ -113,7 +119,18 @@ final class Backlog {
         Optional<Step> found = find(block, wanted);
         found.ifPresent(step -> Stream.concat(Stream.of(block), open.stream()).map(pending::get)
                 .filter(steps -> steps.contains(step)).findFirst().orElseThrow().removeFirstOccurrence(step));
-        return found;
+        return found.map(this::asFirstResult);
+    }
+
+    /** Any site loss can give the first result. The one that was meant to then takes its place. */
+    private Step asFirstResult(Step taken) {
+        Predicate<Step> meant = step -> step.priority() == Priorities.FIRST_RESULT && step.type() == taken.type();
+        if (pending().stream().noneMatch(meant)) {
+            return taken;
+        }
+        pending.values().forEach(
+                steps -> steps.replaceAll(step -> meant.test(step) ? step.withPriority(taken.priority()) : step));
+        return taken.withPriority(Priorities.FIRST_RESULT);
     }
 
     /** Makes a trial the next one of its block. */
@@ -183,10 +200,16 @@ final class Backlog {
         return (long) (work(trial.step()) * Math.min(0.9, share));
     }
 
+    /** Returns the most nanoseconds by which a running trial has outlasted its estimate. */
+    synchronized long overdue() {
+        return running.stream().mapToLong(one -> System.nanoTime() - one.since() - duration(one.step()))
+                .reduce(0, Math::max);
+    }
+
     private record Running(Step step, long since) {}
 
     /** A lower load prolongs a trial. */
-    private long duration(Step step) {
+    synchronized long duration(Step step) {
         return step.estimate() + slowdown.getOrDefault(step.type().kind(), 0L);
     }
 

@@ -3,15 +3,18 @@ package dev.longhaul.chaos.runner;
 import dev.longhaul.chaos.cluster.RunSink;
 import dev.longhaul.chaos.runner.console.Console;
 import dev.longhaul.chaos.runner.console.LiveFindings;
+import dev.longhaul.chaos.runner.console.MissedRto;
 import dev.longhaul.chaos.runner.console.NotCounted;
 import dev.longhaul.chaos.runner.console.TrialWords;
 import dev.longhaul.results.figure.Withdrawn;
 import dev.longhaul.results.figure.election.DualLeader;
 import dev.longhaul.results.figure.election.Takeover;
 import dev.longhaul.results.figure.run.FaultRow;
+import dev.longhaul.results.figure.run.Targets;
 import dev.longhaul.results.figure.statistics.Span;
 import dev.longhaul.results.figure.trial.TrialResult;
 import dev.longhaul.results.measure.Analysis;
+import dev.longhaul.results.page.document.Words;
 import dev.longhaul.results.page.text.ServiceText;
 import dev.longhaul.results.record.Access;
 import dev.longhaul.results.record.FaultRecord;
@@ -37,6 +40,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Consumer;
 import java.util.stream.Stream;
 
 /**
@@ -64,6 +68,8 @@ final class ClusterRecorder implements RunSink {
     private long lastUp;
     private Optional<TrialResult> latest = Optional.empty();
     private Optional<FaultRow> serviceFault = Optional.empty();
+    private volatile Consumer<RunLine> observer = line -> {};
+    private String brief = "";
     private volatile boolean confirmed;
     private volatile String cluster = "";
 
@@ -76,6 +82,7 @@ final class ClusterRecorder implements RunSink {
     public void accept(RunLine line) {
         writer.accept(line);
         cluster = line.cluster();
+        observer.accept(line);
         if (line instanceof Probe probe) {
             probeDelays.add(probe);
             findings.accept(probe);
@@ -100,6 +107,11 @@ final class ClusterRecorder implements RunSink {
     @Override
     public void faultChanged(FaultRecord fault) {
         writer.accept(fault);
+        observer.accept(fault);
+    }
+
+    void watch(MissedRto rto) {
+        observer = rto::accept;
     }
 
     /** The descriptor reads this cluster correctly, so its lines count even if it fails later. */
@@ -147,8 +159,9 @@ final class ClusterRecorder implements RunSink {
     synchronized String told(TrialRecord trial, List<FaultRecord> faults) {
         List<Operation> own = writes.stream().filter(write -> write.trial().equals(trial.trial())).toList();
         Run run = Run.of(writer.directory(), header).withTrials(List.of(trial)).withEvents(events).withFaults(faults);
-        // Only the line of a leaderless system needs its writes measured, and measuring them takes time.
-        Run measured = isLeaderless(trial) && trial.kind().takesTheLeader() || trial.kind() == TrialKind.ROLE_FAULT
+        // Measuring the requests takes time, and the line of a built-in node with a leader needs none.
+        boolean byClients = isLeaderless(trial) || !trial.cell().yardstick();
+        Run measured = byClients && trial.kind().takesTheLeader() || trial.kind() == TrialKind.ROLE_FAULT
                 ? run.withOperations(own).withProbes(probes)
                 : run;
         Optional<Analysis> analysis = crowded
@@ -161,12 +174,22 @@ final class ClusterRecorder implements RunSink {
         String told = crowded
                 ? "more than " + MOST_EVENTS + " events; see the report for the result"
                 : latest.map(result -> told(result, own, faults.size())).orElse("nothing measured");
+        Optional<FaultRow> row = serviceFault
+                .or(() -> analysis.flatMap(one -> Targets.worst(one.figures().failovers(trial.cell()).trials())));
+        brief = row.filter(any -> probes.size() < MOST_WRITES)
+                .map(worst -> ServiceText.worstCase(worst) + findings.losses())
+                .orElse(Words.kind(trial.kind(), header, trial.cell()) + ": " + told);
         writes.clear();
         accesses.clear();
         probes.clear();
         crowded = false;
         events = latest(events, trial.phases().end());
         return told;
+    }
+
+    /** Returns what the clients saw of the trial that was told last. */
+    synchronized String brief() {
+        return brief;
     }
 
     /** What was measured of the trial that was told last. */

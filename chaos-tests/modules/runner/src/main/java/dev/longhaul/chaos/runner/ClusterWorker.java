@@ -8,6 +8,7 @@ import dev.longhaul.chaos.container.EngineException;
 import dev.longhaul.chaos.product.descriptor.DescriptorFailure;
 import dev.longhaul.chaos.product.descriptor.SystemFailure;
 import dev.longhaul.chaos.random.Streams;
+import dev.longhaul.chaos.runner.console.MissedRto;
 import dev.longhaul.chaos.runner.console.Skip;
 import dev.longhaul.chaos.runner.host.CpuStarvation;
 import dev.longhaul.chaos.simulator.Violation;
@@ -19,6 +20,7 @@ import dev.longhaul.results.record.RunHeader;
 import dev.longhaul.results.record.Shard;
 import dev.longhaul.results.record.store.RunWriter;
 import dev.longhaul.results.verdict.Goals;
+import java.util.List;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.Function;
@@ -27,7 +29,7 @@ import java.util.function.LongFunction;
 /**
  * Opens a cluster for a slot, runs trials on it, closes it, and decides who is to blame if it fails.
  *
- * @param hardEnd when a chaos run aborts its trials, in nanoseconds since the run's origin
+ * @param hardEnd when the run aborts the trials that outlast its deadline, in nanoseconds since the run's origin
  */
 record ClusterWorker(Backend backend, RunSystems systems, RunWriter writer, RunHeader header, TrialLog log,
         Function<String, LongFunction<CpuStarvation.Totals>> cpu, BooleanSupplier hostIsBusy, long hardEnd)
@@ -51,6 +53,10 @@ record ClusterWorker(Backend backend, RunSystems systems, RunWriter writer, RunH
         ClusterRecorder recorder = new ClusterRecorder(writer, header);
         if (cell.own()) {
             recorder.confirm();
+        }
+        if (!cell.yardstick()) {
+            recorder.watch(new MissedRto(Goals.of(header.objectives()).service(), backlog.topology().nodes(),
+                    finding -> log.print(cell, List.of(finding))));
         }
         try (Cluster cluster = systems.open(cell, backlog.topology(), random.named("cluster"), recorder,
                 (fill, loading) -> log.loading(cell, fill, loading))) {

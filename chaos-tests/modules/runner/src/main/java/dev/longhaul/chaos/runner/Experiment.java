@@ -16,11 +16,9 @@ import dev.longhaul.chaos.plan.Phase;
 import dev.longhaul.chaos.plan.Plan;
 import dev.longhaul.chaos.plan.Plan.WorldPlan;
 import dev.longhaul.chaos.product.cluster.DescribedSystem;
-import dev.longhaul.chaos.product.descriptor.ConfigurationFile;
 import dev.longhaul.chaos.product.descriptor.SystemDescriptor;
 import dev.longhaul.chaos.runner.console.Console;
 import dev.longhaul.chaos.runner.console.Display;
-import dev.longhaul.results.verdict.ExitCode;
 import dev.longhaul.chaos.runner.host.HostMonitor;
 import dev.longhaul.chaos.runner.merge.EarlierTrials;
 import dev.longhaul.chaos.runner.simulation.MeasuredPlaces;
@@ -37,6 +35,7 @@ import dev.longhaul.results.record.store.RunWriter;
 import dev.longhaul.results.record.store.StoredSize;
 import dev.longhaul.results.safety.Safety;
 import dev.longhaul.results.safety.answer.CheckResult;
+import dev.longhaul.results.verdict.ExitCode;
 import dev.longhaul.text.Warnings;
 import java.io.Closeable;
 import java.io.IOException;
@@ -51,7 +50,7 @@ import java.util.function.ToIntFunction;
 
 /** A whole run: plan, trials, run directory, report. */
 public final class Experiment {
-    /** A chaos run's last trials may overrun its duration by this many nanoseconds. */
+    /** The last trials may overrun the deadline by this many nanoseconds. */
     private static final long GRACE = 30_000_000_000L;
 
     private RunConfig config;
@@ -135,7 +134,7 @@ public final class Experiment {
     public record Finished(Path directory, Path report, Analysis analysis, ExitCode exit) {}
 
     /**
-     * Runs to the end. When the process is told to stop meanwhile, clusters are closed and the directory says "interrupted".
+     * Runs to the end. When the process is told to stop meanwhile, clusters are closed, the directory says "interrupted", and the report is written.
      *
      * @param runs folder of run directories
      * @throws BadChoice if the chosen backend cannot be had
@@ -219,7 +218,7 @@ public final class Experiment {
         Optional<EngineSize> remote = backend.remoteEngine().map(one -> one.engine().size());
         ToIntFunction<Phase> usual = phase -> sideBySide ? HostMonitor.workers(phase, remote) : 1;
         int carried = host.carries(Phase.real(plan).stream().mapToInt(usual).max().orElse(1),
-                plan.endless() ? config.budget() : plan.length());
+                plan.endless() ? config.budget() : Math.min(config.budget(), plan.length()));
         return phase -> Math.min(carried, usual.applyAsInt(phase));
     }
 
@@ -302,7 +301,7 @@ public final class Experiment {
                 ? Long.MAX_VALUE
                 : plan.endless() ? begun + config.budget() : backend.deadline(config.budget());
         PlanRunner runner = new PlanRunner(plan, simulated, workers, backend::now, deadline);
-        console.block(header.told(console.verbose(), simulated ? 0 : runner.duration(plan)));
+        console.block(header.told(console.verbose(), runner::duration));
         List<String> unpolled = config.others().stream().map(DescribedSystem::descriptor)
                 .filter(one -> one.packaging().has(SystemTrait.HIDDEN_ELECTIONS) && one.roles().polls().isEmpty())
                 .map(SystemDescriptor::name)
@@ -322,12 +321,15 @@ public final class Experiment {
         int named = earlier.map(EarlierTrials::trials).orElse(0);
         TrialLog log = new TrialLog(writer, console, config.suites(), runner::progress);
         log.goOn(named);
-        stop.trialsBegin(() -> stopping(writer.directory()), () -> interrupt(backend, writer, header, begun, log));
-        console.beginPhase(runner::progress);
+        stop.trialsBegin(() -> stopping(writer.directory()), () -> {
+            interrupt(backend, writer, header, begun, log);
+            new RunConclusion(config, console, writer, header, stop).afterInterrupt();
+        });
+        console.beginPhase(runner::progress, () -> runner.activities(log::name));
         try {
             ClusterWorker worker = new ClusterWorker(backend, systems, writer, header.running(), log,
                     host.watchStarvation(plan, backend), host::isBusy,
-                    plan.endless() && backend.endAt(deadline + GRACE) ? deadline + GRACE : Long.MAX_VALUE);
+                    hardEnd(backend, deadline));
             if (config.get(Settings.UNTIL_CONFIDENT)) {
                 new UntilConfident(plan, runner, writer, console).run(named > 0, log, worker);
             } else {
@@ -357,11 +359,14 @@ public final class Experiment {
         return failed;
     }
 
+    /** Returns when the backend will abort the trials that outlast the deadline, if it can. */
+    private static long hardEnd(Backend backend, long deadline) {
+        return deadline < Long.MAX_VALUE && backend.endAt(deadline + GRACE) ? deadline + GRACE : Long.MAX_VALUE;
+    }
+
     /** Told once, and nothing of what then fails in this process's threads and in the hooks of libraries. */
     private void stopping(Path directory) {
-        console.last("stopped: the results so far are in " + directory + ". Run 'longhaul report "
-                + ConfigurationFile.word(directory.toString())
-                + "' to write the report.");
+        console.last("stopped: the results so far are in " + directory + ". Writing the report.");
         Thread.setDefaultUncaughtExceptionHandler((thread, failure) -> {});
     }
 

@@ -38,6 +38,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentSkipListMap;
+import java.util.function.ToLongFunction;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -152,9 +153,9 @@ public final class Header {
      * What will run, before it does.
      *
      * @param verbose whether to list the planned trials of each configuration
-     * @param duration the expected nanoseconds of the trials on real clusters
+     * @param duration the expected nanoseconds of a plan on real clusters
      */
-    String told(boolean verbose, long duration) {
+    String told(boolean verbose, ToLongFunction<Plan> duration) {
         List<String> lines = new ArrayList<>(List.of(backendLine(), "Seed: " + config.seed()));
         Optional.of(backend.facts()).filter(EngineFacts::isRemote).flatMap(EngineFacts::describe)
                 .ifPresent(engine -> lines.add("Engine: " + engine));
@@ -163,14 +164,15 @@ public final class Header {
         boolean simulated = backend.description().simulated();
         if (plan.endless()) {
             lines.add("Duration: " + seconds + " s" + (simulated ? " of simulated time" : ""));
-        } else if (config.budget() != RunConfig.NO_BUDGET && !simulated) {
-            lines.addAll(new PlanText(config).budget());
         }
         int trials = plan.cells().stream().mapToInt(cell -> TrialWords.total(cell.trials())).sum();
         lines.add("Plan: " + (plan.endless() ? "fault schedules" : TrialWords.count(trials, "trial")) + " in "
                 + TrialWords.count(plan.cells().size(), "configuration") + " ("
                 + worlds.stream().map(WorldRecord::name).collect(Collectors.joining(", ")) + ")"
-                + (simulated || plan.endless() ? "" : ", about " + Progress.roughly(duration)));
+                + (simulated || plan.endless() ? "" : ", about " + Progress.roughly(duration.applyAsLong(plan))));
+        if (!simulated && !plan.endless()) {
+            lines.addAll(new PlanText(config).milestones(plan, duration));
+        }
         if (verbose && !plan.endless()) {
             RunHeader run = running();
             plan.cells().forEach(

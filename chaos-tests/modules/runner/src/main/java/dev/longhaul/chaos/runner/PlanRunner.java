@@ -6,24 +6,29 @@ import dev.longhaul.chaos.plan.Phase;
 import dev.longhaul.chaos.plan.Plan;
 import dev.longhaul.chaos.plan.Plan.CellPlan;
 import dev.longhaul.chaos.runner.console.Progress;
+import dev.longhaul.chaos.runner.console.Skip;
 import dev.longhaul.chaos.runner.simulation.Workers;
 import dev.longhaul.chaos.trial.TrialTypes;
 import dev.longhaul.results.record.Cell;
 import dev.longhaul.results.record.TrialKind;
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.Callable;
-import java.util.concurrent.Semaphore;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.function.LongSupplier;
 import java.util.function.ToIntFunction;
 import java.util.function.ToLongFunction;
 
-/** Runs a plan's blocks in their order, on a fixed pool of workers. */
+/** Runs a plan's blocks by their priority on a fixed pool of workers, until they are done or the deadline is near. */
 final class PlanRunner {
     /** The estimate counts as much as this share of the run, so that a slow start does not multiply the time left. */
     private static final double PRIOR = 0.3;
@@ -34,7 +39,9 @@ final class PlanRunner {
     private final LongSupplier clock;
     private final long deadline;
     private final long begun = System.nanoTime();
+    private final List<Slot> slots = new CopyOnWriteArrayList<>();
     private volatile Pass pass;
+    private boolean ranOutOfTime;
 
     /** The plan that is running: the whole plan, or a batch that {@link UntilConfident} has added. */
     private record Pass(Plan plan, long duration, long work, long workBefore) {}
@@ -43,7 +50,7 @@ final class PlanRunner {
      * Creates a runner.
      *
      * @param clock nanoseconds since the run's origin
-     * @param deadline when the time of a chaos run or of {@link UntilConfident} ends, by that clock
+     * @param deadline when the time budget or a chaos run ends, by that clock
      */
     PlanRunner(Plan plan, boolean simulated, ToIntFunction<Phase> workers, LongSupplier clock, long deadline) {
         plan.worlds().forEach(
@@ -89,48 +96,115 @@ final class PlanRunner {
         pass = new Pass(plan, simulated ? 0 : duration(plan), sum(Backlog::work),
                 sum(Backlog::workDone));
         for (Phase phase : phases) {
-            int count = simulated ? 1 : workers.applyAsInt(phase);
-            int clusters = simulated ? 1 : Math.min(phase.clusters(count), phase.blocks().size());
-            Semaphore host = new Semaphore(count, true);
-            AtomicInteger taken = new AtomicInteger();
-            int size = phase.blocks().size();
-            Callable<Boolean> loop = () -> {
-                for (int next = taken.getAndIncrement(); next < size && goesOn(log); next = taken.getAndIncrement()) {
-                    run(phase.blocks().get(next), (size + clusters - 1) / clusters - next / clusters, host, count, log,
-                            worker);
-                }
-                return true;
-            };
-            new Workers("longhaul-cluster", clusters, Throwable::toString).run(Collections.nCopies(clusters, loop),
-                    done -> {});
+            new PhaseRun(phase, log, worker).run();
+        }
+        if (goesOn(log)) {
+            List<Backlog> unfinished = backlogs().stream().filter(backlog -> backlog.unfinished() > 0).toList();
+            unfinished.forEach(backlog -> log.skip(backlog, Skip.NO_TIME));
+            ranOutOfTime = !unfinished.isEmpty() || timeLeft() <= 0;
         }
     }
 
-    /**
-     * Runs a block, on further clusters if one becomes unfit.
-     *
-     * @param waves how many blocks this worker has left, which share the rest of a chaos run equally
-     */
-    private void run(Block block, int waves, Semaphore host, int count, TrialLog log, Consumer<Slot> worker) {
-        Backlog backlog = backlog(block.plan());
-        long until = Long.MAX_VALUE;
-        if (block.plan().rounds().endless()) {
-            long now = clock.getAsLong();
-            until = now + (deadline - now - block.opening() * (waves - 1)) / waves;
-            if (simulated || now < deadline) {
-                backlog.addFirst(block, new Step(TrialTypes.of(TrialKind.SCHEDULE), 0, "", 0));
-            }
+    boolean ranOutOfTime() {
+        return ranOutOfTime;
+    }
+
+    /** One phase, with a thread for each cluster that can be open. */
+    private final class PhaseRun {
+        private final Phase phase;
+        private final TrialLog log;
+        private final Consumer<Slot> worker;
+        private final WorkerPool pool;
+        private final BlockQueue queue;
+        private final int threads;
+        private final AtomicInteger taken = new AtomicInteger();
+
+        PhaseRun(Phase phase, TrialLog log, Consumer<Slot> worker) {
+            this.phase = phase;
+            this.log = log;
+            this.worker = worker;
+            pool = new WorkerPool(simulated ? 1 : workers.applyAsInt(phase));
+            int room = simulated ? 1 : phase.clusters(pool.size());
+            queue = new BlockQueue(phase.blocks(), room, this::weight, block -> backlog(block.plan()));
+            threads = Math.min(room, phase.blocks().size());
         }
-        backlog.opened(block);
-        while (backlog.peek(block).isPresent() && goesOn(log)) {
-            try (Slot slot = new Slot(block, backlog, clock, until, host, count)) {
-                worker.accept(slot);
+
+        private int weight(Block block) {
+            return simulated ? 1 : phase.weight(block, pool.size());
+        }
+
+        void run() throws InterruptedException {
+            Callable<Boolean> loop = () -> {
+                for (Optional<Block> next = queue.take(); next.isPresent(); next = queue.take()) {
+                    boolean yields = false;
+                    try {
+                        yields = goesOn(log) && run(next.get());
+                    } finally {
+                        queue.close(next.get(), yields);
+                    }
+                }
+                return true;
+            };
+            new Workers("longhaul-cluster", threads, Throwable::toString).run(Collections.nCopies(threads, loop),
+                    done -> {});
+        }
+
+        /** Runs a block, on further clusters if one becomes unfit. Returns whether it must continue later. */
+        private boolean run(Block block) {
+            Backlog backlog = backlog(block.plan());
+            long until = block.plan().rounds().endless() ? beginChaos(block) : Long.MAX_VALUE;
+            AtomicBoolean stopped = new AtomicBoolean();
+            Slot.Terms terms = new Slot.Terms(weight(block), until, step -> {
+                stopped.compareAndSet(false, !fits(block, step, 0) || queue.mustYield(block, step.priority()));
+                return !stopped.get();
+            });
+            backlog.opened(block);
+            while (!stopped.get() && isWorthOpening(block) && goesOn(log)) {
+                runCluster(block, terms);
+            }
+            backlog.closed(block);
+            boolean yields = stopped.get() && isWorthOpening(block);
+            if (!yields) {
+                log.blockEnded(block);
+            }
+            return yields;
+        }
+
+        private void runCluster(Block block, Slot.Terms terms) {
+            Backlog backlog = backlog(block.plan());
+            try (Slot slot = new Slot(block, backlog, clock, terms, pool)) {
+                slots.add(slot);
+                try {
+                    // The wait for the workers may have used up the time.
+                    if (isWorthOpening(block)) {
+                        worker.accept(slot);
+                    }
+                } finally {
+                    slots.remove(slot);
+                }
             } catch (RuntimeException | Error crash) {
                 log.crashed(backlog, crash);
             }
         }
-        backlog.closed(block);
-        log.blockEnded(block);
+
+        /** The blocks that a thread has left share the rest of a chaos run equally. Returns when this one must end. */
+        private long beginChaos(Block block) {
+            int waves = (phase.blocks().size() + threads - 1) / threads - taken.getAndIncrement() / threads;
+            long now = clock.getAsLong();
+            if (simulated || now < deadline) {
+                backlog(block.plan()).addFirst(block, new Step(TrialTypes.of(TrialKind.SCHEDULE), 0, "", 0));
+            }
+            return now + (deadline - now - block.opening() * (waves - 1)) / waves;
+        }
+    }
+
+    private boolean isWorthOpening(Block block) {
+        return backlog(block.plan()).peek(block).filter(step -> fits(block, step, block.opening())).isPresent();
+    }
+
+    /** A trial starts only if it is expected to end by the deadline. A chaos run divides its time by itself. */
+    private boolean fits(Block block, Step step, long delay) {
+        return block.plan().rounds().endless() || delay + backlog(block.plan()).duration(step) <= timeLeft();
     }
 
     private static boolean goesOn(TrialLog log) {
@@ -143,6 +217,19 @@ final class PlanRunner {
 
     private long sum(ToLongFunction<Backlog> nanos) {
         return backlogs().stream().mapToLong(nanos).sum();
+    }
+
+    /** Returns what each working cluster of a product is waiting for. */
+    List<String> activities(Function<Cell, String> names) {
+        List<String> lines = new ArrayList<>();
+        for (Slot slot : slots) {
+            Cell cell = slot.block.plan().cell();
+            String activity = slot.activity();
+            if (!cell.yardstick() && !activity.isEmpty()) {
+                lines.add(names.apply(cell) + ": waiting for " + activity + ".");
+            }
+        }
+        return lines;
     }
 
     /** Returns the progress. The time left is the unfinished share of the plan's estimate, at the pace so far. */
@@ -165,7 +252,8 @@ final class PlanRunner {
         long working = backlogs().stream().flatMapToLong(backlog -> backlog.workingSince().stream())
                 .map(since -> now - since).max().orElse(0);
         double pace = (working + PRIOR * current.duration()) / (done + PRIOR);
-        return new Progress("trials", finished, total, now - begun,
-                left == 0 ? Progress.UNKNOWN : (long) (left * pace));
+        long expected = Math.min((long) (left * pace), timeLeft());
+        boolean known = expected > backlogs().stream().mapToLong(Backlog::overdue).reduce(0, Math::max);
+        return new Progress("trials", finished, total, now - begun, known ? expected : Progress.UNKNOWN);
     }
 }

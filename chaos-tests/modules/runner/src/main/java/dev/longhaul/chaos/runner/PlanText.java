@@ -4,22 +4,21 @@ import dev.longhaul.chaos.cluster.Backend;
 import dev.longhaul.chaos.input.RunConfig;
 import dev.longhaul.chaos.input.Settings;
 import dev.longhaul.chaos.input.Traits;
-import dev.longhaul.chaos.plan.Budget;
 import dev.longhaul.chaos.plan.Phase;
 import dev.longhaul.chaos.plan.Plan;
+import dev.longhaul.chaos.plan.Priorities;
 import dev.longhaul.chaos.plan.Sharding;
 import dev.longhaul.chaos.runner.console.Progress;
 import dev.longhaul.chaos.runner.console.TrialWords;
 import dev.longhaul.chaos.runner.host.HostMonitor;
-import dev.longhaul.results.page.document.TerminalText;
+import dev.longhaul.results.figure.statistics.Numbers;
 import dev.longhaul.results.page.document.Words;
-import dev.longhaul.results.record.Shard;
 import dev.longhaul.results.record.TrialKind;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
-import java.util.stream.Stream;
+import java.util.function.ToLongFunction;
 
 /** Describes the plan of a run without opening a backend. */
 public record PlanText(RunConfig config) {
@@ -43,8 +42,8 @@ public record PlanText(RunConfig config) {
                 + (simulated
                         ? ", in simulated time"
                         : ", about " + Progress.roughly(duration(plan)) + " on an idle host"));
-        if (config.budget() != RunConfig.NO_BUDGET && !simulated) {
-            lines.addAll(budget());
+        if (!simulated) {
+            lines.addAll(milestones(plan, this::duration));
         }
         return String.join(System.lineSeparator(), lines);
     }
@@ -71,29 +70,19 @@ public record PlanText(RunConfig config) {
                 .sum();
     }
 
-    /** Returns what the time budget leaves out, and a warning for each product that it leaves without a verdict. */
-    List<String> budget() {
-        return Stream.concat(Stream.of(budgetLine(config.budget() / 1_000_000_000L)),
-                untestedTargets().map(TerminalText::paragraph)).toList();
-    }
-
-    private String budgetLine(long seconds) {
-        Plan whole = Plan.unlimited(config);
-        int shards = config.find(Settings.SHARD).map(Shard::count).orElse(1);
-        int dropped = Sharding.trials(whole) - Sharding.trials(Budget.fit(whole, config.budget(), shards));
-        return "Time budget: " + seconds + " s" + (dropped == 0
-                ? "."
-                : ", which leaves out " + dropped + " of " + Sharding.trials(whole) + " trials. All of them need about "
-                        + Progress.roughly(whole.length() / shards) + ".");
-    }
-
-    /** A product gets no provisional pass until it has survived each required fault. */
-    private Stream<String> untestedTargets() {
-        int shards = config.find(Settings.SHARD).map(Shard::count).orElse(1);
-        Plan whole = Plan.unlimited(config);
-        return Budget.withoutVerdict(whole, config.budget(), shards).stream()
-                .map(cell -> "Warning: the time budget is too short for a verdict on " + cell.system()
-                        + ", which needs faults on each region and role. Use -Dbudget="
-                        + (whole.length() / shards / 60_000_000_000L + 1) + "m, or remove -Dbudget.");
+    /** Returns when a plan's rounds should end, and its deadline. */
+    List<String> milestones(Plan plan, ToLongFunction<Plan> duration) {
+        List<String> lines = new ArrayList<>();
+        Plan products = new Plan(plan.worlds().stream().map(world -> new Plan.WorldPlan(world.world(),
+                world.cells().stream().filter(cell -> !cell.cell().yardstick()).toList())).toList());
+        Plan first = products.upTo(Priorities.FIRST_RESULT);
+        if (Sharding.trials(first) > 0) {
+            lines.add("Expected: a site loss for each candidate after " + Progress.roughly(duration.applyAsLong(first))
+                    + ", a verdict after " + Progress.roughly(duration.applyAsLong(products.upTo(Priorities.VERDICT))));
+        }
+        if (config.budget() != RunConfig.NO_BUDGET) {
+            lines.add("Time budget: " + Numbers.duration(config.budget()) + ". The run stops then, and skips the rest.");
+        }
+        return lines;
     }
 }

@@ -1,5 +1,6 @@
 package dev.longhaul.chaos.runner;
 
+import dev.longhaul.chaos.input.Settings;
 import dev.longhaul.chaos.plan.Block;
 import dev.longhaul.chaos.runner.console.Console;
 import dev.longhaul.chaos.runner.console.LiveFindings;
@@ -8,6 +9,7 @@ import dev.longhaul.chaos.runner.console.Skip;
 import dev.longhaul.chaos.runner.console.TrialWords;
 import dev.longhaul.results.figure.statistics.Numbers;
 import dev.longhaul.results.page.document.Words;
+import dev.longhaul.results.page.text.ChoiceNames;
 import dev.longhaul.results.record.Cell;
 import dev.longhaul.results.record.Measurement;
 import dev.longhaul.results.record.RunHeader;
@@ -23,7 +25,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.function.Supplier;
 
-/** Decides which lines a run prints about its trials: one per block and warnings, or one per trial. */
+/** Decides which lines a run prints about its trials: one per trial of a product, and else one per block. */
 final class ProgressLines {
     private static final Set<Outcome> UNRECOVERED = EnumSet.of(Outcome.NOT_HEALED, Outcome.NOT_RECOVERED);
 
@@ -49,12 +51,17 @@ final class ProgressLines {
         this.progress = progress;
     }
 
+    /** Returns the user's name for a study's candidate, and else the configuration's label. */
+    String name(Cell cell) {
+        return run.settings().containsKey(Settings.STUDY.name()) ? new ChoiceNames(run).of(cell) : run.label(cell);
+    }
+
     synchronized void planned(int more) {
         blocks += more;
     }
 
     /**
-     * A trial has ended. Without verbose output, only the first problem of each kind in a configuration gets a line.
+     * A trial has ended. For a built-in node, only the first problem of each kind gets a line, unless the run is verbose.
      *
      * @param repeats whether the trial will be repeated, so that discarding it loses nothing
      */
@@ -69,10 +76,13 @@ final class ProgressLines {
         tally.unrecovered += unrecovered ? 1 : 0;
         if (console.verbose()) {
             console.line(String.format(Locale.ROOT, "%-4s %-32s %-16s %s  (%s)", trial.trial(),
-                    run.label(trial.cell()), line.kind(), line.result(), progress.get().text()));
+                    name(trial.cell()), line.kind(), line.result(), progress.get().text()));
+        } else if (!trial.cell().yardstick()) {
+            console.line(name(trial.cell()) + ", " + trial.trial() + ": " + line.brief()
+                    + (unrecovered && !line.brief().contains(trial.reason()) ? ", " + trial.reason() : ""));
         } else if ((!trial.valid() && !repeats || unrecovered)
                 && warned.add(List.of(trial.cell(), trial.kind(), unrecovered))) {
-            console.line("Warning: " + run.label(trial.cell()) + ", trial " + trial.trial() + " (" + line.kind()
+            console.line("Warning: " + name(trial.cell()) + ", trial " + trial.trial() + " (" + line.kind()
                     + "): " + line.result());
         }
     }
@@ -80,20 +90,20 @@ final class ProgressLines {
     /** Only the first finding about each subject of a configuration gets a line. */
     synchronized void found(Cell cell, LiveFindings.Finding finding) {
         if (warned.add(List.of(cell, finding.subject()))) {
-            console.line(run.label(cell) + ": FOUND " + finding.text());
+            console.line(name(cell) + ": FOUND " + finding.text());
         }
     }
 
     /** Slower probes need longer to show that an outage is over, so the plan's estimate no longer holds. */
     synchronized void loweredLoad(Measurement.SustainedLoad load) {
-        console.line(run.label(load.cell()) + ": lowered the load to -Dprobe.rate="
+        console.line(name(load.cell()) + ": lowered the load to -Dprobe.rate="
                 + Numbers.significant(load.probeRate()) + " -Dclient.rate=" + Numbers.significant(load.clientRate())
                 + ". New estimate: about " + Progress.roughly(progress.get().left()) + " from now.");
     }
 
     /** Planned trials will not run. */
     synchronized void skipped(Cell cell, Map<TrialKind, Integer> trials, Skip reason) {
-        console.line(run.label(cell) + ": skipped " + TrialWords.count(TrialWords.total(trials), "trial") + " ("
+        console.line(name(cell) + ": skipped " + TrialWords.count(TrialWords.total(trials), "trial") + " ("
                 + TrialWords.byKind(trials, kind -> Words.kind(kind, run, cell)) + "): " + reason.text()
                 + (console.verbose() ? "  (" + progress.get().text() + ")" : ""));
     }
@@ -101,9 +111,9 @@ final class ProgressLines {
     synchronized void blockEnded(Block block) {
         ended++;
         Tally tally = tallies.remove(block);
-        if (tally != null) {
+        if (tally != null && block.plan().cell().yardstick()) {
             long left = progress.get().left();
-            console.progress(ended + "/" + blocks + " " + run.label(block.plan().cell()) + ": "
+            console.progress(ended + "/" + blocks + " " + name(block.plan().cell()) + ": "
                     + TrialWords.count(tally.trials, "trial") + " run" + some(tally.discarded, "discarded")
                     + some(tally.untimed, "too imprecise to time") + some(tally.unrecovered, "without recovery")
                     + (left < 1_000_000_000L ? "" : " (" + Progress.clock(left) + " left)"));

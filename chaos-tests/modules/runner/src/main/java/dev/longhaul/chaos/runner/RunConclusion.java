@@ -36,6 +36,26 @@ record RunConclusion(RunConfig config, Console console, RunWriter writer, Header
         }
     }
 
+    /** Writes the report of a run that a signal has stopped. The process ends when this returns. */
+    void afterInterrupt() {
+        Path directory = writer.directory();
+        try {
+            Analysis analysis = Analysis.of(RunReader.read(directory));
+            console.afterLast(System.lineSeparator() + Summary.ending(analysis, writeReport(analysis), false));
+        } catch (IOException | RuntimeException | OutOfMemoryError failure) {
+            console.afterLast("Cannot write the report (" + failure + "). Run 'longhaul report "
+                    + ConfigurationFile.word(directory.toString()) + "'.");
+        }
+    }
+
+    private Path writeReport(Analysis analysis) throws IOException {
+        if (config.find(Settings.DOCUMENTED).isPresent()) {
+            Documented.write(writer.directory(), config.get(Settings.DOCUMENTED));
+        }
+        keepRecordInputs(analysis);
+        return Report.write(analysis, writer.directory());
+    }
+
     /** There is a run, and no room in memory to judge it: another process may have it. */
     private Finished tooLarge(boolean failed) throws IOException {
         Path directory = writer.directory();
@@ -74,11 +94,7 @@ record RunConclusion(RunConfig config, Console console, RunWriter writer, Header
         RunHeader ended = header.ended(exit);
         Path report;
         try {
-            if (config.find(Settings.DOCUMENTED).isPresent()) {
-                Documented.write(writer.directory(), config.get(Settings.DOCUMENTED));
-            }
-            keepRecordInputs(analysis);
-            report = Report.write(analysis.with(ended), writer.directory());
+            report = writeReport(analysis.with(ended));
             // last, with the room that is kept for it: what it says has to be true
             stop.header(ended);
         } catch (IOException full) {

@@ -5,6 +5,7 @@ import dev.longhaul.chaos.cluster.ClusterView;
 import dev.longhaul.chaos.cluster.Service;
 import dev.longhaul.chaos.plan.Block;
 import dev.longhaul.chaos.plan.Block.Step;
+import dev.longhaul.chaos.plan.Priorities;
 import dev.longhaul.chaos.runner.console.Skip;
 import dev.longhaul.chaos.trial.FaultPlan;
 import dev.longhaul.chaos.trial.LeaderPlacement;
@@ -75,7 +76,10 @@ final class TrialChooser {
      * that would wait for one yields to the trials that need none.
      */
     private Predicate<Step> ready(Step head) {
-        Predicate<Step> alike = step -> step.runsAlone() == head.runsAlone();
+        Predicate<Step> inRound = head.priority() == Priorities.FIRST_RESULT
+                ? step -> step.type() == head.type()
+                : step -> step.priority() == head.priority();
+        Predicate<Step> alike = inRound.and(step -> step.runsAlone() == head.runsAlone());
         if (!head.is(Stage.FAILOVER) || servingLeader().stream().noneMatch(cluster::lacksSpare)) {
             return alike;
         }

@@ -48,9 +48,11 @@ final class TrialLog {
     /**
      * What the console says about a finished trial.
      *
+     * @param result for a verbose run
+     * @param brief for any other, if the system is a product
      * @param imprecise whether the measurement error is too large for the trial's timing to be used
      */
-    record Line(TrialRecord trial, String kind, String result, boolean imprecise) {}
+    record Line(TrialRecord trial, String kind, String result, String brief, boolean imprecise) {}
 
     private final RunWriter writer;
     private final Console console;
@@ -67,6 +69,10 @@ final class TrialLog {
         this.console = console;
         this.suites = suites;
         this.lines = new ProgressLines(console, progress, writer.plan());
+    }
+
+    String name(Cell cell) {
+        return lines.name(cell);
     }
 
     /** So many names are taken. */
@@ -145,6 +151,7 @@ final class TrialLog {
             inside.add(new Span(result.begun(), result.phases().end()));
         }
         return new Line(trial, Words.kind(kind, writer.plan(), trial.cell()), flight.told(trial, faults),
+                flight.brief(),
                 flight.latest().filter(measured -> !measured.exact()).isPresent());
     }
 

@@ -87,6 +87,7 @@ final class TrialRunner {
     /** Returns when the block is done, or when the cluster is unfit for another trial. */
     void run() {
         overloadsUntil = cluster.now();
+        slot.follow(cluster);
         runTrials();
         slot.stopBeingAlone();
         HealWatch.close(cluster);
@@ -125,12 +126,12 @@ final class TrialRunner {
             return;
         }
         while (placeCompanions()) {
-            Optional<Step> first = backlog.peek(slot.block);
+            Optional<Step> first = slot.peek();
             if (first.isEmpty() || !prepare(first.get())) {
                 return;
             }
             Optional<Step> next = chooser.next(first.get(), trials);
-            if (chooser.damagedCluster() || next.isPresent() && !run(awaitTurn(next.get()))) {
+            if (chooser.damagedCluster() || next.isPresent() && !runInTurn(next.get())) {
                 // The remaining trials get a new cluster. An existing cluster has no substitute.
                 if (!cluster.faultsAreCheap()) {
                     log.skip(backlog, Skip.because("the cluster did not recover from the previous fault"));
@@ -142,7 +143,7 @@ final class TrialRunner {
 
     /** Returns whether the cluster is still usable. After the last trial, a move can still speed up the read-back. */
     private boolean placeCompanions() {
-        return cluster.placement().isEmpty() || backlog.peek(slot.block).isEmpty() && !HealWatch.hadSlowReads(cluster)
+        return cluster.placement().isEmpty() || slot.peek().isEmpty() && !HealWatch.hadSlowReads(cluster)
                 || PlacementWait.await(cluster, trials, started == 0);
     }
 
@@ -151,26 +152,30 @@ final class TrialRunner {
         if (step.is(Stage.START)) {
             return true;
         }
-        if (LoadLevel.choices(trials).size() > 1 && backlog.load().isEmpty() && !searchLoad()) {
+        if (LoadLevel.choices(trials).size() > 1 && backlog.load().isEmpty() && !searchLoad(step.priority())) {
             return false;
         }
         trials = backlog.load().orElse(trials);
         if (cell.yardstick()) {
-            slot.await(step.runsAlone(), () -> HealWatch.pause(cluster));
+            slot.await(step.priority(), step.runsAlone(), () -> HealWatch.pause(cluster));
         }
         return true;
     }
 
     /** A product waits after its leader has been placed, which can take a minute and disturbs no other cluster. */
-    private Step awaitTurn(Step step) {
+    private boolean runInTurn(Step step) {
         if (!cell.yardstick() && !step.is(Stage.START)) {
-            slot.await(step.runsAlone(), () -> HealWatch.pause(cluster));
+            slot.await(step.priority(), step.runsAlone(), () -> HealWatch.pause(cluster));
         }
-        return step;
+        if (slot.terms.mayStart().test(step)) {
+            return run(step);
+        }
+        backlog.addFirst(slot.block, step);
+        return true;
     }
 
     /** Finds the load of all the configuration's trials, and returns whether this cluster is still fit for them. */
-    private boolean searchLoad() {
+    private boolean searchLoad(int priority) {
         LoadSearch search = new LoadSearch(cluster, trials, CpuTicks::read);
         slot.rest();
         // A product that a move has damaged once is checked wherever its leader is.
@@ -179,7 +184,7 @@ final class TrialRunner {
             return false;
         }
         if (backlog.load().isEmpty()) {
-            slot.await(true, () -> HealWatch.pause(cluster));
+            slot.await(priority, true, () -> HealWatch.pause(cluster));
         }
         // Another cluster of the configuration may have searched in the meantime.
         if (backlog.load().isPresent()) {
@@ -208,6 +213,7 @@ final class TrialRunner {
             // Operator steps are not saved, because their requests and configuration may hold secrets.
             schedule.filter(one -> one.procedure().isEmpty()).ifPresent(log::playing);
             cluster.trial(name);
+            cluster.activity().awaits("the end of trial " + name);
             if (!cluster.backend().name().equals(Backend.SIMULATED)) {
                 recorder.accept(new Measurement.TrialStart(cluster.now(), cluster.id(), name, cell, type.kind(),
                         log.suites(type.kind(), List.of(), schedule)));
@@ -224,6 +230,7 @@ final class TrialRunner {
         } finally {
             backlog.stopped(step);
             cluster.trial("");
+            cluster.activity().awaits("the cluster to settle");
         }
         // Each step of a throughput trial records the load of the host itself.
         if (type.kind() != TrialKind.THROUGHPUT) {
@@ -291,7 +298,7 @@ final class TrialRunner {
             repeat(step, result);
         }
         if (plan.rounds().endless()
-                && trials.estimate(plan.rounds().schedule(step.index() + 1)) <= slot.until - cluster.now()) {
+                && trials.estimate(plan.rounds().schedule(step.index() + 1)) <= slot.terms.until() - cluster.now()) {
             backlog.addFirst(slot.block, step.withIndex(step.index() + 1));
         }
         log.print(slot.block, line, repeats);

@@ -1,6 +1,5 @@
 package dev.longhaul.chaos.runner;
 
-import dev.longhaul.chaos.plan.Budget;
 import dev.longhaul.chaos.plan.Plan;
 import dev.longhaul.chaos.plan.Plan.CellPlan;
 import dev.longhaul.chaos.plan.Plan.WorldPlan;
@@ -62,7 +61,7 @@ final class UntilConfident {
         this.console = console;
     }
 
-    /** Runs the plan, and then batches until every objective is settled or no further batch fits the budget. */
+    /** Runs the plan, and then batches until every objective is settled or the time budget is used up. */
     void run(boolean hasEarlierTrials, TrialLog log, Consumer<Slot> worker) throws InterruptedException, IOException {
         if (hasEarlierTrials) {
             look();
@@ -76,16 +75,15 @@ final class UntilConfident {
             return counts;
         });
         do {
-            Plan fitting = Budget.fit(batch, runner.timeLeft(), 1);
-            runner.run(fitting, log, worker);
-            fitting.cells().forEach(cell -> cell.trials().forEach((kind, count) -> planned
+            runner.run(batch, log, worker);
+            batch.cells().forEach(cell -> cell.trials().forEach((kind, count) -> planned
                     .computeIfAbsent(cell.cell(), any -> new HashMap<>()).merge(kind, count, Integer::sum)));
             if (log.isWritable()) {
                 look();
             }
             batch = batch(backlog -> subjects.contains(backlog) ? next(backlog) : Map.of());
         } while (log.isWritable() && batch.cells().stream().anyMatch(cell -> !cell.trials().isEmpty())
-                && Budget.fit(batch, runner.timeLeft(), 1).length() <= runner.timeLeft());
+                && !runner.ranOutOfTime());
         conclude();
     }
 

@@ -62,14 +62,14 @@ class PlanRunnerTest {
 
     private static void drain(Slot slot, BiConsumer<Slot, Step> trial) {
         for (Optional<Step> step = next(slot); step.isPresent(); step = next(slot)) {
-            slot.await(step.get().runsAlone(), () -> {});
+            slot.await(step.get().priority(), step.get().runsAlone(), () -> {});
             trial.accept(slot, step.get());
             slot.backlog.finish(step.get(), true);
         }
     }
 
     private static Optional<Step> next(Slot slot) {
-        return slot.backlog.take(slot.block, any -> true);
+        return slot.peek().flatMap(head -> slot.backlog.take(slot.block, any -> true));
     }
 
     private int finished() {
@@ -138,6 +138,22 @@ class PlanRunnerTest {
 
         assertThat((double) left.get(1) / pool.duration(slow)).isBetween(0.75, 1.25);
         assertThat(left.get(1)).isGreaterThan(3 * left.get(0));
+    }
+
+    @Test
+    void anOverdueLastTrialGetsNoTimeLeft() throws Exception {
+        List<Long> left = new CopyOnWriteArrayList<>();
+        run(slot -> drain(slot, (own, step) -> {
+            if (runner.backlogs().stream().allMatch(backlog -> backlog.unfinished() == 0)) {
+                Step brief = new Step(step.type(), 0, "", 1_000_000);
+                own.backlog.started(brief);
+                await().until(() -> own.backlog.overdue() > 50_000_000);
+                left.add(runner.progress().left());
+                own.backlog.stopped(brief);
+            }
+        }));
+
+        assertThat(left).containsOnly(Progress.UNKNOWN);
     }
 
     @Test

@@ -44,7 +44,7 @@ class ProgressLinesTest {
         TrialRecord trial = new TrialRecord(1, "c1", name, cell, "processes", TrialKind.KILL, List.of(), 1, 0,
                 new Phases(1, 2, 3, 4, 5, 6, 7), outcome, valid, "", RunEvent.NO_LEADER, List.of(), List.of(),
                 List.of());
-        lines.trial(block, new TrialLog.Line(trial, "leader kill", "result of " + name, imprecise), repeats);
+        lines.trial(block, new TrialLog.Line(trial, "leader kill", "result of " + name, "", imprecise), repeats);
     }
 
     private List<String> printed() {

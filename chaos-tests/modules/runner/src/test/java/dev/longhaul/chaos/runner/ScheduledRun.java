@@ -15,13 +15,13 @@ import dev.longhaul.chaos.plan.Plan.WorldPlan;
 import dev.longhaul.chaos.random.Streams;
 import dev.longhaul.chaos.runner.console.Console;
 import dev.longhaul.chaos.runner.console.Display;
-import dev.longhaul.results.verdict.ExitCode;
 import dev.longhaul.chaos.runner.host.CpuStarvation.Totals;
 import dev.longhaul.regions.World;
 import dev.longhaul.results.record.Run;
 import dev.longhaul.results.record.RunEvent;
 import dev.longhaul.results.record.RunReader;
 import dev.longhaul.results.record.store.RunWriter;
+import dev.longhaul.results.verdict.ExitCode;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.PrintStream;
@@ -35,7 +35,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
-import java.util.concurrent.Semaphore;
 import java.util.function.UnaryOperator;
 
 /** Runs a plan on simulated clusters, one at a time, on a host whose load is given. */
@@ -151,8 +150,8 @@ public final class ScheduledRun {
                     header.running(), log, cluster -> ago -> cpuAt(backend.now() - ago), () -> busy, Long.MAX_VALUE);
             runner.run(plan, log, clusters == 1
                     ? worker
-                    : slot -> worker.accept(new Slot(slot.block, slot.backlog, backend::now, slot.until,
-                            new BusyPermits(), clusters)));
+                    : slot -> worker.accept(new Slot(slot.block, slot.backlog, backend::now, slot.terms,
+                            new BusyPool(clusters))));
             if (interruption.isPresent()) {
                 interruption.get().forEach(writer::accept);
                 Experiment.interrupt(backend, writer, header, 0, log);
@@ -171,15 +170,13 @@ public final class ScheduledRun {
     }
 
     /** A simulation runs one cluster at a time, so this stands for neighbors that yield at once whenever asked. */
-    private static final class BusyPermits extends Semaphore {
-        private static final long serialVersionUID = 1;
-
-        BusyPermits() {
-            super(Short.MAX_VALUE);
+    private static final class BusyPool extends WorkerPool {
+        BusyPool(int size) {
+            super(size);
         }
 
         @Override
-        public int availablePermits() {
+        synchronized int free() {
             return 0;
         }
     }

@@ -77,6 +77,11 @@ public final class FaultPlan {
         return fault.scope() == Scope.LEADER;
     }
 
+    /** Returns how many failovers of a kind a verdict needs. */
+    public int requiredFailovers(TrialKind kind) {
+        return trials.traits().faultsServices() ? targets(kind).size() : new RoleFaults(trials).requiredFailovers(kind);
+    }
+
     /** Returns whether a trial aims at whichever service leads. */
     public boolean followsLeader(TrialKind kind, int ordinal) {
         return ordinal == TrialType.ON_LEADER || isOnLeader(target(kind, ordinal));

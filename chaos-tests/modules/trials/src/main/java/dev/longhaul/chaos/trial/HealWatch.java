@@ -35,6 +35,7 @@ public final class HealWatch {
     private static final long MAX = TrialOptions.HOUR;
     /** How long an outage or a slow period is followed, unless the RTO needs longer. */
     private static final long PATIENCE = 120 * Trials.SECOND;
+    private static final String FAILING = "all requests to succeed again";
     private static final long POLL = Trials.SECOND;
     private static final long ESTIMATE_LIFE = 5 * Trials.SECOND;
     /** This many probes show an error rate of 5% in 99% of cases. */
@@ -106,6 +107,7 @@ public final class HealWatch {
      */
     boolean afterHeal(Trials trials, long rejoined, long planned, BooleanSupplier harmless) {
         history.rejoined(rejoined);
+        cluster.activity().awaits("the end of the watch for late outages", rejoined + planned);
         cluster.advanceTo(Math.max(cluster.now(), rejoined + Math.min(planned, CLOSING)));
         if (!harmless.getAsBoolean() || hadLateOutage()) {
             cluster.advanceTo(
@@ -113,6 +115,7 @@ public final class HealWatch {
         }
         boolean wasDown = history.has(Fact.STAYS_DOWN);
         long deadline = cluster.now() + Math.max(PATIENCE, trials.rtoWait());
+        cluster.activity().awaits(FAILING, deadline);
         if (!wasDown && poll(deadline - cluster.now(), () -> isSteady() || missesOldSecrets(trials))
                 && missesOldSecrets(trials)) {
             ProbeWatch.await(cluster, probes.verifyOldSecrets(ProbeWatch.READ_BACK_PATIENCE));
@@ -123,6 +126,7 @@ public final class HealWatch {
         long patience = leaderMoved() && !trials.limitsDegradedLatency()
                 ? rejoined + trials.watch() - cluster.now()
                 : PATIENCE;
+        cluster.activity().awaits("latency to return to normal", cluster.now() + patience);
         if (steady && !history.has(Fact.STAYS_SLOW)
                 && !poll(patience, 3 * POLL, () -> timeline().slowPeriods().stream().allMatch(this::hasEnded))) {
             history.note(Fact.STAYS_SLOW);
@@ -197,6 +201,7 @@ public final class HealWatch {
 
     /** Follows the outage of a cluster that has not recovered, for two more watches and until it has missed the RTO. */
     void afterFailedHeal(Trials trials) {
+        cluster.activity().awaits(FAILING, cluster.now() + 2 * trials.watch() + trials.rtoWait());
         poll(2 * trials.watch(), this::isSteady);
         poll(trials.rtoWait(), () -> isSteady() || openSince(List.of()).stream()
                 .anyMatch(since -> cluster.now() - since > trials.rtoWait()));
@@ -210,6 +215,7 @@ public final class HealWatch {
 
     /** Lets any outage end, so that no fault is blamed for it. */
     boolean awaitSteady(long patience) {
+        cluster.activity().awaits(FAILING, cluster.now() + patience);
         boolean steady = history.has(Fact.STAYS_DOWN) ? isSteady() : poll(patience, this::isSteady) || awaitProof();
         if (steady) {
             history.forget(Fact.STAYS_DOWN);

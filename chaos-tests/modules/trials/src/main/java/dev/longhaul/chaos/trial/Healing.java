@@ -65,6 +65,7 @@ final class Healing {
 
     /** Heals what is left, the latest first, and waits until every node is up again. */
     boolean heal() {
+        cluster.activity().awaits("the nodes to return after the heal");
         for (int number = faults.effects().size() - 1; number >= 0; number--) {
             faults.heal(number, readiness.load());
         }
@@ -93,6 +94,7 @@ final class Healing {
         // Without probes, nothing watches the cluster after this wait.
         long patience = isRecoveryJudged() && !probes.isRunning() ? trials.recoveryWait() : 0;
         long deadline = healed + Math.max(recovery.limit(), patience);
+        cluster.activity().awaits("the first write after the heal", deadline);
         if (cluster.await(deadline, view -> service.isThere(view, load, healed))
                 && (load.isEmpty() || cluster.await(deadline, view -> load.get().acknowledgedSince(healed)))) {
             if (load.isEmpty()) {

@@ -50,6 +50,7 @@ public final class LeaderPlacement {
                 new TrialSteps(cluster, trials, cluster.now()), wanted, deadline);
         placement.needless = needless;
         HealWatch.pause(cluster);
+        cluster.activity().awaits("the leader to move to " + cluster.world().nodes().get(wanted.get(0)));
         placement.transfer(trials.settle());
         // A built-in node that cannot take over by a transfer would not win an election either.
         if (!trials.isBuiltIn() && !placement.elect()) {

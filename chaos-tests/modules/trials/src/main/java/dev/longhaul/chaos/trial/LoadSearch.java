@@ -86,6 +86,7 @@ public final class LoadSearch {
      */
     public SustainedLoad run(Cell cell, int clusters) {
         long begun = cluster.now();
+        cluster.activity().awaits("the check of the load");
         new TrialSteps(cluster, trials, begun).readiness().warm();
         // The probes read keys that exist, which can cost far more than reading an absent one.
         writeKeyToRead(1, trials.leaderWait());

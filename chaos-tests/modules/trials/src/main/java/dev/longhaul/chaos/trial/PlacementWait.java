@@ -38,6 +38,7 @@ public final class PlacementWait {
     /** Places only the supporting processes, and describes a failure. */
     static Optional<String> place(Cluster cluster, Trials trials, CompanionPlacement placement) {
         long deadline = cluster.now() + TIMEOUT;
+        cluster.activity().awaits("the primary to return to " + placement.region(), deadline);
         Optional<String> missing = placement.attempt();
         if (missing.isEmpty()) {
             return missing;

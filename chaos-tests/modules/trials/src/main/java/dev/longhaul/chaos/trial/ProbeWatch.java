@@ -59,6 +59,7 @@ public final class ProbeWatch {
     /** Reads all probe writes of a cluster back for the last time. */
     public static void readAllBack(Cluster cluster) {
         HealWatch.close(cluster);
+        cluster.activity().awaits("the last read-back of all writes");
         boolean serves = Service.of(cluster).isThere(cluster.view(), Optional.empty(), cluster.now());
         cluster.probes().ifPresent(probes -> await(cluster, probes.readAllBack(patience(serves))));
     }

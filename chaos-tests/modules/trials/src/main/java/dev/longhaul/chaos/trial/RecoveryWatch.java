@@ -168,6 +168,7 @@ final class RecoveryWatch {
             return Optional.empty();
         }
         long deadline = mayWait ? Math.max(healed, restored) + Math.max(limit(), patience) : 0;
+        cluster.activity().awaits("every node to rejoin", deadline);
         Optional<String> unhealthy = awaitHealthy(deadline);
         Optional<String> missing = probe.isPresent()
                 ? measure(probe.get(), healed, deadline)

@@ -50,6 +50,17 @@ public final class RoleFaults {
         return (int) standard.faults().stream().filter(one -> !one.isCoveredBy(hits)).count();
     }
 
+    /** Returns how many failovers of a kind it takes to hit all that {@link #count} leaves to them. */
+    int requiredFailovers(TrialKind kind) {
+        if (trials.traits().leaderless()) {
+            return trials.world().nodes().size();
+        }
+        boolean inEachRegion = standard.faults().stream().anyMatch(one -> one.kind() == kind
+                && (one.scope() == Scope.REGION || one.scope() == Scope.SINGLE));
+        long regions = certainTargets().map(trials.world().nodes()::get).distinct().count();
+        return inEachRegion ? (int) Math.max(1, regions) : 1;
+    }
+
     /** Returns the ordinals of the role faults that can replace the failovers in a region. */
     public List<Integer> ordinalsIn(String region) {
         List<RequiredFault> all = all();

@@ -114,6 +114,7 @@ final class TrialSteps implements SchedulePlayer.Hands {
         if (serves) {
             probes.readBackAloneIfWeak();
         }
+        cluster.activity().awaits("the writes to be read back");
         readiness.load().ifPresent(Load::finish);
         probes.beginFinish(serves);
         links.probeAfter();
@@ -163,6 +164,7 @@ final class TrialSteps implements SchedulePlayer.Hands {
     boolean warmForFaults(Workload workload) {
         // The clients reconnect, because a manual step may have changed the credentials.
         HealWatch.pause(cluster);
+        cluster.activity().awaits("every kind of request to succeed before the fault");
         // The application comes first, because it may overload the cluster to find its capacity.
         if (application.isWanted()) {
             if (!readiness.stillServes()) {
@@ -244,6 +246,7 @@ final class TrialSteps implements SchedulePlayer.Hands {
         leader = cluster.aimedAt().leader();
         from = injected.inEffect();
         oldLeader.faultBegan(injected);
+        cluster.activity().awaits("the service to return while the fault lasts", from + trials.faultLimit());
         return Optional.of(new ActiveFault(cluster, trials, this, injected));
     }
 

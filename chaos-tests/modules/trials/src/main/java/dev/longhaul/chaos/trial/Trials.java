@@ -18,6 +18,7 @@ import dev.longhaul.regions.World;
 import dev.longhaul.results.figure.downtime.Downtime;
 import dev.longhaul.results.figure.election.RaftTheory;
 import dev.longhaul.results.record.FillRecord;
+import dev.longhaul.results.record.ServiceInstance;
 import dev.longhaul.results.record.Timeouts;
 import dev.longhaul.results.record.TrialKind;
 import dev.longhaul.results.verdict.Criterion;
@@ -322,7 +323,9 @@ public record Trials(Timeouts timeouts, World world, Clients clients, Workload w
     long election() {
         int n = world.votingNodes().size();
         if (n == 2) {
-            return leaderWait();
+            // A lock in a database needs no majority of the nodes.
+            boolean byLock = traits.processes().instances().stream().anyMatch(ServiceInstance::isSupporting);
+            return byLock ? timeouts.max() : leaderWait();
         }
         double oneWay = votingLinks(world).mapToLong(world::delay).average().orElse(0);
         return (long) Math.min(leaderWait(),

@@ -12,6 +12,7 @@ import dev.longhaul.chaos.client.Wires;
 import dev.longhaul.chaos.client.application.ClientHost;
 import dev.longhaul.chaos.client.probe.DeclaredKeys;
 import dev.longhaul.chaos.client.probe.Probes;
+import dev.longhaul.chaos.cluster.Activity;
 import dev.longhaul.chaos.cluster.Backend;
 import dev.longhaul.chaos.cluster.Cluster;
 import dev.longhaul.chaos.cluster.ClusterFailure;
@@ -54,6 +55,7 @@ public abstract class RealTimeCluster implements Cluster {
     private final Streams streams;
     private final String id;
     private final Journal journal;
+    private final Activity activity = new Activity();
     private final HarnessWatch watch;
     private final List<Load> loads = new ArrayList<>();
     private final List<Measurement> measured = new ArrayList<>();
@@ -142,7 +144,11 @@ public abstract class RealTimeCluster implements Cluster {
     public final void advanceTo(long time) {
         journal.check();
         for (long left = time - now(); left > 0; left = time - now()) {
-            LockSupport.parkNanos(this, left);
+            // The end of the run's time must not wait for a long hold.
+            LockSupport.parkNanos(this, Math.min(left, TimeUnit.SECONDS.toNanos(1)));
+            if (time > now()) {
+                journal.check();
+            }
             if (Thread.currentThread().isInterrupted()) {
                 throw new ClusterFailure("interrupted while waiting");
             }
@@ -254,6 +260,11 @@ public abstract class RealTimeCluster implements Cluster {
         return things.isEmpty()
                 ? Optional.empty()
                 : Optional.of(new Withdrawals(backend.mark() + name, id, world, things, backend::now, journal));
+    }
+
+    @Override
+    public final Activity activity() {
+        return activity;
     }
 
     @Override

@@ -31,6 +31,7 @@ public final class Console {
     private Supplier<Progress> phase;
     /** The steps under way within the phase. The bar shows the first. */
     private final List<Supplier<Progress>> steps = new CopyOnWriteArrayList<>();
+    private Supplier<List<String>> activities = List::of;
     private int drawn;
     private long lastLine = begun;
     private boolean ended;
@@ -50,8 +51,14 @@ public final class Console {
     }
 
     /** Shows the progress of a phase until {@link #endPhase()}. */
-    public synchronized void beginPhase(Supplier<Progress> progress) {
+    public void beginPhase(Supplier<Progress> progress) {
+        beginPhase(progress, List::of);
+    }
+
+    /** @param waits lines that say what the phase is waiting for, which follow a long silence */
+    public synchronized void beginPhase(Supplier<Progress> progress, Supplier<List<String>> waits) {
         phase = progress;
+        activities = waits;
         Thread ticker = new Thread(() -> follow(progress), "longhaul-progress");
         ticker.setDaemon(true);
         ticker.start();
@@ -111,12 +118,15 @@ public final class Console {
         }
     }
 
-    /** Redraws the bar, or breaks a long silence in a log. */
+    /** Redraws the bar, and breaks a long silence unless the bar says all that is known. */
     synchronized void tick(long now) {
-        if (display.terminal().isPresent()) {
-            draw();
-        } else if (phase != null) {
-            breakSilence(now, () -> "running: " + progress().text());
+        draw();
+        if (phase != null && now - lastLine > LONGEST_SILENCE) {
+            List<String> waits = activities.get();
+            if (display.terminal().isEmpty() || !waits.isEmpty()) {
+                line("Still running: " + progress().text() + ".");
+                waits.forEach(wait -> block("  " + wait));
+            }
         }
     }
 
@@ -182,6 +192,12 @@ public final class Console {
         endPhase();
         block(text);
         ended = true;
+    }
+
+    /** Prints a block even after {@link #last}. */
+    public synchronized void afterLast(String text) {
+        ended = false;
+        last(text);
     }
 
     /** For example "1.62 s" or "84 ms": three digits at the most. */

@@ -19,6 +19,7 @@ public final class LiveFindings {
     /** A cluster's last read-back finds these keys again, which says nothing about its latest trial. */
     private final Set<String> reported = new HashSet<>();
     private final List<Finding> pending = new ArrayList<>();
+    private boolean readBack;
     private String latestFault = "";
     private TrialKind latestKind = TrialKind.QUIET;
 
@@ -27,6 +28,7 @@ public final class LiveFindings {
 
     public synchronized void accept(Probe probe) {
         if (probe.kind() == Probe.Kind.READ_BACK && probe.result() != Probe.Result.FAILED) {
+            readBack = true;
             if (ProbeWrites.showsDamage(probe)) {
                 damaged.add(probe.key());
             } else {
@@ -54,6 +56,12 @@ public final class LiveFindings {
         }
     }
 
+    /** Returns ", none lost" or ", 3 lost" for the writes that were read back since {@link #take}, if any were. */
+    public synchronized String losses() {
+        long lost = damaged.stream().filter(key -> !reported.contains(key)).count();
+        return readBack ? ", " + (lost == 0 ? "none" : lost) + " lost" : "";
+    }
+
     /** Returns the findings since the last call. */
     public synchronized List<Finding> take() {
         damaged.removeAll(reported);
@@ -65,6 +73,7 @@ public final class LiveFindings {
         List<Finding> found = List.copyOf(pending);
         pending.clear();
         damaged.clear();
+        readBack = false;
         return found;
     }
 }
