@@ -105,6 +105,7 @@ roles:
 clients:
   # Clients send requests directly to the active node.
   headers: {X-Vault-Token: "${secret.token}", X-Vault-No-Request-Forwarding: "true"}
+  direct: X-Vault-No-Request-Forwarding
   operations:
     status:
       ask: GET /v1/sys/leader

@@ -112,6 +112,7 @@ clients:
   keys: many
   # Clients send requests directly to the active node.
   headers: {X-Vault-Token: "${secret.token}", X-Vault-No-Request-Forwarding: "true"}
+  direct: X-Vault-No-Request-Forwarding
   operations:
     status:
       ask: GET /v1/sys/leader

@@ -15,13 +15,20 @@ import dev.longhaul.chaos.trial.Trials;
 import dev.longhaul.chaos.workload.Workload;
 import dev.longhaul.regions.World;
 import dev.longhaul.results.measure.Analysis;
+import dev.longhaul.results.page.Report;
 import dev.longhaul.results.page.section.FindingList;
 import dev.longhaul.results.page.text.Facts;
 import dev.longhaul.results.page.text.TimelineText;
+import dev.longhaul.results.record.Cell;
 import dev.longhaul.results.record.Measurement.SustainedLoad;
 import dev.longhaul.results.record.RunReader;
 import dev.longhaul.results.record.TrialKind;
 import dev.longhaul.results.record.store.RunWriter;
+import dev.longhaul.results.verdict.Criterion;
+import dev.longhaul.results.verdict.CriterionResult;
+import dev.longhaul.results.verdict.CriterionResult.Outcome;
+import dev.longhaul.results.verdict.Evaluation;
+import dev.longhaul.results.verdict.Status;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.HashMap;
@@ -174,6 +181,24 @@ class LoadSearchTest {
         assertThat(search(30).probeRate()).isEqualTo(2);
         assertThat(findings()).isEmpty();
         assertThat(TimelineText.warnings(facts)).anyMatch(warning -> warning.contains("CPUs were saturated"));
+    }
+
+    /** The search itself sends up to 90 requests a second. */
+    @ParameterizedTest
+    @CsvSource({"200, 42, 0.1, CONFIRMED", "50, 42, 0.1, CONFIRMED", "30, 42, 0.1, MISSED", "200, 150, 0.1, CONFIRMED",
+            "110, 150, 0.1, MISSED", "30, 42, 0.95, NOT_MEASURED", "200, 900, 0.1, NOT_MEASURED"})
+    void onlyTheStatedLoadOnAnIdleHostCanMissThatObjective(long capacity, String stated, double busy, Outcome outcome)
+            throws IOException {
+        given.put("objective.load", stated);
+        hostLoad = busy;
+
+        Cell cell = search(capacity).cell();
+        Evaluation evaluation = facts.evaluation().of(cell);
+
+        assertThat(evaluation.result(Criterion.LOAD)).get().extracting(CriterionResult::outcome).isEqualTo(outcome);
+        assertThat(evaluation.status() == Status.MISSES_OBJECTIVE).isEqualTo(outcome == Outcome.MISSED);
+        assertThat(facts.analysis.exitCode()).as("not enforced").isNotEqualTo(3);
+        assertThat(Report.write(facts.analysis, folder)).content().contains("oad served ≥ " + stated + "/s");
     }
 
     @Test

@@ -11,6 +11,7 @@ import dev.longhaul.chaos.trial.ProbeWatch;
 import dev.longhaul.chaos.trial.TrialResult;
 import dev.longhaul.chaos.trial.Trials;
 import dev.longhaul.results.figure.run.FaultRow;
+import dev.longhaul.results.figure.run.RequiredFault;
 import dev.longhaul.results.figure.run.Targets;
 import dev.longhaul.results.measure.Analysis;
 import dev.longhaul.results.page.Report;
@@ -21,6 +22,7 @@ import dev.longhaul.results.record.Probe;
 import dev.longhaul.results.record.RoleRecord;
 import dev.longhaul.results.record.Run;
 import dev.longhaul.results.record.RunEvent;
+import dev.longhaul.results.record.RunHeader;
 import dev.longhaul.results.record.RunLine;
 import dev.longhaul.results.record.ServiceInstance;
 import dev.longhaul.results.record.TrialKind;
@@ -186,16 +188,56 @@ class RequiredFaultsTest {
         whole.put(TrialKind.ROLE_FAULT, 1);
         assertThat(descriptor(whole, roles).exitCode()).as("a whole plan that did not cover the rule").isEqualTo(2);
 
-        whole.put(TrialKind.ROLE_FAULT, 10);
+        whole.put(TrialKind.ROLE_FAULT, 12);
         Analysis covered = descriptor(whole, roles);
         assertThat(status(covered)).isEqualTo(Status.PROVISIONAL);
         assertThat(covered.cells().get(0).timeToLeader()).isEqualTo(narrowed.cells().get(0).timeToLeader());
-        assertPagesSay(covered, "had all 10 faults");
+        assertPagesSay(covered, "had all 10 faults", "No trial cut the link us-east-1–eu-west-1 and the link");
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void aCutLinkMissesTheRtoUnlessAThirdSiteForwards(boolean forwards) throws IOException {
+        VirtualCase spec = ProgramRun.spec(VirtualCase.Style.LEADER, "us-eu-ap", TrialKind.KILL, Plant.Symptom.REFUSAL);
+        List<RoleRecord> roles = List.of(new RoleRecord(List.of(ServiceInstance.NODE), true));
+        Map<TrialKind, Integer> plan = Map.of(TrialKind.KILL, 1, TrialKind.CUT_OFF, 1, TrialKind.ROLE_FAULT, 12);
+        Analysis analysis = withLinkFaults(run(spec, trials(spec, List.of(), roles), new TreeMap<>(plan), roles,
+                cluster -> {
+                    cluster.run(Program.of(FAILOVER));
+                    cluster.runAs(new VirtualProject(List.of(0, 1, 2), List.of()));
+                    cluster.forwards = forwards;
+                }));
+
+        List<FaultRow> cuts = analysis.cells().get(0).targets().covered().linkCuts();
+        assertThat(cuts).map(FaultRow::stopped).containsExactlyElementsOf(
+                forwards ? List.of(List.of(), List.of()) : List.of(List.of("eu-west-1"), List.of("ap-northeast-1")));
+        assertThat(cuts).allMatch(cut -> cut.writes().longest() < 7 * SECOND == forwards);
+        assertThat(status(analysis)).isEqualTo(forwards ? Status.PROVISIONAL : Status.MISSES_OBJECTIVE);
+        assertPagesSay(analysis, "had all 12 faults",
+                forwards ? "Clients must try every node" : "could not write until the heal");
+    }
+
+    @Test
+    void aNewRunWithoutItsLinkCutsGetsNoPass() {
+        VirtualCase spec = ProgramRun.spec(VirtualCase.Style.ENDPOINTS, VirtualCase.TWO_TIERS, TrialKind.KILL,
+                Plant.Symptom.REFUSAL);
+        Analysis analysis = withLinkFaults(project(Program.of(FAILOVER)));
+
+        assertThat(status(analysis)).isEqualTo(Status.UNKNOWN);
+        assertThat(analysis.cells().get(0).targets().covered().untested()).hasSize(spec.world().clients().size() - 1)
+                .allMatch(fault -> fault.scope() == RequiredFault.Scope.LINK);
+    }
+
+    private static Analysis withLinkFaults(Analysis older) {
+        RunHeader old = older.run().header();
+        return Analysis.of(older.run().withHeader(new RunHeader(old.format(), old.id(), old.startedAt(), "", old.seed(),
+                old.backend(), "", Map.of(), old.worlds(), List.of(old.systems().get(0).withLinkFaults()), old.cells(),
+                old.objectives(), Map.of(), Map.of(), old.status(), 0, 0, 0)));
     }
 
     @Test
     void aDescriptorsFollowerCanBeASinglePointOfFailure() throws IOException {
-        Analysis analysis = descriptor(Map.of(TrialKind.KILL, 1, TrialKind.ROLE_FAULT, 1),
+        Analysis analysis = descriptor(Map.of(TrialKind.KILL, 1, TrialKind.ROLE_FAULT, 3),
                 List.of(new RoleRecord(List.of(ServiceInstance.NODE), true)), 2);
 
         assertThat(status(analysis)).isEqualTo(Status.FAIL);

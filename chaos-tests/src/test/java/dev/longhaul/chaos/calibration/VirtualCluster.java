@@ -14,6 +14,7 @@ import dev.longhaul.chaos.cluster.FilledCluster;
 import dev.longhaul.chaos.cluster.RunSink;
 import dev.longhaul.chaos.fault.Effect;
 import dev.longhaul.chaos.fault.Fault;
+import dev.longhaul.chaos.fault.Target;
 import dev.longhaul.chaos.fault.Trouble;
 import dev.longhaul.chaos.workload.Workload;
 import dev.longhaul.results.record.ManualStep;
@@ -30,6 +31,7 @@ import java.util.function.IntConsumer;
 import java.util.function.LongUnaryOperator;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * A cluster in virtual time whose nodes all serve one {@link CalibrationStore}. A fault starts the planted behavior,
@@ -63,6 +65,9 @@ final class VirtualCluster extends VirtualNodes {
     /** If it is set, only a fault on the leader replaces the leader. */
     private Optional<VirtualProject> project = Optional.empty();
     private boolean harmed = true;
+    private Set<String> cutLink = Set.of();
+    /** Whether a follower passes a request to the leader while a link is cut, if the client allows that. */
+    boolean forwards = true;
 
     VirtualCluster(VirtualCase spec, RunSink sink, Consumer<String> truth) {
         super(spec, sink);
@@ -75,6 +80,11 @@ final class VirtualCluster extends VirtualNodes {
     @Override
     public Effect apply(Fault fault) {
         aimedAt = view;
+        if (fault.target() instanceof Target.Between link) {
+            cutLink = Set.of(link.first(), link.second());
+            harmed = false;
+            return new Effect(fault, List.of(), now(), now(), now(), 0, 0, "planted");
+        }
         List<Integer> hit = roles.aim(fault, view).nodes();
         if (threshold.isPresent()) {
             return disturb(fault, hit, threshold.get());
@@ -191,6 +201,7 @@ final class VirtualCluster extends VirtualNodes {
             store.heal();
         }
         isolated = Set.of();
+        cutLink = Set.of();
         advanceTo(now() + RESTART);
         for (int node : nodes) {
             if (!view.node(node).up()) {
@@ -275,5 +286,16 @@ final class VirtualCluster extends VirtualNodes {
 
     boolean isolates(int client) {
         return isolated.contains(world.clients().get(client));
+    }
+
+    /** Whether a cut link lies between a client and a node, or between that node and the leader. */
+    boolean isBehindCut(int client, int node) {
+        String site = world.nodes().get(node);
+        return Stream.of(world.clients().get(client), world.nodes().get(leader))
+                .anyMatch(other -> !other.equals(site) && cutLink.containsAll(List.of(site, other)));
+    }
+
+    boolean redirects(int node, boolean allowsForwarding) {
+        return !cutLink.isEmpty() && node != leader && !(forwards && allowsForwarding);
     }
 }

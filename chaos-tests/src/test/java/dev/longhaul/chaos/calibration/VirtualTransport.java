@@ -23,6 +23,7 @@ final class VirtualTransport implements Transport {
     private final int[] busy;
     private int poolSize = POOL_SIZE;
     private boolean ended;
+    private boolean allowsForwarding;
     private final Set<Request> open = new LinkedHashSet<>();
 
     VirtualTransport(VirtualCluster cluster, CalibrationStore store, Plant plant, int client) {
@@ -52,6 +53,11 @@ final class VirtualTransport implements Transport {
     @Override
     public void prepareForLoad(long lifetime) {
         poolSize = Integer.MAX_VALUE;
+    }
+
+    @Override
+    public void allowForwarding() {
+        allowsForwarding = true;
     }
 
     @Override
@@ -169,8 +175,10 @@ final class VirtualTransport implements Transport {
         }
 
         private void arrive() {
-            if (cluster.isolates(client)) {
+            if (cluster.isolates(client) || cluster.isBehindCut(client, node)) {
                 next = schedule(POLL, this::arrive);
+            } else if (!(call instanceof Call.Status) && cluster.redirects(node, allowsForwarding)) {
+                respond(Answer.Kind.NOT_LEADER, store.latest(""));
             } else if (call instanceof Call.Status) {
                 // A status request must not supply the pool with a connection that the store would have failed.
                 keepAlive &= !fresh || plant.behavior() != Behavior.NEW_CONNECTIONS_DOWN

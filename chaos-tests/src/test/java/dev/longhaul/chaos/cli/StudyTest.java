@@ -47,7 +47,7 @@ class StudyTest {
         assertThat(run.worlds().get(0).sources().get("local")).contains("assumed");
         assertThat(run.workload().rate()).isEqualTo(21);
         assertThat(run.workload().mix()).isEqualTo(Mix.ofPuts(1 / 21.0, 0));
-        assertThat(run.objectives()).isEqualTo(Map.of("rto", 30_000_000_000L, "rpo", 0L));
+        assertThat(run.objectives()).isEqualTo(Map.of("rto", 30_000_000_000L, "rpo", 0L, "load", 42L));
         assertThat(run.systems()).extracting(SystemChoice::name).containsExactly("openbao-on-raft",
                 "openbao-on-raft-short-timeouts", "openbao-on-postgresql");
         assertThat(run.command()).isEqualTo("longhaul run -Dstudy=" + file + " -Dseed=1");
@@ -83,7 +83,7 @@ class StudyTest {
 
         assertThat(read(Map.of()).systems()).extracting(SystemChoice::name).containsExactly("candidate-1", "zurich",
                 "candidate-3");
-        assertThat(new PlanText(read(Map.of())).whole()).contains("Москва 1", "Objectives: rpo 0, rto 30s");
+        assertThat(new PlanText(read(Map.of())).whole()).contains("Москва 1", "Objectives: load 40, rpo 0, rto 30s");
         assertThat(Main.line().execute("decision", file.toString(), "--plan")).isZero();
     }
 

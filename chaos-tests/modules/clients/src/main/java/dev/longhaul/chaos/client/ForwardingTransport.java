@@ -57,6 +57,11 @@ public abstract class ForwardingTransport implements Transport {
     }
 
     @Override
+    public void allowForwarding() {
+        next.allowForwarding();
+    }
+
+    @Override
     public void prepareForLoad(long lifetime) {
         next.prepareForLoad(lifetime);
     }

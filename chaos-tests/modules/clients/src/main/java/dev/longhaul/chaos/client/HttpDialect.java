@@ -14,4 +14,8 @@ public interface HttpDialect {
 
     /** What the node's response to that says. The response is released afterwards. */
     Answer answer(Call call, int node, FullHttpResponse response);
+
+    /** See {@link Transport#allowForwarding}. */
+    default void allowForwarding() {
+    }
 }

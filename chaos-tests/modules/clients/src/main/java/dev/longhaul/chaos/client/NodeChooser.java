@@ -1,5 +1,6 @@
 package dev.longhaul.chaos.client;
 
+import java.util.List;
 import java.util.function.IntPredicate;
 
 /** Which node a client asks, and how it finds another one. Lives on the client's thread. */
@@ -19,12 +20,17 @@ public interface NodeChooser {
             Runnable found) {
         LoadSite.ClientSite mine = site.clients().get(client);
         if (mine.fixed()) {
-            return new EndpointAim(mine.nearest(), mine.balancer(), new RecordedTransport(transport, site, client),
-                    "endpoint-check-" + client, search.interval());
+            return among(mine.nearest(), site, client, transport, search.interval());
         }
         return site.stay().isPresent()
                 ? new NearestAim(transport, mine, site.leaderless(), site.staysWhileHealthy(), found)
                 : new LeaderAim(transport, mine, search, found);
+    }
+
+    /** Returns a chooser that tries these nodes in turn. See {@link Search#interval}. */
+    static NodeChooser among(List<Integer> nodes, LoadSite site, int client, Transport transport, long interval) {
+        return new EndpointAim(nodes, site.clients().get(client).balancer(),
+                new RecordedTransport(transport, site, client), "endpoint-check-" + client, interval);
     }
 
     /** Begins to look for a node. */

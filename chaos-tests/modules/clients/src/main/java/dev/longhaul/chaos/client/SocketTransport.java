@@ -16,9 +16,11 @@ final class SocketTransport extends EventLoopTransport {
     private static final int CONNECT_MILLIS = 1000;
 
     private final List<ConnectionPool> pools = new ArrayList<>();
+    private final HttpDialect dialect;
 
-    private SocketTransport(Wires wires) {
+    private SocketTransport(Wires wires, HttpDialect dialect) {
         super(wires);
+        this.dialect = dialect;
     }
 
     /** Transports over these wires; the dialect is that of all of them. */
@@ -28,7 +30,7 @@ final class SocketTransport extends EventLoopTransport {
                 .option(ChannelOption.TCP_NODELAY, true)
                 .option(ChannelOption.CONNECT_TIMEOUT_MILLIS, CONNECT_MILLIS);
         return (client, idleLost) -> {
-            SocketTransport transport = new SocketTransport(wires);
+            SocketTransport transport = new SocketTransport(wires, dialect);
             HttpStack stack = new HttpStack(dialect, trust);
             List<InetSocketAddress> nodes = wires.addresses().get(client);
             IntStream.range(0, nodes.size()).forEach(node -> transport.pools.add(new ConnectionPool(bootstrap,
@@ -62,6 +64,11 @@ final class SocketTransport extends EventLoopTransport {
     @Override
     public void closeIdle(int node) {
         pools.get(node).closeIdle();
+    }
+
+    @Override
+    public void allowForwarding() {
+        dialect.allowForwarding();
     }
 
     @Override

@@ -47,6 +47,10 @@ public interface Transport {
     default void closeIdle(int node) {
     }
 
+    /** From now on, omits what keeps a node from forwarding requests to the leader. */
+    default void allowForwarding() {
+    }
+
     /** Raises the connection limit for a high rate, and closes connections older than {@code lifetime} nanoseconds. */
     default void prepareForLoad(long lifetime) {
     }

@@ -92,6 +92,12 @@ public record Mix(Map<Share, Double> shares) {
         return shares.getOrDefault(share, 0.0);
     }
 
+    /** Returns the share of the operations that write, from 0 to 1. */
+    public double writeShare() {
+        double writes = shares.keySet().stream().filter(Share::writes).mapToDouble(shares::get).sum();
+        return writes / shares.values().stream().mapToDouble(Double::doubleValue).sum();
+    }
+
     /** Whether anything in it would change a key. */
     public boolean writes() {
         return shares.keySet().stream().anyMatch(Share::writes);

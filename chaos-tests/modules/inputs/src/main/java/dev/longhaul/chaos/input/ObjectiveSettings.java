@@ -16,6 +16,10 @@ public final class ObjectiveSettings {
             .help("Minimum requests per second of the application's mix, in the Throughput suite.");
     static final Setting<Long> LATENCY = objective("latency", "TIME", Parsers::duration)
             .help("Maximum p99 latency of each operation from each region, in the Operations or Throughput suite.");
+    public static final Setting<Long> LOAD = objective("load", "N", Parsers.whole(1, MAX_OBJECTIVE))
+            .help("Requests per second, from all sites together, that a product must "
+                    + "[carry](../explanation/probes.md#sustained-load). A study's `load` sets it.");
+
     private static final String TUNING_DEFAULT = " The default applies only to built-in or simulated nodes, and"
             + " only without `-Dobjective.rto`.";
     static final List<Setting<Long>> ALL = withFigures(
@@ -31,7 +35,7 @@ public final class ObjectiveSettings {
             objective("writeFactor", "N", Parsers.whole(1, MAX_OBJECTIVE)).shownDefault("3")
                     .help("Maximum write latency, relative to the fastest write that the network allows. For example, "
                             + "`3` lets writes take three times that long." + TUNING_DEFAULT),
-            THROUGHPUT, LATENCY,
+            THROUGHPUT, LATENCY, LOAD,
             objective("rto", "TIME", Parsers::durationOrZero).shownDefault("60s")
                     .help("Recovery time objective: the longest acceptable downtime."),
             objective("rpo", "TIME", Parsers::durationOrZero).shownDefault("0")
@@ -41,8 +45,8 @@ public final class ObjectiveSettings {
                     .help("How long a revoked token or a replaced secret may still be accepted."),
             objective("enforce", "on/off", (name, text) -> Choices.isOn(name, text) ? 1L : 0L)
                     .shownDefault("off")
-                    .help("With `on`, the RTO, RPO and revocation objectives decide the exit code, and the RTO "
-                            + "must hold for the loss of each site."));
+                    .help("With `on`, the RTO, RPO, revocation and load objectives decide the exit code, and the "
+                            + "RTO must hold for the loss of each site."));
 
     private ObjectiveSettings() {
     }

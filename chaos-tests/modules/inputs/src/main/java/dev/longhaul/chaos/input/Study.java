@@ -90,6 +90,10 @@ public final class Study {
                     Settings.OBJECTIVES.stream().map(one -> one.name().substring(prefix)).toArray(String[]::new));
             Settings.OBJECTIVES.forEach(one -> fill(values, one, objectives, one.name().substring(prefix)));
         }
+        long requests = load().map(load -> (long) Math.ceil(load.reads() + load.writes())).orElse(0L);
+        if (requests > 0 && !values.has(ObjectiveSettings.LOAD)) {
+            values.set(ObjectiveSettings.LOAD, Long.toString(Math.min(requests, ObjectiveSettings.MAX_OBJECTIVE)));
+        }
     }
 
     private static void fill(SettingValues values, Setting<?> setting, Fields source, String key) {

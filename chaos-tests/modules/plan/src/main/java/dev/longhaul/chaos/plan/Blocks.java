@@ -4,6 +4,7 @@ import dev.longhaul.chaos.input.Settings;
 import dev.longhaul.chaos.plan.Block.Step;
 import dev.longhaul.chaos.plan.Plan.CellPlan;
 import dev.longhaul.chaos.trial.FaultPlan;
+import dev.longhaul.chaos.trial.RoleFaults;
 import dev.longhaul.chaos.trial.ServiceFaultTrial;
 import dev.longhaul.chaos.trial.TrialType;
 import dev.longhaul.chaos.trial.TrialType.Stage;
@@ -163,7 +164,10 @@ final class Blocks {
         }
         if (type.stage() == Stage.ROLE_FAULT
                 || type.stage() == Stage.FAILOVER && trials.traits().faultsServices() && !hitsOnlyLeaders) {
-            return new Step(type, ordinal, "", ServiceFaultTrial.estimate(trials, type.kind(), ordinal));
+            String region = type.stage() == Stage.ROLE_FAULT && !trials.traits().faultsServices()
+                    ? new RoleFaults(trials).leaderRegion(ordinal).filter(regions::contains).orElse("")
+                    : "";
+            return new Step(type, ordinal, region, ServiceFaultTrial.estimate(trials, type.kind(), ordinal));
         }
         // The seed decides which regions get the remainder, so that pooled runs are balanced too.
         String region = type.stage() == Stage.FAILOVER && !regions.isEmpty()

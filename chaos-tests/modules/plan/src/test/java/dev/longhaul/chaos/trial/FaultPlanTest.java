@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.longhaul.chaos.container.EngineException;
 import dev.longhaul.chaos.container.compose.ComposeCli;
 import dev.longhaul.chaos.input.RunProperties;
+import dev.longhaul.chaos.plan.Block;
 import dev.longhaul.chaos.plan.Block.Step;
 import dev.longhaul.chaos.plan.Phase;
 import dev.longhaul.chaos.plan.Plan;
@@ -58,12 +59,13 @@ class FaultPlanTest {
     void aProjectGetsEachRoleOnceAndItsUnreplicatedServicesEarly() {
         List<String> faults = faults(decision(BARBICAN));
 
-        assertThat(faults).hasSize(18).doesNotHaveDuplicates()
+        assertThat(faults).hasSize(20).doesNotHaveDuplicates()
                 .as("only barbican1 creates the schema")
                 .startsWith("loss us-east-1", "kill barbican1", "partition barbican1", "kill the leader")
                 .contains("loss eu-west-1", "partition eu-west-1", "kill one of barbican2/barbican3",
                         "partition one of etcd1/etcd2/etcd3", "kill one of haproxy1/haproxy2/haproxy3")
-                .endsWith("kill a follower", "partition a follower");
+                .endsWith("kill a follower", "partition a follower", "partition the link us-east-1–eu-west-1",
+                        "partition the link us-east-1–ap-northeast-1");
     }
 
     @Test
@@ -91,18 +93,26 @@ class FaultPlanTest {
     @Test
     void theShardsTogetherHaveEveryFaultAndTheLossOfTheLeadersRegion() {
         assertThat(Stream.of("shard=1/2", "shard=2/2").flatMap(shard -> faults(decision(BARBICAN, shard)).stream()))
-                .hasSize(19).containsAll(faults(decision(BARBICAN))).contains("loss the leader");
+                .hasSize(21).containsAll(faults(decision(BARBICAN))).contains("loss the leader");
     }
 
     @Test
     void aDescriptorGetsWhatItsFailoversLeaveOut() {
-        assertThat(faults(decision("systems=etcd"))).containsExactly("kill a follower", "partition a follower");
-        assertThat(faults(Plan.of(properties("systems=etcd").run(1)))).hasSize(5).contains("loss us-east-1",
+        assertThat(faults(decision("systems=etcd"))).containsExactly("partition the link us-east-1–eu-west-1",
+                "partition the link us-east-1–ap-northeast-1", "kill a follower", "partition a follower");
+        assertThat(faults(Plan.of(properties("systems=etcd").run(1)))).hasSize(7).contains("loss us-east-1",
                 "loss eu-west-1", "loss ap-northeast-1");
         assertThat(faults(decision("systems=galera"))).isEmpty();
-        assertThat(faults(decision("systems=openbao-patroni-strict"))).hasSize(14).doesNotContain("loss us-east-1")
+        assertThat(faults(decision("systems=openbao-patroni-strict"))).hasSize(16).doesNotContain("loss us-east-1")
                 .contains("kill patroni-1", "partition one of patroni-2/patroni-3", "loss eu-west-1",
                         "partition ap-northeast-1", "kill one of etcd-1/etcd-2/etcd-3");
+    }
+
+    @Test
+    void aLinkIsCutWithTheLeaderAtOneEnd() {
+        assertThat(Phase.real(decision("systems=etcd")).get(0).blocks()).flatMap(Block::steps)
+                .filteredOn(step -> step.is(TrialType.Stage.ROLE_FAULT)).map(Step::region)
+                .containsExactly("us-east-1", "us-east-1", "", "");
     }
 
     @ParameterizedTest

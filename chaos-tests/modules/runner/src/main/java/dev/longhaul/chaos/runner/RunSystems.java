@@ -91,8 +91,9 @@ public final class RunSystems {
                 imitated(system);
             } else {
                 system.described().ifPresentOrElse(other -> described(other, system.timeouts()), this::own);
-                records.add(records.remove(records.size() - 1).withCompanions(companions(system, config.worlds()))
-                        .withRoles(system.roles()));
+                SystemRecord placed = records.remove(records.size() - 1)
+                        .withCompanions(companions(system, config.worlds())).withRoles(system.roles());
+                records.add(system.roles().isEmpty() ? placed : placed.withLinkFaults());
             }
             system.fill().ifPresent(fill -> filled(system, fill, config.worlds()));
         }

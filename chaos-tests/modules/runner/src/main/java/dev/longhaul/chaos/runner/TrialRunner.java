@@ -24,6 +24,7 @@ import dev.longhaul.results.figure.statistics.Span;
 import dev.longhaul.results.record.Cell;
 import dev.longhaul.results.record.Measurement;
 import dev.longhaul.results.record.Measurement.SustainedLoad;
+import dev.longhaul.results.record.Measurement.SustainedLoad.Attempt;
 import dev.longhaul.results.record.RunEvent;
 import dev.longhaul.results.record.TrialCause;
 import dev.longhaul.results.record.TrialKind;
@@ -152,7 +153,7 @@ final class TrialRunner {
         if (step.is(Stage.START)) {
             return true;
         }
-        if (LoadLevel.choices(trials).size() > 1 && backlog.load().isEmpty() && !searchLoad(step.priority())) {
+        if (LoadSearch.isNeeded(trials) && backlog.load().isEmpty() && !searchLoad(step.priority())) {
             return false;
         }
         trials = backlog.load().orElse(trials);
@@ -196,7 +197,7 @@ final class TrialRunner {
         if (!LoadLevel.of(trials).equals(new LoadLevel(found.probeRate(), found.clientRate()))) {
             log.loweredLoad(found);
         }
-        return found.limit().isEmpty() && placeCompanions();
+        return found.limit().isEmpty() && found.stated().stream().allMatch(Attempt::sustained) && placeCompanions();
     }
 
     /** Runs one trial, and returns whether the cluster is fit for another. */

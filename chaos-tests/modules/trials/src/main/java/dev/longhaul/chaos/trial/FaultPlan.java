@@ -16,6 +16,7 @@ import dev.longhaul.results.record.TrialKind;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.IntStream;
 
 /** Turns the {@link FaultStandard} into the targets of a product's trials. A trial's ordinal selects its target. */
@@ -127,11 +128,18 @@ public final class FaultPlan {
         }
         int round = Math.max(0, ordinal) / targets(kind).size();
         return switch (fault.scope()) {
+            case LINK -> link(fault.link(), leaders.stream().map(cluster.world().nodes()::get).findFirst());
             case REGION -> new Target.Region(fault.region());
             case SINGLE, ROLE -> Target.of(fault.members().get(round % fault.members().size()));
             case FOLLOWER -> Target.of(steadiestFollower(fault.members(), cluster));
             case LEADER -> Target.LEADER;
         };
+    }
+
+    /** The link starts at the leader's site, which may differ from the planned one. */
+    private static Target link(List<String> planned, Optional<String> leader) {
+        String from = leader.orElse(planned.get(0));
+        return Target.between(from, from.equals(planned.get(1)) ? planned.get(0) : planned.get(1));
     }
 
     /**

@@ -3,6 +3,8 @@ package dev.longhaul.chaos.trial;
 import dev.longhaul.chaos.client.CpuTicks;
 import dev.longhaul.chaos.client.Load;
 import dev.longhaul.chaos.cluster.Cluster;
+import dev.longhaul.chaos.input.ClientChoices;
+import dev.longhaul.chaos.input.ObjectiveSettings;
 import dev.longhaul.chaos.workload.LoadReport;
 import dev.longhaul.chaos.workload.LoadReport.ClientReport;
 import dev.longhaul.chaos.workload.Workload;
@@ -40,6 +42,8 @@ public final class LoadSearch {
     private static final long MAX_MOVE = 120 * Trials.SECOND;
     /** Like those of the probes, the writes rarely meet on one key. */
     private static final int KEYS = 1000;
+    /** Of each region. At a higher rate, a distant client's 64 connections could be the limit. */
+    private static final double MAX_STATED_RATE = 100;
     private static final String READ_PREFIX = "load-read-";
 
     private final Cluster cluster;
@@ -55,7 +59,14 @@ public final class LoadSearch {
 
     /** Returns the nanoseconds of a search in which the default load is sustained; 0 if there is no search. */
     public static long estimate(Trials trials) {
-        return LoadLevel.choices(trials).size() == 1 ? 0 : 2 * (trials.move() + FIRST_WINDOW);
+        return isNeeded(trials) ? 2 * (trials.move() + FIRST_WINDOW) : 0;
+    }
+
+    /** Returns whether Longhaul may lower the load, or must check the user's. */
+    public static boolean isNeeded(Trials trials) {
+        boolean checks = trials.settings().has(ObjectiveSettings.LOAD) && ClientChoices.mayAdapt(trials.settings())
+                && !trials.isBuiltIn() && trials.probeRate() > 0;
+        return checks || LoadLevel.choices(trials).size() > 1;
     }
 
     /**
@@ -101,7 +112,20 @@ public final class LoadSearch {
         }
         return new SustainedLoad(begun, cluster.id(), "", cell,
                 leader.isPresent() ? cluster.world().nodes().get(leader.getAsInt()) : "", chosen.probeRate(),
-                chosen.clientRate(), List.copyOf(attempts));
+                chosen.clientRate(), List.copyOf(attempts), tryStatedLoad());
+    }
+
+    /** The search adds headroom and writes, so only an attempt at the user's own load can count against a product. */
+    private List<Attempt> tryStatedLoad() {
+        long rate = trials.settings().find(ObjectiveSettings.LOAD).orElse(0L);
+        double each = (double) rate / cluster.world().clients().size();
+        boolean shown = attempts.stream().anyMatch(one -> one.sustained() && one.rate() >= rate);
+        if (rate == 0 || shown || each > MAX_STATED_RATE || !writeKeyToRead(DRAIN_RATE, MAX_DRAIN)) {
+            return List.of();
+        }
+        double writes = each * trials.workload().mix().writeShare();
+        long window = Math.max(MIN_WINDOW, (long) (MIN_REQUESTS_PER_REGION * Trials.SECOND / each));
+        return List.of(attempt(rate, Math.max(DRAIN_RATE, writes), Math.max(DRAIN_RATE, each - writes), window));
     }
 
     /** The search runs alone. If the host's CPUs were its limit, all clusters together can have only that load. */
@@ -137,24 +161,32 @@ public final class LoadSearch {
         return HEADROOM * level.requestRate() * cluster.world().clients().size();
     }
 
-    /** After the warm-up, a system that keeps up answers as many requests as arrive, however long each takes. */
     private boolean sustains(LoadLevel level, long window) {
         double rate = HEADROOM * level.requestRate() / 2;
-        try (Load writes = cluster.start(requests(rate, true, KEYS, "load" + attempts.size() + "-"));
-                Load reads = cluster.start(requests(rate, false, 1, READ_PREFIX))) {
+        attempts.add(attempt(total(level), rate, rate, window));
+        return attempts.get(attempts.size() - 1).sustained();
+    }
+
+    /**
+     * After the warm-up, a system that keeps up answers as many requests as arrive, however long each takes.
+     *
+     * @param writeRate of each region, like {@code readRate}
+     */
+    private Attempt attempt(double total, double writeRate, double readRate, long window) {
+        try (Load writes = cluster.start(requests(writeRate, true, KEYS, "load" + attempts.size() + "-"));
+                Load reads = cluster.start(requests(readRate, false, 1, READ_PREFIX))) {
             cluster.await(cluster.now() + window, view -> writes.everyClientAcknowledgedSince(0));
             cluster.advanceTo(cluster.now() + window / 2);
             List<LoadReport> before = List.of(writes.report(), reads.report());
             CpuTicks ticks = cpu.get();
             cluster.advanceTo(cluster.now() + window);
             List<LoadReport> after = List.of(writes.report(), reads.report());
-            attempts.add(attempt(level, before, after, isBusy(cpu.get().since(ticks))));
+            return attempt(total, before, after, isBusy(cpu.get().since(ticks)));
         }
-        return attempts.get(attempts.size() - 1).sustained();
     }
 
     /** A region's own server can be overloaded while the total looks healthy. */
-    private Attempt attempt(LoadLevel level, List<LoadReport> before, List<LoadReport> after, boolean busy) {
+    private Attempt attempt(double total, List<LoadReport> before, List<LoadReport> after, boolean busy) {
         long allSent = 0;
         long allServed = 0;
         List<String> lagging = new ArrayList<>();
@@ -168,7 +200,7 @@ public final class LoadSearch {
             allSent += sent;
             allServed += served;
         }
-        return new Attempt(total(level), allSent, allServed, busy, lagging);
+        return new Attempt(total, allSent, allServed, busy, lagging);
     }
 
     private static long sum(List<LoadReport> reports, String region, ToLongFunction<ClientReport> count) {

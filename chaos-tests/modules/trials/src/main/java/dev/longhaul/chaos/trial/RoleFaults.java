@@ -26,15 +26,31 @@ public final class RoleFaults {
         standard = FaultPlan.standard(trials);
     }
 
-    /** Returns the required faults of a descriptor. Those that its failovers should cover come last. */
+    /**
+     * Returns the required faults of a descriptor. Those that its failovers should cover come last. A Compose project's
+     * own trials cover all but the links.
+     */
     List<RequiredFault> all() {
+        if (trials.traits().faultsServices()) {
+            return standard.links();
+        }
         if (onlySites()) {
             return standard.siteLosses();
         }
         List<Hit> some = failovers(false);
         List<Hit> all = failovers(true);
-        return standard.faults().stream().sorted(Comparator.comparing((RequiredFault one) -> one.isCoveredBy(some))
+        return required().sorted(Comparator.comparing((RequiredFault one) -> one.isCoveredBy(some))
                 .thenComparing(one -> one.isCoveredBy(all))).toList();
+    }
+
+    private Stream<RequiredFault> required() {
+        return Stream.concat(standard.links().stream(), standard.faults().stream());
+    }
+
+    /** Returns where the role fault with this ordinal needs the leader; empty if it may be anywhere. */
+    public Optional<String> leaderRegion(int ordinal) {
+        List<RequiredFault> all = all();
+        return all.get(ordinal % all.size()).link().stream().findFirst();
     }
 
     /** The built-in node and a short run need no more than an enforced RTO does. */
@@ -47,7 +63,7 @@ public final class RoleFaults {
     /** Returns how many role faults a descriptor needs beside its failovers. */
     int count(boolean losesRegions) {
         List<Hit> hits = failovers(losesRegions);
-        return (int) standard.faults().stream().filter(one -> !one.isCoveredBy(hits)).count();
+        return (int) required().filter(one -> !one.isCoveredBy(hits)).count();
     }
 
     /** Returns how many failovers of a kind it takes to hit all that {@link #count} leaves to them. */

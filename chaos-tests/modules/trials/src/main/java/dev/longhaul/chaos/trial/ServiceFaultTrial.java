@@ -1,5 +1,6 @@
 package dev.longhaul.chaos.trial;
 
+import dev.longhaul.chaos.client.probe.Probes;
 import dev.longhaul.chaos.cluster.Cluster;
 import dev.longhaul.chaos.cluster.ClusterView;
 import dev.longhaul.chaos.fault.Fault;
@@ -11,6 +12,7 @@ import dev.longhaul.chaos.random.Streams;
 import dev.longhaul.chaos.trial.TrialType.Configuration;
 import dev.longhaul.chaos.trial.TrialType.Stage;
 import dev.longhaul.results.figure.run.RequiredFault;
+import dev.longhaul.results.figure.run.Targets;
 import dev.longhaul.results.record.FaultRecord;
 import dev.longhaul.results.record.ManualStep;
 import dev.longhaul.results.record.TrialKind;
@@ -44,10 +46,16 @@ public record ServiceFaultTrial(TrialKind kind, Function<Target, Fault> fault, T
         RunConfig config = configuration.config();
         SystemChoice system = configuration.system();
         if (!config.get(Settings.LOAD) || !TrialType.Need.CLIENTS.isMet(configuration)
-                || system.traits().faultsServices() || config.installation().isPresent()) {
+                || config.installation().isPresent()) {
             return 0;
         }
         RoleFaults required = new RoleFaults(configuration.trials());
+        if (system.traits().faultsServices()) {
+            int partitions = configuration.trials().targets(TrialKind.CUT_OFF);
+            boolean whole = config.faults().containsAll(Targets.KINDS)
+                    && config.trials().orElse(partitions) >= partitions;
+            return whole ? required.all().size() : 0;
+        }
         boolean losesRegions = config.faults().contains(TrialKind.REGION_LOSS);
         boolean mayLoseRegions = losesRegions || !config.values().has(Settings.FAULTS);
         if (required.onlySites()) {
@@ -96,9 +104,14 @@ public record ServiceFaultTrial(TrialKind kind, Function<Target, Fault> fault, T
         try {
             if (steps.warmForFaults(trials.workload().withKeyPrefix(name + "-"))) {
                 Target target = new FaultPlan(trials).resolve(kind, index, cluster);
+                boolean cutsLink = target instanceof Target.Between;
+                if (cutsLink) {
+                    cluster.runningProbes().ifPresent(Probes::tryEveryNode);
+                }
                 Optional<ActiveFault> active = steps.inject(fault.apply(target));
-                boolean attended = active.isEmpty() || attend(cluster, steps, active.get());
-                active.ifPresent(one -> hold(cluster, steps, one));
+                // No operator would fail over while the leader serves.
+                boolean attended = active.isEmpty() || !cutsLink && attend(cluster, steps, active.get());
+                active.ifPresent(one -> hold(cluster, steps, one, cutsLink ? linkLimit() : trials.faultLimit()));
                 steps.end();
                 if (steps.healing().heal()) {
                     if (attended) {
@@ -127,11 +140,17 @@ public record ServiceFaultTrial(TrialKind kind, Function<Target, Fault> fault, T
         return !needless;
     }
 
-    private void hold(Cluster cluster, TrialSteps steps, ActiveFault active) {
+    /** The cut of a link needs no failover, so a site that still waits after the hold and the RTO waits for the heal. */
+    private long linkLimit() {
+        return Math.max(hold(trials) + MIN_HOLD, trials.rtoWait());
+    }
+
+    private void hold(Cluster cluster, TrialSteps steps, ActiveFault active, long limit) {
         long begun = steps.windowBegin();
+        cluster.activity().awaits("the service to return while the fault lasts", begun + limit);
         long held = begun + hold(trials);
         cluster.advanceTo(Math.max(cluster.now(), held));
-        long deadline = begun + trials.faultLimit();
+        long deadline = begun + limit;
         Predicate<ClusterView> served = served(cluster, steps, active, held);
         if (!cluster.await(deadline, served) && !cluster.await(active.extend(deadline), served)) {
             steps.readiness().censored();

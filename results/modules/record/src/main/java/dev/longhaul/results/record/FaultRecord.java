@@ -54,8 +54,13 @@ public record FaultRecord(long t, String cluster, String trial, String kind, Str
                 .anyMatch(node -> !nodes.contains(node) && regions.get(node).equals(client));
         boolean withClients = between.isEmpty()
                 ? nature().cutsOffClients(nodes.size())
-                : nature().cuts() && !splitsItsNodes(regions);
+                : nature().cuts() && !splitsItsNodes(regions) && !sparesSomeNode(regions);
         return withClients && inside && !outside;
+    }
+
+    /** The clients at both ends of a link still reach a node in a third site. */
+    private boolean sparesSomeNode(List<String> regions) {
+        return regions.stream().anyMatch(region -> between.stream().noneMatch(side -> side.contains(region)));
     }
 
     /** Whether the fault runs between sites of its own {@link #nodes}, instead of isolating them as one group. */

@@ -165,9 +165,11 @@ public sealed interface Measurement extends RunLine {
      * @param probeRate of each region, as {@code -Dprobe.rate} counts it
      * @param clientRate of each region
      * @param attempts in the order in which they ran
+     * @param stated the attempt at the load of the user's objective; empty unless that needed one of its own
      */
     record SustainedLoad(long t, String cluster, String trial, Cell cell, String leader, double probeRate,
-            double clientRate, List<Attempt> attempts) implements Measurement {
+            double clientRate, List<Attempt> attempts,
+            @JsonInclude(JsonInclude.Include.NON_EMPTY) List<Attempt> stated) implements Measurement {
         private static final double MOSTLY_SERVED = 0.5;
 
         /**
@@ -192,6 +194,12 @@ public sealed interface Measurement extends RunLine {
             private double share() {
                 return (double) served / Math.max(1, sent);
             }
+        }
+
+        /** A search without an attempt at a stated load. */
+        public SustainedLoad(long t, String cluster, String trial, Cell cell, String leader, double probeRate,
+                double clientRate, List<Attempt> attempts) {
+            this(t, cluster, trial, cell, leader, probeRate, clientRate, attempts, List.of());
         }
 
         /** Returns the attempt that limited the load; empty if the trials had the default load. */

@@ -67,10 +67,14 @@ public final class OlderLines {
                     older.putIfAbsent("statuses", older.objectNode());
                 } else if (older.path("type").asText().equals("injection")) {
                     older.putIfAbsent("winner", older.textNode("unknown"));
+                } else if (older.path("type").asText().equals("sustained_load")) {
+                    older.putIfAbsent("stated", older.arrayNode());
                 }
-                for (JsonNode attempt : older.path("attempts")) {
-                    if (attempt instanceof ObjectNode keys) {
-                        keys.putIfAbsent("lagging", keys.arrayNode());
+                for (String attempts : List.of("attempts", "stated")) {
+                    for (JsonNode attempt : older.path(attempts)) {
+                        if (attempt instanceof ObjectNode keys) {
+                            keys.putIfAbsent("lagging", keys.arrayNode());
+                        }
                     }
                 }
             } else if (!older.has(LostRegion.FIELD)) {
@@ -209,6 +213,7 @@ public final class OlderLines {
             older.putIfAbsent("services", older.arrayNode());
             older.putIfAbsent("companions", older.arrayNode());
             older.putIfAbsent("roles", older.arrayNode());
+            older.putIfAbsent("link_faults", older.booleanNode(false));
             older.putIfAbsent("fill", older.nullNode());
             older.putIfAbsent("routing", older.nullNode());
             older.putIfAbsent("category", older.textNode(OlderCategories.of(older.path("name").asText())));

@@ -109,6 +109,9 @@ final class Criteria {
                     ? Optional.of(applied(service(objective, confidence, cell, chosen), cell))
                     : Optional.empty();
         }
+        if (objective == Criterion.LOAD) {
+            return chosen ? LoadRule.of(analysis.run(), cell, goals) : Optional.empty();
+        }
         Optional<CriterionResult> found = tuning(measured, objective, figures);
         if (chosen) {
             long limit = run.objectives().get(objective.key());

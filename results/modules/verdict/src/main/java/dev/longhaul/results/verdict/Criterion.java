@@ -41,6 +41,8 @@ public enum Criterion {
     RPO("rpo", Role.SERVICE_OBJECTIVE, null, Needs.FAULTS),
     REVOCATION("revocation", Role.SERVICE_OBJECTIVE, null,
             new Needs(TrialKind.WITHDRAWAL::equals, "the Revocation suite")),
+    /** Like a service objective, it is enforced only with {@code -Dobjective.enforce=on}. */
+    LOAD("load", Role.TUNING_OBJECTIVE, Metric.SERVED_LOAD),
     SPURIOUS_ELECTIONS("spuriousPerDay", Role.TUNING_OBJECTIVE, Metric.SPURIOUS_PER_DAY,
             new Needs(kind -> kind != TrialKind.COLD_START && !kind.movesData() && !kind.measuresApplication(),
                     "the ElectionFrequency suite")),

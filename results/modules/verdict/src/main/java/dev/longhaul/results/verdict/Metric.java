@@ -31,6 +31,8 @@ public enum Metric {
     SINGLE_POINTS,
     /** Requests per second of the application's mix. The limit is a minimum. */
     THROUGHPUT,
+    /** Requests per second that a product served with its leader in the worst region. The limit is a minimum. */
+    SERVED_LOAD,
     /** The p99 of the slowest operation from the slowest region, in nanoseconds. */
     OPERATION_LATENCY
 }

@@ -17,6 +17,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 
 /**
  * Sends the probes of one region. It chooses nodes as the workload's {@link Client} does and follows redirects, but it
@@ -35,10 +36,11 @@ final class ProbeClient {
     private final LoadSite.ClientSite mine;
     private final Probes.Plan plan;
     private final Transport transport;
-    private final NodeChooser chooser;
     private final Set<Request> waiting = new LinkedHashSet<>();
     /** For each node, when the latest write that it acknowledged was sent. */
     private final long[] lastWritten;
+    private NodeChooser chooser;
+    private boolean followsRedirects;
     private boolean closed;
 
     /** @param reason why the request failed, if the answer is not the expected one */
@@ -51,12 +53,39 @@ final class ProbeClient {
         mine = site.clients().get(number);
         lastWritten = new long[mine.distances().size()];
         transport = transports.of(number, node -> {});
+        useUsualNodes();
+    }
+
+    private void useUsualNodes() {
         // Each node gets a status request about once per interval.
         long pause = Math.max(Scouts.PAUSE, plan.interval() / (lastWritten.length + 1));
         chooser = NodeChooser.of(site, number, transport,
                 new NodeChooser.Search(pause, Math.min(LeaderAim.AVOID, plan.interval() / 2), node -> false,
                         plan.interval()),
                 this::sendWaiting);
+        followsRedirects = !mine.fixed();
+    }
+
+    /** Undoes {@link #tryEveryNode}, because a follower's answer need not show whether a write was lost. */
+    void stopTryingEveryNode() {
+        if (!followsRedirects && !mine.fixed()) {
+            chooser.stop();
+            useUsualNodes();
+            chooser.start();
+        }
+    }
+
+    /** Begins with the present node. A client with endpoints of its own keeps them. */
+    void tryEveryNode() {
+        if (followsRedirects) {
+            List<Integer> nodes = Stream.concat(Stream.of(chooser.node()), mine.nearest().stream())
+                    .filter(node -> node != Belief.NOBODY).distinct().toList();
+            chooser.stop();
+            chooser = NodeChooser.among(nodes, site, number, transport, plan.interval());
+            followsRedirects = false;
+            transport.allowForwarding();
+            sendWaiting();
+        }
     }
 
     void start() {
@@ -176,7 +205,7 @@ final class ProbeClient {
             if (answer.ofTheKey()) {
                 lastWritten[node] = writes() ? Math.max(lastWritten[node], sent) : lastWritten[node];
                 chooser.served(node);
-            } else if (answer.kind() == Answer.Kind.NOT_LEADER && !mine.fixed()) {
+            } else if (answer.kind() == Answer.Kind.NOT_LEADER && followsRedirects) {
                 explain(reason(answer));
                 redirect(answer);
                 return;

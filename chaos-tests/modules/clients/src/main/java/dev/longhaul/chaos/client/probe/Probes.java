@@ -190,6 +190,14 @@ public final class Probes {
         series.stream().filter(one -> regions.test(one.region())).forEach(one -> one.accelerate(factor));
     }
 
+    /**
+     * Makes the clients try every node, and lets nodes forward their requests, until the next read-back. A client that
+     * knew only the leader would fail behind a cut link where a good application does not.
+     */
+    public void tryEveryNode() {
+        thread.execute(() -> clients.forEach(ProbeClient::tryEveryNode));
+    }
+
     /** Makes a client send further probes to one node, whoever leads, until {@link #leaveOldLeader}. */
     public void stayWithOldLeader(int client, int node) {
         thread.execute(() -> {
@@ -285,6 +293,7 @@ public final class Probes {
     }
 
     private CompletableFuture<Void> readBack(List<String> wanted, long patience) {
+        clients.forEach(ProbeClient::stopTryingEveryNode);
         return new ReadBack(List.copyOf(clients), site, plan, keys, sink, hostIsBusy).start(wanted, patience);
     }
 

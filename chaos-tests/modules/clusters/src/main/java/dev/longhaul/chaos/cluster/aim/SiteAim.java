@@ -35,6 +35,11 @@ final class SiteAim {
         if (refusal.isPresent()) {
             return Aim.nobody(refusal.get());
         }
+        List<String> supporting = whole.nodes().subList(world.nodes().size(), whole.nodes().size());
+        if (supporting.stream().anyMatch(site -> !site.equals(sites.first()) && !site.equals(sites.second()))) {
+            // The nodes do not vote then, and both sites still reach the tie-breaker.
+            return Aim.at(List.of());
+        }
         int leader = view.recognisedLeader().orElse(-1);
         return Aim.at(Stream.of(sites.first(), sites.second())
                 .filter(site -> fault.kind().nature().cuts()

@@ -12,15 +12,21 @@ import java.util.stream.Stream;
  * @param strict of a read: whether the system claims that it is linearizable
  * @param answers the first that holds counts; where none does nothing is known
  * @param steps all of its requests; {@code ask} and {@code answers} are those of the last
+ * @param directHeaders the headers that keep a node from forwarding it to the leader
  */
-public record Operation(Kind kind, boolean strict, Ask ask, List<Meaning> answers, List<RequestStep> steps) {
+public record Operation(Kind kind, boolean strict, Ask ask, List<Meaning> answers, List<RequestStep> steps,
+        List<String> directHeaders) {
     /** An operation of one request. */
     public Operation(Kind kind, boolean strict, Ask ask, List<Meaning> answers) {
         this(kind, strict, List.of(new RequestStep(Optional.empty(), ask, answers, Map.of(), Set.of())));
     }
 
     Operation(Kind kind, boolean strict, List<RequestStep> steps) {
-        this(kind, strict, steps.get(steps.size() - 1).ask(), steps.get(steps.size() - 1).answers(), steps);
+        this(kind, strict, steps.get(steps.size() - 1).ask(), steps.get(steps.size() - 1).answers(), steps, List.of());
+    }
+
+    Operation withDirectHeaders(List<String> names) {
+        return new Operation(kind, strict, ask, answers, steps, names);
     }
 
     /** Returns its requests, in order. */

@@ -33,7 +33,7 @@ public final class SystemReader {
             Stream.of("reads", "shipped", "answers", "like")).toList();
     private static final List<String> KINDS = Stream.of(Kind.values()).map(Kind::text).toList();
     private static final String[] CLIENTS = {"headers", ClientSetup.EXPIRED, ClientSetup.LOGIN_PROBES, "operations",
-            "answers", "connect", "program", "libraries", "vendored", "tls", "routing", "stay", "keys"};
+            "answers", "connect", "program", "libraries", "vendored", "tls", "routing", "stay", "keys", "direct"};
     /** In {@code connect}: host and port of a node. */
     public static final String ADDRESS = "address";
     private static final long LONGEST = 600_000_000_000L;
@@ -258,12 +258,13 @@ public final class SystemReader {
     private Map<Kind, Operation> operations() {
         Fields clients = fields.fields("clients", CLIENTS);
         Map<String, Template> headers = Forms.templatesByName(clients, "headers", secrets);
+        List<String> direct = clients.has("direct") ? List.of(clients.text("direct")) : List.of();
         List<Meaning> always = clients.has("answers") ? meanings(clients, secrets) : List.of();
         Fields named = clients.fields("operations", KINDS.toArray(String[]::new));
         Map<Kind, Operation> operations = new EnumMap<>(Kind.class);
         for (String key : named.keys()) {
             Kind kind = Kind.values()[KINDS.indexOf(key)];
-            operations.put(kind, operation(kind, named, headers, always));
+            operations.put(kind, operation(kind, named, headers, always).withDirectHeaders(direct));
         }
         for (Kind needed : List.of(Kind.STATUS, Kind.PUT, Kind.GET)) {
             named.value(needed.text());

@@ -35,6 +35,11 @@ record HttpCalls(Dialect dialect) implements HttpDialect {
     }
 
     @Override
+    public void allowForwarding() {
+        dialect.allowForwarding();
+    }
+
+    @Override
     public Answer answer(Call call, int node, FullHttpResponse response) {
         HttpAnswer said = HttpAnswer.of(response.status().code(), response.content().toString(StandardCharsets.UTF_8));
         if (dialect.keepsFrom(call)) {

@@ -58,6 +58,11 @@ final class StepTransport extends EventLoopTransport {
     }
 
     @Override
+    public void allowForwarding() {
+        dialect.allowForwarding();
+    }
+
+    @Override
     public void prepareForLoad(long lifetime) {
         all.values().forEach(one -> one.prepareForLoad(lifetime));
     }

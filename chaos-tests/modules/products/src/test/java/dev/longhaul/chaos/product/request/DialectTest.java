@@ -163,4 +163,14 @@ class DialectTest {
         assertThrows(IllegalArgumentException.class,
                 () -> dialect("openbao").request(new Call.Append("k", "v", SECOND)));
     }
+
+    @Test
+    void forwardingOmitsOnlyTheHeaderThatPreventsIt() {
+        Dialect openbao = new Dialect(SystemFiles.load("openbao").operations(), Map.of("secret.token", "s.abc"),
+                ClusterNames::nodeIn);
+
+        openbao.allowForwarding();
+
+        assertEquals(Map.of("X-Vault-Token", "s.abc"), openbao.request(new Call.Put("k", "v", 1)).headers());
+    }
 }

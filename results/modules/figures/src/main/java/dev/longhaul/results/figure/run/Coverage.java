@@ -14,22 +14,35 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.function.BiFunction;
+import java.util.stream.Stream;
 
 /**
  * Which faults of the {@link FaultStandard} the trials of one configuration have covered, on all its clusters.
  *
  * @param binding whether a provisional pass needs them; not for an existing cluster, or a descriptor's older run
+ * @param bindsLinks whether it also needs the cuts of links, as every newer run does
  * @param hits the faults of the conclusive trials
  * @param roleFaults the valid trials of {@link TrialKind#ROLE_FAULT}
  */
-public record Coverage(FaultStandard standard, boolean binding, List<Hit> hits, List<FaultRow> roleFaults) {
+public record Coverage(FaultStandard standard, boolean binding, boolean bindsLinks, List<Hit> hits,
+        List<FaultRow> roleFaults) {
     /** For built-in nodes, which are no candidates. */
-    public static final Coverage NONE = new Coverage(new FaultStandard(List.of(), List.of(), List.of()), false,
+    public static final Coverage NONE = new Coverage(new FaultStandard(List.of(), List.of(), List.of()), false, false,
             List.of(), List.of());
+
+    /** Returns the faults of the rule by which the run was planned. */
+    public List<RequiredFault> required() {
+        return Stream.concat(standard.faults().stream(), standard.links().stream().filter(any -> bindsLinks)).toList();
+    }
+
+    /** Returns the trials that cut a link. */
+    public List<FaultRow> linkCuts() {
+        return roleFaults.stream().filter(row -> row.target().isLink()).toList();
+    }
 
     /** Returns the required faults without a conclusive trial. */
     public List<RequiredFault> untested() {
-        return standard.faults().stream().filter(fault -> !isCovered(fault)).toList();
+        return required().stream().filter(fault -> !isCovered(fault)).toList();
     }
 
     /** A Compose project with few services fails each of them, and the leader may move to each in turn. */
@@ -52,6 +65,7 @@ public record Coverage(FaultStandard standard, boolean binding, List<Hit> hits, 
     static final class Builder {
         private final FaultStandard standard;
         private final boolean binding;
+        private final boolean bindsLinks;
 
         private final List<Hit> hits = new ArrayList<>();
         private final List<FaultRow> roleFaults = new ArrayList<>();
@@ -62,6 +76,7 @@ public record Coverage(FaultStandard standard, boolean binding, List<Hit> hits, 
             List<RoleRecord> roles = run.system(cell).map(SystemRecord::roles).orElse(List.of());
 
             binding = !roles.isEmpty() || project;
+            bindsLinks = run.system(cell).filter(SystemRecord::linkFaults).isPresent();
             standard = FaultStandard.of(instances, world.clients(),
                     roles.isEmpty() ? RoleRecord.byKind(instances, !run.leaderless(cell)) : roles, world.nonVoters(),
                     world.witnesses());
@@ -75,6 +90,10 @@ public record Coverage(FaultStandard standard, boolean binding, List<Hit> hits, 
         /** @param trial measures the fault, given its kind and target */
         void acceptRoleFault(FaultRecord fault, BiFunction<TrialKind, FaultRow.Target, FaultRow> trial) {
             TrialKind kind = TrialKind.valueOf(fault.kind().toUpperCase(Locale.ROOT));
+            if (fault.target().startsWith("between ")) {
+                acceptLinkCut(fault.between().stream().map(side -> side.get(0)).toList(), trial);
+                return;
+            }
             Optional<String> region = standard.regions().stream()
                     .filter(name -> fault.target().equals("region " + name))
                     .findFirst();
@@ -90,8 +109,16 @@ public record Coverage(FaultStandard standard, boolean binding, List<Hit> hits, 
             });
         }
 
+        private void acceptLinkCut(List<String> link, BiFunction<TrialKind, FaultRow.Target, FaultRow> trial) {
+            FaultRow measured = trial.apply(TrialKind.CUT_OFF, FaultRow.Target.ofLink(link));
+            roleFaults.add(measured);
+            if (measured.conclusive()) {
+                hits.add(new Hit(TrialKind.CUT_OFF, Optional.empty(), Optional.empty(), false, link));
+            }
+        }
+
         Coverage build() {
-            return new Coverage(standard, binding, List.copyOf(hits), List.copyOf(roleFaults));
+            return new Coverage(standard, binding, bindsLinks, List.copyOf(hits), List.copyOf(roleFaults));
         }
     }
 }

@@ -38,7 +38,7 @@ public record FaultRow(String trial, TrialKind kind, Target target, List<Integer
         long staleReads,
         Leadership leadership, Optional<Outage> outage) {
     /**
-     * A node or a service, or a region with all of them.
+     * A node or a service, a region with all of them, or a link.
      *
      * @param region the region that the service runs in, or the region itself
      */
@@ -48,6 +48,15 @@ public record FaultRow(String trial, TrialKind kind, Target target, List<Integer
 
         static Target ofRegion(String region) {
             return new Target(region, region, true);
+        }
+
+        /** A link is in no region. */
+        public static Target ofLink(List<String> sites) {
+            return new Target("the link " + String.join("–", sites), "", false);
+        }
+
+        public boolean isLink() {
+            return region.isEmpty() && !name.isEmpty();
         }
     }
 

@@ -42,7 +42,7 @@ public record FaultStandard(List<ServiceInstance> instances, List<String> client
                 instances.stream().map(one -> new Role(List.of(one), false)).toList());
     }
 
-    /** Returns the required faults, in the order of their {@link Scope}. */
+    /** Returns the required faults on processes and regions, in the order of their {@link Scope}. */
     public List<RequiredFault> faults() {
         Stream<RequiredFault> ofRoles = Stream.of(TrialKind.KILL, TrialKind.CUT_OFF)
                 .flatMap(kind -> roles.stream().flatMap(role -> faults(kind, role)));
@@ -51,6 +51,18 @@ public record FaultStandard(List<ServiceInstance> instances, List<String> client
                         .filter(kind -> kind != TrialKind.CUT_OFF || !isOneRole(region))
                         .map(kind -> new RequiredFault(kind, Scope.REGION, in(region))));
         return Stream.concat(ofRoles, ofRegions).distinct().sorted(Comparator.comparing(RequiredFault::scope)).toList();
+    }
+
+    /**
+     * Returns the required cuts of the links between the leader's site and the other sites with clients. They cause no
+     * election, yet may stop one site. Without a third site, such a cut is the partition of a region.
+     */
+    public List<RequiredFault> links() {
+        return roles.stream().filter(Role::leads).findFirst().map(role -> role.members().get(0).region()).stream()
+                .flatMap(home -> clients.stream().distinct().filter(site -> !site.equals(home))
+                        .map(site -> List.of(home, site)))
+                .filter(link -> !link.containsAll(regions()))
+                .map(link -> new RequiredFault(TrialKind.CUT_OFF, Scope.LINK, List.of(), link)).toList();
     }
 
     /** Returns the required losses of regions, which an enforced RTO needs in every run. */

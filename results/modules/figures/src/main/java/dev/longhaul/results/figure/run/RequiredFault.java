@@ -11,13 +11,21 @@ import java.util.function.Predicate;
  *
  * @param kind one of {@link Targets#KINDS}
  * @param members the processes of which the fault must hit one, or those of the region
+ * @param link for the cut of a link, the leader's site and then that of the clients; otherwise empty
  */
-public record RequiredFault(TrialKind kind, Scope scope, List<ServiceInstance> members) {
+public record RequiredFault(TrialKind kind, Scope scope, List<ServiceInstance> members, List<String> link) {
+
+    /** A fault on processes. */
+    public RequiredFault(TrialKind kind, Scope scope, List<ServiceInstance> members) {
+        this(kind, scope, members, List.of());
+    }
     /** What the fault must hit. Runs test them in this order, which is that of the likeliest findings. */
     public enum Scope {
         /** A process for which no other one stands. */
         SINGLE,
         LEADER,
+        /** The link between the leader's site and a site with clients. */
+        LINK,
         REGION,
         /** Any process of a role. */
         ROLE,
@@ -30,8 +38,14 @@ public record RequiredFault(TrialKind kind, Scope scope, List<ServiceInstance> m
      *
      * @param process what it hit, unless that was several nodes or none
      * @param region the region that it hit as a whole
+     * @param link the leader's site and the other end, if it cut a link
      */
-    public record Hit(TrialKind kind, Optional<ServiceInstance> process, Optional<String> region, boolean onLeader) {
+    public record Hit(TrialKind kind, Optional<ServiceInstance> process, Optional<String> region, boolean onLeader,
+            List<String> link) {
+
+        public Hit(TrialKind kind, Optional<ServiceInstance> process, Optional<String> region, boolean onLeader) {
+            this(kind, process, region, onLeader, List.of());
+        }
         /** A fault on some nodes, which hits a region if they are all of its nodes. */
         public static Hit onNodes(TrialKind kind, List<Integer> nodes, List<ServiceInstance> all, boolean onLeader) {
             List<ServiceInstance> hit = nodes.stream().map(all::get).toList();
@@ -51,8 +65,14 @@ public record RequiredFault(TrialKind kind, Scope scope, List<ServiceInstance> m
         return switch (scope) {
             case SINGLE, ROLE -> alike.stream().anyMatch(onMember);
             case LEADER -> alike.stream().anyMatch(Hit::onLeader);
+            case LINK -> alike.stream().map(Hit::link).anyMatch(this::standsForLink);
             case REGION -> alike.stream().anyMatch(hit -> hit.region().equals(Optional.of(region())));
             case FOLLOWER -> alike.stream().anyMatch(onMember.and(hit -> !hit.onLeader()));
         };
+    }
+
+    /** Where Longhaul cannot move the leader, it cuts the clients off from wherever the leader is. */
+    private boolean standsForLink(List<String> cut) {
+        return cut.containsAll(link) || !cut.isEmpty() && cut.get(1).equals(link.get(1));
     }
 }

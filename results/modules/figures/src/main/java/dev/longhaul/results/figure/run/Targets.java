@@ -111,7 +111,7 @@ public record Targets(List<Target> targets, List<String> clients, List<FaultRow>
      * one to the total, unless it is already required on the leader.
      */
     public Proportion coverage() {
-        List<RequiredFault> binding = covered.binding() ? covered.standard().faults() : List.of();
+        List<RequiredFault> binding = covered.binding() ? covered.required() : List.of();
         int tested = binding.isEmpty() ? 0 : binding.size() - covered.untested().size();
         List<TrialKind> requiredOnLeader = binding.stream().filter(fault -> fault.scope() == RequiredFault.Scope.LEADER)
                 .map(RequiredFault::kind).toList();

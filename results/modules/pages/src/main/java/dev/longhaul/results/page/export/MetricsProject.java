@@ -44,7 +44,7 @@ final class MetricsProject {
     }
 
     private static void coverage(ObjectNode node, Coverage coverage) {
-        node.put("binding", coverage.binding()).put("required", coverage.standard().faults().size());
+        node.put("binding", coverage.binding()).put("required", coverage.required().size());
         ArrayNode roles = node.putArray("roles");
         coverage.standard().roles().forEach(
                 role -> role.members().stream().map(ServiceInstance::name).forEach(roles.addArray()::add));

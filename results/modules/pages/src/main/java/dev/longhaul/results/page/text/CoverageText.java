@@ -2,9 +2,11 @@ package dev.longhaul.results.page.text;
 
 import dev.longhaul.results.figure.run.CellResult;
 import dev.longhaul.results.figure.run.Coverage;
+import dev.longhaul.results.figure.run.FaultRow;
 import dev.longhaul.results.figure.run.FaultStandard;
 import dev.longhaul.results.figure.run.RequiredFault;
 import dev.longhaul.results.figure.run.Targets;
+import dev.longhaul.results.figure.statistics.Numbers;
 import dev.longhaul.results.page.document.Words;
 import dev.longhaul.results.record.ServiceInstance;
 import java.util.LinkedHashMap;
@@ -24,7 +26,7 @@ public final class CoverageText {
     /** Returns a paragraph about one configuration; empty for built-in nodes, and without failover trials. */
     public static Optional<String> of(Facts facts, CellResult result) {
         Coverage coverage = result.targets().covered();
-        List<RequiredFault> all = coverage.standard().faults();
+        List<RequiredFault> all = coverage.required();
         if (all.isEmpty() || Targets.KINDS.stream().noneMatch(result.trials()::containsKey)) {
             return Optional.empty();
         }
@@ -38,7 +40,28 @@ public final class CoverageText {
                 : facts.header().existingCluster(result.cell())
                         ? " The verdict on an existing cluster does not depend on them."
                         : " This run is older than that rule, and keeps its verdict.";
-        return Optional.of(facts.name(result.cell()) + covered + exempt + roles(coverage.standard()));
+        return Optional.of(facts.name(result.cell()) + covered + exempt + roles(coverage.standard())
+                + links(coverage));
+    }
+
+    /** Says whether every site can work while a link is cut, or that the run did not test it. */
+    private static String links(Coverage coverage) {
+        List<RequiredFault> links = coverage.standard().links();
+        if (!coverage.bindsLinks() && !links.isEmpty()) {
+            return " No trial cut " + Words.list(links.stream().map(CoverageText::target).toList())
+                    + ", which can stop one site without an election.";
+        }
+        return linkCut(coverage).map(text -> " " + text).orElse("");
+    }
+
+    /** Returns a sentence on the worst cut of a link. */
+    public static Optional<String> linkCut(Coverage coverage) {
+        return Targets.worst(coverage.linkCuts()).map(worst -> "With " + worst.target().name() + " cut, "
+                + (worst.stoppedWrites()
+                        ? Words.list(worst.stopped()) + " could not write until the heal, after "
+                                + Numbers.duration(worst.length()) + "."
+                        : "every site could write after " + Words.longest(worst.writes())
+                                + ". Clients must try every node that they can reach, and allow forwarding."));
     }
 
     private static String roles(FaultStandard standard) {
@@ -65,6 +88,7 @@ public final class CoverageText {
     public static String target(RequiredFault fault) {
         return switch (fault.scope()) {
             case LEADER -> "the leader";
+            case LINK -> FaultRow.Target.ofLink(fault.link()).name();
             case REGION -> fault.region();
             case SINGLE -> fault.members().get(0).name();
             case FOLLOWER -> "a follower";

@@ -211,7 +211,7 @@ public final class ObjectiveText {
         List<RunEvaluation.Entry> unmet = facts.evaluation().unmet();
         unmet.forEach(one -> lines.add(sentence(facts.header(), one)));
         if (unmet.stream().anyMatch(one -> !one.result().limit().enforced())) {
-            lines.add("The RTO, RPO and revocation objectives change the exit code only with -Dobjective.enforce=on.");
+            lines.add("These objectives change the exit code only with -Dobjective.enforce=on.");
         }
         return lines;
     }

@@ -48,6 +48,7 @@ public final class VerdictWords {
             case QUIET_TIME -> "steady state observed";
             case SINGLE_POINTS -> "single points of failure";
             case THROUGHPUT -> "throughput";
+            case SERVED_LOAD -> "load served";
             case OPERATION_LATENCY -> "p99 latency";
         };
     }
@@ -57,7 +58,7 @@ public final class VerdictWords {
             case VIOLATIONS, SINGLE_POINTS -> Numbers.count(Math.round(value));
             case LEADERLESS_SHARE, LEADER_FOUND, WRITES_GO_ON, SERVED_AGAIN -> Numbers.percent(value);
             case TIME_TO_LEADER, TIME_TO_FIRST_WRITE, QUIET_TIME, OPERATION_LATENCY -> Numbers.duration(value);
-            case THROUGHPUT -> Numbers.count(Math.round(value)) + "/s";
+            case THROUGHPUT, SERVED_LOAD -> Numbers.count(Math.round(value)) + "/s";
             case SPURIOUS_PER_DAY -> Numbers.significant(value) + " per day";
             case WRITE_FACTOR -> Numbers.times(value);
         };
@@ -68,7 +69,7 @@ public final class VerdictWords {
         return switch (metric) {
             case VIOLATIONS -> "no safety violation";
             case SINGLE_POINTS -> "no single point of failure";
-            case LEADER_FOUND, WRITES_GO_ON, SERVED_AGAIN, QUIET_TIME, THROUGHPUT ->
+            case LEADER_FOUND, WRITES_GO_ON, SERVED_AGAIN, QUIET_TIME, THROUGHPUT, SERVED_LOAD ->
                 metric(metric) + " ≥ " + value(metric, limit);
             case SPURIOUS_PER_DAY -> "fewer than " + Numbers.significant(limit)
                     + (limit == 1 ? " spurious election per day" : " spurious elections per day");
