@@ -68,7 +68,7 @@ final class AdviceJson {
         ObjectNode node = topologies.addObject().put("name", topology.world().name()).put("example", topology.example())
                 .put("nodes", layout.nodes().size()).put("votes", layout.votes()).put("quorum", layout.quorum())
                 .put("longest_rtt_ms", rounded(TimeoutAdvice.rtt(topology.world()) / MILLISECOND));
-        texts(node, "critical_sites", layout.criticalSites());
+        texts(node, "critical_sites", topology.criticalSites());
         texts(node, "layout_fixes",
                 topology.example() ? List.of() : Proposal.of(layout).stream().map(Proposal::text).toList());
         ArrayNode products = node.putArray("products");
@@ -99,6 +99,7 @@ final class AdviceJson {
     private static void add(ArrayNode losses, Survival survival, Outcome outcome) {
         ObjectNode node = losses.addObject();
         texts(node, "sites", outcome.failure().sites());
+        texts(node, "cut_off_clients", survival.cutOff(outcome.failure()));
         ObjectNode downtimes = node.put("survives", outcome.survives()).putObject("write_downtime_ms");
         for (int at = 0; at < outcome.downtimes().size(); at++) {
             Optional<Sample> downtime = outcome.downtimes().get(at);

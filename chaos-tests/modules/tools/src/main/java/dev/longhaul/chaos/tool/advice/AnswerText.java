@@ -37,9 +37,9 @@ final class AnswerText {
         request.settings().ifPresent(text::addRules);
         List<TopologyAdvice> own = topologies.stream().filter(one -> !one.example()).toList();
         request.settings().ifPresent(text::addPreVote);
-        own.stream().filter(one -> !one.layout().criticalSites().isEmpty()).forEach(text::addLayout);
+        own.stream().filter(one -> !one.criticalSites().isEmpty()).forEach(text::addLayout);
         text.cases().map(one -> one.advice().product()).distinct().toList().forEach(text::addTimeouts);
-        own.stream().filter(one -> one.layout().criticalSites().isEmpty()).forEach(text::addLayout);
+        own.stream().filter(one -> one.criticalSites().isEmpty()).forEach(text::addLayout);
         topologies.forEach(text::addSimulation);
         text.addNextStep();
         return text.statements.stream().distinct().toList();
@@ -69,13 +69,18 @@ final class AnswerText {
 
     private void addLayout(TopologyAdvice topology) {
         LayoutText layout = new LayoutText(topology.layout());
-        Weight weight = topologies.size() == 1 || !layout.changes().isEmpty() ? Weight.ESSENTIAL : Weight.LOW;
+        Weight weight = topologies.size() == 1 || !topology.criticalSites().isEmpty() ? Weight.ESSENTIAL : Weight.LOW;
         statements.add(Statement.of(Part.ANSWER, topology.headline(request.settings()) + "."
                 + layout.changes().stream().findFirst().map(fix -> " " + fix).orElse("")).about(where(topology))
                 .weighing(weight));
         if (!layout.reason().isEmpty()) {
             statements.add(Statement.of(Part.REASON, layout.reason()).about(where(topology)).weighing(Weight.HIGH));
         }
+        topology.dcs().flatMap(Dcs::crowding).ifPresent(text -> statements
+                .add(Statement.of(Part.REASON, text).about(where(topology)).weighing(Weight.ESSENTIAL)));
+        topology.dcs().flatMap(Dcs::mismatch).ifPresent(text -> addCaveat(topology, text));
+        topology.simulation().flatMap(one -> new SurvivalText(one.survival()).linkWarning())
+                .ifPresent(text -> addCaveat(topology, text));
     }
 
     private void addPreVote(CurrentSettings settings) {

@@ -1,5 +1,7 @@
 package dev.longhaul.chaos.tool.advice;
 
+import dev.longhaul.chaos.cluster.Companion;
+import dev.longhaul.chaos.product.cluster.DescribedSystem;
 import dev.longhaul.chaos.product.tuning.OtherSettings;
 import dev.longhaul.chaos.tool.advice.Statement.Part;
 import dev.longhaul.chaos.tool.advice.Statement.Weight;
@@ -14,12 +16,21 @@ import java.util.Optional;
 import java.util.function.Function;
 
 /**
- * The store that holds Patroni's lock. Its members are taken to be at the topology's voting nodes.
+ * The store that holds Patroni's lock. Its members are where a run would put them.
  *
  * @param named whether the user's file names the product
+ * @param layout the databases, and a witness for each member without one
+ * @param tieBreaker the site of the member that joins an even number of nodes
+ * @param hosts how many members the user's file lists
+ * @param standbys how many synchronous standbys confirm a write
  * @param timeToLeader of its own simulated failovers with default timeouts; empty if Longhaul cannot simulate them
  */
-record Dcs(String product, boolean named, int members, boolean failsafe, Sample timeToLeader) {
+record Dcs(String product, boolean named, Layout layout, Optional<String> tieBreaker, Optional<Integer> hosts,
+        int standbys, boolean failsafe, Sample timeToLeader) {
+
+    /** What the advice reads from Patroni's file besides the timeouts. */
+    static final List<String> SETTINGS = List.of("failsafe_mode", "synchronous_mode", "synchronous_node_count");
+
     private static final String ETCD = "etcd";
     private static final String CONSUL = "Consul";
     private static final long SECOND = 1_000_000_000;
@@ -30,28 +41,70 @@ record Dcs(String product, boolean named, int members, boolean failsafe, Sample 
         Optional<OtherSettings> others = settings.file().map(file -> file.reading().others());
         Optional<String> named = others.flatMap(OtherSettings::lock);
         String product = named.orElse(ETCD);
-        World members = world.withRoles(
-                world.roles().stream().map(role -> role.votes() ? NodeRole.VOTER : role).toList());
+        Optional<String> tieBreaker = tieBreaker(world);
+        Layout layout = tieBreaker.map(Layout.of(world)::withWitness).orElse(Layout.of(world));
+        World placed = tieBreaker.map(site -> world.with(List.of(site))).orElse(world);
+        World members = placed.withRoles(
+                layout.nodes().stream().map(node -> node.role().votes() ? NodeRole.VOTER : node.role()).toList());
+        int standbys = others.flatMap(one -> one.given("synchronous_node_count")).filter(n -> n.matches("\\d{1,3}"))
+                .map(Integer::parseInt).orElse(1);
         ProductFamily family = product.equals(ETCD) ? new EtcdRules() : new HashicorpRules();
-        return new Dcs(product, named.isPresent(), world.votingNodes().size(),
+        return new Dcs(product, named.isPresent(), layout, tieBreaker, others.flatMap(OtherSettings::lockMembers),
+                settings.system().equals(LeaderRules.PATRONI.system) ? 0 : standbys,
                 others.flatMap(one -> one.given("failsafe_mode")).filter("true"::equals).isPresent(),
                 List.of(ETCD, CONSUL).contains(product) && TimeoutAdvice.canSimulate(members)
                         ? screenings.apply(members).result(family.defaultChoice()).figures().timeToLeader()
                         : Sample.EMPTY);
     }
 
+    /** A topology with witnesses or non-voters says itself where the votes are. */
+    private static Optional<String> tieBreaker(World world) {
+        if (world.hasRoles()) {
+            return Optional.empty();
+        }
+        return DescribedSystem.load(LeaderRules.PATRONI.system).beside(world).stream().map(Companion::region)
+                .filter(site -> !world.nodes().contains(site)).findFirst();
+    }
+
+    private int members() {
+        return layout.votes();
+    }
+
     /** @param placed whether the advice has a topology */
     Optional<String> assumption(boolean placed) {
+        String places = "one member at each voting node of the topology"
+                + tieBreaker.map(site -> ", and a tie-breaker in " + site).orElse("");
         return Optional.of("Longhaul assumes that the DCS" + (named ? " (" + product + ")" : " is etcd, and") + " has "
-                + (placed ? "one member at each voting node of the topology" : members + " members in one site")
+                + (placed ? places : members() + " members in one site")
                 + (timeToLeader.isEmpty() ? "." : ", with default timeouts."))
                 .filter(any -> placed || !timeToLeader.isEmpty());
+    }
+
+    /** Warns if the user's DCS has another size, because its quorum may then depend on other sites. */
+    Optional<String> mismatch() {
+        return hosts.filter(count -> count != members()).map(count -> "Your file lists "
+                + Words.count(count, "DCS host", "DCS hosts") + ", but the answer on site losses assumes "
+                + Words.count(members(), "member", "members") + ". List a site with only a member under 'witnesses',"
+                + " and a database without one under 'nonVoters'.");
+    }
+
+    /** Returns the sites that can hold the primary and all synchronous standbys. Patroni promotes no other node. */
+    List<String> crowdedSites() {
+        return layout.sitesWithVoters().stream().filter(site -> standbys > 0 && layout.sitesWithVoters().size() > 1
+                && layout.count(site, NodeRole.VOTER) > standbys).toList();
+    }
+
+    /** Returns why {@link #crowdedSites} can stop writes, and the cure. */
+    Optional<String> crowding() {
+        return crowdedSites().stream().map(site -> layout.count(site, NodeRole.VOTER)).max(Integer::compare)
+                .map(most -> "The synchronous standby can share the primary's site, and Patroni promotes no other."
+                        + " Set synchronous_node_count to " + most + ", so that one is always in another site.");
     }
 
     /** Patroni divides retry_timeout among the attempts of a request. Empty if the client's rule is unknown. */
     Optional<Long> responseTime(Map<String, Long> values) {
         // Each of two etcd members gets two attempts.
-        int attempts = product.equals(CONSUL) ? 3 : members == 2 ? 4 : Math.max(3, members);
+        int attempts = product.equals(CONSUL) ? 3 : members() == 2 ? 4 : Math.max(3, members());
         return Optional.of(Math.max(SECOND, LeaderRules.PATRONI.harmless(values) / attempts))
                 .filter(any -> List.of(ETCD, CONSUL).contains(product));
     }

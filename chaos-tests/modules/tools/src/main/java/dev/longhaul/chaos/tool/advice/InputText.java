@@ -166,7 +166,7 @@ final class InputText {
         addIf(unused, reading.others().version().isPresent() && reading.others().preVote().isEmpty(),
                 "the image's version");
         if (request.families().isEmpty()) {
-            unused.addAll(reading.others().names().stream().filter(name -> !name.equals("failsafe_mode")).toList());
+            unused.addAll(reading.others().names().stream().filter(name -> !Dcs.SETTINGS.contains(name)).toList());
         }
         unused.addAll(reading.unused());
         reading.others().lock().ifPresent(dcs -> unused.removeIf(key -> key.replace("3", "").equalsIgnoreCase(dcs)));

@@ -5,6 +5,7 @@ import dev.longhaul.regions.World;
 import java.util.List;
 import java.util.function.Predicate;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /**
  * The quorum arithmetic of a cluster: where its nodes are, and which failures leave it a quorum.
@@ -18,6 +19,11 @@ record Layout(List<String> sites, List<Node> nodes) {
         return new Layout(world.sites(),
                 IntStream.range(0, world.nodes().size())
                         .mapToObj(id -> new Node(world.nodes().get(id), world.roles().get(id))).toList());
+    }
+
+    Layout withWitness(String site) {
+        return new Layout(Stream.concat(sites.stream(), Stream.of(site)).distinct().toList(),
+                Stream.concat(nodes.stream(), Stream.of(new Node(site, NodeRole.WITNESS))).toList());
     }
 
     int count(String site, NodeRole role) {

@@ -112,6 +112,13 @@ record Survival(World world, Layout layout, List<Timers> timers, List<Outcome> o
                 + world.oneWay().getOrDefault(new RegionPair(other, one), 0L);
     }
 
+    /** Returns the ends of a lost link whose clients do not reach a leader at the other end. */
+    List<String> cutOff(Failure failure) {
+        List<String> leaders = layout.leaders(failure);
+        return failure.sites().stream().filter(end -> failure.isLink() && world.clients().contains(end))
+                .filter(end -> leaders.stream().anyMatch(leader -> !failure.connects(end, leader))).toList();
+    }
+
     /** Returns the outcome of no failure, and of the loss of each site. */
     List<Outcome> siteOutcomes() {
         return outcomes.stream().filter(outcome -> !outcome.failure().isLink()).toList();

@@ -8,6 +8,7 @@ import dev.longhaul.results.figure.statistics.Sample;
 import dev.longhaul.results.page.document.Words;
 import dev.longhaul.results.verdict.Status;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.IntSummaryStatistics;
 import java.util.List;
 import java.util.Optional;
@@ -113,16 +114,9 @@ record SurvivalText(Survival survival) {
         return new Cell(text, "", Optional.of(outcome.survives() ? Status.PASS : Status.FAIL), true);
     }
 
-    /** Returns the ends of a lost link whose clients do not reach a leader at the other end. */
-    private List<String> cutOff(Failure link) {
-        List<String> leaders = layout().leaders(link);
-        return link.sites().stream().filter(survival.world().clients()::contains)
-                .filter(end -> leaders.stream().anyMatch(leader -> !link.connects(end, leader))).toList();
-    }
-
     /** Returns the client sites that can write while a link is down, with the leader at its worst site. */
     private String writers(Failure link) {
-        List<String> cutOff = cutOff(link);
+        List<String> cutOff = survival.cutOff(link);
         List<String> others = survival.world().clients().stream().distinct().filter(site -> !cutOff.contains(site))
                 .toList();
         if (cutOff.isEmpty()) {
@@ -164,11 +158,21 @@ record SurvivalText(Survival survival) {
         if (!critical.isEmpty()) {
             return "Losing the link between " + Words.list(critical) + " stops all writes.";
         }
-        boolean cuts = links.stream().anyMatch(link -> !cutOff(link.failure()).isEmpty());
+        boolean cuts = links.stream().anyMatch(link -> !survival.cutOff(link.failure()).isEmpty());
         return links.isEmpty()
                 ? ""
                 : "A quorum survives the loss of any one link"
                         + (cuts ? ", but clients that reach the leader over that link are cut off." : ".");
+    }
+
+    /** Names the link whose loss strands the most client sites without an election, and says what they need. */
+    Optional<String> linkWarning() {
+        return survival.linkOutcomes().stream().filter(Outcome::survives).map(Outcome::failure)
+                .filter(link -> !survival.cutOff(link).isEmpty() && !link.sites().containsAll(layout().sitesWithVoters()))
+                .max(Comparator.comparingInt(link -> survival.cutOff(link).size()))
+                .map(link -> "If the link " + String.join("–", link.sites()) + " fails, clients in "
+                        + String.join(" or ", survival.cutOff(link)) + " cannot reach the leader until it returns,"
+                        + " unless they try a third site's node and allow forwarding.");
     }
 
     private Optional<String> tooLarge() {
@@ -219,7 +223,7 @@ record SurvivalText(Survival survival) {
 
     /** Returns what a reader of the link table must know about clients that are cut off; empty if none is. */
     String linkNote() {
-        return survival.linkOutcomes().stream().allMatch(link -> cutOff(link.failure()).isEmpty())
+        return survival.linkOutcomes().stream().allMatch(link -> survival.cutOff(link.failure()).isEmpty())
                 ? ""
                 : "If the link between two sites fails while the leader is in one of them, clients in the other site "
                         + "cannot reach the leader. The times in the table exclude these clients."

@@ -66,7 +66,13 @@ record TopologyAdvice(World given, World world, boolean example, List<NodeRole> 
     }
 
     Layout layout() {
-        return Layout.of(world);
+        return dcs.map(Dcs::layout).orElseGet(() -> Layout.of(world));
+    }
+
+    /** Returns the sites whose loss can stop writes. */
+    List<String> criticalSites() {
+        return Stream.concat(layout().criticalSites().stream(), dcs.stream().flatMap(one -> one.crowdedSites().stream()))
+                .distinct().toList();
     }
 
     /** Returns the answer on site losses in one line, without a period. */
@@ -76,6 +82,9 @@ record TopologyAdvice(World given, World world, boolean example, List<NodeRole> 
                 && !critical.isEmpty()) {
             // A primary keeps serving without its Sentinels.
             return "No failover is possible if " + String.join(" or ", critical) + " is lost";
+        }
+        if (critical.isEmpty() && !criticalSites().isEmpty()) {
+            return "Writes can stop until an operator acts if " + String.join(" or ", criticalSites()) + " is lost";
         }
         return simulation.map(one -> new SurvivalText(one.survival()).headline())
                 .orElseGet(() -> new LayoutText(layout()).headline());

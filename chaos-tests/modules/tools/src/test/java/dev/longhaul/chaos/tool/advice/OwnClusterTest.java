@@ -134,6 +134,39 @@ class OwnClusterTest {
                 .contains("one member at each voting node", "needs over 3.33 s", text);
     }
 
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', value = {"a, b, c | a tie-breaker in c | Your file lists",
+            "a | lists 1 DCS host, but the answer on site losses assumes 3 members | Writes stop"})
+    void theDcsGetsTheTieBreakerThatARunWouldStart(String hosts, String text, String absent) throws IOException {
+        assertThat(console("etcd3: {hosts: [" + hosts + "]}~bootstrap: {dcs: {ttl: 30}}",
+                "nodes: [a, b]~roundTrips: {a: {b: 1, c: 1}, b: {c: 1}}~"))
+                .contains("survives the loss of any one site", text).doesNotContain(absent, "Smallest fix");
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', value = {"south] | true | 1 | true", "south, c]~witnesses: [c] | true | 1 | true",
+            "south] | true | 2 | false", "south] | false | 1 | false"})
+    void aSynchronousStandbyBesideThePrimaryMakesItsSiteCritical(String rest, boolean synchronous, int standbys,
+            boolean critical) throws IOException {
+        AdviceReport report = report(
+                "bootstrap: {dcs: {synchronous_mode: " + synchronous + ", synchronous_node_count: " + standbys + "}}",
+                "nodes: [north, north, south, " + rest + "~roundTrips: {north: {south: 4, c: 6}, south: {c: 6}}~");
+
+        assertThat(Reports.console(report)).contains(critical
+                ? List.of("until an operator acts if north or south is lost", "Set synchronous_node_count to 2")
+                : List.of("survives the loss of any one site"));
+        assertThat(Reports.json(report).at("/topologies/0/critical_sites")).hasSize(critical ? 2 : 0);
+    }
+
+    @Test
+    void aCutLinkThatStrandsClientsIsOnTheFirstScreen() throws IOException {
+        AdviceReport report = report(VAULT, THREE + "clients: [a, b]~");
+
+        assertThat(Reports.console(report)).contains("If the link a–b fails, clients in a or b", "allow forwarding");
+        assertThat(Reports.json(report).at("/topologies/0/losses").findValues("cut_off_clients"))
+                .map(JsonNode::toString).containsOnlyOnce("[\"a\",\"b\"]");
+    }
+
     @Test
     void manyWarningsLeaveRoomForTheAnswer() throws IOException {
         AdviceReport report = report("loop_wait: 10~" + IntStream.range(0, 60).mapToObj(at -> "a" + at + ": {ttl: 5}~")
