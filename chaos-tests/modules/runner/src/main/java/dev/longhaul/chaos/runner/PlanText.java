@@ -81,7 +81,8 @@ public record PlanText(RunConfig config) {
                     + ", a verdict after " + Progress.roughly(duration.applyAsLong(products.upTo(Priorities.VERDICT))));
         }
         if (config.budget() != RunConfig.NO_BUDGET) {
-            lines.add("Time budget: " + Numbers.duration(config.budget()) + ". The run stops then, and skips the rest.");
+            lines.add(
+                    "Time budget: " + Numbers.duration(config.budget()) + ". The run stops then, and skips the rest.");
         }
         return lines;
     }

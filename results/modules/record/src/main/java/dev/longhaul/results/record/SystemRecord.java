@@ -73,7 +73,8 @@ public record SystemRecord(String name, String title, String version, String lic
     /** Returns this record with the given descriptor file and sysctls. */
     public SystemRecord withSysctls(String file, Map<String, String> chosen) {
         return new SystemRecord(name, title, version, licence, image, links, shipped, alone, timer, settings,
-                leaderless, file, chosen, kernel, services, fill, category, trialSettings, routing, companions, roles, linkFaults);
+                leaderless, file, chosen, kernel, services, fill, category, trialSettings, routing, companions, roles,
+                linkFaults);
     }
 
     /** Returns this record with the values that were read from the kernel. */
@@ -107,7 +108,8 @@ public record SystemRecord(String name, String title, String version, String lic
     /** Returns this record as a merged run has it: with the settings of its trials, and the name that they give it. */
     public SystemRecord withTrialSettings(String variant, Map<String, String> shared) {
         return new SystemRecord(variant, title, version, licence, image, links, shipped, alone, timer, settings,
-                leaderless, descriptor, sysctls, kernel, services, fill, category, shared, routing, companions, roles, linkFaults);
+                leaderless, descriptor, sysctls, kernel, services, fill, category, shared, routing, companions, roles,
+                linkFaults);
     }
 
     /** Returns this record with the routing of its clients. */

@@ -168,7 +168,8 @@ record SurvivalText(Survival survival) {
     /** Names the link whose loss strands the most client sites without an election, and says what they need. */
     Optional<String> linkWarning() {
         return survival.linkOutcomes().stream().filter(Outcome::survives).map(Outcome::failure)
-                .filter(link -> !survival.cutOff(link).isEmpty() && !link.sites().containsAll(layout().sitesWithVoters()))
+                .filter(link -> !survival.cutOff(link).isEmpty()
+                        && !link.sites().containsAll(layout().sitesWithVoters()))
                 .max(Comparator.comparingInt(link -> survival.cutOff(link).size()))
                 .map(link -> "If the link " + String.join("–", link.sites()) + " fails, clients in "
                         + String.join(" or ", survival.cutOff(link)) + " cannot reach the leader until it returns,"

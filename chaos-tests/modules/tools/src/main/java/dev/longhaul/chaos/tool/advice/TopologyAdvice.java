@@ -71,7 +71,8 @@ record TopologyAdvice(World given, World world, boolean example, List<NodeRole> 
 
     /** Returns the sites whose loss can stop writes. */
     List<String> criticalSites() {
-        return Stream.concat(layout().criticalSites().stream(), dcs.stream().flatMap(one -> one.crowdedSites().stream()))
+        return Stream
+                .concat(layout().criticalSites().stream(), dcs.stream().flatMap(one -> one.crowdedSites().stream()))
                 .distinct().toList();
     }
 
