@@ -57,7 +57,7 @@ final class SplitBrains {
 
     /** The successor is recognized some time after its claim, and a read may follow the last write. */
     private Value lastAnswer(long since, long until, Predicate<Line> atOldLeader) {
-        List<Line> answered = served.stream().filter(request -> request.end() > since && request.t() < until - BLUR)
+        List<Line> answered = served.stream().filter(request -> request.end() > since && request.t() < until)
                 .filter(atOldLeader).toList();
         if (answered.isEmpty()) {
             return Value.between(0, until > since ? Math.min(until - since, 2 * BLUR) : 0);
