@@ -29,6 +29,7 @@ import dev.longhaul.chaos.trial.Trials;
 import dev.longhaul.chaos.workload.Workload;
 import dev.longhaul.regions.NodeRole;
 import dev.longhaul.regions.World;
+import dev.longhaul.results.figure.statistics.Numbers;
 import dev.longhaul.results.record.Cell;
 import dev.longhaul.results.record.DisturbanceKind;
 import dev.longhaul.results.record.FillRecord;
@@ -192,9 +193,9 @@ public record Plan(List<WorldPlan> worlds) {
             return Optional.empty();
         }
         String property = plan.endless() ? "-Dfor" : "-Dbudget";
-        return Optional.of(property + "=" + config.budget() / Trials.SECOND + "s is too short: a verdict"
+        return Optional.of(Numbers.duration(config.budget()) + " is too short: a verdict"
                 + (plan.cells().size() == 1 ? "" : " on all " + plan.cells().size() + " configurations")
-                + " takes about " + least / Trials.SECOND + " s on two cores. Increase " + property
+                + " takes about " + Numbers.duration(least) + " on two cores. Increase " + property
                 + ", or select fewer systems, topologies, timeouts or suites.");
     }
 

@@ -13,6 +13,7 @@ import dev.longhaul.chaos.input.RunProperties;
 import dev.longhaul.chaos.plan.Block.Step;
 import dev.longhaul.chaos.trial.TrialType.Stage;
 import dev.longhaul.chaos.trial.Trials;
+import dev.longhaul.results.figure.statistics.Numbers;
 import dev.longhaul.results.record.TrialKind;
 import java.util.HashMap;
 import java.util.List;
@@ -134,8 +135,8 @@ class PhaseTest {
         assertThat(Plan.of(config).cells()).map(cell -> cell.count(CUT_OFF))
                 .isEqualTo(plan().cells().stream().map(cell -> cell.count(CUT_OFF)).toList());
         assertThat(verdict.length()).isLessThan(Plan.of(config).length());
-        assertThat(Plan.tooShort(config)).get().asString().contains("-Dbudget=10s is too short",
-                "about " + verdict.length() / Trials.SECOND + " s");
+        assertThat(Plan.tooShort(config)).get().asString().contains("10 s is too short",
+                "about " + Numbers.duration(verdict.length()), "Increase -Dbudget");
         assertThat(Plan.tooShort(properties("budget=1h").run(1))).isEmpty();
     }
 

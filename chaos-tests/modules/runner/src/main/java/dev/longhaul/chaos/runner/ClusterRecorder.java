@@ -174,10 +174,11 @@ final class ClusterRecorder implements RunSink {
         String told = crowded
                 ? "more than " + MOST_EVENTS + " events; see the report for the result"
                 : latest.map(result -> told(result, own, faults.size())).orElse("nothing measured");
-        Optional<FaultRow> row = serviceFault
-                .or(() -> analysis.flatMap(one -> Targets.worst(one.figures().failovers(trial.cell()).trials())));
-        brief = row.filter(any -> probes.size() < MOST_WRITES)
-                .map(worst -> ServiceText.worstCase(worst) + findings.losses())
+        Optional<FaultRow> failover = analysis
+                .flatMap(one -> Targets.worst(one.figures().failovers(trial.cell()).trials()));
+        brief = serviceFault.map(ServiceText::worstCase)
+                .or(() -> failover.map(isLeaderless(trial) ? ServiceText::worstCase : ServiceText::ofLeader))
+                .filter(any -> probes.size() < MOST_WRITES).map(downtime -> downtime + findings.losses())
                 .orElse(Words.kind(trial.kind(), header, trial.cell()) + ": " + told);
         writes.clear();
         accesses.clear();

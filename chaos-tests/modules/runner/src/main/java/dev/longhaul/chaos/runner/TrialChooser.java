@@ -76,9 +76,11 @@ final class TrialChooser {
      * that would wait for one yields to the trials that need none.
      */
     private Predicate<Step> ready(Step head) {
-        Predicate<Step> inRound = head.priority() == Priorities.FIRST_RESULT
-                ? step -> step.type() == head.type()
-                : step -> step.priority() == head.priority();
+        // Another cluster may have taken the head while this one searched for the load.
+        Step urgent = backlog.peek(block).orElse(head);
+        Predicate<Step> inRound = urgent.priority() == Priorities.FIRST_RESULT
+                ? step -> step.type() == urgent.type()
+                : step -> step.priority() == urgent.priority();
         Predicate<Step> alike = inRound.and(step -> step.runsAlone() == head.runsAlone());
         if (!head.is(Stage.FAILOVER) || servingLeader().stream().noneMatch(cluster::lacksSpare)) {
             return alike;

@@ -240,7 +240,7 @@ final class TrialLog {
     void notMeasured(Backlog backlog, String why) {
         // Several clusters of a product may fail in the same way.
         if (givenUp.putIfAbsent(backlog.plan().cell(), oneLine(why)) == null) {
-            console.line(writer.plan().label(backlog.plan().cell()) + ": NOT MEASURED: "
+            console.line(name(backlog.plan().cell()) + ": NOT MEASURED: "
                     + why.strip().replaceAll("\\R", "\n            "));
         }
         skip(backlog, Skip.because(oneLine(why)));

@@ -111,6 +111,17 @@ public final class ServiceText {
 
     /** Returns "no writes for over 45 s after the kill of lb". */
     public static String worstCase(FaultRow worst) {
+        return worstCase(worst, fault(worst));
+    }
+
+    /** Returns the same for a trial that aimed at the leader, which it names by its site. */
+    public static String ofLeader(FaultRow row) {
+        return row.target().wholeRegion()
+                ? worstCase(row)
+                : worstCase(row, kind(row.kind()) + " of the leader in " + row.region());
+    }
+
+    private static String worstCase(FaultRow worst, String fault) {
         String where = worst.stoppedSome() ? " from " + Words.list(worst.stopped()) : "";
         String requests = ProbeText.requests(worst.outage().map(Outage::kind).orElse(Probe.Kind.WRITE));
         String writes = worst.partial()
@@ -119,7 +130,7 @@ public final class ServiceText {
         return (worst.writes().longest() == 0
                 ? "no write downtime"
                 : writes + Words.longest(worst.writes()) + worst.outage().map(ProbeText::reason).orElse(""))
-                + (worst.afterHeal() ? " after healing the " : " after the ") + fault(worst);
+                + (worst.afterHeal() ? " after healing the " : " after the ") + fault;
     }
 
     /** Returns "kill of lb". */
