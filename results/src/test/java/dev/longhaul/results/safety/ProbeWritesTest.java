@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import dev.longhaul.results.record.Probe;
 import dev.longhaul.results.record.Run;
 import dev.longhaul.results.safety.answer.Violation;
+import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
@@ -31,5 +32,21 @@ class ProbeWritesTest {
     @Test
     void aLossAtAnotherTimeIsCountedToo() {
         assertEquals(2, lostWrites(25));
+    }
+
+    @Test
+    void writesThatOnlyAnAbortedTrialWouldHaveReadBackAreLeftOut() {
+        List<Probe> aborted = List.of(probe(1, "t1", Probe.Kind.WRITE, "early"),
+                probe(2, "t1", Probe.Kind.WRITE, "forgotten"), probe(3, "t1", Probe.Kind.READ_BACK, "early"),
+                probe(4, "t1", Probe.Kind.WRITE, "late"));
+        List<Probe> closed = new ArrayList<>(aborted);
+        closed.add(probe(5, "", Probe.Kind.READ_BACK, "early"));
+
+        assertEquals(1, new ProbeWrites(aborted, List.of()).of(aborted.get(0)).unchecked());
+        assertEquals(2, new ProbeWrites(closed, List.of()).of(aborted.get(0)).unchecked());
+    }
+
+    private static Probe probe(long second, String trial, Probe.Kind kind, String key) {
+        return new Probe(second * SECOND, "c1", trial, "a", kind, key, false, Probe.Result.OK, second * SECOND, 0);
     }
 }

@@ -18,10 +18,12 @@ import dev.longhaul.results.record.Measurement.SustainedLoad.Attempt;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 import java.util.function.ToLongFunction;
+import java.util.stream.DoubleStream;
 
 /**
  * Finds the highest {@link LoadLevel} that a product sustains with its leader in the worst region. Any failover can put
@@ -50,6 +52,7 @@ public final class LoadSearch {
     private final Trials trials;
     private final Supplier<CpuTicks> cpu;
     private final List<Attempt> attempts = new ArrayList<>();
+    private Optional<Attempt> stated = Optional.empty();
 
     public LoadSearch(Cluster cluster, Trials trials, Supplier<CpuTicks> cpu) {
         this.cluster = cluster;
@@ -91,7 +94,7 @@ public final class LoadSearch {
     }
 
     /**
-     * Tries the default load. Only if that fails does it work upward from the lowest level.
+     * Runs the search.
      *
      * @param clusters how many clusters will share the host during the trials
      */
@@ -103,29 +106,73 @@ public final class LoadSearch {
         writeKeyToRead(1, trials.leaderWait());
         OptionalInt leader = cluster.view().recognisedLeader();
         List<LoadLevel> levels = LoadLevel.choices(trials);
-        LoadLevel chosen = levels.get(levels.size() - 1);
-        if (!sustains(chosen, FIRST_WINDOW)) {
-            // A load near the capacity would never clear the backlog, and would fail because of it.
-            LoadLevel lower = writeKeyToRead(DRAIN_RATE, MAX_DRAIN) ? ascend(levels) : levels.get(0);
-            chosen = SustainedLoad.limit(attempts)
-                    .map(limit -> limit.hostBusy() ? share(lower, clusters, levels) : lower).orElse(chosen);
-        }
+        Optional<Long> objective = trials.settings().find(ObjectiveSettings.LOAD)
+                .filter(rate -> rate <= MAX_STATED_RATE * cluster.world().clients().size());
+        LoadLevel passed = objective.map(rate -> rampUp(rate, levels)).orElseGet(() -> fromDefault(levels));
+        LoadLevel chosen = SustainedLoad.limit(attempts)
+                .map(limit -> limit.hostBusy() ? share(passed, clusters, levels) : passed)
+                .orElse(levels.get(levels.size() - 1));
         return new SustainedLoad(begun, cluster.id(), "", cell,
                 leader.isPresent() ? cluster.world().nodes().get(leader.getAsInt()) : "", chosen.probeRate(),
-                chosen.clientRate(), List.copyOf(attempts), tryStatedLoad());
+                chosen.clientRate(), List.copyOf(attempts), stated.stream().toList());
     }
 
-    /** The search adds headroom and writes, so only an attempt at the user's own load can count against a product. */
-    private List<Attempt> tryStatedLoad() {
-        long rate = trials.settings().find(ObjectiveSettings.LOAD).orElse(0L);
-        double each = (double) rate / cluster.world().clients().size();
-        boolean shown = attempts.stream().anyMatch(one -> one.sustained() && one.rate() >= rate);
-        if (rate == 0 || shown || each > MAX_STATED_RATE || !writeKeyToRead(DRAIN_RATE, MAX_DRAIN)) {
-            return List.of();
+    /** Tries the default load. Only if that fails does it work upward from the lowest level. */
+    private LoadLevel fromDefault(List<LoadLevel> levels) {
+        LoadLevel usual = levels.get(levels.size() - 1);
+        return sustains(usual, FIRST_WINDOW) ? usual : fromLowest(levels);
+    }
+
+    /** A load near the capacity would never clear the backlog, and would fail because of it. */
+    private LoadLevel fromLowest(List<LoadLevel> levels) {
+        return writeKeyToRead(DRAIN_RATE, MAX_DRAIN) ? ascend(levels) : levels.get(0);
+    }
+
+    /**
+     * Works up to the user's load, and then adds the probes. A sudden multiple of that load can hang a product that
+     * carries it. Only the probes get headroom, because an overload by the user's own load is a true result.
+     */
+    private LoadLevel rampUp(long rate, List<LoadLevel> levels) {
+        LoadLevel usual = levels.get(levels.size() - 1);
+        LoadLevel light = levels.get(Math.max(0, levels.size() - 2));
+        if (!sustains(light, FIRST_WINDOW)) {
+            LoadLevel lower = fromLowest(levels);
+            if (writeKeyToRead(DRAIN_RATE, MAX_DRAIN)) {
+                stated = Optional.of(tryStated(rate));
+            }
+            return lower;
         }
-        double writes = each * trials.workload().mix().writeShare();
-        long window = Math.max(MIN_WINDOW, (long) (MIN_REQUESTS_PER_REGION * Trials.SECOND / each));
-        return List.of(attempt(rate, Math.max(DRAIN_RATE, writes), Math.max(DRAIN_RATE, each - writes), window));
+        stated = Optional.of(tryStated(rate));
+        if (!stated.get().sustained()) {
+            attempts.add(stated.get());
+            return light;
+        }
+        LoadLevel passed = light;
+        for (double probeRate : DoubleStream.of(light.probeRate(), usual.probeRate()).distinct().toArray()) {
+            attempts.add(attemptMix(usual.clientRate(), HEADROOM * probeRate, FIRST_WINDOW));
+            if (!attempts.get(attempts.size() - 1).sustained()) {
+                break;
+            }
+            passed = new LoadLevel(probeRate, usual.clientRate());
+        }
+        return passed;
+    }
+
+    /** One stall can fail a brief attempt, so a longer one must confirm a miss. */
+    private Attempt tryStated(long rate) {
+        double each = (double) rate / cluster.world().clients().size();
+        Attempt brief = attemptMix(each, 0, FIRST_WINDOW);
+        long window = Math.max(2 * MIN_WINDOW, (long) (MIN_REQUESTS_PER_REGION * Trials.SECOND / each));
+        Attempt last = brief.sustained() ? brief : attemptMix(each, 0, window);
+        return new Attempt(rate, last.sent(), last.served(), last.hostBusy(), last.lagging());
+    }
+
+    /** Sends the workload's mix from each region, and a write and a read for each probe. */
+    private Attempt attemptMix(double clientRate, double probeRate, long window) {
+        double writes = clientRate * trials.workload().mix().writeShare();
+        return attempt((clientRate + 2 * probeRate) * cluster.world().clients().size(),
+                Math.max(DRAIN_RATE, writes + probeRate), Math.max(DRAIN_RATE, clientRate - writes + probeRate),
+                window);
     }
 
     /** The search runs alone. If the host's CPUs were its limit, all clusters together can have only that load. */

@@ -165,7 +165,7 @@ public sealed interface Measurement extends RunLine {
      * @param probeRate of each region, as {@code -Dprobe.rate} counts it
      * @param clientRate of each region
      * @param attempts in the order in which they ran
-     * @param stated the attempt at the load of the user's objective; empty unless that needed one of its own
+     * @param stated the attempt at the load of the user's objective, if there was one
      */
     record SustainedLoad(long t, String cluster, String trial, Cell cell, String leader, double probeRate,
             double clientRate, List<Attempt> attempts,

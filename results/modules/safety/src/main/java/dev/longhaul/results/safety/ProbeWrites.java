@@ -90,7 +90,8 @@ public final class ProbeWrites {
                 || probe.kind() == Probe.Kind.READ_BACK || probe.kind().staysWithOldLeader())
                 .sorted(Comparator.comparingLong(Probe::end))
                 .forEach(probe -> accept(probe, byKey));
-        writes = List.copyOf(byKey.values());
+        Map<String, Probe> lastReadBacks = lastReadBacks(probes);
+        writes = byKey.values().stream().filter(write -> !isAfterLastReadBack(write, lastReadBacks)).toList();
         for (Write write : writes) {
             if (write.probe.kind() == Probe.Kind.DELETE) {
                 continue;
@@ -106,6 +107,26 @@ public final class ProbeWrites {
             }
             own.written++;
         }
+    }
+
+    /** Returns for each cluster the first read-back of the last trial that had any. */
+    private static Map<String, Probe> lastReadBacks(List<Probe> probes) {
+        Map<String, Probe> first = new HashMap<>();
+        probes.stream().filter(probe -> probe.kind() == Probe.Kind.READ_BACK).sorted(Comparator.comparingLong(Probe::t))
+                .forEach(probe -> first.merge(probe.cluster(), probe,
+                        (earlier, later) -> earlier.trial().equals(later.trial()) ? earlier : later));
+        return first;
+    }
+
+    /**
+     * The probes go on while a trial reads its writes back, and leave those last writes to the next read-back. If the
+     * deadline or Ctrl-C comes first, nobody asked for them, and they say nothing about the trial's fault.
+     */
+    private static boolean isAfterLastReadBack(Write write, Map<String, Probe> lastReadBacks) {
+        Probe readBack = lastReadBacks.get(write.probe.cluster());
+        boolean neverRead = write.lastFound == null && write.missed == null && write.failed == null;
+        return neverRead && readBack != null && readBack.trial().equals(write.probe.trial())
+                && write.probe.end() > readBack.t();
     }
 
     private void accept(Probe probe, Map<List<String>, Write> byKey) {
