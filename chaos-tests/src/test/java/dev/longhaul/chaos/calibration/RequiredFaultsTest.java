@@ -30,6 +30,7 @@ import dev.longhaul.results.record.TrialRecord;
 import dev.longhaul.results.verdict.Goals;
 import dev.longhaul.results.verdict.Status;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -215,6 +216,9 @@ class RequiredFaultsTest {
         assertThat(status(analysis)).isEqualTo(forwards ? Status.PROVISIONAL : Status.MISSES_OBJECTIVE);
         assertPagesSay(analysis, "had all 12 faults",
                 forwards ? "Clients must try every node" : "could not write until the heal");
+        assertThat(
+                Files.readString(folder.resolve("decision.html")).contains("after the partition of the link us-east"))
+                .isEqualTo(!forwards);
     }
 
     @Test

@@ -18,6 +18,7 @@ import java.util.Comparator;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
@@ -62,13 +63,16 @@ final class Blocks {
         List<Step> left = new ArrayList<>(failovers());
         int limit = clusterLimit();
         int count = isDivisible() ? Math.max(clusters, (left.size() + limit - 1) / limit) : 1;
+        Map<Boolean, List<Step>> latency = steps(Stage.WRITE_LATENCY).stream()
+                .collect(Collectors.partitioningBy(step -> step.priority() == Priorities.VERDICT));
+        left.addAll(latency.get(false));
         left.addAll(afterFailovers());
         left.sort(Comparator.comparingInt(Step::priority));
         List<Block> blocks = new ArrayList<>();
         do {
             List<Step> share = left.subList(0, shareSize(left, count - blocks.size(), limit));
             blocks.add(blocks.isEmpty()
-                    ? firstBlock(steps(Stage.WRITE_LATENCY), share)
+                    ? firstBlock(latency.get(true), share)
                     : new Block(plan, topology, blocks.size(), share));
             share.clear();
         } while (!left.isEmpty());

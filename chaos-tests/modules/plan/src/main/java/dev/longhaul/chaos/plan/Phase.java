@@ -152,7 +152,14 @@ public record Phase(List<Block> blocks) {
     public int clusters(int workers) {
         boolean oftenIdle = !hasChosenWorkers()
                 && blocks.stream().anyMatch(block -> block.plan().in(block.topology()).move() >= SLOW_MOVE);
-        return oftenIdle ? Math.max(workers, Math.min(MAX_CLUSTERS, workers + workers / 2)) : workers;
+        int room = oftenIdle ? Math.max(workers, Math.min(MAX_CLUSTERS, workers + workers / 2)) : workers;
+        // Beside a heavy cluster, the start of a further one would cost more trials than it gains.
+        boolean hasHeavy = weight(workers) > blocks.size();
+        return hasHeavy ? Math.max(workers, Math.min(room, weightOfOneClusterEach(workers))) : room;
+    }
+
+    private int weightOfOneClusterEach(int workers) {
+        return blocks.stream().filter(block -> block.round() == 0).mapToInt(block -> weight(block, workers)).sum();
     }
 
     /** Returns whether the settings fix the number of clusters. */
@@ -178,8 +185,7 @@ public record Phase(List<Block> blocks) {
 
     /** Returns the expected nanoseconds of the trials that run side by side. */
     private long sharedDuration(int workers) {
-        boolean takeTurns = blocks.stream().filter(block -> block.round() == 0)
-                .mapToInt(block -> weight(block, workers)).sum() > clusters(workers);
+        boolean takeTurns = weightOfOneClusterEach(workers) > clusters(workers);
         PriorityQueue<Long> ends = new PriorityQueue<>(Collections.nCopies(clusters(workers), 0L));
         long oneAtATime = 0;
         for (Block block : blocks) {

@@ -193,7 +193,7 @@ public record Plan(List<WorldPlan> worlds) {
             return Optional.empty();
         }
         String property = plan.endless() ? "-Dfor" : "-Dbudget";
-        return Optional.of(Numbers.duration(config.budget()) + " is too short: a verdict"
+        return Optional.of("The time (" + Numbers.duration(config.budget()) + ") is too short: a verdict"
                 + (plan.cells().size() == 1 ? "" : " on all " + plan.cells().size() + " configurations")
                 + " takes about " + Numbers.duration(least) + " on two cores. Increase " + property
                 + ", or select fewer systems, topologies, timeouts or suites.");

@@ -19,8 +19,10 @@ public final class Priorities {
     public static final int FIRST_RESULT = 0;
     /** What a verdict needs. */
     public static final int VERDICT = 1;
+    /** Write latency with the other leaders. Each such trial stops all other clusters, which would delay a verdict. */
+    private static final int LATENCY = 2;
     /** The first trial of each other kind. Repeats follow. */
-    private static final int DETAIL = 2;
+    private static final int DETAIL = 3;
     /** A round of repeats has this many trials of each kind, which is one for each of three sites. */
     private static final int TURN = 3;
 
@@ -45,7 +47,8 @@ public final class Priorities {
             return VERDICT;
         }
         return switch (type.stage()) {
-            case START, WRITE_LATENCY, ROLE_FAULT -> VERDICT;
+            case START, ROLE_FAULT -> VERDICT;
+            case WRITE_LATENCY -> ordinal == 0 || plan.cell().yardstick() ? VERDICT : LATENCY;
             case FAILOVER -> ofFailover(type.kind(), ordinal);
             case STEADY_STATE -> thenRepeats(VERDICT, 1, ordinal);
             case SCHEDULE -> thenRepeats(VERDICT, plan.rounds().choices().size(), ordinal);

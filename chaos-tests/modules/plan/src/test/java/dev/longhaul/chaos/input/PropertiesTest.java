@@ -338,7 +338,7 @@ class PropertiesTest {
         Map<String, String> shorter = new HashMap<>(cell);
         shorter.put("budget", "20s");
         String told = Plan.tooShort(selection(shorter)).orElseThrow();
-        assertTrue(told.startsWith("20 s is too short: a verdict on all 2 configurations takes about "),
+        assertTrue(told.startsWith("The time (20 s) is too short: a verdict on all 2 configurations takes about "),
                 told);
         assertEquals(Optional.empty(), Plan.tooShort(selection(cell)));
     }

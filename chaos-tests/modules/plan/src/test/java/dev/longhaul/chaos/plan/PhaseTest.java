@@ -135,7 +135,7 @@ class PhaseTest {
         assertThat(Plan.of(config).cells()).map(cell -> cell.count(CUT_OFF))
                 .isEqualTo(plan().cells().stream().map(cell -> cell.count(CUT_OFF)).toList());
         assertThat(verdict.length()).isLessThan(Plan.of(config).length());
-        assertThat(Plan.tooShort(config)).get().asString().contains("10 s is too short",
+        assertThat(Plan.tooShort(config)).get().asString().contains("(10 s) is too short",
                 "about " + Numbers.duration(verdict.length()), "Increase -Dbudget");
         assertThat(Plan.tooShort(properties("budget=1h").run(1))).isEmpty();
     }
@@ -152,6 +152,7 @@ class PhaseTest {
         Phase phase = Phase.real(Plan.of(properties("deployments=stretched,two-region-database").decision(1))).get(0);
 
         assertThat(phase.workers(2)).isEqualTo(4);
+        assertThat(phase.clusters(4)).as("one cluster of each").isEqualTo(4);
         assertThat(phase.blocks()).map(block -> block.plan().cell().system() + " " + phase.weight(block, 4))
                 .containsOnly("stretched 1", "two-region-database 3");
     }

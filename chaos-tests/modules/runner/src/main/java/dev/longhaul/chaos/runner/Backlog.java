@@ -119,18 +119,22 @@ final class Backlog {
         Optional<Step> found = find(block, wanted);
         found.ifPresent(step -> Stream.concat(Stream.of(block), open.stream()).map(pending::get)
                 .filter(steps -> steps.contains(step)).findFirst().orElseThrow().removeFirstOccurrence(step));
-        return found.map(this::asFirstResult);
+        return found.map(this::inPlaceOfUrgent);
     }
 
-    /** Any site loss can give the first result. The one that was meant to then takes its place. */
-    private Step asFirstResult(Step taken) {
-        Predicate<Step> meant = step -> step.priority() == Priorities.FIRST_RESULT && step.type() == taken.type();
+    /**
+     * Any site loss can give the first result, and any leader the first write latency. The trial that was meant to
+     * then takes the other's place.
+     */
+    private Step inPlaceOfUrgent(Step taken) {
+        int urgent = taken.is(Stage.WRITE_LATENCY) ? Priorities.VERDICT : Priorities.FIRST_RESULT;
+        Predicate<Step> meant = step -> step.priority() == urgent && step.type() == taken.type();
         if (pending().stream().noneMatch(meant)) {
             return taken;
         }
         pending.values().forEach(
                 steps -> steps.replaceAll(step -> meant.test(step) ? step.withPriority(taken.priority()) : step));
-        return taken.withPriority(Priorities.FIRST_RESULT);
+        return taken.withPriority(urgent);
     }
 
     /** Makes a trial the next one of its block. */

@@ -7,6 +7,8 @@ import dev.longhaul.chaos.runner.console.MissedRto;
 import dev.longhaul.chaos.runner.console.NotCounted;
 import dev.longhaul.chaos.runner.console.TrialWords;
 import dev.longhaul.results.figure.Withdrawn;
+import dev.longhaul.results.figure.downtime.Timelines;
+import dev.longhaul.results.figure.downtime.Wait;
 import dev.longhaul.results.figure.election.DualLeader;
 import dev.longhaul.results.figure.election.Takeover;
 import dev.longhaul.results.figure.run.FaultRow;
@@ -174,11 +176,7 @@ final class ClusterRecorder implements RunSink {
         String told = crowded
                 ? "more than " + MOST_EVENTS + " events; see the report for the result"
                 : latest.map(result -> told(result, own, faults.size())).orElse("nothing measured");
-        Optional<FaultRow> failover = analysis
-                .flatMap(one -> Targets.worst(one.figures().failovers(trial.cell()).trials()));
-        brief = serviceFault.map(ServiceText::worstCase)
-                .or(() -> failover.map(isLeaderless(trial) ? ServiceText::worstCase : ServiceText::ofLeader))
-                .filter(any -> probes.size() < MOST_WRITES).map(downtime -> downtime + findings.losses())
+        brief = analysis.filter(any -> probes.size() < MOST_WRITES).flatMap(one -> seenByClients(trial, one))
                 .orElse(Words.kind(trial.kind(), header, trial.cell()) + ": " + told);
         writes.clear();
         accesses.clear();
@@ -186,6 +184,18 @@ final class ClusterRecorder implements RunSink {
         crowded = false;
         events = latest(events, trial.phases().end());
         return told;
+    }
+
+    private Optional<String> seenByClients(TrialRecord trial, Analysis analysis) {
+        if (trial.cause().starved() && trial.kind().awaitsWrites()) {
+            return Timelines.of(analysis.run()).of(trial).longest().filter(Wait::over)
+                    .map(wait -> Words.kind(trial.kind(), header, trial.cell()) + ": clients waited at most "
+                            + Console.time(wait.upper()) + " (discarded: the host was busy, so it may be too long)");
+        }
+        Optional<FaultRow> failover = Targets.worst(analysis.figures().failovers(trial.cell()).trials());
+        return serviceFault.map(ServiceText::worstCase)
+                .or(() -> failover.map(isLeaderless(trial) ? ServiceText::worstCase : ServiceText::ofLeader))
+                .map(downtime -> downtime + findings.losses());
     }
 
     /** Returns what the clients saw of the trial that was told last. */

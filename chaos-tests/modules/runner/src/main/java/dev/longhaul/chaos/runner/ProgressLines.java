@@ -61,7 +61,7 @@ final class ProgressLines {
     }
 
     /**
-     * A trial has ended. For a built-in node, only the first problem of each kind gets a line, unless the run is verbose.
+     * A trial has ended. Without verbose output, a built-in node gets a line only for the first problem of a kind.
      *
      * @param repeats whether the trial will be repeated, so that discarding it loses nothing
      */

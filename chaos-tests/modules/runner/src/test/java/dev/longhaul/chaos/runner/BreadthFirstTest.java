@@ -108,6 +108,21 @@ class BreadthFirstTest {
                 .distinct()).singleElement().asInstanceOf(InstanceOfAssertFactories.LIST).hasSizeGreaterThan(20);
     }
 
+    @Test
+    void theLossOfWhicheverSiteLeadsIsTheFirstResult() {
+        Block block = Phase.real(Plan.of(new RunProperties(Map.of("systems", "etcd")).decision(1))).get(0).blocks()
+                .get(0);
+        Backlog backlog = new Backlog(block.plan(), block.topology());
+        backlog.add(block);
+        Step planned = backlog.peek(block).orElseThrow();
+
+        Step taken = backlog.take(block, step -> step.type() == planned.type() && !step.equals(planned)).orElseThrow();
+
+        assertThat(taken.region()).isNotEqualTo(planned.region());
+        assertThat(taken.priority()).isEqualTo(Priorities.FIRST_RESULT);
+        assertThat(backlog.pending()).contains(planned.withPriority(Priorities.VERDICT)).doesNotContain(planned);
+    }
+
     @ParameterizedTest
     @ValueSource(ints = {1, 12, 40})
     void theDeadlineEndsTheRunAndTheRestIsRecordedAsSkipped(int minutes) throws Exception {

@@ -140,7 +140,7 @@ public record ServiceFaultTrial(TrialKind kind, Function<Target, Fault> fault, T
         return !needless;
     }
 
-    /** The cut of a link needs no failover, so a site that still waits after the hold and the RTO waits for the heal. */
+    /** A cut link needs no failover, so a site that has missed the RTO would only wait for the heal. */
     private long linkLimit() {
         return Math.max(hold(trials) + MIN_HOLD, trials.rtoWait());
     }

@@ -46,7 +46,9 @@ public final class LiveFindings {
         latestKind = trial.kind();
         latestFault = " after the " + fault.map(ServiceText::fault).orElse(trial.kind().label()) + " (trial "
                 + trial.trial() + ")";
-        fault.filter(FaultRow::stoppedWrites).ifPresent(stopped -> pending.add(new Finding(stopped.target().name(),
+        // A cut link counts only against the RTO.
+        Optional<FaultRow> onProcess = fault.filter(row -> !row.target().isLink());
+        onProcess.filter(FaultRow::stoppedWrites).ifPresent(stopped -> pending.add(new Finding(stopped.target().name(),
                 (stopped.partial().isPresent() ? "a lasting partial outage: " : "a single point of failure: ")
                         + ServiceText.worstCase(stopped) + " (trial " + trial.trial() + ")")));
         if (fault.isEmpty() && trial.valid() && trial.outcome() == TrialRecord.Outcome.CENSORED

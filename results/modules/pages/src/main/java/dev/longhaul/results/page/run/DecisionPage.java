@@ -104,8 +104,8 @@ public final class DecisionPage {
                 .text("Revocation delay is how long any region still "
                         + "accepted a revoked token or served the old value of a rotated secret. A local read is "
                         + "answered by one node from its own copy of the data. The revocation objective does not apply "
-                        + "to local reads that a client must ask for. Split-brain is the longest period in "
-                        + "which two nodes both claimed to be leader.");
+                        + "to local reads that a client must ask for. Split-brain is the longest time in "
+                        + "which an old leader served beside its successor.");
         page.section("cost", "Latency and operations").grid(figures("cost")).note("Write latency depends on the "
                 + "regions of the client and the leader. The table gives the median write latency for the slowest "
                 + "combination of client region and leader region. “Manual steps” is the largest number of recovery "

@@ -8,6 +8,7 @@ import dev.longhaul.results.figure.statistics.Numbers;
 import dev.longhaul.results.page.document.Words;
 import dev.longhaul.results.page.section.DataSizeText;
 import dev.longhaul.results.page.section.SlowRecovery;
+import dev.longhaul.results.page.text.CoverageText;
 import dev.longhaul.results.page.text.ObjectiveText;
 import dev.longhaul.results.page.text.OutageText;
 import dev.longhaul.results.page.text.ServiceText;
@@ -60,6 +61,7 @@ final class Reasons {
         if (reasons.isEmpty()) {
             reasons.add(product.assessment().passes() ? "No trial missed an objective." : unknown(product));
         }
+        CoverageText.linkCut(figures.result().targets().covered()).ifPresent(reasons::add);
         reasons.addAll(DataSizeText.unfinished(product.facts(), product.cell()));
         SlowRecovery.of(product.facts(), Stream.of(product.cell())).ifPresent(
                 slow -> reasons.add("Recovery took " + slow.text() + ". The RTO limits downtime after a failure, not "
@@ -77,7 +79,15 @@ final class Reasons {
                 .orElseGet(() -> new TimelineText(product.facts(), product.cell()).partial(rto.observed())
                         .orElse("Clients waited " + Words.longest(rto.observed())
                                 + new OutageText(product.facts(), product.cell()).waitedFor(fault))
-                        + " " + product.after(fault));
+                        + " " + after(product, fault));
+    }
+
+    /** Role faults differ in their targets, so the worst one is named. */
+    private static String after(Product product, TrialKind fault) {
+        return product.figures().result().targets().covered().roleFaults().stream()
+                .filter(any -> fault == TrialKind.ROLE_FAULT)
+                .max(Comparator.comparingLong(row -> row.longestWait().longest()))
+                .map(worst -> "after the " + ServiceText.fault(worst)).orElseGet(() -> product.after(fault));
     }
 
     private static List<String> violations(Product product, boolean promoted) {

@@ -210,6 +210,8 @@ public final class ObjectiveText {
         byObjective(facts, shown).forEach((name, entries) -> lines.add("  " + name + ": " + summary(facts, entries)));
         List<RunEvaluation.Entry> unmet = facts.evaluation().unmet();
         unmet.forEach(one -> lines.add(sentence(facts.header(), one)));
+        shown.forEach(cell -> CoverageText.linkCut(facts.figures(cell).result().targets().covered())
+                .ifPresent(text -> lines.add(facts.name(cell) + ": " + text)));
         if (unmet.stream().anyMatch(one -> !one.result().limit().enforced())) {
             lines.add("These objectives change the exit code only with -Dobjective.enforce=on.");
         }
