@@ -162,8 +162,8 @@ final class PlanRunner {
             while (!stopped.get() && isWorthOpening(block) && goesOn(log)) {
                 runCluster(block, terms);
             }
-            backlog.closed(block);
             boolean yields = stopped.get() && isWorthOpening(block);
+            backlog.closed(block);
             if (!yields) {
                 log.blockEnded(block);
             }

@@ -49,11 +49,13 @@ record RunConclusion(RunConfig config, Console console, RunWriter writer, Header
     }
 
     private Path writeReport(Analysis analysis) throws IOException {
-        if (config.find(Settings.DOCUMENTED).isPresent()) {
-            Documented.write(writer.directory(), config.get(Settings.DOCUMENTED));
-        }
-        keepRecordInputs(analysis);
-        return Report.write(analysis, writer.directory());
+        return stop.report(() -> {
+            if (config.find(Settings.DOCUMENTED).isPresent()) {
+                Documented.write(writer.directory(), config.get(Settings.DOCUMENTED));
+            }
+            keepRecordInputs(analysis);
+            return Report.write(analysis, writer.directory());
+        });
     }
 
     /** There is a run, and no room in memory to judge it: another process may have it. */

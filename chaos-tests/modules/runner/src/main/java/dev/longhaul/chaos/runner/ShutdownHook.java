@@ -3,6 +3,7 @@ package dev.longhaul.chaos.runner;
 import dev.longhaul.results.record.RunHeader;
 import dev.longhaul.results.record.store.RunWriter;
 import java.io.IOException;
+import java.nio.file.Path;
 import java.util.Optional;
 
 /**
@@ -12,7 +13,8 @@ import java.util.Optional;
 public final class ShutdownHook implements AutoCloseable {
     private final RunWriter writer;
     private Optional<Thread> hook = Optional.empty();
-    private boolean stopped;
+    private final Object reportLock = new Object();
+    private volatile boolean stopped;
     private boolean over;
 
     ShutdownHook(RunWriter writer) {
@@ -51,6 +53,18 @@ public final class ShutdownHook implements AutoCloseable {
             }
         }
         awaitEnd();
+    }
+
+    /** Writes one report at a time. After a signal only the hook may start one, so its pages are the last. */
+    Path report(StopSignal.FileWork<Path> pages) throws IOException {
+        while (true) {
+            synchronized (reportLock) {
+                if (!stopped || hook.equals(Optional.of(Thread.currentThread()))) {
+                    return pages.run();
+                }
+            }
+            awaitEnd();
+        }
     }
 
     /** Does not return where the process is being stopped: what fails then fails because of that. */

@@ -63,6 +63,9 @@ public final class SystemInputs {
         if (part.at("/operations/delete/ask").asText().matches("DELETE /v1/.+/data/.+")) {
             ((ObjectNode) part.get("operations")).remove("delete");
         }
+        if (part.at("/direct").asText().equals("X-Vault-No-Request-Forwarding")) {
+            ((ObjectNode) part).remove("direct");
+        }
         if (part.at("/log/lines") instanceof ArrayNode lines && lines.at("/3/text").asText().contains("<prevote>")) {
             lines.remove(3);
         }
