@@ -31,7 +31,7 @@
   </modules>
 
   <properties>
-    <maven.compiler.release>17</maven.compiler.release>
+    <maven.compiler.release>25</maven.compiler.release>
     <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
     <project.build.outputTimestamp>2026-01-01T00:00:00Z</project.build.outputTimestamp>
 
@@ -48,31 +48,33 @@
     <unitTestForks>1</unitTestForks>
     <!-- And integration tests: two where they only wait for processes of their own. -->
     <integrationTestForks>1</integrationTestForks>
-    <!-- Java 24 and later warn about the native code and Unsafe calls of libraries; .mvn/jvm.config covers Maven's own. -->
-    <testJvmOptions>-Djava.awt.headless=true -XX:+UseSerialGC -XX:+IgnoreUnrecognizedVMOptions --enable-native-access=ALL-UNNAMED --sun-misc-unsafe-memory-access=allow</testJvmOptions>
+    <!-- Java warns about the native code and Unsafe calls of libraries; .mvn/jvm.config covers Maven's own. -->
+    <testJvmOptions>-Djava.awt.headless=true -XX:+UseSerialGC --enable-native-access=ALL-UNNAMED --sun-misc-unsafe-memory-access=allow</testJvmOptions>
 
     <!-- Versions, in one place. -->
-    <netty.version>4.2.20.Final</netty.version>
-    <jackson.version>2.22.4</jackson.version>
+    <netty.version>4.2.22.Final</netty.version>
+    <!-- Jackson 3 needs newer annotations than Spring Boot 3 gives the JUnit extension. -->
+    <jackson.version>2.23.1</jackson.version>
     <picocli.version>4.7.7</picocli.version>
     <toxiproxy-java.version>2.1.11</toxiproxy-java.version>
     <hdrhistogram.version>2.2.2</hdrhistogram.version>
-    <xchart.version>4.0.3</xchart.version>
+    <xchart.version>4.0.4</xchart.version>
     <xmlgraphics.version>2.12</xmlgraphics.version>
     <commons-statistics.version>1.3</commons-statistics.version>
-    <commons-io.version>2.20.0</commons-io.version>
-    <jna.version>5.18.1</jna.version>
-    <junit.version>5.14.4</junit.version>
+    <commons-io.version>2.22.0</commons-io.version>
+    <jna.version>5.19.1</jna.version>
+    <junit.version>5.14.5</junit.version>
     <assertj.version>3.27.7</assertj.version>
+    <!-- Later versions add a clause that restricts who may use them, and print it in every test run. -->
     <jqwik.version>1.9.3</jqwik.version>
-    <awaitility.version>4.3.0</awaitility.version>
+    <awaitility.version>4.4.1</awaitility.version>
     <testcontainers.version>2.0.5</testcontainers.version>
-    <postgresql.version>42.7.13</postgresql.version>
+    <postgresql.version>42.7.15</postgresql.version>
     <slf4j.version>2.0.20</slf4j.version>
-    <json-schema-validator.version>1.5.9</json-schema-validator.version>
-    <archunit.version>1.5.0</archunit.version>
-    <!-- Checkstyle 13 needs Java 21. -->
-    <checkstyle.version>12.3.1</checkstyle.version>
+    <!-- Version 3 needs Jackson 3. -->
+    <json-schema-validator.version>2.0.8</json-schema-validator.version>
+    <archunit.version>1.5.1</archunit.version>
+    <checkstyle.version>14.6.0</checkstyle.version>
     <jmh.version>1.37</jmh.version>
     <spark.version>4.3.0</spark.version>
     <!-- that Spark's classes were compiled for and with -->
@@ -362,7 +364,7 @@
         <plugin>
           <groupId>org.apache.maven.plugins</groupId>
           <artifactId>maven-failsafe-plugin</artifactId>
-          <version>3.6.1</version>
+          <version>3.7.0</version>
           <configuration>
             <forkCount>${integrationTestForks}</forkCount>
             <excludedGroups>${leftOut}</excludedGroups>
@@ -380,7 +382,7 @@
         <plugin>
           <groupId>org.codehaus.mojo</groupId>
           <artifactId>exec-maven-plugin</artifactId>
-          <version>3.6.4</version>
+          <version>3.8.1</version>
         </plugin>
         <plugin>
           <!-- One runnable jar beside the thin one; modules that have a command bind it. -->
@@ -434,15 +436,15 @@
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-enforcer-plugin</artifactId>
-        <version>3.6.2</version>
+        <version>3.8.0</version>
         <executions>
           <execution>
             <id>prerequisites</id>
             <goals><goal>enforce</goal></goals>
             <configuration>
               <rules>
-                <requireMavenVersion><version>[3.8,)</version></requireMavenVersion>
-                <requireJavaVersion><version>[17,)</version></requireJavaVersion>
+                <requireMavenVersion><version>[3.10,)</version></requireMavenVersion>
+                <requireJavaVersion><version>[25,)</version></requireJavaVersion>
               </rules>
             </configuration>
           </execution>
@@ -451,7 +453,7 @@
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-compiler-plugin</artifactId>
-        <version>3.15.0</version>
+        <version>3.16.0</version>
         <configuration>
           <showWarnings>true</showWarnings>
           <compilerArgs>
@@ -474,9 +476,9 @@
           <configFile>${maven.multiModuleProjectDirectory}/.mvn/format.xml</configFile>
           <lineEnding>LF</lineEnding>
           <encoding>UTF-8</encoding>
-          <compilerSource>17</compilerSource>
-          <compilerCompliance>17</compilerCompliance>
-          <compilerTargetPlatform>17</compilerTargetPlatform>
+          <compilerSource>25</compilerSource>
+          <compilerCompliance>25</compilerCompliance>
+          <compilerTargetPlatform>25</compilerTargetPlatform>
           <skipHtmlFormatting>true</skipHtmlFormatting>
           <skipXmlFormatting>true</skipXmlFormatting>
           <skipJsonFormatting>true</skipJsonFormatting>
@@ -522,7 +524,7 @@
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-surefire-plugin</artifactId>
-        <version>3.6.1</version>
+        <version>3.7.0</version>
         <configuration>
           <skipTests>${skipUnitTests}</skipTests>
           <forkCount>${unitTestForks}</forkCount>
@@ -615,7 +617,7 @@
           <plugin>
             <groupId>org.apache.maven.plugins</groupId>
             <artifactId>maven-source-plugin</artifactId>
-            <version>3.4.0</version>
+            <version>3.5.0</version>
             <executions>
               <execution>
                 <id>sources</id>

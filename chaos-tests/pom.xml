@@ -273,7 +273,7 @@
                   <mainClass>dev.longhaul.chaos.cli.Main</mainClass>
                   <manifestEntries>
                     <Implementation-Version>${project.version}</Implementation-Version>
-                    <!-- Java 24 and later warn when the Docker client loads its native library. -->
+                    <!-- Java warns when the Docker client loads its native library. -->
                     <Enable-Native-Access>ALL-UNNAMED</Enable-Native-Access>
                   </manifestEntries>
                 </transformer>
@@ -355,8 +355,7 @@
              This module depends on all others, so the check also covers longhaul-node.jar and longhaul-links.jar. -->
         <groupId>org.codehaus.mojo</groupId>
         <artifactId>license-maven-plugin</artifactId>
-        <!-- Later versions do not run on Maven 3.8. -->
-        <version>2.7.1</version>
+        <version>2.11.1</version>
         <executions>
           <execution>
             <id>licenses</id>

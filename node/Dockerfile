@@ -1,7 +1,7 @@
 # Image of the built-in node. The build context must contain this file, jvm.options and longhaul-node.jar
 # (mvn package -DskipTests builds the jar in target/).
 # Pass node flags after the image name. The node stores its data under /data, where you can mount a volume.
-ARG JRE=eclipse-temurin:17-jre-noble
+ARG JRE=eclipse-temurin:25-jre-noble
 FROM ${JRE}
 LABEL dev.longhaul.image=node
 COPY jvm.options longhaul-node.jar /longhaul/

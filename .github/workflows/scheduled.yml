@@ -24,7 +24,6 @@ jobs:
         #   need root on Debian: user, workflow, mongodb, spark, vm, podman
         #   need dedicated cores: processes, router, routing, macos
         #   measurements: decision, headline, lease, recording, tolerance, advice, logs, sysctls, latency, application, remedies, client
-        #   covered by verify.yml: jdk
         part:
           - long
           - data
@@ -49,7 +48,7 @@ jobs:
       - uses: actions/setup-java@v5
         with:
           distribution: temurin
-          java-version: 17
+          java-version: 25
           cache: maven
       - run: .ci/full ${{ matrix.part }}
         env:

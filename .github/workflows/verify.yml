@@ -21,10 +21,9 @@ jobs:
       fail-fast: false
       matrix:
         include:
-          - {os: ubuntu-latest, java: 17, containers: required}
           - {os: ubuntu-latest, java: 25, containers: required}
           # The macOS runners have no container engine.
-          - {os: macos-latest, java: 17, containers: "off"}
+          - {os: macos-latest, java: 25, containers: "off"}
     steps:
       - uses: actions/checkout@v5
         with:
@@ -39,7 +38,7 @@ jobs:
         if: matrix.containers == 'required'
         run: |
           docker pull --quiet ghcr.io/shopify/toxiproxy:2.12.0
-          docker pull --quiet eclipse-temurin:17-jre-noble
+          docker pull --quiet eclipse-temurin:25-jre-noble
           docker pull --quiet valkey/valkey:9.1.0
       - run: mvn -B -ntp verify -Dcontainers=${{ matrix.containers }}
       - name: Upload the test reports

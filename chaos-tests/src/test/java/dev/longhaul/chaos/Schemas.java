@@ -6,9 +6,10 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.fasterxml.jackson.dataformat.yaml.YAMLMapper;
-import com.networknt.schema.JsonSchema;
-import com.networknt.schema.JsonSchemaFactory;
-import com.networknt.schema.SpecVersion;
+import com.networknt.schema.Schema;
+import com.networknt.schema.SchemaLocation;
+import com.networknt.schema.SchemaRegistry;
+import com.networknt.schema.SpecificationVersion;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;
@@ -20,7 +21,9 @@ import java.util.zip.GZIPInputStream;
 /** Checks files against the schemas in {@code docs/schemas}. */
 public final class Schemas {
     public static final Path DIRECTORY = Path.of("../docs/schemas");
-    private static final JsonSchemaFactory FACTORY = JsonSchemaFactory.getInstance(SpecVersion.VersionFlag.V202012);
+    private static final SchemaRegistry FACTORY = SchemaRegistry.withDefaultDialect(SpecificationVersion.DRAFT_2020_12,
+            registry -> registry.schemaLoader(
+                    loader -> loader.fetchRemoteResources().allow(iri -> iri.getScheme().equals("file"))));
     private static final ObjectMapper JSON = new ObjectMapper();
 
     private Schemas() {
@@ -43,7 +46,7 @@ public final class Schemas {
         String advice = "Extend docs/schemas/" + source.getFileName() + " (or a schema that it refers to) to describe "
                 + file + ". Then run FormatReferenceTest with -Dgolden=write";
         assertThat(source).as(advice).exists();
-        JsonSchema schema = FACTORY.getSchema(source.toRealPath().toUri());
+        Schema schema = FACTORY.getSchema(SchemaLocation.of(source.toRealPath().toUri().toString()));
         assertThat(read(file).stream().flatMap(value -> schema.validate(value).stream()).map(Object::toString)
                 .distinct().limit(10)).as(advice).isEmpty();
     }

@@ -14,7 +14,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
-/** Java 17 has no exhaustive switch over sealed types: here is what it would have checked. */
+/** Each role accepts each kind of input and message. */
 class EveryKindIsHandledTest {
     private static final List<Message> MESSAGES = List.of(new Message.PreVote(9, 0, 0),
             new Message.PreVoteReply(1, 1, false), new Message.RequestVote(1, 0, 0),

@@ -8,7 +8,6 @@ import java.io.FilterOutputStream;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.io.PrintStream;
-import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 
@@ -32,8 +31,8 @@ final class Printable extends FilterOutputStream {
     /** All that this process prints from now on. */
     static void everywhere() {
         unfiltered = System.out;
-        System.setOut(new PrintStream(new Printable(System.out), true, charset("stdout.encoding")));
-        System.setErr(new PrintStream(new Printable(System.err), true, charset("stderr.encoding")));
+        System.setOut(new PrintStream(new Printable(System.out), true, System.out.charset()));
+        System.setErr(new PrintStream(new Printable(System.err), true, System.err.charset()));
         // colours are control characters
         System.setProperty("picocli.ansi", "false");
     }
@@ -47,11 +46,6 @@ final class Printable extends FilterOutputStream {
     static void lastLine(String line) {
         silent = true;
         new PrintStream(new FileOutputStream(FileDescriptor.err), true).println(line);
-    }
-
-    /** Java 17 prints in the default one, and later ones as the terminal reads. */
-    private static Charset charset(String property) {
-        return Charset.forName(System.getProperty(property, Charset.defaultCharset().name()));
     }
 
     private static boolean controls(int letter) {

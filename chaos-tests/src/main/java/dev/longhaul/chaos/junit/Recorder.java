@@ -112,7 +112,7 @@ public final class Recorder {
 
     private synchronized Call begin(String region, String op, String key, String value) {
         ClientRegions.demand(region, site.regions());
-        Session session = new Session(Thread.currentThread().getId(), region);
+        Session session = new Session(Thread.currentThread().threadId(), region);
         Integer waiting = idle.remove(session);
         int process = waiting == null ? processes++ : waiting;
         Invocation begun = new Invocation(site.now().getAsLong(), site.cluster(), site.trial().get(), region, process,

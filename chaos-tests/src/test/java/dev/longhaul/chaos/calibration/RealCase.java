@@ -26,7 +26,7 @@ import java.util.stream.Stream;
 
 /** Writes the files that describe a cluster of {@link StoreServer}s to Longhaul, and checks a run of that cluster. */
 record RealCase(Path folder, Plant plant, boolean resyncs) {
-    static final String IMAGES = "[\"eclipse-temurin:17-jre-noble\", \"longhaul/jre:17\"]";
+    static final String IMAGES = "[\"eclipse-temurin:25-jre-noble\", \"longhaul/jre:25\"]";
     /** The allowance for one request on a busy host, and for the store to notice the kill. */
     private static final long LATENCY = 500 * Plant.MILLISECOND;
 

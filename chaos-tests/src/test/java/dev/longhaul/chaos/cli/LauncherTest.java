@@ -158,10 +158,10 @@ class LauncherTest {
     @Test
     void aJavaThatIsTooOldIsToldWithTheCure() throws Exception {
         Files.createFile(release.resolve("longhaul.jar"));
-        for (String old : new String[]{"1.8.0_402", "11.0.22"}) {
+        for (String old : new String[]{"1.8.0_402", "11.0.22", "21.0.4"}) {
             Files.writeString(java.resolve("release"), "IMPLEMENTOR=\"x\"\nJAVA_VERSION=\"" + old + "\"\n");
             assertEquals("longhaul: " + java.resolve("bin/java")
-                    + " is too old. Install Java 17 or later, or point JAVA_HOME at such a version.", told(2, command));
+                    + " is too old. Install Java 25 or later, or point JAVA_HOME at such a version.", told(2, command));
         }
         Files.writeString(java.resolve("release"), "JAVA_VERSION=\"25\"\n");
         told(0, command);

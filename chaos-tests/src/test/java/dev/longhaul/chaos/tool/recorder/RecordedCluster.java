@@ -61,7 +61,7 @@ final class RecordedCluster implements AutoCloseable {
 
     /** Starts the recorders and a few writes, and returns when every link is observed. */
     void start() throws Exception {
-        String image = Images.anyOf(Containers.setup().engine(), List.of(ImageNames.JRE, "longhaul/jre:17"), "").name();
+        String image = Images.anyOf(Containers.setup().engine(), List.of(ImageNames.JRE, "longhaul/jre:25"), "").name();
         for (int node = 0; node < SITES.size(); node++) {
             recorders.add(docker(recorder(node, image)).strip());
         }

@@ -68,7 +68,7 @@ enum BuiltImage {
     List<String> bases() {
         return this == PATRONI
                 ? List.of("postgres:15-bookworm", "longhaul/postgres:15")
-                : List.of(ImageNames.JRE, "eclipse-temurin:17-jre", "longhaul/jre:17");
+                : List.of(ImageNames.JRE, "eclipse-temurin:25-jre", "longhaul/jre:25");
     }
 
     /** False if its jar is missing, as in a project that only depends on Longhaul's modules. */

@@ -23,7 +23,7 @@ public record ImageNames(Optional<String> node, Optional<String> toxiproxy, Opti
     /** The official Toxiproxy. */
     public static final String TOXIPROXY = "ghcr.io/shopify/toxiproxy:2.12.0";
     /** The official JRE. */
-    public static final String JRE = "eclipse-temurin:17-jre-noble";
+    public static final String JRE = "eclipse-temurin:25-jre-noble";
     /** Stands for Longhaul's own node as this version has it, wherever it runs: no image need be there. */
     public static final String NODE = "longhaul/node";
     /** Nothing chosen. */

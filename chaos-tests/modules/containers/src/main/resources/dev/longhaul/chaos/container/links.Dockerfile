@@ -1,5 +1,5 @@
 # Longhaul's link server, with the flags and the port of Toxiproxy. A run builds this image from any jar that has the server.
-ARG BASE=eclipse-temurin:17-jre-noble
+ARG BASE=eclipse-temurin:25-jre-noble
 FROM ${BASE}
 LABEL dev.longhaul.image=links
 EXPOSE 8474

@@ -1,5 +1,5 @@
 # The packet router, and the pods whose traffic it carries. A run builds this image.
-ARG BASE=eclipse-temurin:17-jre-noble
+ARG BASE=eclipse-temurin:25-jre-noble
 FROM ${BASE}
 LABEL dev.longhaul.image=packets
 # A base that has both tools needs no package mirror. Without a mirror, apt must fail soon, because the run waits.

@@ -101,7 +101,7 @@ class ImageSourceTest {
     @Test
     void theLinksImageIsAStepUnlessToxiproxyIsChosen() {
         List<String> steps = Images.steps(client, links(LinkServer.LONGHAUL));
-        assertEquals(List.of("pulls " + ImageNames.TOXIPROXY, "pulls " + ImageNames.JRE + " or eclipse-temurin:17-jre"),
+        assertEquals(List.of("pulls " + ImageNames.TOXIPROXY, "pulls " + ImageNames.JRE + " or eclipse-temurin:25-jre"),
                 steps.subList(0, 2));
         assertTrue(steps.toString().contains("longhaul/links"), steps.toString());
         assertFalse(Images.steps(client, links(LinkServer.TOXIPROXY)).toString().contains("longhaul/links"));

@@ -5,8 +5,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
-import com.networknt.schema.JsonSchemaFactory;
-import com.networknt.schema.SpecVersion;
+import com.networknt.schema.SchemaRegistry;
+import com.networknt.schema.SpecificationVersion;
 import dev.longhaul.chaos.container.compose.Hazards;
 import dev.longhaul.chaos.container.kubernetes.Release;
 import dev.longhaul.chaos.input.RunProperties;
@@ -86,7 +86,7 @@ class KubernetesFileTest {
     @Test
     void theSchemaAndTheGuideHaveEveryKey() throws IOException {
         JsonNode schema = new ObjectMapper().readTree(Files.readString(Path.of("compose/longhaul.schema.json")));
-        assertThat(JsonSchemaFactory.getInstance(SpecVersion.VersionFlag.V202012).getSchema(schema)
+        assertThat(SchemaRegistry.withDefaultDialect(SpecificationVersion.DRAFT_2020_12).getSchema(schema)
                 .validate(Drafts.parse(draft))).isEmpty();
         String guide = Files.readString(Path.of("../docs/guides/kubernetes.md"));
         assertThat(schema.at("/properties/kubernetes/properties").fieldNames()).toIterable()

@@ -85,7 +85,7 @@ final class LibraryCache {
         return maven.isPresent()
                 ? Optional.empty()
                 : Optional.of("Maven is needed to fetch " + String.join(", ", coordinates) + ", and 'mvn' is neither"
-                        + " in PATH nor in MAVEN_HOME. Install Maven 3.8 or later, or put these jars and their"
+                        + " in PATH nor in MAVEN_HOME. Install Maven 3.10 or later, or put these jars and their"
                         + " dependencies into " + folder(coordinates));
     }
 

@@ -17,7 +17,7 @@ import java.util.stream.Stream;
 
 /** A client program's Java source file, compiled into the user's cache. */
 record JavaClasses(Path folder, String mainClass) {
-    /** The oldest Java that Longhaul runs on, and the version in its own image. */
+    /** A client may run in a product's own image, and Cassandra's and ZooKeeper's have Java 17. */
     private static final String RELEASE = "17";
 
     /** @throws DescriptorFailure if the source does not compile, or has no class that is named like the file */

@@ -91,7 +91,7 @@ final class JavaSource {
 
     static String noCompiler(String source) {
         return source + " runs from source, but the Java in " + OWN_JAVA.getParent()
-                + " has no compiler. Install a JDK 17 or later, and point JAVA_HOME at it";
+                + " has no compiler. Install a JDK 25 or later, and point JAVA_HOME at it";
     }
 
     private static boolean isOwn(Path java) {

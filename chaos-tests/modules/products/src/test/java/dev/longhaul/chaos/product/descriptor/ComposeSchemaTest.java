@@ -7,9 +7,9 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import com.networknt.schema.JsonSchema;
-import com.networknt.schema.JsonSchemaFactory;
-import com.networknt.schema.SpecVersion;
+import com.networknt.schema.Schema;
+import com.networknt.schema.SchemaRegistry;
+import com.networknt.schema.SpecificationVersion;
 import dev.longhaul.chaos.container.compose.ComposeProject;
 import dev.longhaul.chaos.product.draft.Drafts;
 import dev.longhaul.regions.World;
@@ -32,11 +32,11 @@ class ComposeSchemaTest {
     private static final String ETCD = "etcd beside an application with its own load balancer";
 
     private final JsonNode keys;
-    private final JsonSchema schema;
+    private final Schema schema;
 
     ComposeSchemaTest() throws IOException {
         keys = new ObjectMapper().readTree(Files.readString(Path.of("compose/longhaul.schema.json")));
-        schema = JsonSchemaFactory.getInstance(SpecVersion.VersionFlag.V202012).getSchema(keys);
+        schema = SchemaRegistry.withDefaultDialect(SpecificationVersion.DRAFT_2020_12).getSchema(keys);
     }
 
     /** The parts of {@link ComposeReader} that need no Compose. */

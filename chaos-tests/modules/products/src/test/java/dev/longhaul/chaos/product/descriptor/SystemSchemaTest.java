@@ -9,9 +9,9 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.fasterxml.jackson.dataformat.yaml.YAMLMapper;
-import com.networknt.schema.JsonSchema;
-import com.networknt.schema.JsonSchemaFactory;
-import com.networknt.schema.SpecVersion;
+import com.networknt.schema.Schema;
+import com.networknt.schema.SchemaRegistry;
+import com.networknt.schema.SpecificationVersion;
 import dev.longhaul.text.yaml.ProfileException;
 import dev.longhaul.text.yaml.Yaml;
 import java.io.IOException;
@@ -51,9 +51,9 @@ class SystemSchemaTest {
     @ParameterizedTest
     @MethodSource("ofTheProject")
     void theSchemaAcceptsEveryDescriptorOfTheProject(String name) throws IOException {
-        JsonSchema schema = JsonSchemaFactory.getInstance(SpecVersion.VersionFlag.V202012).getSchema(schema());
+        Schema schema = SchemaRegistry.withDefaultDialect(SpecificationVersion.DRAFT_2020_12).getSchema(schema());
 
-        assertEquals(Set.of(), schema.validate(descriptor(name)));
+        assertEquals(List.of(), schema.validate(descriptor(name)));
     }
 
     /** Another protocol has to be in the pattern of {@code ask}, and on the page. */
@@ -73,16 +73,16 @@ class SystemSchemaTest {
 
     @Test
     void theSchemaTakesRolesOrTheWordThatThereAreNone() throws IOException {
-        JsonSchema schema = JsonSchemaFactory.getInstance(SpecVersion.VersionFlag.V202012).getSchema(schema());
+        Schema schema = SchemaRegistry.withDefaultDialect(SpecificationVersion.DRAFT_2020_12).getSchema(schema());
         ObjectNode system = (ObjectNode) descriptor("etcd");
 
-        assertEquals(Set.of(), schema.validate(system.put("roles", "none")));
+        assertEquals(List.of(), schema.validate(system.put("roles", "none")));
         assertFalse(schema.validate(system.put("roles", "some")).isEmpty());
     }
 
     @Test
     void theSchemaRefusesAKeyThatIsNone() throws IOException {
-        JsonSchema schema = JsonSchemaFactory.getInstance(SpecVersion.VersionFlag.V202012).getSchema(schema());
+        Schema schema = SchemaRegistry.withDefaultDialect(SpecificationVersion.DRAFT_2020_12).getSchema(schema());
         JsonNode wrong = descriptor("etcd");
         ((ObjectNode) wrong).put("license", "none");
 
@@ -118,7 +118,7 @@ class SystemSchemaTest {
                 .split("```")[0];
 
         assertEquals("1.4.2", SystemReader.read("example", "example", Yaml.parse("example", example)).version());
-        JsonSchema schema = JsonSchemaFactory.getInstance(SpecVersion.VersionFlag.V202012).getSchema(schema());
-        assertEquals(Set.of(), schema.validate(YAML.readTree(example)));
+        Schema schema = SchemaRegistry.withDefaultDialect(SpecificationVersion.DRAFT_2020_12).getSchema(schema());
+        assertEquals(List.of(), schema.validate(YAML.readTree(example)));
     }
 }

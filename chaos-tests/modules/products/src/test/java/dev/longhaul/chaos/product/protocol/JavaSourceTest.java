@@ -46,7 +46,7 @@ class JavaSourceTest {
     @Test
     void aJavaWithoutACompilerIsReportedWithTheFix() {
         assertTrue(JavaSource.needsJdk(program("NatsClient.java"), JAVA, false).orElseThrow()
-                .contains("Install a JDK 17"));
+                .contains("Install a JDK 25"));
         assertEquals(Optional.empty(), JavaSource.needsJdk(program("NatsClient.java"), JAVA, true));
         assertEquals(Optional.empty(), JavaSource.needsJdk(program("Compiled"), JAVA, false));
     }

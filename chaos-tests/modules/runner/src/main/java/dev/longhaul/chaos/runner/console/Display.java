@@ -57,13 +57,8 @@ public record Display(boolean verbose, Optional<PrintStream> terminal) {
         }
     }
 
-    /** Since Java 22, a process may have a console even if its output is a pipe. */
     private static boolean hasTerminalConsole() {
         java.io.Console console = System.console();
-        try {
-            return console != null && (Boolean) java.io.Console.class.getMethod("isTerminal").invoke(console);
-        } catch (ReflectiveOperationException beforeJava22) {
-            return true;
-        }
+        return console != null && console.isTerminal();
     }
 }

@@ -85,7 +85,7 @@ public final class Doctor {
         return hasCompiler
                 ? new Check(Status.OK, "java", java)
                 : new Check(Status.WARN, "java", java + " has no compiler, which client programs in Java need;"
-                        + " install a JDK 17 or later and point JAVA_HOME at it");
+                        + " install a JDK 25 or later and point JAVA_HOME at it");
     }
 
     private static List<Check> findEngine() {

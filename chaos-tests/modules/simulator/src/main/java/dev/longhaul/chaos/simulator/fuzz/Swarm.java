@@ -177,7 +177,7 @@ public record Swarm(long played, long events, long nanos, long undecided, long h
         }
 
         boolean isStuck(long patience) {
-            return isAlive() && since != Long.MAX_VALUE && TIMES.getThreadCpuTime(getId()) - since > patience;
+            return isAlive() && since != Long.MAX_VALUE && TIMES.getThreadCpuTime(threadId()) - since > patience;
         }
 
         @Override
