@@ -160,8 +160,7 @@ class HttpRulesTest {
                             .getBytes(StandardCharsets.US_ASCII));
             String refused = answer(socket, TOO_LONG);
             assertTrue(refused.startsWith("HTTP/1.1 413 ") && refused.endsWith(TOO_LONG), refused);
-            socket.getOutputStream().write("GET /kv/big HTTP/1.1\r\n\r\n".getBytes(StandardCharsets.US_ASCII));
-            assertTrue(answer(socket, "}").startsWith("HTTP/1.1 404 "), "the connection goes on");
+            assertEquals(-1, socket.getInputStream().read(), "a late body must not be read as the next request");
         }
     }
 

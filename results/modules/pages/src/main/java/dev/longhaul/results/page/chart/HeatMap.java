@@ -3,6 +3,7 @@ package dev.longhaul.results.page.chart;
 import dev.longhaul.results.figure.statistics.Numbers;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
 import java.util.stream.IntStream;
 import org.knowm.xchart.HeatMapChart;
 
@@ -87,7 +88,7 @@ public final class HeatMap {
         for (int i = 0; i < Theme.HEAT; i++) {
             colours[i] = Theme.heatPaint(i);
         }
-        chart.getStyler().setRangeColors(colours);
+        chart.getStyler().setRangeColors(colours).setLocale(Locale.ROOT);
         chart.getStyler().setShowValue(false).setDrawBorder(false).setMin(0).setMax(Theme.HEAT - 1.0);
         chart.addSeries("fields", places(columns), places(fields.size()), data);
         return Marks.of(chart, frame.right - frame.left, frame.bottom - frame.top);
