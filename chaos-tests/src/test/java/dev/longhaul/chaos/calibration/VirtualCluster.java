@@ -66,6 +66,8 @@ final class VirtualCluster extends VirtualNodes {
     private Optional<VirtualProject> project = Optional.empty();
     private boolean harmed = true;
     private Set<String> cutLink = Set.of();
+    private int openRequests;
+    private int toleratedRequests = Integer.MAX_VALUE;
     /** Whether a follower passes a request to the leader while a link is cut, if the client allows that. */
     boolean forwards = true;
 
@@ -270,6 +272,19 @@ final class VirtualCluster extends VirtualNodes {
             return sessions.map(all -> all.over(keyed)).orElse(keyed);
         };
         probes.with(new Probes.Requests(store.has(Program.Feature.DELETES), known, declared));
+    }
+
+    /** Starts the planted behavior once, when more requests than this are open. */
+    void failAbove(int requests) {
+        toleratedRequests = requests;
+    }
+
+    void countOpenRequests(int change) {
+        openRequests += change;
+        if (openRequests > toleratedRequests) {
+            toleratedRequests = Integer.MAX_VALUE;
+            store.fault();
+        }
     }
 
     int heals() {

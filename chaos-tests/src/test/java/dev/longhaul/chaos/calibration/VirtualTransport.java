@@ -125,6 +125,7 @@ final class VirtualTransport implements Transport {
             }
             open.add(this);
             busy[node]++;
+            cluster.countOpenRequests(1);
             timeout = schedule(patience, this::cancel);
             next = schedule((fresh ? 3 : 1) * oneWay + (call instanceof Call.Status ? 0 : plant.latency()),
                     this::enqueue);
@@ -250,6 +251,7 @@ final class VirtualTransport implements Transport {
         private void close() {
             open.remove(this);
             busy[node]--;
+            cluster.countOpenRequests(-1);
             timeout.cancel();
             next.cancel();
         }

@@ -1,6 +1,7 @@
 package dev.longhaul.chaos.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.longhaul.chaos.input.RunConfig;
 import dev.longhaul.chaos.input.RunProperties;
@@ -51,6 +52,19 @@ class StudyTest {
         assertThat(run.systems()).extracting(SystemChoice::name).containsExactly("openbao-on-raft",
                 "openbao-on-raft-short-timeouts", "openbao-on-postgresql");
         assertThat(run.command()).isEqualTo("longhaul run -Dstudy=" + file + " -Dseed=1");
+    }
+
+    @Test
+    void aBurstIsAnObjectiveWithOrWithoutRates() throws IOException {
+        edit("writes: 2/s}", "writes: 2/s, burst: 200}");
+        assertThat(read(Map.of()).objectives()).containsEntry("burst", 200L).containsEntry("load", 42L);
+
+        edit("reads: 40/s, writes: 2/s, ", "");
+        assertThat(read(Map.of()).objectives()).containsEntry("burst", 200L).doesNotContainKey("load");
+        assertThat(read(Map.of()).workload().rate()).isEqualTo(5);
+
+        edit("{burst: 200}", "{burst: 200/s}");
+        assertThatThrownBy(() -> read(Map.of())).hasMessageContainingAll("study.yaml:14", "200/s");
     }
 
     @Test

@@ -20,6 +20,12 @@ public final class ObjectiveSettings {
             .help("Requests per second, from all sites together, that a product must "
                     + "[carry](../explanation/probes.md#sustained-load). A study's `load` sets it.");
 
+    /** A site can open 2,048 connections to one node. */
+    static final int MAX_BURST = 2000;
+    public static final Setting<Long> BURST = objective("burst", "N", Parsers.whole(1, MAX_BURST))
+            .refusedIn(Mode.EXISTING_CLUSTER, "a burst can hang a cluster. Test a copy with -Dsystems.")
+            .help("How many clients read at once in a [burst](../explanation/probes.md#bursts), after which a product "
+                    + "must serve again within the RTO. A study's `load.burst` sets it.");
     private static final String TUNING_DEFAULT = " The default applies only to built-in or simulated nodes, and"
             + " only without `-Dobjective.rto`.";
     static final List<Setting<Long>> ALL = withFigures(
@@ -35,7 +41,7 @@ public final class ObjectiveSettings {
             objective("writeFactor", "N", Parsers.whole(1, MAX_OBJECTIVE)).shownDefault("3")
                     .help("Maximum write latency, relative to the fastest write that the network allows. For example, "
                             + "`3` lets writes take three times that long." + TUNING_DEFAULT),
-            THROUGHPUT, LATENCY, LOAD,
+            THROUGHPUT, LATENCY, LOAD, BURST,
             objective("rto", "TIME", Parsers::durationOrZero).shownDefault("60s")
                     .help("Recovery time objective: the longest acceptable downtime."),
             objective("rpo", "TIME", Parsers::durationOrZero).shownDefault("0")
@@ -45,8 +51,8 @@ public final class ObjectiveSettings {
                     .help("How long a revoked token or a replaced secret may still be accepted."),
             objective("enforce", "on/off", (name, text) -> Choices.isOn(name, text) ? 1L : 0L)
                     .shownDefault("off")
-                    .help("With `on`, the RTO, RPO, revocation and load objectives decide the exit code, and the "
-                            + "RTO must hold for the loss of each site."));
+                    .help("With `on`, the RTO, RPO, revocation, load and burst objectives decide the exit code, and "
+                            + "the RTO must hold for the loss of each site."));
 
     private ObjectiveSettings() {
     }

@@ -14,8 +14,12 @@ record StatedLoad(double reads, double writes, Fields file, String key) {
     private static final double MIN_WRITES_PER_SITE = 0.5;
 
     static StatedLoad read(Fields file, String key) {
-        Fields load = file.fields(key, "reads", "writes");
+        Fields load = fields(file, key);
         return new StatedLoad(rate(load, "reads"), rate(load, "writes"), file, key);
+    }
+
+    static Fields fields(Fields file, String key) {
+        return file.fields(key, "reads", "writes", "burst");
     }
 
     private static double rate(Fields load, String key) {

@@ -90,6 +90,9 @@ public final class Study {
                     Settings.OBJECTIVES.stream().map(one -> one.name().substring(prefix)).toArray(String[]::new));
             Settings.OBJECTIVES.forEach(one -> fill(values, one, objectives, one.name().substring(prefix)));
         }
+        if (fields.has("load")) {
+            fill(values, ObjectiveSettings.BURST, StatedLoad.fields(fields, "load"), "burst");
+        }
         long requests = load().map(load -> (long) Math.ceil(load.reads() + load.writes())).orElse(0L);
         if (requests > 0 && !values.has(ObjectiveSettings.LOAD)) {
             values.set(ObjectiveSettings.LOAD, Long.toString(Math.min(requests, ObjectiveSettings.MAX_OBJECTIVE)));
@@ -130,7 +133,10 @@ public final class Study {
     }
 
     Optional<StatedLoad> load() {
-        return fields.has("load") ? Optional.of(StatedLoad.read(fields, "load")) : Optional.empty();
+        // A burst alone leaves the usual load as it is.
+        return fields.has("load") && !StatedLoad.fields(fields, "load").keys().equals(List.of("burst"))
+                ? Optional.of(StatedLoad.read(fields, "load"))
+                : Optional.empty();
     }
 
     List<Candidate> candidates() {

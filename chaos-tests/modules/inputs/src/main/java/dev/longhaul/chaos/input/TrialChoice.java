@@ -13,7 +13,7 @@ import java.util.Set;
  * @param impairsLinks whether the trials need emulated links
  */
 public record TrialChoice(TrialKind kind, Set<Suite> suites, Optional<String> fault, boolean impairsLinks) {
-    /** The help lists the faults in this order. Only sweeps run the kinds without a suite. */
+    /** The help lists the faults in this order. Only sweeps run the faults without a suite. */
     static final List<TrialChoice> ALL = List.of(
             of(TrialKind.COLD_START, Suite.TIME_TO_LEADER).named("cold-start"),
             of(TrialKind.KILL, Suite.TIME_TO_LEADER).named("kill"),
@@ -36,7 +36,8 @@ public record TrialChoice(TrialKind kind, Set<Suite> suites, Optional<String> fa
             of(TrialKind.OPERATIONS, Suite.OPERATIONS, Suite.THROUGHPUT),
             of(TrialKind.THROUGHPUT, Suite.THROUGHPUT),
             of(TrialKind.TOLERANCE, Suite.ELECTION_FREQUENCY),
-            of(TrialKind.ROLE_FAULT, Suite.TIME_TO_LEADER));
+            of(TrialKind.ROLE_FAULT, Suite.TIME_TO_LEADER),
+            of(TrialKind.BURST));
 
     private static TrialChoice of(TrialKind kind, Suite... suites) {
         return new TrialChoice(kind, Set.of(suites), Optional.empty(), false);

@@ -26,10 +26,11 @@ public final class Block {
     public record Step(TrialType type, int index, String region, long estimate, int priority, boolean repeat,
             boolean runsAlone) {
 
-        /** A trial of the plan. Measurements of latency and throughput run alone. */
+        /** A trial of the plan. Measurements of latency and load run alone. */
         public Step(TrialType type, int index, String region, long estimate) {
             this(type, index, region, estimate, Priorities.VERDICT, false,
-                    type.stage() == Stage.WRITE_LATENCY || type.kind().measuresApplication());
+                    type.stage() == Stage.WRITE_LATENCY || type.stage() == Stage.BURST
+                            || type.kind().measuresApplication());
         }
 
         public boolean is(Stage stage) {

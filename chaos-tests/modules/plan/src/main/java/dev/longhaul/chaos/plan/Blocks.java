@@ -50,7 +50,7 @@ final class Blocks {
 
     private List<Step> afterFailovers() {
         return steps(Stage.ROLE_FAULT, Stage.ASYMMETRIC, Stage.STEADY_STATE, Stage.OPERATION, Stage.SCHEDULE,
-                Stage.RECOVERY, Stage.TOLERANCE);
+                Stage.RECOVERY, Stage.TOLERANCE, Stage.BURST);
     }
 
     /**

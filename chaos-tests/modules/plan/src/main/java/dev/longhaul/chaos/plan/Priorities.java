@@ -47,7 +47,7 @@ public final class Priorities {
             return VERDICT;
         }
         return switch (type.stage()) {
-            case START, ROLE_FAULT -> VERDICT;
+            case START, ROLE_FAULT, BURST -> VERDICT;
             case WRITE_LATENCY -> ordinal == 0 || plan.cell().yardstick() ? VERDICT : LATENCY;
             case FAILOVER -> ofFailover(type.kind(), ordinal);
             case STEADY_STATE -> thenRepeats(VERDICT, 1, ordinal);

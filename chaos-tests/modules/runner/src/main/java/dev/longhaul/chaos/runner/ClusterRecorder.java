@@ -20,6 +20,7 @@ import dev.longhaul.results.page.document.Words;
 import dev.longhaul.results.page.text.ServiceText;
 import dev.longhaul.results.record.Access;
 import dev.longhaul.results.record.FaultRecord;
+import dev.longhaul.results.record.Measurement;
 import dev.longhaul.results.record.Operation;
 import dev.longhaul.results.record.Probe;
 import dev.longhaul.results.record.RecoveryRecord;
@@ -71,6 +72,7 @@ final class ClusterRecorder implements RunSink {
     private Optional<TrialResult> latest = Optional.empty();
     private Optional<FaultRow> serviceFault = Optional.empty();
     private volatile Consumer<RunLine> observer = line -> {};
+    private Optional<Measurement.Burst> burst = Optional.empty();
     private String brief = "";
     private volatile boolean confirmed;
     private volatile String cluster = "";
@@ -95,6 +97,8 @@ final class ClusterRecorder implements RunSink {
             } else if (line instanceof Probe probe && (probe.periodic() || probe.kind().occasional())
                     && probes.size() < MOST_WRITES) {
                 probes.add(probe);
+            } else if (line instanceof Measurement.Burst measured) {
+                burst = Optional.of(measured);
             } else if (line instanceof Access access) {
                 accesses.add(access);
             } else if (line instanceof Operation operation && operation.writes()) {
@@ -240,6 +244,7 @@ final class ClusterRecorder implements RunSink {
                 case BRIDGE -> result.elections().size() + " elections";
                 case ROLE_FAULT -> serviceFault.map(ServiceText::worstCase).orElse("no client writes");
                 case TOLERANCE -> TrialWords.count(faults, "disturbance");
+                case BURST -> burst.map(ClusterRecorder::burst).orElse("no result");
                 case SCHEDULE -> faults + " faults, " + result.elections().size() + " elections";
                 default -> trial.kind().takesTheLeader() || trial.kind() == TrialKind.COLD_START
                         ? failover(result, own)
@@ -263,6 +268,13 @@ final class ClusterRecorder implements RunSink {
         return isLeaderless(result.trial())
                 ? served(result, own)
                 : result.takeover().map(any -> takeover(result)).orElse("no failover") + error(result);
+    }
+
+    private static String burst(Measurement.Burst burst) {
+        return burst.clients() + " clients got " + TrialWords.count((int) burst.served(), "read")
+                + (burst.recovery().open()
+                        ? ""
+                        : ", then all were served within " + Console.time(burst.recovery().nanos()));
     }
 
     private static String transfer(TransferRecord transfer) {

@@ -237,7 +237,8 @@ final class TrialRunner {
         if (type.kind() != TrialKind.THROUGHPUT) {
             boolean crowded = shared || slot.sharesHost();
             recordOverloads(crowded);
-            if (dependsOnHost()) {
+            // A burst saturates the host by design, and judges the time after it itself.
+            if (dependsOnHost() && type.kind() != TrialKind.BURST) {
                 result = starved.judge(type.stage(), result, trials.cap(type.kind()), crowded, isLargeSample(step));
             }
         }

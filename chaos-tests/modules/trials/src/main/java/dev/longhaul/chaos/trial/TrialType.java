@@ -2,6 +2,7 @@ package dev.longhaul.chaos.trial;
 
 import dev.longhaul.chaos.cluster.RunSink;
 import dev.longhaul.chaos.input.Clients;
+import dev.longhaul.chaos.input.ObjectiveSettings;
 import dev.longhaul.chaos.input.Rounds;
 import dev.longhaul.chaos.input.RunConfig;
 import dev.longhaul.chaos.input.SystemChoice;
@@ -54,7 +55,9 @@ public record TrialType(TrialKind kind, Stage stage, Set<Need> needs,
         /** Long partitions. Each has its own length. */
         RECOVERY,
         /** Searches with many brief disturbances. They run last. */
-        TOLERANCE
+        TOLERANCE,
+        /** The burst may hang a cluster, so it follows the other trials of its round. */
+        BURST
     }
 
     /** A precondition of a trial type. {@code Plan} reports the first one that a configuration does not meet. */
@@ -169,6 +172,9 @@ public record TrialType(TrialKind kind, Stage stage, Set<Need> needs,
 
     /** Returns whether the chosen suites and faults ask for this type. Schedules are chosen one by one instead. */
     public boolean isSelected(RunConfig config) {
+        if (stage == Stage.BURST) {
+            return config.values().has(ObjectiveSettings.BURST);
+        }
         TrialChoice choice = TrialChoice.forKind(kind);
         return stage != Stage.SCHEDULE && !Collections.disjoint(choice.suites(), config.suites())
                 && (choice.fault().isEmpty() || config.faults().contains(kind));

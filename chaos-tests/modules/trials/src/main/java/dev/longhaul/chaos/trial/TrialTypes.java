@@ -10,7 +10,7 @@ public final class TrialTypes {
             LeaderFault.MUTE, LeaderFault.BRIDGE, LeaderFault.PAUSE, LeaderFault.POWER_CUT, LeaderFault.REFUSE,
             ScheduleTrial.TYPE, RecoveryTrial.TYPE, TransferTrial.CATCH_UP, TransferTrial.REPLACE,
             TransferTrial.RESTORE, ApplicationTrial.OPERATIONS, ApplicationTrial.THROUGHPUT, ToleranceTrial.TYPE,
-            ServiceFaultTrial.ROLE_FAULT);
+            ServiceFaultTrial.ROLE_FAULT, BurstTrial.TYPE);
 
     private TrialTypes() {
     }

@@ -179,13 +179,18 @@ public record Trials(Timeouts timeouts, World world, Clients clients, Workload w
         return !isBuiltIn() && !settings.isIn(Mode.SIMULATED) && settings.find(Settings.PROBE_RATE).isPresent();
     }
 
+    /** Returns the user's RTO, or else the default, in nanoseconds. */
+    long rto() {
+        return objective(Goals.RTO).orElse(Goals.of(Map.of()).service());
+    }
+
     /** Returns how long an outage must be observed to show that it misses the RTO; 0 if no RTO applies. */
     long rtoWait() {
         boolean applies = isRealProduct() || objective(Goals.RTO).isPresent()
                 || objective(Goals.ENFORCE).orElse(0L) > 0;
 
         return applies && clients == Clients.WORKING
-                ? objective(Goals.RTO).orElse(Goals.of(Map.of()).service()) + SECOND + 2 * probeInterval()
+                ? rto() + SECOND + 2 * probeInterval()
                 : 0;
     }
 

@@ -43,7 +43,8 @@ public record Calm(Optional<String> leader, List<OfRegion> regions, boolean ownK
                 .filter(one -> one.name().equals(cell.world())).findFirst();
         Map<String, TrialResult> trials = new HashMap<>();
         analysis.trials().stream().filter(trial -> trial.trial().cell().equals(cell) && trial.trial().valid()
-                && trial.trial().kind() != TrialKind.WRITES).forEach(trial -> trials.put(trial.trial().trial(), trial));
+                && trial.trial().kind() != TrialKind.WRITES && trial.trial().kind() != TrialKind.BURST)
+                .forEach(trial -> trials.put(trial.trial().trial(), trial));
         Map<String, Long> firstFault = analysis.run().faults().stream()
                 .collect(Collectors.toMap(FaultRecord::trial, FaultRecord::t, Math::min));
         List<Operation> calm = analysis.run().operations().stream().filter(operation -> {

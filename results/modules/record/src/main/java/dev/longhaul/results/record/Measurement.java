@@ -19,6 +19,7 @@ import java.util.Optional;
         @JsonSubTypes.Type(value = Measurement.Outage.class, name = "outage"),
         @JsonSubTypes.Type(value = Measurement.Injection.class, name = "injection"),
         @JsonSubTypes.Type(value = Measurement.SustainedLoad.class, name = "sustained_load"),
+        @JsonSubTypes.Type(value = Measurement.Burst.class, name = "burst"),
         @JsonSubTypes.Type(value = Measurement.TrialStart.class, name = "trial_start")})
 public sealed interface Measurement extends RunLine {
 
@@ -111,6 +112,16 @@ public sealed interface Measurement extends RunLine {
             return t + unserved.nanos;
         }
     }
+
+    /**
+     * A burst of reads.
+     *
+     * @param clients the most reads that were open at once
+     * @param served the reads that succeeded
+     * @param recovery from the end of the burst until every region could write and read again
+     */
+    record Burst(long t, String cluster, String trial, int clients, long served,
+            Period recovery) implements Measurement {}
 
     /** The leases of one region. {@code minimumTtl} would have kept all of them alive. */
     record Leases(long ttl, int checked, int expired, Period minimumTtl) {}

@@ -51,7 +51,9 @@ public enum TrialKind {
     /** Brief disturbances of several sizes show at which size elections start. */
     TOLERANCE("tolerance"),
     /** A follower, a supporting process or a region of a descriptor fails, which no leader failure has covered. */
-    ROLE_FAULT("role fault");
+    ROLE_FAULT("role fault"),
+    /** Many clients read at once for a few seconds, as after a mass restart. */
+    BURST("burst");
 
     private final String label;
 

@@ -112,6 +112,9 @@ final class Criteria {
         if (objective == Criterion.LOAD) {
             return chosen ? LoadRule.of(analysis.run(), cell, goals) : Optional.empty();
         }
+        if (objective == Criterion.BURST) {
+            return chosen ? BurstRule.of(analysis.run(), cell, goals) : Optional.empty();
+        }
         Optional<CriterionResult> found = tuning(measured, objective, figures);
         if (chosen) {
             long limit = run.objectives().get(objective.key());

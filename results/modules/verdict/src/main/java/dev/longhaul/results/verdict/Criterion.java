@@ -43,8 +43,12 @@ public enum Criterion {
             new Needs(TrialKind.WITHDRAWAL::equals, "the Revocation suite")),
     /** Like a service objective, it is enforced only with {@code -Dobjective.enforce=on}. */
     LOAD("load", Role.TUNING_OBJECTIVE, Metric.SERVED_LOAD),
+    /** The user states the number of clients, and the limit is the RTO. It is enforced like the load. */
+    BURST("burst", Role.TUNING_OBJECTIVE, Metric.BURST_RECOVERY,
+            new Needs(TrialKind.BURST::equals, "a product in containers")),
     SPURIOUS_ELECTIONS("spuriousPerDay", Role.TUNING_OBJECTIVE, Metric.SPURIOUS_PER_DAY,
-            new Needs(kind -> kind != TrialKind.COLD_START && !kind.movesData() && !kind.measuresApplication(),
+            new Needs(kind -> kind != TrialKind.COLD_START && kind != TrialKind.BURST && !kind.movesData()
+                    && !kind.measuresApplication(),
                     "the ElectionFrequency suite")),
     TIME_TO_FIRST_WRITE("timeToFirstWrite", Role.TUNING_OBJECTIVE, Metric.TIME_TO_FIRST_WRITE, Needs.FAILOVERS),
     WRITE_FACTOR("writeFactor", Role.TUNING_OBJECTIVE, Metric.WRITE_FACTOR,

@@ -33,6 +33,8 @@ public enum Metric {
     THROUGHPUT,
     /** Requests per second that a product served with its leader in the worst region. The limit is a minimum. */
     SERVED_LOAD,
+    /** The time from the end of a burst until every region was served again, in nanoseconds. */
+    BURST_RECOVERY,
     /** The p99 of the slowest operation from the slowest region, in nanoseconds. */
     OPERATION_LATENCY
 }

@@ -31,7 +31,7 @@ final class TwinFindings {
                     Finding.SIMULATED);
             case TIME_TO_FIRST_WRITE -> firstWrite(real);
             case VIOLATIONS, LEADERLESS_SHARE, LEADER_FOUND, WRITES_GO_ON, SERVED_AGAIN, WRITE_FACTOR, QUIET_TIME,
-                    SINGLE_POINTS, THROUGHPUT, SERVED_LOAD, OPERATION_LATENCY ->
+                    SINGLE_POINTS, THROUGHPUT, SERVED_LOAD, BURST_RECOVERY, OPERATION_LATENCY ->
                 real;
         };
         return Double.isNaN(simulated.value()) ? real : simulated;

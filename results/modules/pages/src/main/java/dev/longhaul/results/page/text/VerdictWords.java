@@ -49,6 +49,7 @@ public final class VerdictWords {
             case SINGLE_POINTS -> "single points of failure";
             case THROUGHPUT -> "throughput";
             case SERVED_LOAD -> "load served";
+            case BURST_RECOVERY -> "recovery after a burst";
             case OPERATION_LATENCY -> "p99 latency";
         };
     }
@@ -57,7 +58,8 @@ public final class VerdictWords {
         return switch (metric) {
             case VIOLATIONS, SINGLE_POINTS -> Numbers.count(Math.round(value));
             case LEADERLESS_SHARE, LEADER_FOUND, WRITES_GO_ON, SERVED_AGAIN -> Numbers.percent(value);
-            case TIME_TO_LEADER, TIME_TO_FIRST_WRITE, QUIET_TIME, OPERATION_LATENCY -> Numbers.duration(value);
+            case TIME_TO_LEADER, TIME_TO_FIRST_WRITE, QUIET_TIME, OPERATION_LATENCY, BURST_RECOVERY ->
+                Numbers.duration(value);
             case THROUGHPUT, SERVED_LOAD -> Numbers.count(Math.round(value)) + "/s";
             case SPURIOUS_PER_DAY -> Numbers.significant(value) + " per day";
             case WRITE_FACTOR -> Numbers.times(value);
