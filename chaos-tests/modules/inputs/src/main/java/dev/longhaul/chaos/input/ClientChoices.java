@@ -26,6 +26,9 @@ public final class ClientChoices {
     /** The workload of a run without properties. */
     public static final Workload USUAL = of(new SettingValues(Map.of()), List.of(), List.of());
 
+    /** The requests a second that each site sends to a product, or to a simulation of its timers. */
+    public static final int PRODUCT_RATE = 5;
+
     private ClientChoices() {
     }
 
@@ -80,7 +83,7 @@ public final class ClientChoices {
                 Integer.toString(ProbeRate.of(systems.stream().flatMap(system -> system.running().stream()))));
         if (comparesProducts(values) && values.isIn(Mode.WITH_PRODUCTS) && values.get(Settings.PROBE_RATE) > 0) {
             // Several clusters share the host, and the probes carry part of the load.
-            values.defaultTo(Settings.CLIENT_RATE, "5");
+            values.defaultTo(Settings.CLIENT_RATE, Integer.toString(PRODUCT_RATE));
         }
     }
 

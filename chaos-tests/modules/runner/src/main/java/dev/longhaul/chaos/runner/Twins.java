@@ -116,7 +116,7 @@ final class Twins {
                 : Twin.measure(world, place, cell, extent(cell, 0, FAILOVERS), seed);
         List<Tolerance> tolerances = cell.disturbances().stream()
                 .map(kind -> SimulatedTolerance.measure(world, place, cell.cell(), timer,
-                        cell.in(world).clients(), kind, seed))
+                        cell.in(world).clients(), cell.workload(), kind, seed))
                 .toList();
         simulated.incrementAndGet();
         return new Result(result, place, tolerances, System.nanoTime() - begun);

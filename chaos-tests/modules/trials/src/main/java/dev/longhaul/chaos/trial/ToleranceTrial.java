@@ -7,8 +7,10 @@ import dev.longhaul.chaos.input.Mode;
 import dev.longhaul.chaos.input.SettingValues;
 import dev.longhaul.chaos.input.Settings;
 import dev.longhaul.chaos.input.Traits;
+import dev.longhaul.chaos.input.WorldRecords;
 import dev.longhaul.chaos.random.Streams;
 import dev.longhaul.chaos.trial.TrialType.Stage;
+import dev.longhaul.results.figure.tolerance.Effects;
 import dev.longhaul.results.figure.tolerance.Tolerance;
 import dev.longhaul.results.record.DisturbanceKind;
 import dev.longhaul.results.record.Measurement.Injection;
@@ -38,6 +40,9 @@ public record ToleranceTrial(Trials trials, String name, DisturbanceKind kind, i
     private static final int MIN_INJECTIONS = 4;
     /** These follow the search. They show a forecast what a long disturbance costs, and whether it moves the leader. */
     private static final int LONG_INJECTIONS = 2;
+    /** A simulation then goes on until this many elections have moved the leader, for a relative error of about 20%. */
+    private static final int ENOUGH_MOVES = 25;
+    private static final int MAX_WINNER_INJECTIONS = 150;
     /** The probes would take a shorter wait for latency. */
     private static final long MIN_LINK_SILENCE = 3 * Trials.SECOND;
 
@@ -149,6 +154,25 @@ public record ToleranceTrial(Trials trials, String name, DisturbanceKind kind, i
         long made = seen.stream().filter(one -> one.disturbance() == kind && limits.isLargest(one.size())).count();
         for (; made < LONG_INJECTIONS && disturber.canContinue(); made++) {
             disturber.inject(kind, limits.largest()).ifPresent(sink::accept);
+        }
+        if (cluster.backend().description().simulated()) {
+            countWinners(disturber, new Tolerance(kind, seen, true), new Effects(WorldRecords.of(cluster.world())));
+        }
+    }
+
+    /**
+     * A leader that wins again stays at its noisy site, so a forecast is inversely proportional to the chance that a
+     * brief disturbance moves it. The search's few elections can miss that chance tenfold.
+     */
+    private void countWinners(Disturber disturber, Tolerance found, Effects exposure) {
+        if (found.high() == Tolerance.UNKNOWN || found.low() > exposure.longest(kind)) {
+            return;
+        }
+        long moves = found.injections().stream().filter(one -> one.winner() == Injection.Winner.OTHER).count();
+        for (int made = 0; made < MAX_WINNER_INJECTIONS && moves < ENOUGH_MOVES && disturber.canContinue(); made++) {
+            Optional<Injection> result = disturber.inject(kind, found.high());
+            result.ifPresent(sink::accept);
+            moves += result.filter(one -> one.winner() == Injection.Winner.OTHER).isPresent() ? 1 : 0;
         }
     }
 }

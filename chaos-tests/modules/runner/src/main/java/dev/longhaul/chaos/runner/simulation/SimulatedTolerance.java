@@ -10,6 +10,7 @@ import dev.longhaul.chaos.random.Streams;
 import dev.longhaul.chaos.simulator.invariant.Invariants;
 import dev.longhaul.chaos.trial.ToleranceTrial;
 import dev.longhaul.chaos.trial.Trials;
+import dev.longhaul.chaos.workload.Workload;
 import dev.longhaul.raft.ElectionTimer;
 import dev.longhaul.regions.World;
 import dev.longhaul.results.figure.tolerance.Tolerance;
@@ -33,11 +34,13 @@ public final class SimulatedTolerance {
      * @param cell the timeouts and protections
      * @param measured the link delays and disk syncs of a real run, or {@link Measured#NOTHING}
      * @param clients whether they work; an idle cluster tolerates up to one heartbeat less, and shows no downtime
+     * @param workload its rate changes how often a deposed leader wins again
      */
     public static Tolerance measure(World world, Measured measured, Cell cell, ElectionTimer timer, Clients clients,
-            DisturbanceKind kind, long seed) {
+            Workload workload, DisturbanceKind kind, long seed) {
         Streams random = new Streams(seed).named(cell.label() + " " + kind);
-        Trials trials = new Trials(cell.timeouts(), world, clients).timedBy(timer).withProbes(PROBE_RATE);
+        Trials trials = new Trials(cell.timeouts(), world, clients).withWorkload(workload).timedBy(timer)
+                .withProbes(PROBE_RATE);
         List<Injection> injections = new ArrayList<>();
         try (Backend backend = BackendFactory.simulated(Invariants::cheap, Map.of(world.name(), measured));
                 Cluster cluster = backend.cluster(world,

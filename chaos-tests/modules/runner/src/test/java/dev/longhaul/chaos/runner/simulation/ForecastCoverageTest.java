@@ -11,6 +11,7 @@ import dev.longhaul.chaos.cluster.open.BackendFactory;
 import dev.longhaul.chaos.fault.Effect;
 import dev.longhaul.chaos.fault.Fault;
 import dev.longhaul.chaos.fault.Target;
+import dev.longhaul.chaos.input.ClientChoices;
 import dev.longhaul.chaos.input.Clients;
 import dev.longhaul.chaos.input.WorldRecords;
 import dev.longhaul.chaos.random.Streams;
@@ -243,7 +244,8 @@ class ForecastCoverageTest {
         return Stream.of(DisturbanceKind.SILENCE, DisturbanceKind.PAUSE, DisturbanceKind.FOLLOWER_SILENCE,
                 DisturbanceKind.LINK_SILENCE).map(
                         kind -> SimulatedTolerance.measure(world, Measured.NOTHING,
-                                new Cell(world.name(), TIMEOUTS, "all"), timer, clients, kind, seed))
+                                new Cell(world.name(), TIMEOUTS, "all"), timer, clients, ClientChoices.USUAL,
+                                kind, seed))
                 .toList();
     }
 

@@ -86,6 +86,10 @@ record OutlookText(FamilyAdvice advice) {
                         + ", after which this layout may stay down until a repair.");
             }
         }));
+        Stream.concat(advice.recommended().stream(), Stream.of(advice.current())).map(advice::outlook)
+                .flatMap(one -> one.forecast()
+                        .flatMap(forecast -> ToleranceText.reelection(advice.name(one.choice()), forecast)).stream())
+                .findFirst().ifPresent(warnings::add);
         return warnings;
     }
 

@@ -1,6 +1,7 @@
 package dev.longhaul.chaos.tool.advice;
 
 import dev.longhaul.chaos.cluster.Measured;
+import dev.longhaul.chaos.input.ClientChoices;
 import dev.longhaul.chaos.input.Clients;
 import dev.longhaul.chaos.input.DisturbanceChoices;
 import dev.longhaul.chaos.input.WorldRecords;
@@ -135,7 +136,8 @@ final class Outlooks {
     private Trials simulate(Choice choice) {
         Cell cell = new Cell(world.name(), choice.timeouts(), "all");
         List<Tolerance> tolerances = disturbances.stream().map(kind -> SimulatedTolerance.measure(world,
-                Measured.NOTHING, cell, choice.timer(), Clients.WORKING, kind, seed)).map(Outlooks::evened).toList();
+                Measured.NOTHING, cell, choice.timer(), Clients.WORKING,
+                ClientChoices.USUAL.withRate(ClientChoices.PRODUCT_RATE), kind, seed)).map(Outlooks::evened).toList();
         CellResult failed = SimulatedCells.result(Twin.measure(world, cell,
                 new Extent(failures, List.of(), failovers, failovers, 0, 0.5, Clients.NONE, 0, 1, 0, choice.timer()),
                 seed));

@@ -29,6 +29,14 @@ public record Effects(WorldRecord topology) {
                 .collect(Collectors.toCollection(() -> EnumSet.noneOf(DisturbanceKind.class)));
     }
 
+    /** Returns the nanoseconds of the longest such disturbance that a leader can experience; 0 if there is none. */
+    public long longest(DisturbanceKind kind) {
+        return topology.disturbances().stream()
+                .filter(series -> leaderSites().stream().anyMatch(site -> of(series, site).equals(Optional.of(kind))))
+                .flatMap(series -> series.bins().stream()).filter(bin -> bin.count() > 0)
+                .mapToLong(ExposureRecord.Bin::longest).max().orElse(0);
+    }
+
     /** Returns the sites to which a leader's site can lose its link, and keep its quorum. */
     public List<String> spareSites(String leader) {
         return Stream.concat(topology.nodes().stream(), topology.clients().stream()).distinct()

@@ -7,6 +7,8 @@ import dev.longhaul.results.figure.tolerance.Chain.Part;
 import dev.longhaul.results.record.DisturbanceKind;
 import dev.longhaul.results.record.ExposureRecord.FailureRate;
 import dev.longhaul.results.record.ExposureRecord.Series;
+import dev.longhaul.results.record.Measurement.Injection;
+import dev.longhaul.results.record.Measurement.Injection.Winner;
 import dev.longhaul.results.record.RunHeader.WorldRecord;
 import dev.longhaul.results.record.TrialKind;
 import java.util.Comparator;
@@ -67,8 +69,7 @@ public final class Forecast {
         bootstrap = new Bootstrap(topology, tolerances);
         critical = evidence.find(DisturbanceKind.SILENCE).map(Tolerance::high)
                 .filter(length -> length != Tolerance.UNKNOWN).orElse(0L);
-        best = Stream.of(bootstrap.best(0), bootstrap.best(critical))
-                .max(Comparator.comparingDouble(chain -> chain.mean(Part.ELECTIONS))).orElseThrow();
+        best = mostElections(bootstrap);
         yearlyElections = electionsAfter(1);
         yearlyDowntime = interval((draw, unseen) -> downtime(draw, unseen, 1));
     }
@@ -84,6 +85,11 @@ public final class Forecast {
         return topology.disturbances().isEmpty() || tolerances.isEmpty()
                 ? Optional.empty()
                 : Optional.of(new Forecast(topology, tolerances, downtimes, refuted));
+    }
+
+    private Chain mostElections(Bootstrap chains) {
+        return Stream.of(chains.best(0), chains.best(critical))
+                .max(Comparator.comparingDouble(chain -> chain.mean(Part.ELECTIONS))).orElseThrow();
     }
 
     /** Spans the draws with and without unseen silences. Those can also help, by moving a leader off a bad site. */
@@ -135,6 +141,28 @@ public final class Forecast {
         return IntStream.range(0, bootstrap.sites().size())
                 .mapToObj(at -> Map.entry(bootstrap.sites().get(at), bootstrap.pinned(at) * MONTH / YEAR))
                 .max(Map.Entry.comparingByValue()).orElseThrow();
+    }
+
+    /** Returns the elections a month if an operator moves each leader that wins its own election to another site. */
+    public double electionsIfMoved() {
+        List<Tolerance> moving = tolerances.stream().map(one -> new Tolerance(one.kind(),
+                one.injections().stream().map(Forecast::withAnotherWinner).toList(), one.simulated())).toList();
+        return mostElections(new Bootstrap(topology, moving)).mean(Part.ELECTIONS) * MONTH / YEAR;
+    }
+
+    private static Injection withAnotherWinner(Injection one) {
+        return new Injection(one.t(), one.cluster(), one.trial(), one.length(), one.disturbance(), one.size(),
+                one.election(), one.inferred(), one.downtime(), one.election() ? Winner.OTHER : one.winner());
+    }
+
+    /** Returns whether most elections that were seen left the leader in place. */
+    public boolean reelects() {
+        return tolerances.stream().flatMap(one -> one.injections().stream()).filter(Injection::election)
+                .mapToInt(one -> switch (one.winner()) {
+                    case SAME -> 1;
+                    case OTHER -> -1;
+                    case UNKNOWN -> 0;
+                }).sum() > 0;
     }
 
     /** Returns the expected nanoseconds of write downtime a year. */

@@ -79,6 +79,12 @@ record ForecastText(Facts facts, Function<Assessment, String> name) {
         return texts.stream();
     }
 
+    /** Returns the advice to move the leader, for the first configuration that needs it. */
+    Optional<String> reelection() {
+        return facts.evaluation().assessments().stream().flatMap(one -> one.figures().forecast()
+                .flatMap(forecast -> ToleranceText.reelection(name.apply(one), forecast)).stream()).findFirst();
+    }
+
     static Optional<String> pinned(String name, Assessment one) {
         return one.figures().forecast()
                 .filter(forecast -> forecast.pinned().getValue() > MUCH_WORSE

@@ -35,6 +35,8 @@ import java.util.stream.Stream;
 /** What tolerances and forecasts mean for a run's recommendation, for the pages and the console. */
 public final class ToleranceText {
     private static final double SECOND = 1e9;
+    /** Fewer elections are not worth an operator's time. */
+    private static final double RARE_PER_MONTH = 0.25;
 
     private final Facts facts;
     private final ChoiceNames names;
@@ -63,6 +65,20 @@ public final class ToleranceText {
                 + " a month (95% CI " + FigureText.range(monthly, FigureText::expected) + ").";
     }
 
+    /** Advises moving the leader, if a noisy site that keeps winning causes most of a setting's elections. */
+    public static Optional<String> reelection(String setting, Forecast forecast) {
+        double monthly = forecast.elections(Forecast.MONTH).value();
+        if (monthly < RARE_PER_MONTH || forecast.isLowerBound() || !forecast.reelects()) {
+            return Optional.empty();
+        }
+        String site = forecast.pinned().getKey();
+        return Optional.of(forecast.electionsIfMoved()).filter(moved -> 2 * moved < monthly)
+                .map(moved -> "With " + setting + ", a leader at " + site + " usually wins the election that a"
+                        + " disturbance causes, and so meets the next one. Move it away from " + site + " after each"
+                        + " election there, and expect " + FigureText.expected(moved) + " a month instead of "
+                        + FigureText.expected(monthly) + ".");
+    }
+
     /** Returns the sentences for the console and the report's first screen. */
     public List<String> summary() {
         return Stream.of(cautions(), alternative().or(this::condition).stream().toList(), evidence())
@@ -84,7 +100,9 @@ public final class ToleranceText {
 
     /** Returns what is known about the user's sites, and how to learn more. */
     public List<String> evidence() {
-        return Stream.concat(doubts().stream(), new ForecastText(facts, this::name).observed()).toList();
+        ForecastText forecasts = new ForecastText(facts, this::name);
+        return Stream.of(doubts().stream(), forecasts.reelection().stream(), forecasts.observed())
+                .flatMap(sentences -> sentences).toList();
     }
 
     /** Returns what went wrong in any search, such as a cluster that did not recover. */
