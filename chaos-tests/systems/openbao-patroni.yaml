@@ -74,9 +74,10 @@ processes:
         . /prefer.sh
         setpriv --reuid=postgres --regid=postgres --clear-groups python3 -m patroni /tmp/patroni.yml &
         wait $!
-      # See 'placement' below. The first member starts the cluster, and the earliest standby becomes synchronous.
+      # See 'placement' below. The first member starts the cluster, and a standby in its region is preferred.
       /prefer.sh: |
-        sed -i "1i tags: {sync_priority: $((1000 - ${number}))}" /tmp/patroni.yml
+        set -- ${sites}
+        sed -i "1i tags: {sync_priority: $((1000 * (1 + ($1 == ${regionNumber})) - ${number}))}" /tmp/patroni.yml
         set -- ${patronis}
         [ $1 = ${node} ] || [ -d ${data}/postgres ] || sleep 5
       /patroni.yml: |
@@ -158,6 +159,7 @@ lists:
   stores: {of: etcd, each: '"${at.client}"', between: ", "}
   cluster: {of: etcd, each: "${node}=http://${at.peer}", between: ","}
   patronis: {of: patroni, each: "${node}", between: " "}
+  sites: {of: patroni, each: "${regionNumber}", between: " "}
 
 # The length of each secret in random bytes. Every cluster gets new secrets.
 secrets: {seal: 32, database: 24}
@@ -264,8 +266,8 @@ tokens:
     headers: {X-Vault-Token: "${secret.token}"}
     body: '{"token":"${secret.lent}"}'
 
-# Latency depends on where the primary and its synchronous standby are, so each trial starts with them in the first two
-# regions.
+# Latency depends on where the primary and its synchronous standby are, so each trial starts with the primary in the
+# first region. The standby shares that region if it can, because its loss then takes both copies.
 placement:
   of: patroni
   run:
@@ -277,6 +279,8 @@ placement:
       api = "http://${listen.rest}/"
       roles = [(member["role"], member["name"]) for member in load(urlopen(api + "cluster"))["members"]]
       first, *others = "${patronis}".split()
+      site = dict(zip([first, *others], "${sites}".split()))
+      others.sort(key=lambda name: site[name] != site[first])
       if ("leader", first) not in roles:
           urlopen(api + "switchover", dumps({"leader": dict(roles)["leader"], "candidate": first}).encode())
           raise SystemExit("the primary is moving")

@@ -99,7 +99,7 @@ final class ProcessForms {
     /** The same, lists left out. */
     private Set<String> known(String kind) {
         Set<String> known = new LinkedHashSet<>(
-                List.of("node", "number", "nodes", VOTERS, "nonVoters", "role", "run", "data"));
+                List.of("node", "number", "regionNumber", "nodes", VOTERS, "nonVoters", "role", "run", "data"));
         // Traffic to a process's own address would bypass a proxy.
         if (fields.has("links")) {
             known.add(Template.IP);

@@ -311,6 +311,8 @@ public final class ClusterNames {
     /** A process as another, or itself, has to be told of it. */
     private Map<String, String> seen(int from, int process) {
         Map<String, String> values = new HashMap<>(secrets);
+        values.put("regionNumber", Integer.toString(IntStream.range(0, process + 1).mapToObj(ground::region).distinct()
+                .toList().indexOf(ground.region(process)) + 1));
         values.putAll(Map.of("node", identity(process), "number", Integer.toString(process), "nodes",
                 Integer.toString(ground.size()), "run", run, "data", ground.data(process)));
         ground.ip(process).ifPresent(address -> values.put(Template.IP, address));

@@ -130,9 +130,10 @@ class DigestKeyTest {
             JsonNode released = new ObjectMapper().readTree(line.split(" ")[1]);
             Map<String, Map<String, Digest>> inputs = SystemInputs.digests(system);
 
-            // These changes shape trials: the connection pool, and a leader that needs no majority.
+            // These changes shape trials: the connection pool, a leader that needs no majority, and the standby's site.
             Map<String, String> changed = Map.of("processes", "openbao-(patroni.*|postgres|replica)", "roles",
-                    "openbao-(patroni.*|postgres)|patroni.*");
+                    "openbao-(patroni.*|postgres)|patroni.*", "lists", "openbao-patroni.*", "placement",
+                    "openbao-patroni.*");
 
             assertThat(SystemInputs.isShipped(system, inputs)).isTrue();
             assertThat(inputs.get("the descriptor of " + system.name())).hasSize(released.size())
