@@ -25,6 +25,7 @@ import dev.longhaul.results.record.RunEvent;
 import dev.longhaul.results.record.RunHeader;
 import dev.longhaul.results.record.RunLine;
 import dev.longhaul.results.record.ServiceInstance;
+import dev.longhaul.results.record.TrialCause;
 import dev.longhaul.results.record.TrialKind;
 import dev.longhaul.results.record.TrialRecord;
 import dev.longhaul.results.verdict.Goals;
@@ -219,6 +220,24 @@ class RequiredFaultsTest {
         assertThat(
                 Files.readString(folder.resolve("decision.html")).contains("after the partition of the link us-east"))
                 .isEqualTo(!forwards);
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {2, 14})
+    void aTrialOnABusyHostCoversItsFaultOnlyIfItStillMeetsTheRto(long outage) {
+        Run idle = project(Program.of(new Episode(Program.Effect.DOWN, Anchor.FAULT, 0, 0, outage * SECOND))).run();
+        Analysis busy = Analysis.of(idle.withTrials(idle.trials().stream()
+                .map(one -> one.trial().equals("KILL-0") ? discarded(one) : one).toList()));
+
+        assertThat(busy.cells().get(0).targets().covered().untested()).hasSize(outage < 10 ? 0 : 1);
+        assertThat(busy.cells().get(0).targets().faults()).map(FaultRow::trial).doesNotContain("KILL-0");
+        assertThat(status(busy) == Status.PROVISIONAL).isEqualTo(outage < 10);
+    }
+
+    private static TrialRecord discarded(TrialRecord one) {
+        return new TrialRecord(one.t(), one.cluster(), one.trial(), one.cell(), one.backend(), one.kind(), one.suites(),
+                one.seed(), one.cap(), one.phases(), one.outcome(), false, TrialRecord.STARVED + "2 s", one.leader(),
+                one.before(), one.after(), one.traffic(), one.recovery(), one.transfer(), TrialCause.HOST_BUSY);
     }
 
     @Test

@@ -22,7 +22,7 @@ public final class Priorities {
     /** Write latency with the other leaders. Each such trial stops all other clusters, which would delay a verdict. */
     private static final int LATENCY = 2;
     /** The first trial of each other kind. Repeats follow. */
-    private static final int DETAIL = 3;
+    public static final int DETAIL = 3;
     /** A round of repeats has this many trials of each kind, which is one for each of three sites. */
     private static final int TURN = 3;
 

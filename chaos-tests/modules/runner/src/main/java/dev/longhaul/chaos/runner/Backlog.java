@@ -98,6 +98,9 @@ final class Backlog {
         if (step.is(Stage.START) || step.is(Stage.WRITE_LATENCY)) {
             return Long.MIN_VALUE + step.type().stage().ordinal();
         }
+        if (step.is(Stage.BURST)) {
+            return Long.MAX_VALUE;
+        }
         return step.isFault() ? Long.MIN_VALUE / 2 : -step.estimate();
     }
 

@@ -35,6 +35,7 @@ import dev.longhaul.results.record.TrialKind;
 import dev.longhaul.results.record.TrialRecord;
 import dev.longhaul.results.record.store.RunWriter;
 import dev.longhaul.results.safety.Safety;
+import dev.longhaul.results.verdict.Goals;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -74,6 +75,7 @@ final class ClusterRecorder implements RunSink {
     private volatile Consumer<RunLine> observer = line -> {};
     private Optional<Measurement.Burst> burst = Optional.empty();
     private String brief = "";
+    private boolean metDespiteHost;
     private volatile boolean confirmed;
     private volatile String cluster = "";
 
@@ -182,6 +184,8 @@ final class ClusterRecorder implements RunSink {
                 : latest.map(result -> told(result, own, faults.size())).orElse("nothing measured");
         brief = analysis.filter(any -> probes.size() < MOST_WRITES).flatMap(one -> seenByClients(trial, one))
                 .orElse(Words.kind(trial.kind(), header, trial.cell()) + ": " + told);
+        metDespiteHost = trial.cause().starved() && probes.size() < MOST_WRITES && analysis.filter(one -> Timelines
+                .of(one.run()).of(trial).meetsDespiteHost(Goals.of(header.objectives()).service())).isPresent();
         writes.clear();
         accesses.clear();
         probes.clear();
@@ -205,6 +209,11 @@ final class ClusterRecorder implements RunSink {
     /** Returns what the clients saw of the trial that was told last. */
     synchronized String brief() {
         return brief;
+    }
+
+    /** Returns whether the trial that was told last covers its fault, although it was discarded. */
+    synchronized boolean metDespiteHost() {
+        return metDespiteHost;
     }
 
     /** What was measured of the trial that was told last. */

@@ -8,6 +8,7 @@ import dev.longhaul.chaos.cluster.Service;
 import dev.longhaul.chaos.input.schedule.Schedule;
 import dev.longhaul.chaos.plan.Block.Step;
 import dev.longhaul.chaos.plan.Plan.CellPlan;
+import dev.longhaul.chaos.plan.Priorities;
 import dev.longhaul.chaos.random.Streams;
 import dev.longhaul.chaos.runner.console.Skip;
 import dev.longhaul.chaos.runner.host.CpuStarvation.Totals;
@@ -330,7 +331,11 @@ final class TrialRunner {
 
     /** A fault waits for the others, so that a brief overload has passed. */
     private void repeat(Step step, TrialResult result) {
-        backlog.addAfter(slot.block, other -> step.isFault() && other.isFault(), step.repeated(!result.valid()));
+        Step repeat = step.repeated(!result.valid());
+        // A verdict need not wait for the figures of a fault that is already covered.
+        backlog.addAfter(slot.block, other -> step.isFault() && other.isFault(), recorder.metDespiteHost()
+                ? repeat.withPriority(Math.max(step.priority(), Priorities.DETAIL))
+                : repeat);
         // The service that led has lost that role, so its repeat would not fail a leader.
         if (!result.valid() && trials.traits().faultsServices() && step.is(Stage.FAILOVER)
                 && !new FaultPlan(trials).followsLeader(step.type().kind(), step.index()) && result.effects().stream()

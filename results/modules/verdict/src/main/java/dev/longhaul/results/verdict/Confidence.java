@@ -162,8 +162,12 @@ public record Confidence(List<Claim> claims) {
         Evidence(Wait longest, boolean discarded) {
             this(longest, discarded, Optional.empty());
         }
-        /** Only a valid failure with punctual clients can meet the RTO. Any trial counts if it may have missed it. */
+        /** Only a failure with a sure upper bound can meet the RTO. Any trial counts if it may have missed it. */
         static Optional<Evidence> of(Downtime trial, long rto, Disruptions all) {
+            if (trial.meetsDespiteHost(rto)) {
+                return trial.longest().map(wait -> new Evidence(new Wait(wait.most(), wait.most(), true), true,
+                        Optional.of(trial.longestFailing())));
+            }
             boolean failure = Downtime.measures(trial.trial().kind());
             boolean exact = failure && trial.trial().valid()
                     && trial.worst(true).or(() -> trial.worst(false)).isPresent();

@@ -1,5 +1,6 @@
 package dev.longhaul.results.verdict;
 
+import dev.longhaul.results.figure.downtime.Downtime;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -26,7 +27,7 @@ public record Goals(long service, long loss, long revocation, boolean enforced) 
 
     private static Map<String, Long> defaults() {
         Map<String, Long> defaults = new LinkedHashMap<>();
-        defaults.put(RTO, 60 * SECOND);
+        defaults.put(RTO, Downtime.DEFAULT_RTO);
         defaults.put(RPO, 0L);
         defaults.put(REVOCATION, 30 * SECOND);
         defaults.put(ENFORCE, 0L);

@@ -23,6 +23,9 @@ import java.util.stream.Stream;
  * {@link ProbeDowntime} measures each region, or {@link WorkloadDowntime} if the trial had no probes.
  */
 public final class Downtime {
+    /** The RTO in nanoseconds, unless the user sets one. */
+    public static final long DEFAULT_RTO = 60_000_000_000L;
+
     private final TrialWindow window;
     private final ProbeDowntime fromProbes;
     private final WorkloadDowntime fromWorkload;
@@ -64,6 +67,15 @@ public final class Downtime {
     public Optional<Wait> longest() {
         Optional<Wait> writesAndReads = longest(region -> true);
         return writesAndReads.map(wait -> wait.orLonger(logins().orElse(Wait.ZERO)));
+    }
+
+    /**
+     * Returns whether a trial that was discarded for a busy host still shows that its fault meets the RTO. A busy host
+     * can only prolong an outage, and the upper bound includes all the time in which probes were skipped.
+     */
+    public boolean meetsDespiteHost(long rto) {
+        return trial().cause().starved() && trial().kind().awaitsWrites() && trial().outcome() == TrialRecord.Outcome.OK
+                && probed() && !blind() && longest().filter(wait -> wait.over() && wait.upper() <= rto).isPresent();
     }
 
     /** Returns the longest wait of the chosen connected regions. Waits that Longhaul may have caused are included. */

@@ -21,7 +21,7 @@ import java.util.stream.Stream;
  *
  * @param binding whether a provisional pass needs them; not for an existing cluster, or a descriptor's older run
  * @param bindsLinks whether it also needs the cuts of links, as every newer run does
- * @param hits the faults of the conclusive trials
+ * @param hits the faults of the conclusive trials, and of those that met the RTO although the host was busy
  * @param roleFaults the valid trials of {@link TrialKind#ROLE_FAULT}
  */
 public record Coverage(FaultStandard standard, boolean binding, boolean bindsLinks, List<Hit> hits,
@@ -89,32 +89,38 @@ public record Coverage(FaultStandard standard, boolean binding, boolean bindsLin
 
         /** @param trial measures the fault, given its kind and target */
         void acceptRoleFault(FaultRecord fault, BiFunction<TrialKind, FaultRow.Target, FaultRow> trial) {
-            TrialKind kind = TrialKind.valueOf(fault.kind().toUpperCase(Locale.ROOT));
-            if (fault.target().startsWith("between ")) {
-                acceptLinkCut(fault.between().stream().map(side -> side.get(0)).toList(), trial);
-                return;
-            }
-            Optional<String> region = standard.regions().stream()
-                    .filter(name -> fault.target().equals("region " + name))
-                    .findFirst();
-            standard.instances().stream().filter(one -> one.isHitBy(fault)).findFirst().ifPresent(first -> {
-                FaultRow measured = trial.apply(kind, region.map(FaultRow.Target::ofRegion)
-                        .orElseGet(() -> new FaultRow.Target(first.name(), first.region(), false)));
+            roleHit(fault).ifPresent(aimed -> {
+                FaultRow measured = trial.apply(aimed.hit.kind(), aimed.target);
                 roleFaults.add(measured);
                 if (measured.conclusive()) {
-                    Hit byNodes = Hit.onNodes(kind, fault.nodes(), standard.instances(), false);
-                    hits.add(new Hit(kind, region.isPresent() ? byNodes.process() : Optional.of(first),
-                            region.or(byNodes::region), false));
+                    hits.add(aimed.hit);
                 }
             });
         }
 
-        private void acceptLinkCut(List<String> link, BiFunction<TrialKind, FaultRow.Target, FaultRow> trial) {
-            FaultRow measured = trial.apply(TrialKind.CUT_OFF, FaultRow.Target.ofLink(link));
-            roleFaults.add(measured);
-            if (measured.conclusive()) {
-                hits.add(new Hit(TrialKind.CUT_OFF, Optional.empty(), Optional.empty(), false, link));
+        /** Takes a role fault that meets the RTO, but whose trial gives no figures. */
+        void coverRoleFault(FaultRecord fault) {
+            roleHit(fault).ifPresent(aimed -> hits.add(aimed.hit));
+        }
+
+        private record Aimed(FaultRow.Target target, Hit hit) {}
+
+        private Optional<Aimed> roleHit(FaultRecord fault) {
+            if (fault.target().startsWith("between ")) {
+                List<String> link = fault.between().stream().map(side -> side.get(0)).toList();
+                return Optional.of(new Aimed(FaultRow.Target.ofLink(link),
+                        new Hit(TrialKind.CUT_OFF, Optional.empty(), Optional.empty(), false, link)));
             }
+            TrialKind kind = TrialKind.valueOf(fault.kind().toUpperCase(Locale.ROOT));
+            Optional<String> region = standard.regions().stream()
+                    .filter(name -> fault.target().equals("region " + name)).findFirst();
+            return standard.instances().stream().filter(one -> one.isHitBy(fault)).findFirst().map(first -> {
+                Hit byNodes = Hit.onNodes(kind, fault.nodes(), standard.instances(), false);
+                return new Aimed(region.map(FaultRow.Target::ofRegion)
+                        .orElseGet(() -> new FaultRow.Target(first.name(), first.region(), false)),
+                        new Hit(kind, region.isPresent() ? byNodes.process() : Optional.of(first),
+                                region.or(byNodes::region), false));
+            });
         }
 
         Coverage build() {

@@ -1,5 +1,6 @@
 package dev.longhaul.results.figure.run;
 
+import dev.longhaul.results.figure.downtime.Downtime;
 import dev.longhaul.results.figure.downtime.Requests;
 import dev.longhaul.results.figure.run.FaultRow.Leadership;
 import dev.longhaul.results.figure.run.FaultRow.Target;
@@ -82,6 +83,9 @@ final class FaultRowCollector {
     void accept(ClusterRun cluster, TrialResult result, List<Violation> violations) {
         TrialRecord trial = result.trial();
         Optional<Span> window = measuredWindow(result);
+        if (trial.cause().starved()) {
+            coverage.ifPresent(covered -> coverDespiteHost(covered, cluster, result));
+        }
         if (trial.kind() == TrialKind.ROLE_FAULT && window.isPresent()) {
             acceptRoleFault(cluster, result, violations);
             return;
@@ -101,6 +105,23 @@ final class FaultRowCollector {
         if (trial.valid() && trial.kind().takesTheLeader() && result.fault().isPresent()) {
             FaultRowMeasures measures = new FaultRowMeasures(header, cluster, result, violations);
             acceptFailover(result, measures.row(trial.kind(), target(result), leadership));
+        }
+    }
+
+    /** Such a trial gets no row, because its figures may be too long. */
+    private void coverDespiteHost(Coverage.Builder covered, ClusterRun cluster, TrialResult result) {
+        TrialRecord trial = result.trial();
+        Optional<Span> window = TrialMeasures.afterFault(trial, result.fault());
+        long rto = header.objectives().getOrDefault("rto", Downtime.DEFAULT_RTO);
+        if (window.isEmpty() || !cluster.downtime(trial).meetsDespiteHost(rto)) {
+            return;
+        }
+        FaultRecord fault = result.fault().orElseThrow();
+        if (trial.kind() == TrialKind.ROLE_FAULT) {
+            covered.coverRoleFault(fault);
+        } else if (Targets.KINDS.contains(trial.kind())) {
+            covered.acceptFailover(trial.kind(), fault,
+                    !inTurn || !leadership(cluster.claims, result, window.get()).timeToLeader().isEmpty());
         }
     }
 

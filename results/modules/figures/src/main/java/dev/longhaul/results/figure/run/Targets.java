@@ -119,12 +119,13 @@ public record Targets(List<Target> targets, List<String> clients, List<FaultRow>
         return Proportion.of(tested, binding.size() + further);
     }
 
-    /** Returns the faults that were injected, but never hit the leader in a valid trial. */
+    /** Returns the faults that were injected, but never hit the leader in a trial that counts. */
     public List<TrialKind> missedLeader() {
         if (!leaderSeen) {
             return List.of();
         }
-        return required.stream().filter(tried::contains).filter(kind -> onLeader(kind).isEmpty()).toList();
+        return required.stream().filter(tried::contains).filter(kind -> onLeader(kind).isEmpty()
+                && covered.hits().stream().noneMatch(hit -> hit.kind() == kind && hit.onLeader())).toList();
     }
 
     /** Returns the trial with the worst write downtime. */
