@@ -165,7 +165,7 @@ public record Confidence(List<Claim> claims) {
         /** Only a failure with a sure upper bound can meet the RTO. Any trial counts if it may have missed it. */
         static Optional<Evidence> of(Downtime trial, long rto, Disruptions all) {
             if (trial.meetsDespiteHost(rto)) {
-                return trial.longest().map(wait -> new Evidence(new Wait(wait.most(), wait.most(), true), true,
+                return trial.longest().map(wait -> new Evidence(wait.atItsLongest(), true,
                         Optional.of(trial.longestFailing())));
             }
             boolean failure = Downtime.measures(trial.trial().kind());

@@ -82,6 +82,11 @@ public record Wait(long least, long most, boolean over, long lower, long upper) 
         return new Wait(0, most, over, 0, upper);
     }
 
+    /** Returns this wait as if all of it were the product's. */
+    public Wait atItsLongest() {
+        return new Wait(most, most, over, lower, upper);
+    }
+
     public Wait censoredIf(boolean unfinished) {
         return new Wait(least, most, over && !unfinished, lower, upper);
     }
