@@ -201,6 +201,19 @@ class LoadSearchTest {
         assertThat(Report.write(facts.analysis, folder)).content().contains("oad served ≥ " + stated + "/s");
     }
 
+    @ParameterizedTest
+    @CsvSource({"0.7, 1, 5", "0.3, 2, 5", "0.7, 2, 2"})
+    void clustersThatTogetherExceedTheHostKeepTheStatedLoadWithFewerProbes(double busy, int atOnce, double probes)
+            throws IOException {
+        given.put("objective.load", "15");
+        hostLoad = busy;
+        clusters = atOnce;
+        SustainedLoad found = search(200);
+
+        assertThat(new LoadLevel(found.probeRate(), found.clientRate())).isEqualTo(new LoadLevel(probes, 5));
+        assertThat(findings()).isEmpty();
+    }
+
     @Test
     void aGivenRateIsNeverLowered() throws IOException {
         given.put("probe.rate", "1");

@@ -53,6 +53,8 @@ public final class LoadSearch {
     private final Supplier<CpuTicks> cpu;
     private final List<Attempt> attempts = new ArrayList<>();
     private Optional<Attempt> stated = Optional.empty();
+    /** The busy share of the host's CPUs in the latest attempt; 0 if it is unknown. */
+    private double hostLoad;
 
     public LoadSearch(Cluster cluster, Trials trials, Supplier<CpuTicks> cpu) {
         this.cluster = cluster;
@@ -111,10 +113,18 @@ public final class LoadSearch {
         LoadLevel passed = objective.map(rate -> rampUp(rate, levels)).orElseGet(() -> fromDefault(levels));
         LoadLevel chosen = SustainedLoad.limit(attempts)
                 .map(limit -> limit.hostBusy() ? share(passed, clusters, levels) : passed)
-                .orElse(levels.get(levels.size() - 1));
+                .orElse(objective.isPresent() ? withRoomFor(clusters, levels) : levels.get(levels.size() - 1));
         return new SustainedLoad(begun, cluster.id(), "", cell,
                 leader.isPresent() ? cluster.world().nodes().get(leader.getAsInt()) : "", chosen.probeRate(),
                 chosen.clientRate(), List.copyOf(attempts), stated.stream().toList());
+    }
+
+    /** Keeps the user's load, but sends fewer probes if all clusters at the last attempt's load exceed the host. */
+    private LoadLevel withRoomFor(int clusters, List<LoadLevel> levels) {
+        LoadLevel usual = levels.getLast();
+        return hostLoad * clusters > 1
+                ? new LoadLevel(levels.get(Math.max(0, levels.size() - 2)).probeRate(), usual.clientRate())
+                : usual;
     }
 
     /** Tries the default load. Only if that fails does it work upward from the lowest level. */
@@ -228,7 +238,10 @@ public final class LoadSearch {
             CpuTicks ticks = cpu.get();
             cluster.advanceTo(cluster.now() + window);
             List<LoadReport> after = List.of(writes.report(), reads.report());
-            return attempt(total, before, after, isBusy(cpu.get().since(ticks)));
+            CpuTicks spent = cpu.get().since(ticks);
+            // Without /proc, there are no ticks.
+            hostLoad = spent.total() > 0 ? spent.busy() : 0;
+            return attempt(total, before, after, hostLoad > LoadStep.SATURATED);
         }
     }
 
@@ -253,10 +266,5 @@ public final class LoadSearch {
     private static long sum(List<LoadReport> reports, String region, ToLongFunction<ClientReport> count) {
         return reports.stream().flatMap(report -> report.clients().stream())
                 .filter(client -> client.region().equals(region)).mapToLong(count).sum();
-    }
-
-    /** Without {@code /proc}, there are no ticks. */
-    private static boolean isBusy(CpuTicks spent) {
-        return spent.total() > 0 && spent.busy() > LoadStep.SATURATED;
     }
 }
