@@ -177,7 +177,8 @@ final class ClusterRecorder implements RunSink {
                 : Optional.of(Analysis.of(measured, Safety.quick(run)));
         latest = analysis.flatMap(one -> one.trials().stream().findFirst());
         serviceFault = analysis.flatMap(one -> one.cell(trial.cell()))
-                .flatMap(cell -> cell.targets().byRole().worst());
+                .map(cell -> cell.targets())
+                .flatMap(hit -> hit.byRole().worst().or(() -> Targets.worst(hit.covered().linkCuts())));
         findings.accept(trial, serviceFault);
         String told = crowded
                 ? "more than " + MOST_EVENTS + " events; see the report for the result"

@@ -373,6 +373,7 @@ public final class Experiment {
     /** Runs in the process's shutdown: what there is stays readable; the janitor removes what is left of the clusters. */
     static void interrupt(Backend backend, RunWriter writer, Header header, long begun, TrialLog log) {
         try (writer) {
+            log.atInterrupt.forEach(Runnable::run);
             header.trialsEnded(backend.now(), begun, log);
             writer.header(header.interrupted(ExitCode.UNKNOWN));
             writer.end();

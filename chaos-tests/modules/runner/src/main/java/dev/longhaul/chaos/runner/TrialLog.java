@@ -45,6 +45,9 @@ import java.util.function.Supplier;
 
 /** Names trials, and records finished and skipped ones in the run directory and on the console. Thread-safe. */
 final class TrialLog {
+    /** What the open clusters must still record if a signal stops the run. */
+    final Set<Runnable> atInterrupt = ConcurrentHashMap.newKeySet();
+
     /**
      * What the console says about a finished trial.
      *

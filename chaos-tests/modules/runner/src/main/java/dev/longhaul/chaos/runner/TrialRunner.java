@@ -90,10 +90,17 @@ final class TrialRunner {
     void run() {
         overloadsUntil = cluster.now();
         slot.follow(cluster);
-        runTrials();
-        slot.stopBeingAlone();
-        HealWatch.close(cluster);
-        recordOverloads(slot.sharesHost());
+        // Without its overloads, an unfinished trial would blame the product for them.
+        Runnable last = () -> recordOverloads(slot.sharesHost());
+        log.atInterrupt.add(last);
+        try {
+            runTrials();
+            slot.stopBeingAlone();
+            HealWatch.close(cluster);
+        } finally {
+            log.atInterrupt.remove(last);
+            last.run();
+        }
     }
 
     /** Built-in nodes report their own stalls, and the nodes of an existing cluster do not run on this host. */
@@ -101,7 +108,7 @@ final class TrialRunner {
         return !cell.yardstick() && cluster.faultsAreCheap();
     }
 
-    private void recordOverloads(boolean shared) {
+    private synchronized void recordOverloads(boolean shared) {
         Span period = new Span(overloadsUntil, cluster.now());
         overloadsUntil = period.to();
         if (dependsOnHost()) {

@@ -9,12 +9,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.longhaul.chaos.cluster.Altered;
 import dev.longhaul.chaos.cluster.Cluster;
+import dev.longhaul.chaos.cluster.ClusterFailure;
 import dev.longhaul.chaos.cluster.NoClusters;
 import dev.longhaul.chaos.fault.Effect;
 import dev.longhaul.chaos.fault.Fault;
 import dev.longhaul.chaos.fault.Target;
 import dev.longhaul.chaos.plan.Plan.CellPlan;
-import dev.longhaul.results.verdict.ExitCode;
 import dev.longhaul.chaos.runner.console.TrialWords;
 import dev.longhaul.chaos.runner.console.Unmeasured;
 import dev.longhaul.results.measure.Analysis;
@@ -30,6 +30,7 @@ import dev.longhaul.results.record.TrialCause;
 import dev.longhaul.results.record.TrialKind;
 import dev.longhaul.results.record.TrialRecord;
 import dev.longhaul.results.record.TrialRecord.Outcome;
+import dev.longhaul.results.verdict.ExitCode;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -244,6 +245,20 @@ public class TrialRunnerTest {
         assertThat(run.trials()).hasSize(4).allMatch(TrialRecord::valid);
         assertThat(run.events()).filteredOn(RunEvent.Stall.class::isInstance)
                 .extracting(stall -> ((RunEvent.Stall) stall).where()).containsOnly(RunEvent.Stall.CROWDING);
+    }
+
+    @Test
+    void aTrialThatNeverEndsStillHasTheHostsOverloads() throws Exception {
+        Run run = ofProduct(failovers(1)).starvedUntil(Long.MAX_VALUE).withFaults(new Altered() {
+            @Override
+            public Effect heal(Cluster cluster, Effect effect) {
+                throw new ClusterFailure("the run was aborted");
+            }
+        }).run(runs);
+
+        assertThat(run.trials()).noneMatch(trial -> trial.cause().finished());
+        assertThat(run.events()).anyMatch(event -> event instanceof RunEvent.Stall stall
+                && stall.where().equals(RunEvent.Stall.HOST));
     }
 
     @Test

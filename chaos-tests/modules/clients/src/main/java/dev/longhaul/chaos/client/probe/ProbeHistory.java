@@ -7,7 +7,6 @@ import dev.longhaul.results.figure.statistics.Span;
 import dev.longhaul.results.record.FaultRecord;
 import dev.longhaul.results.record.Probe;
 import java.util.ArrayDeque;
-import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.Deque;
 import java.util.EnumSet;
@@ -16,6 +15,7 @@ import java.util.List;
 import java.util.NavigableSet;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.concurrent.CopyOnWriteArrayList;
 
 /** What the probes of one cluster carry from trial to trial. */
 public final class ProbeHistory {
@@ -28,7 +28,7 @@ public final class ProbeHistory {
     private final Set<Fact> facts = EnumSet.noneOf(Fact.class);
     private final NavigableSet<Long> rejoins = new TreeSet<>();
     private final Set<Span> lateOutages = new HashSet<>();
-    private final List<Span> crowded = new ArrayList<>();
+    private final List<Span> crowded = new CopyOnWriteArrayList<>();
     private final Set<String> ignored = new HashSet<>();
     private long watchUntil;
 
