@@ -282,9 +282,14 @@ class RestTest {
         try (EventReader events = new EventReader(nodes.rest(0), 0)) {
             String hello = events.next();
             assertTrue(hello.contains("\"type\":\"hello\",\"id\":0,\"pid\":" + ProcessHandle.current().pid()), hello);
-            assertTrue(events.next()
-                    .matches("\\{\"seq\":1,\"at\":[0-9]+,\"type\":\"role\",\"role\":\"Follower\",\"term\":0}"));
             String line = events.next();
+            assertTrue(line.startsWith("{\"seq\":1,"), line);
+            // On a busy host, the node reports a stall of its start before its first role.
+            while (line.contains("\"type\":\"stall\"")) {
+                line = events.next();
+            }
+            assertTrue(line.matches(
+                    "\\{\"seq\":[0-9]+,\"at\":[0-9]+,\"type\":\"role\",\"role\":\"Follower\",\"term\":0}"), line);
             while (!line.contains("\"type\":\"leader\"")) {
                 line = events.next();
             }
