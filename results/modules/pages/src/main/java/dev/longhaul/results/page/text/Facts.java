@@ -179,6 +179,22 @@ public final class Facts {
         return worlds.indexOf(world);
     }
 
+    /**
+     * Returns the color of a candidate, as an index of the charts' palette. A candidate is a system with one setting,
+     * in whichever topology. Controls come last, so that they never take the color of a setting.
+     */
+    public int color(Cell cell) {
+        List<List<Object>> candidates = analysis.cells().stream().map(CellResult::cell)
+                .sorted(Comparator.comparingInt((Cell one) -> protections.indexOf(one.protection()))
+                        .thenComparingInt(this::marker))
+                .map(Facts::candidate).distinct().toList();
+        return candidates.indexOf(candidate(cell));
+    }
+
+    private static List<Object> candidate(Cell cell) {
+        return List.of(Setting.of(cell), cell.protection());
+    }
+
     public int marker(Cell cell) {
         return settings.indexOf(Setting.of(cell));
     }
