@@ -11,6 +11,7 @@ import dev.longhaul.results.figure.Question;
 import dev.longhaul.results.measure.Analysis;
 import dev.longhaul.results.page.document.PageFiles;
 import dev.longhaul.results.page.run.DecisionPage;
+import dev.longhaul.results.page.run.RunReport;
 import dev.longhaul.results.page.section.RecordInputs;
 import dev.longhaul.results.page.text.Facts;
 import dev.longhaul.results.record.Access.Answer;
@@ -42,11 +43,17 @@ class DecisionPageTest {
     }
 
     static String page(Run run, Documented... documented) {
-        return DecisionPage.of(new Facts(Analysis.of(run)), List.of(documented)).html();
+        return DecisionPage.of(new Facts(Analysis.of(run)), List.of(documented), RecordInputs.NONE).html();
     }
 
+    /** Returns {@code report.html}, which has the details behind the decision page. */
+    static String report(Run run, Documented... documented) {
+        return new RunReport(new Facts(Analysis.of(run)), Optional.empty(), List.of(documented)).page().html();
+    }
+
+    /** Returns the text of the report's comparison of candidates. */
     static String text(Drill drill) {
-        return plain(page(drill.run()));
+        return plain(new ReportParts(report(drill.run())).part("candidates").html());
     }
 
     static String plain(String html) {
@@ -54,21 +61,21 @@ class DecisionPageTest {
                 .replaceAll("[\\s\u00a0]+", " ").strip();
     }
 
-    /** Returns the cells of a column below the first screen, from top to bottom. */
+    /** Returns the cells of a column of the report's comparison of candidates, from top to bottom. */
     static List<String> column(String page, String head) {
         return Pattern.compile("data-column=\"" + Pattern.quote(head) + "\">(.*?)</td>", Pattern.DOTALL)
-                .matcher(page.substring(page.indexOf("</header>"))).results().map(cell -> plain(cell.group(1)))
+                .matcher(new ReportParts(page).part("candidates").html()).results().map(cell -> plain(cell.group(1)))
                 .toList();
     }
 
     /** Returns the first product's cell of a column. */
     static String cell(Drill drill, String head) {
-        return column(page(drill.run()), head).get(0);
+        return column(report(drill.run()), head).get(0);
     }
 
-    /** Returns the visible text down to the end of the navigation bar. */
+    /** Returns the visible text of the first side. */
     static String firstScreen(String page) {
-        return plain(page.substring(page.indexOf("<main>"), page.indexOf("</nav>"))
+        return plain(page.substring(page.indexOf("<main>"), page.indexOf("</header>"))
                 .replaceAll("(?s)<(title|desc|details)\\b.*?</\\1>", ""));
     }
 

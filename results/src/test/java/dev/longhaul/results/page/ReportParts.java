@@ -15,7 +15,7 @@ import java.util.stream.Collectors;
 /** Reads the parts of a report.html by their ids. */
 record ReportParts(String html) {
     static ReportParts of(Run run) {
-        return new ReportParts(new RunReport(new Facts(Analysis.of(run)), Optional.empty()).page().html());
+        return new ReportParts(new RunReport(new Facts(Analysis.of(run)), Optional.empty(), List.of()).page().html());
     }
 
     boolean has(String id) {

@@ -177,8 +177,8 @@ public final class RunSystems {
     private static SystemRecord record(DescribedSystem system, String images, String links, List<Timeouts> chosen) {
         SystemDescriptor of = system.descriptor();
         Map<String, String> settings = new TreeMap<>();
-        chosen.stream().filter(timeouts -> !timeouts.equals(of.timing().orElseThrow().shipped())).forEach(
-                timeouts -> settings.put(timeouts.label(), of.timing().orElseThrow().words(timeouts)));
+        chosen.forEach(timeouts -> settings.put(timeouts.label(), of.timing().orElseThrow().words(timeouts)));
+        settings.values().removeIf(String::isEmpty);
         return new SystemRecord(of.name(), of.title(), of.version(), of.licence(), images, links,
                 of.timing().orElseThrow().shipped(), of.roles().alone(), of.timing().orElseThrow().timer(), settings,
                 of.roles().leaderless()).withCategory(of.category()).withRouting(of.routing());

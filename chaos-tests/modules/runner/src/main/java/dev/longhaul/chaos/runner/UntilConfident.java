@@ -138,7 +138,7 @@ final class UntilConfident {
                         ? Criterion.REVOCATION
                         : Criterion.RTO, List.of(kind), 0, 0, 0, Sample.EMPTY))
                 .toList();
-        return results.getOrDefault(backlog.plan().cell(), new Confidence(untested)).claims().stream()
+        return results.getOrDefault(backlog.plan().cell(), new Confidence(untested, List.of())).claims().stream()
                 .filter(claim -> claim.needsConfidence() && !repeatable(backlog, claim.kinds()).isEmpty()).toList();
     }
 

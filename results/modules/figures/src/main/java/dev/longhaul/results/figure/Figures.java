@@ -165,6 +165,17 @@ public final class Figures {
             "longest time for which an ordinary read missed an acknowledged write", Statistic.MAXIMUM,
             Sensor.REQUESTS, Scope.ALL, StaleReadAge::of));
 
+    /** Has the trials of {@link #TIME_TO_LEADER}, beside which the summary shows it. */
+    public static final Figure FAILOVER_DOWNTIME = beside(List.of(TIME_TO_LEADER), new Figure("write-downtime-failover",
+            "Write downtime", "median time for which clients cannot write, over all kills and partitions of the leader",
+            Statistic.MEDIAN, Sensor.REQUESTS, TIME_TO_LEADER.scope(),
+            set -> FigureValue.of(FigureSet.LEADER_FAILURES.stream().map(set::writeDowntime).reduce(Sample.EMPTY,
+                    Sample::plus))));
+
+    public static final Figure READ_LATENCY = detail(new Figure("read-latency", "Read latency",
+            "median time that a read takes without a fault, for the client region and leader region where it is longest",
+            Statistic.MEDIAN, Sensor.REQUESTS, Scope.of("slowest region"), ReadLatency::of));
+
     private Figures() {
     }
 

@@ -37,6 +37,10 @@ public record LeaderCoverage(List<String> missing, List<String> stalled) {
                     .flatMap(trial -> trial.fault().stream()).flatMap(fault -> fault.nodes().stream().limit(1))
                     .map(topology.nodes()::get));
         }
+        if (figure == Figures.FAILOVER_DOWNTIME) {
+            return of(topology, set, FigureSet.LEADER_FAILURES, FigureSet.LEADER_FAILURES.stream()
+                    .flatMap(fault -> set.failovers().trials(fault).stream()).map(FaultRow::region));
+        }
         return figure.scope().fault().filter(any -> Figures.WRITE_DOWNTIME.contains(figure))
                 .map(fault -> of(topology, set, List.of(fault), set.failovers().trials(fault).stream()
                         .map(FaultRow::region)))

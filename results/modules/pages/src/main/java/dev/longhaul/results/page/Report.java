@@ -68,14 +68,14 @@ public final class Report {
     }
 
     /**
-     * @param documented what the decision page shows beside what was measured
+     * @param documented what the report quotes beside what was measured
      * @param failed the test whose run it was
      */
     static Map<String, String> files(Analysis analysis, List<Documented> documented, Optional<FailedTest> failed,
             RecordInputs inputs) {
         Facts facts = new Facts(analysis);
         Map<String, String> files = new LinkedHashMap<>();
-        RunReport report = new RunReport(facts, failed);
+        RunReport report = new RunReport(facts, failed, documented);
         Document page = report.page();
         List<Picture> pictures = new ArrayList<>(page.pictures());
         FailoverHeatMap.of(facts).ifPresent(pictures::add);
@@ -86,7 +86,7 @@ public final class Report {
             files.put(PageFiles.RECORD, testRecord.document().html());
             files.put("findings.json", testRecord.json());
             if (compares) {
-                Document decision = DecisionPage.of(facts, documented, testRecord);
+                Document decision = DecisionPage.of(facts, documented, inputs);
                 files.put(PageFiles.DECISION, decision.html());
                 pictures.addAll(decision.pictures());
             }

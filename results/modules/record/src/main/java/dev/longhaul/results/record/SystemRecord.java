@@ -19,7 +19,7 @@ import java.util.TreeMap;
  * @param shipped its timeouts when nobody sets any
  * @param alone whether a node leads by its own word, however few others know of it
  * @param timer how its followers wait for a leader; {@link FollowerTimer#RESET} where a run does not say it
- * @param settings what sets the timeouts that it had in the run, in its own words, by {@link Timeouts#label()}; none for those that it is shipped with
+ * @param settings what sets the timeouts that it had in the run, in its own words, by {@link Timeouts#label()}; older runs have none for those that it is shipped with
  * @param leaderless whether none of its nodes ever leads, so that faults hit one after the other and clients alone tell whether it serves
  * @param descriptor the file that describes the system; recorded only in runs that set sysctls
  * @param sysctls what was set, such as {@code tcp_retries2}; {@code TYPE:NAME} unless all process types had the same value

@@ -17,6 +17,7 @@ import dev.longhaul.results.record.FaultRecord;
 import dev.longhaul.results.record.Probe;
 import dev.longhaul.results.record.RunHeader;
 import dev.longhaul.results.record.TrialKind;
+import dev.longhaul.results.record.TrialRecord;
 import dev.longhaul.results.verdict.CriterionResult.Outcome;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -37,8 +38,9 @@ import java.util.stream.Stream;
  *
  * @param claims the RTO for each main fault that the topology allows and for each other fault that was measured, then
  *            the RPO, then revocation
+ * @param outages the trials behind the claims about the RTO
  */
-public record Confidence(List<Claim> claims) {
+public record Confidence(List<Claim> claims, List<JudgedOutage> outages) {
     /** Three faults, the RPO and three kinds of revocation trial share the 5% risk of a wrong {@code MISSED}. */
     private static final int MOST_TESTS = 7;
 
@@ -111,6 +113,7 @@ public record Confidence(List<Claim> claims) {
 
     public Confidence {
         claims = List.copyOf(claims);
+        outages = List.copyOf(outages);
     }
 
     /**
@@ -125,17 +128,20 @@ public record Confidence(List<Claim> claims) {
                 .filter(fault -> fault != TrialKind.REGION_LOSS || Set.copyOf(topology.nodes()).size() > 1).toList();
         long rto = goals.service();
         Map<TrialKind, List<Evidence>> trials = new TreeMap<>();
-        BiConsumer<TrialKind, Evidence> add = (kind, found) -> trials.computeIfAbsent(kind, any -> new ArrayList<>())
-                .add(found);
+        List<JudgedOutage> outages = new ArrayList<>();
+        BiConsumer<TrialKind, Evidence> add = (kind, found) -> {
+            trials.computeIfAbsent(kind, any -> new ArrayList<>()).add(found);
+            outages.add(found.judged(kind, rto));
+        };
         seen.trials()
                 .forEach(one -> Evidence.of(one, rto, seen).ifPresent(found -> add.accept(one.trial().kind(), found)));
         // Any other outage can miss the RTO too, but says nothing about meeting it.
         seen.incidental().stream().filter(one -> one.length().upper() > rto)
-                .forEach(one -> add.accept(one.trial().kind(), new Evidence(one.length(), !one.trial().valid())));
+                .forEach(one -> add.accept(one.trial().kind(), new Evidence(one.trial(), one.length())));
         seen.searches().stream().filter(one -> one.excess().upper() > rto)
                 .collect(
                         Collectors.toMap(SearchOutage::trial, SearchOutage::excess, Wait::orLonger, LinkedHashMap::new))
-                .forEach((trial, wait) -> add.accept(TrialKind.TOLERANCE, new Evidence(wait, !trial.valid())));
+                .forEach((trial, wait) -> add.accept(TrialKind.TOLERANCE, new Evidence(trial, wait)));
         // Longhaul may have caused one that was under way when the probes started, by moving the leader.
         seen.outages(Cause.Type.UNKNOWN, Cause.Type.HOST, Cause.Type.START).stream()
                 .map(one -> one.is(Cause.Type.START)
@@ -143,13 +149,13 @@ public record Confidence(List<Claim> claims) {
                         : one.length())
                 .reduce(Wait::orLonger)
                 .filter(wait -> wait.upper() > rto)
-                .ifPresent(wait -> add.accept(TrialKind.QUIET, new Evidence(wait, false)));
+                .ifPresent(wait -> add.accept(TrialKind.QUIET, new Evidence("", wait, false, Optional.empty())));
         List<Claim> claims = new ArrayList<>();
         Stream.concat(faults.stream(), trials.keySet().stream()).distinct()
                 .forEach(fault -> claims.add(rto(fault, trials.getOrDefault(fault, List.of()), rto)));
         claims.add(rpo(figures.clients().lost(), faults, goals));
         claims.add(revocation(figures.clients(), goals.revocation(), lacksFault(revocations, skipped)));
-        return new Confidence(claims);
+        return new Confidence(claims, outages);
     }
 
     /** Returns the claim about an objective to which a kind of trial contributes. */
@@ -158,14 +164,23 @@ public record Confidence(List<Claim> claims) {
     }
 
     /** The longest wait of one trial. */
-    private record Evidence(Wait longest, boolean discarded, Optional<Downtime.Failing> failing) {
-        Evidence(Wait longest, boolean discarded) {
-            this(longest, discarded, Optional.empty());
+    private record Evidence(String trial, Wait longest, boolean discarded, Optional<Downtime.Failing> failing) {
+        Evidence(TrialRecord trial, Wait longest) {
+            this(trial.trial(), longest, !trial.valid(), Optional.empty());
+        }
+
+        JudgedOutage judged(TrialKind kind, long limit) {
+            boolean missed = longest.lower() > limit;
+            boolean open = !missed && (longest.upper() > limit || !longest.over());
+            Outcome otherwise = open ? Outcome.UNDECIDED : Outcome.MET;
+            Sample shown = open && longest.most() > limit ? longest.upperBound() : longest.lowerBound();
+            return new JudgedOutage(kind, trial, missed ? Outcome.MISSED : otherwise, shown, longest.upper(), discarded,
+                    failing);
         }
         /** Only a failure with a sure upper bound can meet the RTO. Any trial counts if it may have missed it. */
         static Optional<Evidence> of(Downtime trial, long rto, Disruptions all) {
             if (trial.meetsDespiteHost(rto)) {
-                return trial.longest().map(wait -> new Evidence(wait.atItsLongest(), true,
+                return trial.longest().map(wait -> new Evidence(trial.trial().trial(), wait.atItsLongest(), true,
                         Optional.of(trial.longestFailing())));
             }
             boolean failure = Downtime.measures(trial.trial().kind());
@@ -175,7 +190,8 @@ public record Confidence(List<Claim> claims) {
                     .map(wait -> wait.censoredIf(exact && trial.blind()))
                     .filter(wait -> exact || wait.upper() > rto || failure && !wait.over() && !trial.trial().valid()
                             && (trial.trial().cause().finished() || wait.most() > usual(trial, all)))
-                    .map(wait -> new Evidence(wait, !trial.trial().valid(), Optional.of(trial.longestFailing())));
+                    .map(wait -> new Evidence(trial.trial().trial(), wait, !trial.trial().valid(),
+                            Optional.of(trial.longestFailing())));
         }
 
         /** A run can stop in the middle of an ordinary failover, which says nothing against the RTO. */
@@ -191,13 +207,10 @@ public record Confidence(List<Claim> claims) {
         int undecided = 0;
         Sample longest = Sample.EMPTY;
         for (Evidence trial : trials) {
-            Wait wait = trial.longest;
-            boolean open = wait.lower() <= limit && (wait.upper() > limit || !wait.over());
-            misses += wait.lower() > limit ? 1 : 0;
-            undecided += open ? 1 : 0;
-            longest = longest.plus(open && wait.most() > limit
-                    ? wait.upperBound()
-                    : wait.lowerBound());
+            JudgedOutage outage = trial.judged(fault, limit);
+            misses += outage.outcome() == Outcome.MISSED ? 1 : 0;
+            undecided += outage.outcome() == Outcome.UNDECIDED ? 1 : 0;
+            longest = longest.plus(outage.time());
         }
         return new Claim(Criterion.RTO, List.of(fault), trials.size(), misses, undecided, longest,
                 (int) trials.stream().filter(Evidence::discarded).count(), trials.stream()

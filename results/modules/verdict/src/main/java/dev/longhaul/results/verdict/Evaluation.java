@@ -27,6 +27,7 @@ public record Evaluation(CellResult configuration, List<CriterionResult> results
             new Rule(Status.MISSES_OBJECTIVE, one -> one.missed() && !isTuningDefault(one)),
             new Rule(Status.UNKNOWN, one -> one.open() && one.limit().chosen()),
             new Rule(Status.UNKNOWN, one -> one.open() && one.criterion().role() == Role.REQUIREMENT),
+            new Rule(Status.UNKNOWN, Evaluation::isUndecidedService),
             new Rule(Status.MISSES_OBJECTIVE, CriterionResult::missed));
 
     public Evaluation {
@@ -40,6 +41,11 @@ public record Evaluation(CellResult configuration, List<CriterionResult> results
 
     private static boolean isTuningDefault(CriterionResult result) {
         return result.criterion().role() == Role.TUNING_OBJECTIVE && !result.limit().chosen();
+    }
+
+    /** An objective that may have been missed allows no pass, whether or not the user set its limit. */
+    private static boolean isUndecidedService(CriterionResult result) {
+        return result.criterion().role() == Role.SERVICE_OBJECTIVE && result.outcome() == Outcome.UNDECIDED;
     }
 
     private Optional<Rule> rule() {

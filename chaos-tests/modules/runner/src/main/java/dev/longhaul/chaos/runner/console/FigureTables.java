@@ -1,22 +1,23 @@
 package dev.longhaul.chaos.runner.console;
 
-import dev.longhaul.results.verdict.CriterionResult.Silence;
 import dev.longhaul.results.figure.Figure;
 import dev.longhaul.results.figure.FigureSet;
 import dev.longhaul.results.figure.Figures;
 import dev.longhaul.results.figure.run.RecoveryTimes;
 import dev.longhaul.results.figure.run.RecoveryTimes.Stage;
 import dev.longhaul.results.figure.statistics.Sample;
+import dev.longhaul.results.page.document.Grid;
 import dev.longhaul.results.page.document.Prose;
 import dev.longhaul.results.page.document.TerminalText;
 import dev.longhaul.results.page.document.Words;
+import dev.longhaul.results.page.run.SummaryTable;
 import dev.longhaul.results.page.section.KernelAdvice;
 import dev.longhaul.results.page.section.RecoveryText;
 import dev.longhaul.results.page.section.ToleranceSection;
 import dev.longhaul.results.page.section.ToleranceText;
+import dev.longhaul.results.page.text.ChoiceNames;
 import dev.longhaul.results.page.text.Facts;
 import dev.longhaul.results.page.text.FigureText;
-import dev.longhaul.results.page.text.ObjectiveText;
 import dev.longhaul.results.record.Cell;
 import dev.longhaul.results.record.DisturbanceKind;
 import dev.longhaul.results.record.EarlierVariant;
@@ -35,9 +36,6 @@ import java.util.stream.Stream;
 /** Formats the {@link FigureSet} of a run for the console, with one row per configuration. It computes no figure. */
 final class FigureTables {
     private static final String NONE = "-";
-    private static final String FROM = "from ";
-    private static final String FROM_LEGEND = "from T: no election in steady state, but a leader silence of over T can"
-            + " cause one.";
 
     private record Column(String head, Function<FigureSet, String> value) {}
 
@@ -57,59 +55,37 @@ final class FigureTables {
         return !verbose && facts.comparesTimeouts();
     }
 
-    /** The headline figures and the verdicts. */
+    /** The summary that the pages begin with. */
     String main() {
-        if (all.isEmpty() && !facts.byTarget().isEmpty()) {
+        Grid summary = SummaryTable.of(facts);
+        if (summary.isEmpty()) {
             return "";
         }
-        // The names of systems leave no room for read downtime, which then has a table of its own.
+        String table = encodable(summary.terminal().replace('–', '-'));
+        String legend = SummaryTable.legend(facts, summary) + (table.contains("*") ? " * Simulated or computed." : "")
+                + (table.contains("^") ? " ^ Until the heal." : "");
+        return table + Stream.concat(definitions(), Stream.of(legend.strip())).filter(note -> !note.isEmpty())
+                .map(note -> TerminalText.paragraph(note) + System.lineSeparator()).collect(Collectors.joining());
+    }
+
+    private Stream<String> definitions() {
+        if (!verbose || SummaryTable.showsOutages(facts)) {
+            return Stream.empty();
+        }
         List<Figure> shown = Figures.columns(all, Figures.SERVICE_RECOVERY, Figures.REDUNDANCY_RECOVERY,
-                Figures.CATCH_UP, Figures.TOLERANCE, Figures.EXPECTED_ELECTIONS, Figures.EXPECTED_DOWNTIME).stream()
-                .filter(one -> !namesSystems() && !brief() || !Figures.READ_DOWNTIME.contains(one))
-                .toList();
-        boolean rates = shown.contains(Figures.SPURIOUS_ELECTIONS) && (facts.backend().simulated()
+                Figures.CATCH_UP, Figures.TOLERANCE, Figures.EXPECTED_ELECTIONS, Figures.EXPECTED_DOWNTIME,
+                Figures.READ_DOWNTIME.getFirst());
+        boolean simulatedRates = shown.contains(Figures.SPURIOUS_ELECTIONS) && (facts.backend().simulated()
                 || all.stream().anyMatch(row -> row.get(Figures.SPURIOUS_ELECTIONS).simulated()));
-        // Two-line headings keep the columns narrow.
-        List<Column> columns = Stream.concat(
-                shown.stream().map(figure -> column(figure.label().replaceFirst("( |(?<=-))(?=\\w+$)", "\n"), figure)),
-                Stream.of(new Column("Verdict", row -> verdict(facts.status(row.result()))))).toList();
-        String table = table("Configuration\n(timeouts in ms)", columns);
-        String legend = legend(table);
-        return table + Stream.concat(
-                shown.stream().filter(any -> verbose).map(figure -> FigureText.definition(figure, facts.header())),
-                Stream.of(legend.strip(), rates && verbose ? Words.SIMULATED_RATES : ""))
-                .filter(note -> !note.isEmpty()).map(note -> TerminalText.paragraph(note) + System.lineSeparator())
-                .collect(Collectors.joining());
+        return Stream.concat(shown.stream().map(figure -> FigureText.definition(figure, facts.header())),
+                Stream.of(simulatedRates ? Words.SIMULATED_RATES : ""));
     }
 
-    private String legend(String table) {
-        boolean computed = all.stream().flatMap(row -> tolerated(row).stream())
-                .anyMatch(silence -> silence.source().equals(Silence.COMPUTED));
-        String notMeasured = computed ? " * Simulated, or computed from the timers." : " * Simulated.";
-        return (table.contains(FROM) ? FROM_LEGEND : "") + (table.contains("*") ? notMeasured : "")
-                + (table.contains(FigureText.UNTIL_HEAL_MARK) ? " ^ Until the heal." : "");
-    }
-
-    private String cell(Figure figure, FigureSet row) {
-        if (figure == Figures.WRITE_LATENCY && !row.get(figure).measured() && !plans(row, TrialKind.WRITES)
-                && facts.withLatency(row) != row) {
-            // The topology's write latency is in the row of the setting that measured it.
-            return "";
-        }
-        return tolerated(row).filter(any -> figure == Figures.SPURIOUS_ELECTIONS)
-                .map(silence -> FROM + ObjectiveText.silence(silence.nanos()) + (silence.source().isEmpty() ? "" : "*"))
-                .orElseGet(() -> FigureText.terminal(figure, row));
-    }
-
-    /** Returns the silence that a configuration tolerates, if that says more than its count of zero elections. */
-    private Optional<Silence> tolerated(FigureSet row) {
-        return facts.evaluation(row.result()).result(Criterion.SPURIOUS_ELECTIONS)
-                .filter(any -> brief() && row.get(Figures.SPURIOUS_ELECTIONS).measured())
-                .flatMap(CriterionResult::tolerated).filter(silence -> silence.nanos() > 0);
-    }
-
-    private static boolean plans(FigureSet row, TrialKind kind) {
-        return Optional.ofNullable(row.result().trials().get(kind)).filter(count -> count.planned() > 0).isPresent();
+    /** Returns whether the summary has the silence that a configuration tolerates. */
+    private boolean hasTolerance(FigureSet row) {
+        return brief() && row.get(Figures.SPURIOUS_ELECTIONS).measured()
+                && facts.evaluation(row.result()).result(Criterion.SPURIOUS_ELECTIONS)
+                        .flatMap(CriterionResult::tolerated).filter(silence -> silence.nanos() > 0).isPresent();
     }
 
     /** One table for each Compose project. The other tables leave these out. */
@@ -122,7 +98,7 @@ final class FigureTables {
     String downtime() {
         List<Column> writes = byFault(Figures.WRITE_DOWNTIME);
         List<Column> reads = byFault(Figures.READ_DOWNTIME);
-        boolean wanted = namesSystems()
+        boolean wanted = verbose || namesSystems()
                 || all.stream().anyMatch(figures -> !figures.writeDowntime(TrialKind.REGION_LOSS).isEmpty());
         String tables = (writes.isEmpty() ? "" : table("Median write downtime", writes))
                 + (reads.isEmpty() ? "" : table("Median read downtime", reads));
@@ -144,7 +120,7 @@ final class FigureTables {
                     .filter(any -> facts.products() || facts.hasBestTimeouts(cell))
                     .filter(any -> !brief() || !RecoveryTimes.optimistic(facts.header()));
             figures.recoveries().stream().filter(times -> times.fixedLength() || headline.equals(Optional.of(times)))
-                    .forEach(times -> rows.add(List.of("  " + cell.world() + " " + name(cell),
+                    .forEach(times -> rows.add(List.of("  " + new ChoiceNames(facts.header()).label(cell),
                             RecoveryText.fault(times, figures.result().leaderless()), median(times, Stage.SERVICE),
                             median(times, Stage.REDUNDANCY) + (times.caughtUp() ? "" : "*"))));
         }
@@ -160,7 +136,7 @@ final class FigureTables {
 
     /** The tolerances, the forecasts, and what they mean for the recommendation. */
     String tolerance() {
-        boolean inMainTable = all.stream().anyMatch(row -> tolerated(row).isPresent()) && all.stream()
+        boolean inMainTable = all.stream().anyMatch(this::hasTolerance) && all.stream()
                 .flatMap(row -> row.tolerances().reported().stream())
                 .allMatch(one -> one.kind() == DisturbanceKind.SILENCE)
                 && all.stream().allMatch(row -> row.forecast().isEmpty());
@@ -204,11 +180,11 @@ final class FigureTables {
         String topology = null;
         for (FigureSet figures : all) {
             Cell cell = figures.result().cell();
-            if (!cell.world().equals(topology)) {
-                topology = cell.world();
+            if (facts.header().topologies().size() > 1 && !ChoiceNames.topology(cell).equals(topology)) {
+                topology = ChoiceNames.topology(cell);
                 rows.add(row(topology, columns, column -> ""));
             }
-            rows.add(row("  " + name(cell), columns, column -> column.value.apply(figures)));
+            rows.add(row("  " + facts.text(cell), columns, column -> column.value.apply(figures)));
         }
         return TerminalText.table(rows, TerminalText.WIDTH);
     }
@@ -221,15 +197,6 @@ final class FigureTables {
         return all.stream().anyMatch(row -> !EarlierVariant.base(row.result().cell().system()).equals(Cell.OWN));
     }
 
-    private String name(Cell cell) {
-        String system = namesSystems() ? EarlierVariant.base(cell.system()) + " " : "";
-        return system + cell.timeouts().label() + EarlierVariant.note(cell.system()) + switch (cell.protection()) {
-            case "all" -> "";
-            case "none" -> " unprotected";
-            default -> " " + cell.protection();
-        };
-    }
-
     private static String median(RecoveryTimes times, Stage stage) {
         return median(times.times(stage));
     }
@@ -239,12 +206,12 @@ final class FigureTables {
     }
 
     private Column column(String head, Figure figure) {
-        return new Column(head, figures -> cell(figure, figures));
+        return new Column(head, figures -> FigureText.terminal(figure, figures));
     }
 
-    /** An output that cannot encode the symbol would print "?", which is the symbol of another verdict. */
-    static String verdict(Status status) {
+    /** An output that cannot encode a verdict's symbol would print "?", which is the symbol of another verdict. */
+    private static String encodable(String table) {
         Charset output = Charset.forName(System.getProperty("stdout.encoding", Charset.defaultCharset().name()));
-        return output.newEncoder().canEncode(Status.PASS.symbol()) ? status.text() : status.label();
+        return output.newEncoder().canEncode(Status.PASS.symbol()) ? table : table.replaceAll("[✓○△✕‼◇] ", "");
     }
 }

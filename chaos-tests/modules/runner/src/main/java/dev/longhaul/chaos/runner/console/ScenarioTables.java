@@ -2,6 +2,7 @@ package dev.longhaul.chaos.runner.console;
 
 import dev.longhaul.results.figure.ScenarioFigures;
 import dev.longhaul.results.figure.statistics.Numbers;
+import dev.longhaul.results.page.text.ChoiceNames;
 import dev.longhaul.results.page.text.FaultText;
 import dev.longhaul.results.page.text.ProbeText;
 import dev.longhaul.results.record.Cell;
@@ -56,7 +57,7 @@ final class ScenarioTables {
                 "Failed\nreads", "Conflicts")));
         worst.forEach((cell, schedule) -> schedule.regions()
                 .forEach(region -> rows
-                        .add(List.of(run.header().label(cell) + ", trial " + schedule.trial().trial().trial(),
+                        .add(List.of(new ChoiceNames(run.header()).label(cell) + ", trial " + schedule.trial().trial().trial(),
                                 region.name(), downtime(region.writes()), downtime(region.reads()),
                                 FigureTables.median(region.latency()), failed(region.writes()), failed(region.reads()),
                                 Numbers.count(region.conflicts())))));

@@ -46,8 +46,7 @@ final class ServiceTable {
                         "Lost writes: " + ServiceText.lostWrites(figures) + ". Stale reads: "
                                 + ServiceText.staleReads(figures) + ".",
                         (Words.sentence(ServiceText.singlePoints(project)) + ". " + ServiceText.lowerBound(project))
-                                .strip(),
-                        "Verdict: " + FigureTables.verdict(facts.status(result)))
+                                .strip())
                 .filter(line -> !line.isEmpty()).map(line -> TerminalText.paragraph(line) + System.lineSeparator())
                 .collect(Collectors.joining());
     }

@@ -17,6 +17,7 @@ import dev.longhaul.results.page.section.ApplicationTables;
 import dev.longhaul.results.page.section.ApplicationText;
 import dev.longhaul.results.page.section.DiskSection;
 import dev.longhaul.results.page.section.ProcedureText;
+import dev.longhaul.results.page.text.ChoiceNames;
 import dev.longhaul.results.page.text.EndingText;
 import dev.longhaul.results.page.text.Facts;
 import dev.longhaul.results.page.text.FigureText;
@@ -61,15 +62,14 @@ public final class Summary {
                     .filter(part -> !part.isEmpty()).collect(Collectors.joining(NEWLINE)).stripTrailing() + NEWLINE;
         }
         ProcedureText procedures = new ProcedureText(facts);
+        FigureTables figures = new FigureTables(facts, verbose);
         if (procedures.isWholeRun()) {
-            return Stream.of(procedures(procedures), disks(facts),
+            return Stream.of(figures.main(), procedures(procedures), disks(facts),
                     application(application), limits(facts, false), objectives(facts, false))
                     .filter(part -> !part.isEmpty()).collect(Collectors.joining(NEWLINE));
         }
-        FigureTables figures = new FigureTables(facts, verbose);
-        String main = ScenarioFigures.onlySchedules(analysis.figures())
-                ? ""
-                : figures.main() + leaderRegions(facts) + failedWrites(analysis);
+        String main = figures.main()
+                + (ScenarioFigures.onlySchedules(analysis.figures()) ? "" : leaderRegions(facts) + failedWrites(facts));
         List<ScenarioFigures> scenarios = ScenarioFigures.of(analysis.figures());
         return Stream.of(main, figures.downtime(), figures.tolerance(), figures.recovery(), figures.dataSize(),
                 ScenarioFigures.onlySchedules(analysis.figures()) ? "" : figures.projects(),
@@ -169,10 +169,6 @@ public final class Summary {
             lines.set(0, lines.get(0) + results.stream().map(line -> ". " + line.strip())
                     .collect(Collectors.joining("", "", ".")).replaceFirst("^\\. ", ": "));
         }
-        if (ScenarioFigures.onlySchedules(facts.analysis.figures())) {
-            facts.analysis.cells().forEach(one -> lines
-                    .add(facts.header().label(one.cell()) + ": " + FigureTables.verdict(facts.status(one))));
-        }
         return lines.stream().map(line -> TerminalText.paragraph(ascii(line)) + NEWLINE).collect(Collectors.joining());
     }
 
@@ -187,14 +183,15 @@ public final class Summary {
         Stream<String> stalls = rows.stream().flatMap(row -> Figures.all().stream()
                 .flatMap(figure -> FigureText.stall(figure, row).stream())
                 .max(Comparator.comparingInt(String::length)).stream()
-                .map(stall -> "In " + facts.header().label(row.result().cell()) + ", " + stall + "."));
+                .map(stall -> "In " + new ChoiceNames(facts.header()).label(row.result().cell()) + ", " + stall + "."));
         return Stream.concat(stalls, FigureText.gaps(facts.header(), rows).stream())
                 .map(line -> TerminalText.paragraph(line) + NEWLINE).collect(Collectors.joining());
     }
 
-    private static String failedWrites(Analysis analysis) {
-        return analysis.cells().stream().flatMap(one -> FailedWrites.of(one).stream()
-                .map(failed -> TerminalText.paragraph("In " + analysis.run().header().label(one.cell()) + ", "
+    private static String failedWrites(Facts facts) {
+        ChoiceNames names = new ChoiceNames(facts.header());
+        return facts.analysis.cells().stream().flatMap(one -> FailedWrites.of(one).stream()
+                .map(failed -> TerminalText.paragraph("In " + names.label(one.cell()) + ", "
                         + failed.note() + " while latency was measured.") + NEWLINE))
                 .collect(Collectors.joining());
     }
@@ -211,7 +208,7 @@ public final class Summary {
                     one -> one.trial().trial().valid() && one.trial().trial().cell().equals(played.cell())).toList();
             boolean hidden = header.has(played.cell(), SystemTrait.HIDDEN_ELECTIONS);
             long total = valid.stream().mapToLong(ScenarioFigures::totalDowntime).sum();
-            rows.add(List.of(header.label(played.cell()), Long.toString(played.unsafe().n()), hits(played.unsafe()),
+            rows.add(List.of(new ChoiceNames(header).label(played.cell()), Long.toString(played.unsafe().n()), hits(played.unsafe()),
                     hits(played.invalid()), hits(played.unready()), hits(played.unrecovered()),
                     hidden ? "-" : Numbers.percent(played.leaderless()),
                     header.leaderless(played.cell()) || valid.isEmpty()

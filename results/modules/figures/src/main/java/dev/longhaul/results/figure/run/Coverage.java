@@ -72,14 +72,11 @@ public record Coverage(FaultStandard standard, boolean binding, boolean bindsLin
 
         /** @param project whether it is a Compose project or a chart, to which the rule has always applied */
         Builder(RunHeader run, WorldRecord world, Cell cell, boolean project) {
-            List<ServiceInstance> instances = ServiceInstance.of(run, world, cell);
             List<RoleRecord> roles = run.system(cell).map(SystemRecord::roles).orElse(List.of());
 
             binding = !roles.isEmpty() || project;
             bindsLinks = run.system(cell).filter(SystemRecord::linkFaults).isPresent();
-            standard = FaultStandard.of(instances, world.clients(),
-                    roles.isEmpty() ? RoleRecord.byKind(instances, !run.leaderless(cell)) : roles, world.nonVoters(),
-                    world.witnesses());
+            standard = FaultStandard.of(run, world, cell);
         }
 
         /** Takes a valid trial of a fault that was aimed at the leader, or at each target in turn. */

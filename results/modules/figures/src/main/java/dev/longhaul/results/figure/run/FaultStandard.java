@@ -1,8 +1,11 @@
 package dev.longhaul.results.figure.run;
 
 import dev.longhaul.results.figure.run.RequiredFault.Scope;
+import dev.longhaul.results.record.Cell;
 import dev.longhaul.results.record.RoleRecord;
+import dev.longhaul.results.record.RunHeader;
 import dev.longhaul.results.record.ServiceInstance;
+import dev.longhaul.results.record.SystemRecord;
 import dev.longhaul.results.record.TrialKind;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -34,6 +37,14 @@ public record FaultStandard(List<ServiceInstance> instances, List<String> client
                 LinkedHashMap::new, Collectors.toList()));
         return new FaultStandard(instances, clients, groups.entrySet().stream().map(group -> new Role(group.getValue(),
                 ((RoleRecord) group.getKey().get(0)).leads() && !group.getKey().contains(true))).toList());
+    }
+
+    /** Applies the rule to a stored configuration. An older run has no roles, so each kind of process is one. */
+    static FaultStandard of(RunHeader run, RunHeader.WorldRecord topology, Cell cell) {
+        List<ServiceInstance> instances = ServiceInstance.of(run, topology, cell);
+        List<RoleRecord> declared = run.system(cell).map(SystemRecord::roles).orElse(List.of());
+        List<RoleRecord> roles = declared.isEmpty() ? RoleRecord.byKind(instances, !run.leaderless(cell)) : declared;
+        return of(instances, topology.clients(), roles, topology.nonVoters(), topology.witnesses());
     }
 
     /** Returns the rule for the same cluster if no process stood for another. */

@@ -107,7 +107,7 @@ public final class DotChart {
                 .filter(seconds -> seconds > 0).map(seconds -> Math.max(LEAST, seconds)).sorted().toArray();
         double least = all.length == 0 ? 1 : all[0];
         double most = all.length == 0 ? 1 : all[all.length - 1];
-        return most > MANY_TIMES * least
+        return limit.isEmpty() && most > MANY_TIMES * least
                 ? Axis.logarithmic(least * 0.85, most * 1.15, title)
                 : Axis.fromZero(most * 1.05, title);
     }

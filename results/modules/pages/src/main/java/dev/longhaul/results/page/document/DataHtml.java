@@ -14,11 +14,7 @@ final class DataHtml {
 
     /** Writes a chart under its title, with its description and data collapsed below it. */
     static void picture(Html html, Picture picture) {
-        html.keep(picture);
-        html.open("figure", "id", picture.id(), "class",
-                picture.wide() ? "wide" : "narrow");
-        html.open("figcaption").add("h3", picture.title()).close("figcaption");
-        html.open("div", "class", "pic").raw(picture.svg()).close("div");
+        openPicture(html, picture);
         if (!picture.trial().isEmpty()) {
             html.open("p", "class", "watch")
                     .add("a", "Watch this trial as an animation", "href", FilmPages.file(picture.trial())).close("p");
@@ -27,6 +23,19 @@ final class DataHtml {
         html.add("p", picture.alternative());
         table(html, picture.title(), picture.data());
         html.close("details").close("figure");
+    }
+
+    static void plainPicture(Html html, Picture picture) {
+        openPicture(html, picture);
+        html.close("figure");
+    }
+
+    private static void openPicture(Html html, Picture picture) {
+        html.keep(picture);
+        html.open("figure", "id", picture.id(), "class",
+                picture.wide() ? "wide" : "narrow");
+        html.open("figcaption").add("h3", picture.title()).close("figcaption");
+        html.open("div", "class", "pic").raw(picture.svg()).close("div");
     }
 
     static void table(Html html, String caption, Table table) {

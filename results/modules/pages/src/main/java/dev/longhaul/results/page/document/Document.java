@@ -23,6 +23,7 @@ public final class Document {
     private final Section top = new Section("h2");
     private final List<Titled> sections = new ArrayList<>();
     private List<String> literals = List.of();
+    private String style = "";
 
     /**
      * @param context the small line above the title: the kind of page, the system, the date
@@ -36,6 +37,12 @@ public final class Document {
     /** Shows one of these texts as code, if the title's first sentence has it. */
     public Document quoting(List<String> settings) {
         literals = List.copyOf(settings);
+        return this;
+    }
+
+    /** Gives the page a class of the style sheet. */
+    public Document styled(String cssClass) {
+        style = cssClass;
         return this;
     }
 
@@ -75,7 +82,8 @@ public final class Document {
                 + new Html().open("meta", "name", "viewport", "content", "width=device-width, initial-scale=1")
                         .open("meta", "name", "color-scheme", "content", "light dark")
                         .open("meta", "name", "description", "content", context).add("title", "Longhaul: " + title)
-                + "<style>\n" + Theme.css() + resource("page.css") + "</style>\n</head>\n<body>\n<main>\n" + body
+                + "<style>\n" + Theme.css() + resource("page.css") + "</style>\n</head>\n"
+                + new Html().open("body", "class", style) + "\n<main>\n" + body
                 + "</main>\n<script>\n" + resource("page.js") + "</script>\n</body>\n</html>\n";
     }
 

@@ -1,7 +1,10 @@
 package dev.longhaul.results.page.document;
 
 import java.util.ArrayList;
+import java.util.Collections;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -11,8 +14,11 @@ import java.util.stream.Stream;
  * in a {@link dev.longhaul.results.page.chart.Table} instead.
  */
 public final class Grid {
+    /** On the console, the labels of the rows wrap before any figure does, down to this width. */
+    private static final int NARROWEST_LABEL = 14;
     private final List<Value> head;
     private final List<List<Value>> rows = new ArrayList<>();
+    private final Map<Integer, Value> groups = new HashMap<>();
     private String style = "figures-grid";
     private boolean bars;
 
@@ -56,6 +62,12 @@ public final class Grid {
         return this;
     }
 
+    /** Adds a heading for the rows that follow. */
+    public Grid group(Value heading) {
+        groups.put(rows.size(), heading);
+        return this;
+    }
+
     public Grid row(List<Value> row) {
         if (row.size() != head.size()) {
             throw new IllegalArgumentException(row.size() + " cells in a grid of " + head.size() + " columns");
@@ -76,7 +88,13 @@ public final class Grid {
             html.close("th");
         }
         html.close("tr").close("thead").open("tbody");
-        for (List<Value> row : rows) {
+        for (int index = 0; index < rows.size(); index++) {
+            if (groups.containsKey(index)) {
+                html.open("tr", "class", "group").open("th", "scope", "rowgroup", "colspan", "" + head.size());
+                groups.get(index).html(html, Double.NaN);
+                html.close("th").close("tr").raw("\n");
+            }
+            List<Value> row = rows.get(index);
             html.open("tr").open("th", "scope", "row", "class", row.get(0).cssClass());
             row.get(0).html(html, Double.NaN);
             html.close("th");
@@ -98,8 +116,34 @@ public final class Grid {
     }
 
     String markdown() {
-        return line(head) + "| ---".repeat(head.size()) + " |\n"
-                + rows.stream().map(Grid::line).collect(Collectors.joining());
+        StringBuilder text = new StringBuilder(line(head) + "| ---".repeat(head.size()) + " |\n");
+        for (int index = 0; index < rows.size(); index++) {
+            if (groups.containsKey(index)) {
+                text.append("| " + groups.get(index).markdown() + " |".repeat(head.size()) + "\n");
+            }
+            text.append(line(rows.get(index)));
+        }
+        return text.toString();
+    }
+
+    /** Returns the table for the console, without notes. */
+    public String terminal() {
+        List<List<String>> lines = new ArrayList<>();
+        // Two-line headings keep the columns narrow.
+        lines.add(head.stream().map(column -> column.text().replaceFirst("( |(?<=-))(?=\\S+$)", "\n")).toList());
+        String indent = groups.isEmpty() ? "" : "  ";
+        for (int index = 0; index < rows.size(); index++) {
+            if (groups.containsKey(index)) {
+                lines.add(cells(groups.get(index).terminal(), Collections.nCopies(head.size() - 1, Value.of(""))));
+            }
+            List<Value> row = rows.get(index);
+            lines.add(cells(indent + row.getFirst().terminal(), row.subList(1, row.size())));
+        }
+        return TerminalText.table(lines, TerminalText.WIDTH, NARROWEST_LABEL);
+    }
+
+    private static List<String> cells(String label, List<Value> figures) {
+        return Stream.concat(Stream.of(label), figures.stream().map(Value::terminal)).toList();
     }
 
     private static String line(List<Value> row) {

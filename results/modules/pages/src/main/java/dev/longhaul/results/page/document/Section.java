@@ -159,6 +159,11 @@ public final class Section {
         return charts(List.of(picture));
     }
 
+    /** Adds a chart without its data, for a page that is printed. */
+    public Section plainChart(Picture picture) {
+        return add(true, html -> DataHtml.plainPicture(html, picture), () -> "");
+    }
+
     /** Adds charts, side by side where they are narrow and there is room. */
     public Section charts(List<Picture> pictures) {
         return add(!pictures.isEmpty(), html -> {
@@ -185,6 +190,11 @@ public final class Section {
             html.close("details");
         }, () -> "**" + Markdown.escape(summary) + "**\n\n" + folded.markdown(), folded));
         return folded;
+    }
+
+    /** Returns the text so far, to search it. */
+    public String plain() {
+        return markdown();
     }
 
     public boolean isEmpty() {

@@ -41,6 +41,11 @@ public final class TerminalText {
 
     /** Aligns rows in columns. If they are too wide, the widest columns shrink and their text wraps. */
     public static String table(List<List<String>> rows, int width) {
+        return table(rows, width, width);
+    }
+
+    /** @param narrowestLabel the width to which the first column shrinks before any other does */
+    static String table(List<List<String>> rows, int width, int narrowestLabel) {
         int[] widths = IntStream.range(0, rows.get(0).size()).map(column -> rows.stream()
                 .flatMap(row -> row.get(column).lines()).mapToInt(String::length).max().orElse(1)).toArray();
         while (Arrays.stream(widths).sum() + GAP * (widths.length - 1) > width) {
@@ -48,7 +53,7 @@ public final class TerminalText {
             for (int column = 1; column < widths.length; column++) {
                 widest = widths[column] > widths[widest] ? column : widest;
             }
-            widths[widest]--;
+            widths[widths[0] > narrowestLabel ? 0 : widest]--;
         }
         StringBuilder text = new StringBuilder();
         rows.forEach(row -> append(text, row, widths));

@@ -11,6 +11,7 @@ import java.util.stream.Stream;
 
 /** A cell of a {@link Grid}: a figure or label in bold, with optional notes, status, bar and link. */
 public final class Value {
+    public static final String NOT_MEASURED = "Not measured";
     private final String text;
     private final List<String> notes = new ArrayList<>();
     private Status status;
@@ -18,6 +19,7 @@ public final class Value {
     private String mark = "";
     private double magnitude = Double.NaN;
     private String link = "";
+    private String terse = "";
     private String figure = "";
     private boolean highlighted;
     private boolean missing;
@@ -41,7 +43,7 @@ public final class Value {
     /** Returns the median of a sample of times, with a bar. The note gives n and the 95% CI, if n allows one. */
     public static Value median(Sample sample) {
         if (sample.isEmpty()) {
-            return missing("Not measured");
+            return missing(NOT_MEASURED);
         }
         Quantile median = sample.median().orElseThrow();
         String interval = Words.interval(median);
@@ -54,6 +56,12 @@ public final class Value {
         if (!note.isEmpty()) {
             notes.add(note);
         }
+        return this;
+    }
+
+    /** Sets what the console, which has no room for notes, prints after the text: "n=9". */
+    public Value terse(String suffix) {
+        terse = suffix;
         return this;
     }
 
@@ -112,6 +120,13 @@ public final class Value {
     /** Returns the text with its notes. A phone shows it in each cell, in place of the column's heading. */
     String label() {
         return text() + (lines().isEmpty() ? "" : " (" + String.join("; ", lines()) + ")");
+    }
+
+    String terminal() {
+        if (missing && text.equals(NOT_MEASURED)) {
+            return "-";
+        }
+        return (text() + " " + terse).strip();
     }
 
     double magnitude() {

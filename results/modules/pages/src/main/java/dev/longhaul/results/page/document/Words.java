@@ -128,10 +128,19 @@ public final class Words {
                 .map(q -> " ± " + Numbers.duration(q.error())).orElse("");
     }
 
-    /** Returns the name of a configuration: "us-eu-ap 150-300 ms, protection none". */
+    /** Returns the name of a configuration: "us-eu-ap 150-300 ms, unprotected". */
     public static String cell(Cell cell) {
         return cell.world() + " " + Setting.of(cell).text()
-                + ("all".equals(cell.protection()) ? "" : ", protection " + cell.protection());
+                + protection(cell);
+    }
+
+    /** Returns ", unprotected", or nothing for Raft with all its protections. */
+    public static String protection(Cell cell) {
+        return switch (cell.protection()) {
+            case "all" -> "";
+            case "none" -> ", unprotected";
+            default -> ", protection " + cell.protection();
+        };
     }
 
     /** Returns the sample size: "9", or "9, 2 timed out". */

@@ -12,13 +12,14 @@ import java.util.List;
 
 /** One figure of one product. The first screen shows it with a short note, and its section with the details. */
 final class Answer {
-    static final String NOT_MEASURED = "Not measured";
+    static final String NOT_MEASURED = Value.NOT_MEASURED;
 
     final String text;
     private final boolean known;
     private final List<String> details = new ArrayList<>();
     private String brief = "";
     private String figure = "";
+    private String terse = "";
     private Status status;
     private Status markStatus;
     private String mark = "";
@@ -58,6 +59,12 @@ final class Answer {
         return this;
     }
 
+    /** Sets what the console prints after the figure. */
+    Answer terse(String suffix) {
+        terse = suffix;
+        return this;
+    }
+
     Answer figure(String name) {
         figure = name;
         return this;
@@ -86,7 +93,7 @@ final class Answer {
     }
 
     Value brief(Cell cell) {
-        Value value = bare(cell).note(brief);
+        Value value = bare(cell).note(brief).terse(terse);
         return markStatus == null ? value : value.mark(markStatus, mark);
     }
 

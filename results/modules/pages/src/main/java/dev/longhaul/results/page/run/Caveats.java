@@ -3,16 +3,13 @@ package dev.longhaul.results.page.run;
 import dev.longhaul.results.figure.ScenarioFigures;
 import dev.longhaul.results.figure.statistics.MissRate;
 import dev.longhaul.results.figure.statistics.Numbers;
-import dev.longhaul.results.figure.statistics.Quantile;
 import dev.longhaul.results.page.document.Prose;
 import dev.longhaul.results.page.document.Words;
 import dev.longhaul.results.page.section.RecoveryText;
 import dev.longhaul.results.page.section.ToleranceText;
 import dev.longhaul.results.page.text.Facts;
-import dev.longhaul.results.page.text.HandoverText;
 import dev.longhaul.results.page.text.LoadText;
 import dev.longhaul.results.page.text.ProbeText;
-import dev.longhaul.results.page.text.TimelineText;
 import dev.longhaul.results.page.text.Untested;
 import dev.longhaul.results.record.RunHeader;
 import dev.longhaul.results.record.SystemRecord;
@@ -20,12 +17,8 @@ import dev.longhaul.results.verdict.Assessment;
 import dev.longhaul.results.verdict.Confidence;
 import dev.longhaul.results.verdict.Criterion;
 import dev.longhaul.results.verdict.Ranking;
-import java.util.Comparator;
 import java.util.IntSummaryStatistics;
-import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
-import java.util.Optional;
 import java.util.OptionalDouble;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -36,73 +29,40 @@ final class Caveats {
     private static final double INFORMATIVE_BOUND = 0.5;
     /** Nine trials without a miss reach this bound. */
     private static final double MODERATE_BOUND = 0.3;
-    private static final int MOST_CAUTIONS = 2;
 
     private final Facts facts;
     private final ToleranceText tolerance;
     private final List<Product> products;
-    /** The recommended products, or else those that pass, or else all. */
     private final List<Product> favorites;
 
-    Caveats(Facts facts, List<Product> products) {
-        this.facts = facts;
-        this.products = products;
+    Caveats(Candidates candidates) {
+        facts = candidates.facts();
+        products = candidates.all();
+        favorites = candidates.favorites();
         tolerance = new ToleranceText(facts);
-        List<Product> unbeaten = products.stream().filter(one -> one.best() || one.assessment().passes()
-                && one.contest().isPresent()
-                && products.stream().noneMatch(other -> other.best() && other.competesWith(one))).toList();
-        favorites = unbeaten.isEmpty() ? products : unbeaten;
     }
 
-    Map<String, Prose> all() {
-        Map<String, Prose> all = new LinkedHashMap<>();
-        Optional<String> alternative = tolerance.alternative();
-        all.put("Cost", Prose.of(cost()));
-        all.put("Alternative", Prose.of(alternative.orElse("")));
-        all.put("Condition", Prose.of(sentences(Stream.of(categories(), alternative.isPresent() ? "" : timeouts()))));
-        all.put("Certainty", certainty());
-        all.put("Caution", cautions());
-        all.put("Not tested", Prose.of(Untested.of(facts, favorites.stream().map(Product::assessment).toList())));
-        return all;
+    /** Returns what the advice depends on, or nothing. */
+    String condition() {
+        return sentences(Stream.of(categories(), tolerance.alternative().isPresent() ? "" : timeouts()));
     }
 
-    /** Returns the loads and methods, which belong below the table. */
+    String untested() {
+        return Untested.of(facts, favorites.stream().map(Product::assessment).toList());
+    }
+
+    /** Returns the load, and how the clients found a node. */
     String method() {
-        return sentences(Stream.concat(
-                Stream.of(load(), ProbeText.loadBalancer(facts, products.stream().map(Product::cell).toList())),
-                tolerance.evidence().stream()));
+        return sentences(
+                Stream.of(load(), ProbeText.loadBalancer(facts, products.stream().map(Product::cell).toList())));
     }
 
     private static String sentences(Stream<String> all) {
         return all.filter(text -> !text.isEmpty()).collect(Collectors.joining(" "));
     }
 
-    /** Of several recommended products, such as one in each topology, this describes the slowest. */
-    private String cost() {
-        List<Product> winners = products.stream()
-                .filter(one -> one.best() && !one.assessment().rankedDowntime().isEmpty()).toList();
-        return winners.stream()
-                .max(Comparator.comparingLong(one -> one.assessment().rankedDowntime().median().orElseThrow().value()))
-                .map(slowest -> (winners.size() == 1 ? "A " : "With " + slowest.name() + ", a ")
-                        + slowest.rankedFaults() + " stops writes for " + downtime(slowest.assessment())
-                        + slowest.figures().writeLatency().median()
-                                .map(write -> ", and a write takes " + (write.beyond() ? "over " : "about ")
-                                        + Numbers.about(write.value()) + " on the slowest route")
-                                .orElse("")
-                        + ".")
-                .orElse("");
-    }
-
-    private static String downtime(Assessment product) {
-        Quantile median = product.rankedDowntime().median().orElseThrow();
-        return (Assessment.bimodal(product.rankedDowntime()) || median.beyond()
-                ? Answer.typical(product.rankedDowntime())
-                : "about " + Numbers.about(median.value()))
-                + (product.needsOperator() ? " plus the time until an operator acts" : "");
-    }
-
     /** Explains why the fastest product is not recommended over all others. */
-    private String categories() {
+    String categories() {
         RunHeader run = facts.header();
         if (!DecisionTitle.hasSeveralCategories(facts)) {
             return "";
@@ -119,7 +79,7 @@ final class Caveats {
     /** Without a break-even point or a forecast, the price of short timeouts has no figure. */
     private String timeouts() {
         if (tolerance.condition().isPresent()) {
-            return tolerance.condition().get();
+            return "";
         }
         if (tolerance.isForecast()) {
             return "The advice holds at the topology’s rates of failures and disturbances.";
@@ -148,31 +108,10 @@ final class Caveats {
                 + (rates.isEmpty()
                         ? "."
                         : ", at about " + rates.get(0) + (rates.size() == 1 ? "" : " to " + rates.get(rates.size() - 1))
-                                + " requests a second." + loweredLoads() + otherLoads());
+                                + " requests a second.");
     }
 
-    /** The table has no room for the loads of other runs. */
-    private String otherLoads() {
-        List<RunHeader> stated = favorites.stream().map(one -> facts.header().of(one.cell())).toList();
-        List<String> others = products.stream().filter(one -> !stated.contains(facts.header().of(one.cell())))
-                .map(one -> new LoadText(facts, one.cell())).filter(load -> load.warning().isEmpty())
-                .flatMap(load -> load.requestRate().stream()
-                        .mapToObj(rate -> Numbers.rough(rate) + " for " + facts.name(load.cell())))
-                .toList();
-        return others.isEmpty() ? "" : " Other runs had about " + Words.list(others) + ".";
-    }
-
-    /** The table would otherwise suggest that a rejected candidate had the same load. */
-    private String loweredLoads() {
-        List<String> lowered = products.stream()
-                .filter(one -> !favorites.contains(one) && new LoadText(facts, one.cell()).warning().isPresent())
-                .flatMap(one -> new LoadText(facts, one.cell()).requestRate().stream()
-                        .mapToObj(rate -> Numbers.rough(rate) + " a second for " + one.name()))
-                .toList();
-        return lowered.isEmpty() ? "" : " Longhaul had to lower the load to about " + Words.list(lowered) + ".";
-    }
-
-    private Prose certainty() {
+    Prose certainty() {
         if (ScenarioFigures.onlySchedules(facts.analysis.figures())) {
             return new Prose();
         }
@@ -206,16 +145,5 @@ final class Caveats {
     /** The bound decides, and not the number of trials, because a trial that ended too early proves nothing. */
     private static String level(double bound) {
         return (bound <= MissRate.TOLERATED ? "High" : bound <= MODERATE_BOUND ? "Moderate" : "Low") + " confidence: ";
-    }
-
-    private Prose cautions() {
-        List<String> all = Stream
-                .concat(favorites.stream().flatMap(one -> Stream.concat(HandoverText.of(facts, one.cell()),
-                        new TimelineText(facts, one.cell()).cautions())), tolerance.cautions().stream())
-                .toList();
-        Prose text = Prose.of(all.stream().limit(MOST_CAUTIONS).collect(Collectors.joining(" ")));
-        return all.size() <= MOST_CAUTIONS
-                ? text
-                : text.text(" ").figure(all.size() - MOST_CAUTIONS + " more under Downtime.", "downtime");
     }
 }

@@ -59,6 +59,12 @@ record Product(Facts facts, Assessment assessment, String name) {
         return facts.evaluation().isRecommended(cell());
     }
 
+    /** Returns whether this is the built-in node, shown beside products for comparison. */
+    boolean isReference() {
+        return facts.products() && facts.evaluation().rankings().stream()
+                .anyMatch(ranking -> ranking.references().stream().anyMatch(one -> one.cell().equals(cell())));
+    }
+
     /** Returns nothing for earlier trials with other settings. */
     Optional<Contest> contest() {
         return facts.evaluation().contest(cell());

@@ -18,6 +18,7 @@ import dev.longhaul.results.record.TrialKind;
 import dev.longhaul.results.safety.answer.Violation;
 import dev.longhaul.results.verdict.Confidence.Claim;
 import dev.longhaul.results.verdict.Criterion;
+import dev.longhaul.results.verdict.CriterionResult;
 import dev.longhaul.results.verdict.Evaluation;
 import dev.longhaul.results.verdict.Goals;
 import dev.longhaul.results.verdict.Status;
@@ -51,7 +52,8 @@ final class Reasons {
                 .filter(one -> product.assessment().misses(one))
                 .forEach(one -> reasons.add(revocation(one)));
         product.assessment().evaluation().objectives().stream()
-                .filter(one -> one.missed() && one.claims().isEmpty() || one.open() && one.limit().chosen())
+                .filter(one -> one.missed() && one.claims().isEmpty() || one.open() && one.limit().chosen()
+                        || one.outcome() == CriterionResult.Outcome.UNDECIDED && !one.claims().isEmpty())
                 .forEach(one -> reasons.add(Words.sentence(ObjectiveText.result(one)) + ": "
                         + ObjectiveText.evidence(product.facts().header(), product.cell(), one) + "."));
         Evaluation evaluation = product.assessment().evaluation();

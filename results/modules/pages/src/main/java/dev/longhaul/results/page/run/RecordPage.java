@@ -32,9 +32,9 @@ import java.util.Map;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** The record of a resilience test: the last section of {@code decision.html}, and all of {@code record.html}. */
+/** The record of a resilience test: {@code record.html}. */
 public final class RecordPage {
-    /** The id of the record's section. The style sheet starts a new printed page there. */
+    /** The id of the short record on the decision page. */
     static final String ID = "record";
     /** With fewer requests, a period has no median and no error rate. */
     private static final int MIN_REQUESTS = 10;
@@ -66,7 +66,7 @@ public final class RecordPage {
         return inputs.json(facts.header(), findings);
     }
 
-    void write(Section section) {
+    private void write(Section section) {
         RecordScope scope = new RecordScope(facts, inputs);
         Map<String, String> summary = scope.identity();
         summary.put("Result", subjects.stream()
@@ -87,10 +87,14 @@ public final class RecordPage {
         objectives(section.heading("3. Objectives and results"));
         regionAway(section.heading("4. Service while a region is away"));
         findings(section.heading("5. Findings"));
+        section.heading("6. Signatures").grid(signatures());
+    }
+
+    static Grid signatures() {
         Grid signatures = Grid.plain("Role", "Name", "Date", "Signature").styled("signatures");
         Stream.of("Tested by", "Reviewed by", "Approved by")
                 .forEach(role -> signatures.row(Stream.of(role, "", "", "").map(Value::of).toList()));
-        section.heading("6. Signatures").grid(signatures);
+        return signatures;
     }
 
     private void objectives(Section section) {

@@ -1,5 +1,6 @@
 package dev.longhaul.results.page.run;
 
+import dev.longhaul.results.figure.Documented;
 import dev.longhaul.results.figure.ScenarioFigures;
 import dev.longhaul.results.figure.run.CellResult;
 import dev.longhaul.results.page.document.Document;
@@ -27,9 +28,14 @@ import java.util.Optional;
 public final class RunReport {
     private final Facts facts;
     private final Optional<FailedTest> test;
+    private final List<Documented> documented;
 
-    /** @param test the JUnit test that made the run, if it failed */
-    public RunReport(Facts facts, Optional<FailedTest> test) {
+    /**
+     * @param test the JUnit test that made the run, if it failed
+     * @param documented products that were not measured, as their documentation describes them
+     */
+    public RunReport(Facts facts, Optional<FailedTest> test, List<Documented> documented) {
+        this.documented = documented;
         this.facts = facts;
         this.test = test;
     }
@@ -42,6 +48,9 @@ public final class RunReport {
             return page;
         }
         new KeyCharts(facts).addTo(page);
+        if (facts.products() && test.isEmpty()) {
+            new CandidateSections(Candidates.of(facts), documented).addTo(page);
+        }
         if (!ScenarioFigures.onlySchedules(facts.analysis.figures())) {
             page.section("schedules", "Schedules").table("Schedules", ScenarioSummary.table(facts));
         }
@@ -96,7 +105,7 @@ public final class RunReport {
         ChoiceNames names = new ChoiceNames(facts.header());
         List<Cell> cells = facts.analysis.cells().stream().map(CellResult::cell).toList();
         if (scenario && cells.size() == 1) {
-            return names.of(cells.get(0)) + " · " + cells.get(0).world() + " · ";
+            return names.of(cells.get(0)) + " · " + ChoiceNames.topology(cells.get(0)) + " · ";
         }
         return facts.systems().size() == 1 ? names.system(cells.get(0)) + " · " : "";
     }

@@ -104,9 +104,7 @@ final class ScenarioSummary {
         } else if (trial.outcome() == TrialRecord.Outcome.OK && !trial.reason().isEmpty()) {
             top.warning(Prose.of(Words.sentence(trial.reason()) + "."));
         }
-        top.strip(facts.analysis.cells().stream().map(one -> Value.of(facts.status(one).label())
-                .status(facts.status(one)).link("verdicts")
-                .note(facts.analysis.cells().size() > 1 ? facts.label(one.cell()) : "")).toList());
+        top.grid(SummaryTable.of(facts));
         ObjectiveText.addTo(top, facts, facts.featured().stream().map(CellResult::cell).toList(), "objectives");
         new ProcedureText(facts).summarize(top, true);
         if (trials.size() > 1) {

@@ -9,7 +9,7 @@ final class Terms {
     private static final List<Term> ALL = List.of(new Term("RTO", "RTO: longest acceptable downtime."),
             new Term("RPO", "RPO: acceptable data loss."),
             new Term("operator \\+ \\w+", "Operator +: plus the time until someone acts."),
-            new Term("silences?", "Silence: a brief network outage."),
+            new Term("RTTs?", "RTT: round-trip time."), new Term("silences?", "Silence: a brief network outage."),
             new Term("revocation", "Revocation: how long a revoked token or replaced secret still works."),
             new Term("heal(s|ed)?", "Heal: end of a fault."),
             new Term("recovery", "Recovery: time until every node has rejoined."),

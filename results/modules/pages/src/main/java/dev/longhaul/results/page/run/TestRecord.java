@@ -12,7 +12,6 @@ import dev.longhaul.results.page.text.ChoiceNames;
 import dev.longhaul.results.page.text.CommandText;
 import dev.longhaul.results.page.text.Facts;
 import dev.longhaul.results.page.text.OriginNotes;
-import dev.longhaul.results.page.text.RunNotes;
 import dev.longhaul.results.record.MergedParts;
 import dev.longhaul.results.record.Origin;
 import dev.longhaul.results.record.RunHeader;
@@ -29,21 +28,18 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
-/** The context and the limits of the decision page. {@link RecordPage} has the record that can be filed. */
+/** The context of the decision page, and the limits of a comparison. {@link RecordPage} has the record that can be filed. */
 final class TestRecord {
     private TestRecord() {
     }
 
     /** Returns the line above the title. */
     static String context(RunHeader run, List<Ranking> rankings) {
-        // Some deployments use only two regions of the topology.
-        RunHeader.WorldRecord widest = Collections.max(
-                run.worlds().stream().filter(world -> run.topologies().contains(world.topology())).toList(),
-                Comparator.comparingLong(world -> world.nodes().stream().distinct().count()));
-        String where = rankings.size() == 1
-                ? widest.nodes().stream().distinct().collect(Collectors.joining(", "))
-                : rankings.size() + " topologies";
-        String rtt = rankings.size() == 1 ? RunNotes.roundTrips(widest) : "";
+        String where = rankings.size() + " topologies";
+        if (rankings.size() == 1) {
+            RunHeader.WorldRecord topology = widest(run, rankings.getFirst().topology());
+            where = topology.title().isBlank() ? topology.topology() : topology.title();
+        }
         String how = switch (run.backendDescription().kind()) {
             case EMULATED -> run.origins().isEmpty() ? "emulated on one host" : "emulated";
             case SIMULATED -> "simulated";
@@ -52,8 +48,14 @@ final class TestRecord {
         List<String> dates = OriginNotes.dates(run);
         String when = (run.origins().isEmpty() ? "" : run.origins().size() + " runs, ") + dates.get(0)
                 + (dates.size() == 1 ? "" : " to " + dates.get(dates.size() - 1));
-        return Stream.of("Longhaul product comparison", where, rtt, how, when)
+        return Stream.of("Longhaul product comparison", where, how, when)
                 .filter(part -> !part.isEmpty()).collect(Collectors.joining(" · "));
+    }
+
+    /** Returns a topology with all its sites. Some deployments use only two of them. */
+    static RunHeader.WorldRecord widest(RunHeader run, String topology) {
+        return Collections.max(run.worlds().stream().filter(world -> world.topology().equals(topology)).toList(),
+                Comparator.comparingLong(world -> world.nodes().stream().distinct().count()));
     }
 
     private static void addTrials(Section section, Facts facts) {
@@ -117,7 +119,8 @@ final class TestRecord {
         Table skipped = new Table("Product", "Topology", "Trial", "Skipped", "Reason");
         facts.header().cells().forEach(planned -> planned.leftOut().stream()
                 .filter(left -> left.trials() > 0 && planned.trials().containsKey(left.kind()))
-                .forEach(left -> skipped.row(new ChoiceNames(facts.header()).of(planned.cell()), planned.cell().world(),
+                .forEach(left -> skipped.row(new ChoiceNames(facts.header()).of(planned.cell()),
+                        ChoiceNames.topology(planned.cell()),
                         Words.kind(left.kind(), facts.header(), planned.cell()),
                         Table.Cell.of(Numbers.count(left.trials()), left.trials()),
                         left.why())));

@@ -45,7 +45,7 @@ public record ApplicationText(Facts facts) {
     }
 
     String name(Cell cell) {
-        return system(cell) + (facts.header().existingCluster(cell) ? "" : " in " + cell.world());
+        return system(cell) + (facts.header().existingCluster(cell) ? "" : " in " + ChoiceNames.topology(cell));
     }
 
     /** Returns the title of a run that measured nothing else: its most costly operation. */

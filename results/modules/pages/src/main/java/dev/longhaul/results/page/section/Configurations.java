@@ -6,6 +6,7 @@ import dev.longhaul.results.figure.run.CellResult;
 import dev.longhaul.results.figure.statistics.Sample;
 import dev.longhaul.results.page.document.Setting;
 import dev.longhaul.results.page.document.Value;
+import dev.longhaul.results.page.document.Words;
 import dev.longhaul.results.page.text.ChoiceNames;
 import dev.longhaul.results.page.text.Facts;
 import dev.longhaul.results.page.text.FaultText;
@@ -77,19 +78,16 @@ record Configurations(Facts facts, boolean opaque) {
 
     /** Returns "us-eu-ap, 800-1200 ms" or "us-eu-ap, etcd", without the topology if the run has only one. */
     String name(Cell cell) {
-        if (facts.worlds().size() > 1 && cell.world().endsWith("/" + cell.system())
-                && facts.header().has(cell, SystemTrait.OWN_TIMEOUTS)) {
-            return facts.label(cell);
-        }
-        return (facts.worlds().size() > 1 ? cell.world() + ", " : "") + setting(cell);
+        boolean several = facts.header().topologies().size() > 1 && !facts.header().onAnotherNetwork(cell);
+        return (several ? ChoiceNames.topology(cell) + ", " : "") + setting(cell);
     }
 
     /** Returns the name of a configuration within its topology. */
     String setting(Cell cell) {
-        return (facts.products() || !cell.fillLabel().isEmpty()
+        return (facts.products() || cell.timersOnly() || !cell.fillLabel().isEmpty()
                 ? new ChoiceNames(facts.header()).of(cell)
                 : Setting.of(cell).text())
-                + ("all".equals(cell.protection()) ? "" : ", protection " + cell.protection());
+                + Words.protection(cell);
     }
 
     /** Returns the head of a grid row. A failed configuration is marked, so that nobody picks it for a good figure. */

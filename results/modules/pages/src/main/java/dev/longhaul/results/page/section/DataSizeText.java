@@ -134,7 +134,6 @@ public final class DataSizeText {
     }
 
     private static String place(Facts facts, Cell cell) {
-        return ("all".equals(cell.protection()) ? "" : ", protection " + cell.protection())
-                + (facts.worlds().size() > 1 ? " in " + cell.world() : "");
+        return Words.protection(cell) + new ChoiceNames(facts.header()).place(cell);
     }
 }

@@ -12,7 +12,6 @@ import dev.longhaul.results.page.document.Grid;
 import dev.longhaul.results.page.document.Section;
 import dev.longhaul.results.page.document.Value;
 import dev.longhaul.results.page.document.Words;
-import dev.longhaul.results.page.text.ChoiceNames;
 import dev.longhaul.results.page.text.Facts;
 import dev.longhaul.results.page.text.ProbeText;
 import dev.longhaul.results.record.Cell;
@@ -69,7 +68,7 @@ public record ProcedureText(Facts facts) {
     }
 
     private String name(Cell cell) {
-        return new ChoiceNames(facts.header()).of(cell) + (facts.worlds().size() > 1 ? " in " + cell.world() : "");
+        return facts.name(cell);
     }
 
     /** Returns the result of such a run in one line, if it has a valid trial. */

@@ -151,11 +151,11 @@ public final class RecoveryText {
 
     /** Returns "etcd", or "etcd in us-eu-ap" if the run has several topologies. */
     static String configuration(Facts facts, Cell cell) {
-        return withinTopology(facts, cell) + (facts.evaluation().rankings().size() > 1 ? " in " + cell.world() : "");
+        return withinTopology(facts, cell) + new ChoiceNames(facts.header()).place(cell);
     }
 
     static String withinTopology(Facts facts, Cell cell) {
         return new ChoiceNames(facts.header()).of(cell)
-                + ("all".equals(cell.protection()) ? "" : ", protection " + cell.protection());
+                + Words.protection(cell);
     }
 }

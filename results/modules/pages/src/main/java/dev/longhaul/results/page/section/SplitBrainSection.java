@@ -61,7 +61,7 @@ record SplitBrainSection(Configurations run) {
         if (!control) {
             return stale ? " With CheckQuorum," + late + "." : "";
         }
-        return " Configurations labeled “protection none” ran without PreVote, CheckQuorum and leader stickiness"
+        return " Configurations labeled “unprotected” ran without PreVote, CheckQuorum and leader stickiness"
                 + (stale ? "; with them," + late + "." : ".");
     }
 

@@ -42,7 +42,7 @@ record TestSetup(Facts facts, boolean service) {
         Section topologies = method.details("topologies", "Topologies");
         run.worlds().forEach(topology -> topology(topologies, topology));
         facts.analysis.cells().stream().map(CellResult::cell).filter(cell -> !run.services(cell).isEmpty())
-                .forEach(cell -> topologies.text("The nodes of " + cell.world()
+                .forEach(cell -> topologies.text("The nodes of " + facts.name(cell)
                         + " are these services: " + IntStream.range(0, run.services(cell).size())
                                 .mapToObj(node -> node + " is " + run.services(cell).get(node))
                                 .collect(Collectors.joining(", "))

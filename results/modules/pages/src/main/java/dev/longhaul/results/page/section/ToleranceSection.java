@@ -17,6 +17,7 @@ import dev.longhaul.results.page.document.Prose;
 import dev.longhaul.results.page.document.Section;
 import dev.longhaul.results.page.document.Value;
 import dev.longhaul.results.page.document.Words;
+import dev.longhaul.results.page.text.ChoiceNames;
 import dev.longhaul.results.page.text.Facts;
 import dev.longhaul.results.page.text.FigureText;
 import dev.longhaul.results.record.DisturbanceKind;
@@ -128,7 +129,7 @@ public final class ToleranceSection {
         List<List<String>> rows = new ArrayList<>();
         for (Assessment one : measured) {
             Tolerances all = one.figures().tolerances();
-            rows.add(Stream.of(Stream.of("  " + facts.header().label(one.cell())),
+            rows.add(Stream.of(Stream.of("  " + new ChoiceNames(facts.header()).label(one.cell())),
                     kinds().stream().map(kind -> all.get(kind).map(found -> ToleranceText.interval(found)
                             .replace('–', '-') + " n=" + found.injections().size()
                             + (all.real().contains(found) ? "" : "*")).orElse("-")),

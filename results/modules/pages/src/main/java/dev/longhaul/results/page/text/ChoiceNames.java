@@ -1,13 +1,17 @@
 package dev.longhaul.results.page.text;
 
+import dev.longhaul.results.page.document.Words;
 import dev.longhaul.results.record.Cell;
 import dev.longhaul.results.record.EarlierVariant;
 import dev.longhaul.results.record.FillRecord;
+import dev.longhaul.results.record.Origin;
 import dev.longhaul.results.record.RunHeader;
 import dev.longhaul.results.record.SystemRecord;
+import dev.longhaul.results.record.Timeouts;
 import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.Map;
+import java.util.Optional;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
@@ -24,8 +28,55 @@ public final class ChoiceNames {
         boolean defaults = run.existingCluster(cell) || run.leaderless(cell) || setsTimeouts(cell)
                 || !cell.own()
                         && run.system(cell).map(SystemRecord::shipped).filter(cell.timeouts()::equals).isPresent();
-        return system(cell)
-                + (defaults ? "" : (cell.timeouts().terms().isEmpty() ? " at " : " with ") + cell.timeouts().text());
+        return system(cell) + (defaults ? "" : timeouts(cell));
+    }
+
+    /** Returns the name with its topology if the run has several. Timeouts of the built-in node always have one. */
+    public String label(Cell cell) {
+        return Cell.OWN.equals(EarlierVariant.base(cell.system())) && onlyBuiltIn()
+                ? cell.world() + " " + cell.timeouts().label() + EarlierVariant.note(cell.system()) + Words.protection(cell)
+                : of(cell) + Words.protection(cell) + place(cell);
+    }
+
+    private boolean onlyBuiltIn() {
+        return run.cells().stream().allMatch(planned -> planned.cell().own());
+    }
+
+    /** Returns " in us-eu-ap", or nothing if the run has only one topology. */
+    public String place(Cell cell) {
+        boolean several = run.topologies().size() > 1 && !run.onAnotherNetwork(cell);
+        return several ? " in " + topology(cell) : "";
+    }
+
+    /** Returns the topology's name, without that of a deployment that places its own nodes. */
+    public static String topology(Cell cell) {
+        return cell.world().replaceFirst("/.*", "");
+    }
+
+    /** Returns a product's timeouts as the user typed them, or else in the product's own settings. */
+    private String timeouts(Cell cell) {
+        Timeouts used = cell.timeouts();
+        String label = used.label();
+        boolean ofBuiltInNode = cell.yardstick() && !cell.timersOnly();
+        if (ofBuiltInNode || typed(Pattern.quote(label))) {
+            return (used.terms().isEmpty() ? " at " : " with ") + used.text();
+        }
+        String range = label.replaceFirst("/.*", "");
+        Optional<SystemRecord> system = run.system(cell);
+        if (used.terms().isEmpty() && typed(Pattern.quote(range) + "(?!/)")) {
+            return " at " + range + " ms";
+        }
+        if (system.map(SystemRecord::shipped).filter(used::equals).isPresent()) {
+            return " at their defaults";
+        }
+        return system.map(one -> one.settings().get(label)).map(syntax -> " with " + syntax)
+                .orElse((used.terms().isEmpty() ? " at " : " with ") + used.text());
+    }
+
+    /** Returns whether a command of the run has this word. */
+    private boolean typed(String regex) {
+        Pattern word = Pattern.compile("[=,' ]" + regex + "(?![\\w-])");
+        return Origin.all(run).stream().anyMatch(origin -> word.matcher(origin.run().command()).find());
     }
 
     /** A deployment's name already stands for its timeouts, unless the user chose others. */
@@ -64,7 +115,7 @@ public final class ChoiceNames {
         if (Cell.isYardstick(system.name()) || run.imitatedProducts().containsKey(system.name())) {
             return builtIn(system.name());
         }
-        if (isCandidate(system)) {
+        if (isCandidate(system) || isUnnamedDeployment(system)) {
             return system.title();
         }
         String[] parts = Cell.withoutFill(system.name()).split("\\+(?=\\w+=)", 2);
@@ -81,6 +132,13 @@ public final class ChoiceNames {
         return !study.isEmpty()
                 && run.settings().getOrDefault("options", "").endsWith(Path.of(study).getFileName().toString())
                 && !system.name().contains("+");
+    }
+
+    /** A user who asks for all deployments has named none of them. */
+    private boolean isUnnamedDeployment(SystemRecord system) {
+        String name = system.name();
+        return typed("-D(options|deployments)=all") && system.services().isEmpty()
+                && !name.contains("+") && !system.title().isBlank() && !typed(Pattern.quote(name));
     }
 
     private String builtIn(String system) {

@@ -61,7 +61,7 @@ public final class CoverageText {
                         ? Words.list(worst.stopped()) + " could not write until the heal, after "
                                 + Numbers.duration(worst.length()) + "."
                         : "every site could write after " + Words.longest(worst.writes())
-                                + ". Clients must try every node that they can reach, and allow forwarding."));
+                                + ". Clients must try every endpoint that they can reach."));
     }
 
     private static String roles(FaultStandard standard) {

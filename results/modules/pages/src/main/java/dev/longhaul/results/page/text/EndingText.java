@@ -41,7 +41,7 @@ public final class EndingText {
 
     private static String criterion(Facts facts, RunEvaluation.Entry entry) {
         CriterionResult result = entry.result();
-        String where = facts.header().label(entry.cell());
+        String where = new ChoiceNames(facts.header()).label(entry.cell());
         if (result.criterion() == Criterion.RECOVERS) {
             return "the cluster did not recover in " + where;
         }

@@ -12,6 +12,7 @@ import dev.longhaul.results.page.document.Setting;
 import dev.longhaul.results.page.document.Words;
 import dev.longhaul.results.record.BackendDescription;
 import dev.longhaul.results.record.Cell;
+import dev.longhaul.results.record.EarlierVariant;
 import dev.longhaul.results.record.Run;
 import dev.longhaul.results.record.RunHeader;
 import dev.longhaul.results.record.SystemTrait;
@@ -145,15 +146,17 @@ public final class Facts {
         return byTarget().stream().findFirst().filter(any -> analysis.cells().size() == 1);
     }
 
-    /** Returns the name of a configuration with its topology. A Compose project has no timeouts to show. */
+    /** Returns the name of a configuration with its topology, unless that goes without saying. */
     public String label(Cell cell) {
-        return header().has(cell, SystemTrait.OWN_TIMEOUTS) ? header().label(cell) : Words.cell(cell);
+        return Cell.OWN.equals(EarlierVariant.base(cell.system())) && !products()
+                ? Words.cell(cell)
+                : new ChoiceNames(header()).label(cell);
     }
 
     /** Returns the name of a product or deployment, with its topology if the run has several. */
     public String name(Cell cell) {
-        boolean several = header().topologies().size() > 1 && !header().onAnotherNetwork(cell);
-        return new ChoiceNames(header()).of(cell) + (several ? " in " + cell.world().replaceFirst("/.*", "") : "");
+        ChoiceNames names = new ChoiceNames(header());
+        return names.of(cell) + names.place(cell);
     }
 
     /** Returns whether the run tested any system other than the built-in Raft node. */
@@ -224,10 +227,11 @@ public final class Facts {
         return cells(world).stream().filter(c -> c.cell().protection().equals(protections.get(0))).toList();
     }
 
-    /** Returns the name of a configuration within its topology: "150-300 ms". */
+    /** Returns the name of a configuration within its topology: "150-300 ms", or "etcd". */
     public String text(Cell cell) {
-        return Setting.of(cell).text()
-                + (cell.protection().equals(protections.get(0)) ? "" : ", protection " + cell.protection());
+        boolean onlyTimeouts = !products() && Cell.OWN.equals(EarlierVariant.base(cell.system()));
+        String name = onlyTimeouts ? Setting.of(cell).text() : new ChoiceNames(header()).of(cell);
+        return name + (cell.protection().equals(protections.get(0)) ? "" : Words.protection(cell));
     }
 
     /** Returns the best timeouts of the built-in node in a topology, if the run compares them. */

@@ -200,7 +200,7 @@ public final class FigureText {
                             Collectors.mapping(one -> one.label().toLowerCase(Locale.ROOT), Collectors.toList())))
                     .forEach((gap, names) -> affected.computeIfAbsent(
                             gap.isEmpty() ? "" : Words.list(names) + (names.size() == 1 ? " was " : " were ") + gap,
-                            any -> new ArrayList<>()).add(run.label(row.result().cell())));
+                            any -> new ArrayList<>()).add(new ChoiceNames(run).label(row.result().cell())));
         }
         affected.remove("");
         return affected.entrySet().stream().map(one -> (one.getValue().size() == rows.size()

@@ -45,6 +45,25 @@ public final class LayoutCards {
                 .add(new Card(name, note.equals(name) ? "" : note, layout, recommended, sketch(cell, topology))));
     }
 
+    /** Returns a layout in words: "1 node, etcd each in dc1 and dc2; etcd in site3". */
+    public static String text(Facts facts, Cell cell) {
+        RunHeader.WorldRecord topology = facts.world(cell.world()).orElseThrow();
+        LayoutCards cards = new LayoutCards(facts);
+        Map<String, List<String>> sites = new LinkedHashMap<>();
+        for (String site : ServiceInstance.of(facts.header(), topology, cell).stream().map(ServiceInstance::region)
+                .distinct().toList()) {
+            List<String> contents = cards.contents(cell, topology, site);
+            String text = facts.header().services(cell).isEmpty()
+                    ? String.join(", ", contents)
+                    : Words.count(contents.size(), "service", "services");
+            sites.computeIfAbsent(text, _ -> new ArrayList<>()).add(site);
+        }
+        return sites.entrySet().stream()
+                .map(one -> one.getKey() + (one.getValue().size() == 1 ? " in " : " each in ")
+                        + Words.list(one.getValue()))
+                .collect(Collectors.joining("; "));
+    }
+
     private LayoutSketch sketch(Cell cell, RunHeader.WorldRecord topology) {
         SiteRtts rtts = new SiteRtts(topology);
         List<String> sites = Stream.concat(rtts.sites().stream(),

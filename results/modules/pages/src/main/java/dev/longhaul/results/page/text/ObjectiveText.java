@@ -147,7 +147,7 @@ public final class ObjectiveText {
 
     /** Returns "RTO 5 s missed in us-eu-ap 150-300: longest downtime ...". */
     public static String sentence(RunHeader run, RunEvaluation.Entry entry) {
-        return Words.sentence(result(entry.result())) + " in " + run.label(entry.cell()) + ": "
+        return Words.sentence(result(entry.result())) + " in " + new ChoiceNames(run).label(entry.cell()) + ": "
                 + evidence(run, entry.cell(), entry.result()) + ".";
     }
 
@@ -287,7 +287,7 @@ public final class ObjectiveText {
             cells.forEach(cell -> plan.obstacle(objective, cell)
                     .or(() -> Optional.of("the project's file has no 'leader' request")
                             .filter(any -> objective.sensor() == Sensor.LEADER && unpolled.contains(cell.system())))
-                    .ifPresent(why -> affected.computeIfAbsent(why, any -> new ArrayList<>()).add(run.label(cell))));
+                    .ifPresent(why -> affected.computeIfAbsent(why, any -> new ArrayList<>()).add(new ChoiceNames(run).label(cell))));
             affected.forEach((why, names) -> warnings.add("Warning: this run cannot measure -Dobjective."
                     + objective.key() + (names.size() == cells.size() ? "" : " in " + Words.list(names)) + ": " + why
                     + ". The objective will not count as met."));

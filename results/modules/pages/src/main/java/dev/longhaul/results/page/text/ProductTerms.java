@@ -25,8 +25,17 @@ public record ProductTerms(Facts facts, Cell cell) {
     }
 
     private Optional<String> syntax() {
+        return hasDefaultTimeouts() ? Optional.empty() : settings();
+    }
+
+    /** Returns the product's own settings for the configuration's timeouts. Older runs lack those of the defaults. */
+    public Optional<String> settings() {
         return facts.header().system(cell).map(system -> system.settings().get(cell.timeouts().label()))
                 .map(text -> text.strip().replaceAll("\\s+", " ")).filter(text -> !text.isEmpty());
+    }
+
+    public boolean hasDefaultTimeouts() {
+        return facts.header().system(cell).map(SystemRecord::shipped).filter(cell.timeouts()::equals).isPresent();
     }
 
     /** Returns "OpenBao on Raft in three regions, with performance_multiplier = 1". */
@@ -91,7 +100,7 @@ public record ProductTerms(Facts facts, Cell cell) {
         if (facts.header().leaderless(cell)) {
             return Optional.empty();
         }
-        return facts.header().system(cell).map(SystemRecord::shipped).filter(cell.timeouts()::equals).isEmpty()
+        return !hasDefaultTimeouts()
                 ? Optional.of(cell.timeouts().text() + " election timeouts")
                 : facts.analysis.cells().stream().map(CellResult::cell)
                         .filter(other -> !other.timeouts().equals(cell.timeouts()) && isSameProduct(other)).findAny()

@@ -81,7 +81,7 @@ public final class RunNotes {
     }
 
     /** Adds a banner if the systems come from runs that differ. */
-    public static void addOrigins(Section top, Facts facts) {
+    private static void addOrigins(Section top, Facts facts) {
         OriginNotes.warning(facts.header())
                 .ifPresent(note -> top.warning(facts.header().origins().isEmpty()
                         ? Prose.of(note)
@@ -147,10 +147,10 @@ public final class RunNotes {
         }
         List<String> warnings = notes.get(false);
         if (warnings.size() == 1) {
-            top.warning(new Prose().strong("Input warning:").text(" " + warnings.get(0)));
+            top.warning(new Prose().strong("Warning:").text(" " + warnings.get(0)));
         } else if (!warnings.isEmpty()) {
-            top.warning(new Prose().strong("This run has " + warnings.size() + " input warnings."));
-            top.details("input-warnings", "Input warnings").list(warnings.stream().map(Prose::of).toList());
+            top.warning(new Prose().strong("This run has " + warnings.size() + " warnings about its setup."));
+            top.details("input-warnings", "Warnings about the setup").list(warnings.stream().map(Prose::of).toList());
         }
     }
 

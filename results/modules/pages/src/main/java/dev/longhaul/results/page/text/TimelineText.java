@@ -46,11 +46,14 @@ public record TimelineText(Facts facts, Cell cell) {
 
     /** Returns the other warnings about this configuration. */
     public Stream<String> cautions() {
+        return cautionsWithoutName().map(this::named);
+    }
+
+    public Stream<String> cautionsWithoutName() {
         return Stream.concat(new OutageText(facts, cell).cautions(),
                 Stream.of(unrecovered(), exit(), search(), incidental(any -> !cell.own()), spuriousElections(),
                         afterHeal(), unexplained(), discarded(), degraded(), background(), missedLeader(),
-                        new LoadText(facts, cell).warning()).flatMap(Optional::stream))
-                .map(this::named);
+                        new LoadText(facts, cell).warning()).flatMap(Optional::stream));
     }
 
     /** Returns what is worth knowing about this configuration's outages, but no warning. */

@@ -1,0 +1,158 @@
+package dev.longhaul.results.page.run;
+
+import dev.longhaul.results.figure.FailedWrites;
+import dev.longhaul.results.figure.FigureValue;
+import dev.longhaul.results.figure.Figures;
+import dev.longhaul.results.figure.run.Failovers;
+import dev.longhaul.results.figure.statistics.Numbers;
+import dev.longhaul.results.figure.statistics.Sample;
+import dev.longhaul.results.page.document.Value;
+import dev.longhaul.results.page.document.Words;
+import dev.longhaul.results.page.text.Facts;
+import dev.longhaul.results.page.text.FigureText;
+import dev.longhaul.results.page.text.LoadText;
+import dev.longhaul.results.record.TrialKind;
+import dev.longhaul.results.verdict.Assessment;
+import dev.longhaul.results.verdict.Criterion;
+import dev.longhaul.results.verdict.CriterionResult;
+import dev.longhaul.results.verdict.Goals;
+import dev.longhaul.results.verdict.JudgedOutage;
+import dev.longhaul.results.verdict.Status;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.OptionalDouble;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** The summary's columns for candidates that are judged by an RTO and an RPO. */
+record CandidateColumns(Facts facts, List<Product> products) {
+    /** Returns the columns that some row has a figure for. */
+    List<SummaryTable.Column> all() {
+        Goals goals = Goals.of(facts.header().objectives());
+        Optional<Long> stated = Optional.ofNullable(facts.header().objectives().get(Criterion.LOAD.key()));
+        List<SummaryTable.Column> columns = new ArrayList<>();
+        add(columns, Value.of("Worst outage").note("any fault; RTO " + Numbers.duration(goals.service())),
+                FailureGrid.ID, this::worstOutage);
+        add(columns, Value.of("Typical downtime").note("writes; median"), "downtime", this::typicalDowntime);
+        add(columns, Value.of("Lost writes"), "safety", Product::lostWrites);
+        if (stated.isPresent()) {
+            add(columns, Value.of("Carries " + Numbers.count(stated.get()) + "/s"), "candidates", this::statedLoad);
+        } else {
+            add(columns, Value.of("Tested load").note("requests"), "candidates", this::testedLoad);
+        }
+        add(columns, Value.of("Read latency").note("median"), "cost", this::readLatency);
+        add(columns, Column.LATENCY.heading(facts, products).note("median"), "cost", this::writeLatency);
+        add(columns, Value.of("Machines"), "cost", Product::machines);
+        return columns;
+    }
+
+    private void add(List<SummaryTable.Column> columns, Value head, String section, Function<Product, Answer> answer) {
+        if (products.stream().map(answer).anyMatch(Answer::isInformative)) {
+            columns.add(new SummaryTable.Column(head, one -> answer.apply(one).brief(one.cell()).link(section)));
+        }
+    }
+
+    private Answer worstOutage(Product product) {
+        Failures failures = new Failures(facts, product.cell());
+        List<JudgedOutage> all = failures.outages();
+        Optional<JudgedOutage> found = failures.worst(all);
+        if (found.isEmpty()) {
+            return Answer.missing(Answer.NOT_MEASURED);
+        }
+        JudgedOutage worst = found.get();
+        String note = Stream.of(failures.name(worst), failures.qualifier(worst), "n = " + all.size())
+                .filter(part -> !part.isEmpty()).collect(Collectors.joining(", "));
+        return Answer.names(failures.time(worst)).flag(true, Failures.status(worst)).brief(note);
+    }
+
+    private Answer typicalDowntime(Product product) {
+        Assessment assessment = product.assessment();
+        Sample times = assessment.rankedDowntime();
+        if (times.isEmpty()) {
+            return Answer.missing(Answer.NOT_MEASURED);
+        }
+        List<TrialKind> faults = assessment.rankedFaults();
+        int kept = faults.stream().mapToInt(fault -> product.figures().writeDowntime(fault).n()).sum();
+        if (kept == 0 && !assessment.passes()) {
+            return Answer.missing("No valid trial").brief(product.rankedFaults() + ", " + times.n() + " discarded");
+        }
+        boolean valid = times.n() == kept;
+        String operator = assessment.needsOperator() ? FigureText.OPERATOR : "";
+        Answer answer = Answer.names(operator + Words.middle(times)).terse("n=" + times.n())
+                .figure(valid && faults.size() == 1 ? Figures.writeDowntime(faults.getFirst()).key() : "")
+                .brief(product.rankedFaults() + ", n = " + times.n()
+                        + (valid ? "" : ", including " + (times.n() - kept) + " discarded")
+                        + (Assessment.bimodal(times) ? "; range " + Answer.typical(times) : "")
+                        + fewerFaults(product) + yearly(product));
+        return Figures.WRITE_DOWNTIME.stream().flatMap(figure -> FigureText.stall(figure, product.figures()).stream())
+                .findFirst().map(stall -> answer.mark(Status.FAIL, stall)).orElse(answer);
+    }
+
+    /** The worst of fewer faults may look better than it is. */
+    private String fewerFaults(Product product) {
+        List<String> lacking = Failovers.FAULTS.stream()
+                .filter(fault -> product.assessment().applies(fault) && product.figures().writeDowntime(fault).isEmpty()
+                        && !product.assessment().rankedFaults().contains(fault)
+                        && products.stream().anyMatch(other -> !other.figures().writeDowntime(fault).isEmpty()))
+                .map(fault -> Words.kind(fault, facts.header(), product.cell())).toList();
+        return lacking.isEmpty() ? "" : "; no figure for " + String.join(" or ", lacking);
+    }
+
+    private static String yearly(Product product) {
+        FigureValue yearly = product.figures().get(Figures.EXPECTED_DOWNTIME);
+        boolean complete = yearly.measured() && yearly.note().isEmpty();
+        return complete ? "; expected " + FigureText.value(Figures.EXPECTED_DOWNTIME, yearly) + " a year" : "";
+    }
+
+    private Answer statedLoad(Product product) {
+        Optional<CriterionResult> load = product.assessment().evaluation().result(Criterion.LOAD);
+        if (load.isEmpty()) {
+            return Answer.missing(Answer.NOT_MEASURED);
+        }
+        if (load.get().missed()) {
+            return Answer.of("No").flag(true, Status.MISSES_OBJECTIVE).brief("served " + rate(load.get().value()));
+        }
+        return load.get().met() ? Answer.of("Yes") : Answer.missing("Unknown");
+    }
+
+    private Answer testedLoad(Product product) {
+        LoadText load = new LoadText(facts, product.cell());
+        OptionalDouble rate = load.requestRate();
+        if (rate.isEmpty()) {
+            return Answer.missing(Answer.NOT_MEASURED);
+        }
+        Answer answer = Answer.of(rate(rate.getAsDouble()));
+        if (load.finding().isPresent()) {
+            return answer.brief("could not carry more");
+        }
+        return answer.brief(load.warning().isPresent() ? "limited by the host" : "");
+    }
+
+    private static String rate(double perSecond) {
+        return Numbers.rough(perSecond) + "/s";
+    }
+
+    private Answer readLatency(Product product) {
+        FigureValue reads = product.figures().get(Figures.READ_LATENCY);
+        if (!reads.measured()) {
+            return Answer.missing(Answer.NOT_MEASURED);
+        }
+        return Answer.of(Words.middle(reads.times())).figure(Figures.READ_LATENCY.key())
+                .brief(facts.ownState().contains(product.cell()) ? "local reads" : "");
+    }
+
+    private Answer writeLatency(Product product) {
+        Answer latency = product.writeLatency();
+        List<String> missing = product.figures().coverage(Figures.WRITE_LATENCY).missing();
+        if (!missing.isEmpty() && FailedWrites.of(product.figures().result()).isEmpty()) {
+            // The route that is missing may be the slowest.
+            latency.brief("no leader in " + String.join(" or ", missing) + " tested");
+        }
+        return product.assessment().evaluation().result(Criterion.WRITE_FACTOR).filter(CriterionResult::missed)
+                .map(result -> latency.mark(Status.MISSES_OBJECTIVE, Numbers.times(result.value()) + " minimum; limit "
+                        + Numbers.significant(result.limit().value())))
+                .orElse(latency);
+    }
+}

@@ -1,0 +1,148 @@
+package dev.longhaul.results.page.run;
+
+import dev.longhaul.results.figure.FigureSet;
+import dev.longhaul.results.figure.ManualWork;
+import dev.longhaul.results.figure.run.Targets;
+import dev.longhaul.results.figure.run.WriteLatency;
+import dev.longhaul.results.figure.statistics.Numbers;
+import dev.longhaul.results.page.document.PageFiles;
+import dev.longhaul.results.page.document.Prose;
+import dev.longhaul.results.page.document.Words;
+import dev.longhaul.results.page.section.VendorQuestions;
+import dev.longhaul.results.page.text.Facts;
+import dev.longhaul.results.page.text.HandoverText;
+import dev.longhaul.results.page.text.ProbeText;
+import dev.longhaul.results.page.text.TimelineText;
+import dev.longhaul.results.record.DisturbanceKind;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** What can still go wrong with the favorite candidates, and what to do about it. The gravest comes first. */
+final class Risks {
+    private static final int MOST = 3;
+    /** A leader that slows writes by this factor is worth moving. */
+    private static final int MUCH_SLOWER = 2;
+
+    private record Risk(Product product, String text) {}
+
+    private final Facts facts;
+    private final Candidates candidates;
+
+    Risks(Candidates candidates) {
+        this.candidates = candidates;
+        facts = candidates.facts();
+    }
+
+    /** Each favorite gets its gravest risk before any gets a second. */
+    List<Prose> gravest() {
+        List<Product> favorites = candidates.favorites();
+        List<List<String>> observed = favorites.stream().map(this::observed).toList();
+        List<Risk> risks = inTurns(favorites, observed);
+        int unlisted = Math.max(0, risks.size() - MOST);
+        risks.addAll(inTurns(favorites, favorites.stream().map(this::inherent).toList()));
+        Set<String> stated = new HashSet<>();
+        List<Prose> lines = new ArrayList<>();
+        risks.stream().filter(risk -> stated.add(risk.text)).limit(MOST).forEach(risk -> lines.add(
+                favorites.size() == 1 ? Prose.of(risk.text) : candidates.line(risk.product, risk.text)));
+        if (unlisted > 0) {
+            lines.getLast().text(" The ").link("full report", PageFiles.REPORT)
+                    .text(" has " + Words.count(unlisted, "more warning.", "more warnings."));
+        }
+        return lines;
+    }
+
+    private static List<Risk> inTurns(List<Product> products, List<List<String>> risks) {
+        List<Risk> all = new ArrayList<>();
+        int longest = risks.stream().mapToInt(List::size).max().orElse(0);
+        for (int rank = 0; rank < longest; rank++) {
+            for (int product = 0; product < products.size(); product++) {
+                if (rank < risks.get(product).size()) {
+                    all.add(new Risk(products.get(product), risks.get(product).get(rank)));
+                }
+            }
+        }
+        return all;
+    }
+
+    /** Returns the surprises of the trials. The first gets the question that they raise. */
+    private List<String> observed(Product product) {
+        TimelineText timeline = new TimelineText(facts, product.cell());
+        List<String> all = Stream
+                .concat(HandoverText.of(facts, product.cell()), timeline.cautionsWithoutName())
+                .collect(Collectors.toCollection(ArrayList::new));
+        List<String> questions = VendorQuestions.of(facts, product.cell());
+        if (!all.isEmpty() && !questions.isEmpty()) {
+            all.set(0, all.getFirst() + " Ask the vendor: " + questions.getFirst());
+        }
+        return all;
+    }
+
+    private List<String> inherent(Product product) {
+        return Stream.of(operator(product), leaderRegion(product), linkCut(product), silences(product),
+                loadBalancer(product)).flatMap(Optional::stream).toList();
+    }
+
+    private static Optional<String> operator(Product product) {
+        List<String> faults = product.figures().clients().effort().work().stream().map(ManualWork::fault)
+                .map(product::after).toList();
+        if (faults.isEmpty()) {
+            return Optional.empty();
+        }
+        return Optional.of("An operator must act " + Words.list(faults) + ". Add your response time to those outages.");
+    }
+
+    private static Optional<String> leaderRegion(Product product) {
+        // The routes are sorted by latency, so each leader keeps its slowest one.
+        Map<String, Long> slowestRoute = new LinkedHashMap<>();
+        product.figures().writeLatencies().stream().filter(WriteLatency::led)
+                .forEach(route -> slowestRoute.put(route.leader(), route.latency().median().orElseThrow().value()));
+        if (slowestRoute.isEmpty()) {
+            return Optional.empty();
+        }
+        Map.Entry<String, Long> best = Collections.min(slowestRoute.entrySet(), Map.Entry.comparingByValue());
+        Map.Entry<String, Long> worst = Collections.max(slowestRoute.entrySet(), Map.Entry.comparingByValue());
+        if (worst.getValue() < MUCH_SLOWER * best.getValue()) {
+            return Optional.empty();
+        }
+        return Optional.of("A leader in " + worst.getKey() + " slows writes from " + Numbers.duration(best.getValue())
+                + " to " + Numbers.duration(worst.getValue()) + ". After a failover, move it to " + best.getKey()
+                + ".");
+    }
+
+    private static Optional<String> linkCut(Product product) {
+        return Targets.worst(product.figures().result().targets().covered().linkCuts()).map(worst -> {
+            String link = worst.target().name();
+            return worst.stoppedWrites()
+                    ? "While " + link + " is cut, " + Words.list(worst.stopped()) + " cannot write. Add a second path."
+                    : "While " + link + " is cut, clients are served only if they try another site. Give each client "
+                            + "the endpoints of all sites.";
+        });
+    }
+
+    private Optional<String> silences(Product product) {
+        FigureSet figures = product.figures();
+        if (figures.result().leaderless() || figures.forecast().isPresent()
+                || facts.header().existingCluster(product.cell())) {
+            return Optional.empty();
+        }
+        String length = figures.tolerances().get(DisturbanceKind.SILENCE).filter(found -> !found.estimate().beyond())
+                .map(found -> " of over " + Numbers.duration(found.low())).orElse("");
+        return Optional.of("Network interruptions" + length + " can cause elections. Measure how often your sites "
+                + "have them, with 'longhaul record'.");
+    }
+
+    private Optional<String> loadBalancer(Product product) {
+        if (ProbeText.loadBalancer(facts, List.of(product.cell())).isEmpty()) {
+            return Optional.empty();
+        }
+        return Optional.of("A load balancer’s health checks would lengthen each outage. Keep their interval short.");
+    }
+}

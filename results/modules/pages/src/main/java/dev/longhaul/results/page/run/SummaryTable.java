@@ -1,0 +1,120 @@
+package dev.longhaul.results.page.run;
+
+import dev.longhaul.results.figure.ScenarioFigures;
+import dev.longhaul.results.page.document.Grid;
+import dev.longhaul.results.page.document.Value;
+import dev.longhaul.results.page.document.Words;
+import dev.longhaul.results.page.text.Facts;
+import dev.longhaul.results.page.text.RunNotes;
+import dev.longhaul.results.page.text.VerdictWords;
+import dev.longhaul.results.record.Cell;
+import dev.longhaul.results.verdict.Assessment;
+import dev.longhaul.results.verdict.Ranking;
+import dev.longhaul.results.verdict.Status;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Function;
+import java.util.stream.Stream;
+
+/** The first table of a run. The console and all pages print this one object. */
+public final class SummaryTable {
+    /** The reasons for good verdicts would not fit beside more rows. */
+    private static final int EXPLAINED_ROWS = 12;
+
+    /** A column beside the names and the verdicts. */
+    record Column(Value head, Function<Product, Value> cell) {}
+
+    private final Facts facts;
+    private final Map<String, List<Product>> byTopology = new LinkedHashMap<>();
+    private final List<Product> rows;
+
+    private SummaryTable(Facts facts) {
+        this.facts = facts;
+        if (facts.products()) {
+            for (Ranking ranking : facts.evaluation().rankings()) {
+                Stream<Assessment> ranked = Stream.concat(ranking.products().stream(), ranking.references().stream());
+                byTopology.put(ranking.topology(), ranked.map(one -> product(one.cell())).toList());
+            }
+        } else {
+            facts.worlds().forEach(topology -> byTopology.put(topology,
+                    facts.cells(topology).stream().map(one -> product(one.cell())).toList()));
+        }
+        byTopology.values().removeIf(List::isEmpty);
+        rows = byTopology.values().stream().flatMap(List::stream).toList();
+    }
+
+    /** Returns a row for each configuration. */
+    public static Grid of(Facts facts) {
+        return new SummaryTable(facts).grid();
+    }
+
+    /** Returns whether the columns are those of a choice between products, and not those of their figures. */
+    public static boolean showsOutages(Facts facts) {
+        boolean judgedByService = facts.products() || ScenarioFigures.onlySchedules(facts.analysis.figures());
+        return judgedByService
+                && facts.evaluation().assessments().stream().anyMatch(one -> !one.confidence().outages().isEmpty());
+    }
+
+    /** Returns what a reader must know to read the table, or nothing. */
+    public static String legend(Facts facts, Grid table) {
+        if (!showsOutages(facts)) {
+            return FigureColumns.legend(table.terminal());
+        }
+        boolean timed = facts.featured().stream().anyMatch(one -> !one.writes().isEmpty());
+        boolean ranked = facts.evaluation().assessments().stream().anyMatch(one -> !one.rankedDowntime().isEmpty());
+        return "The worst outage covers all requests and faults."
+                + (ranked ? " The typical downtime covers writes after a candidate’s slowest kinds of failover." : "")
+                + (timed ? " Latency is that of the slowest route." : "");
+    }
+
+    private Product product(Cell cell) {
+        return new Product(facts, facts.evaluation().assessment(cell), facts.text(cell));
+    }
+
+    private Grid grid() {
+        List<Column> columns = showsOutages(facts)
+                ? new CandidateColumns(facts, rows).all()
+                : new FigureColumns(facts, rows).all();
+        Value corner = Value.of(facts.products() ? "Candidate" : "Election timeouts");
+        Grid grid = new Grid(row(corner, columns.stream().map(Column::head), Value.of("Verdict")));
+        boolean grouped = !facts.products() || byTopology.size() > 1;
+        byTopology.forEach((topology, products) -> {
+            if (grouped) {
+                grid.group(Value.of(topology).note(facts.world(topology).map(RunNotes::roundTrips).orElse("")));
+            }
+            products.forEach(product -> grid.row(row(label(product).indent(grouped),
+                    columns.stream().map(column -> column.cell.apply(product)), verdict(product))));
+        });
+        return (showsOutages(facts) ? grid : grid.compact()).styled("summary");
+    }
+
+    private static List<Value> row(Value name, Stream<Value> figures, Value verdict) {
+        return Stream.of(Stream.of(name), figures, Stream.of(verdict)).flatMap(Function.identity()).toList();
+    }
+
+    private Value label(Product product) {
+        return product.isReference()
+                ? Value.missing(product.name()).note("A reference, not a product")
+                : Value.of(product.name()).highlight(isRecommended(product));
+    }
+
+    private boolean isRecommended(Product product) {
+        return product.best() && (facts.products() || facts.settings().size() > 1);
+    }
+
+    private Value verdict(Product product) {
+        Status status = product.status();
+        Value verdict = Value.of(status.label()).status(status).link(facts.products() ? "candidates" : "verdicts");
+        if (facts.comparesTimeouts()) {
+            verdict.note(VerdictWords.simulated(product.assessment().evaluation()).strip());
+        }
+        if (isRecommended(product) && status.passes()) {
+            return verdict.note("Recommended");
+        }
+        // Products have a list of reasons below the table.
+        boolean explained = facts.comparesTimeouts() && status != Status.CONTROL
+                && (rows.size() <= EXPLAINED_ROWS || status.rejects());
+        return verdict.note(explained ? Words.sentence(VerdictWords.reason(facts, product.figures().result())) : "");
+    }
+}
