@@ -250,6 +250,15 @@ public interface Cluster extends AutoCloseable {
         return effect.nodes().stream().map(instances()::get).toList();
     }
 
+    /**
+     * Multiplies the delays between sites, as they were at the start, by a factor. No fault may be active.
+     *
+     * @throws ClusterFailure if Longhaul does not emulate the cluster's links
+     */
+    default void stretch(double factor) {
+        throw new ClusterFailure("the links of cluster " + id() + " cannot change their delays");
+    }
+
     /** The world it runs in. */
     World world();
 

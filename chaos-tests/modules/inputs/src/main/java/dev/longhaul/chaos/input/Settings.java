@@ -177,6 +177,7 @@ public final class Settings {
             .help("How long each network partition lasts in the [recovery tests](#suites), from 1s to 1h. Setting this "
                     + "property turns those tests on."));
     public static final Setting<List<DisturbanceKind>> DISTURBANCES = add(POOLED, DisturbanceChoices.setting(TRIAL));
+    public static final Setting<List<Long>> DISTANCES = add(POOLED, DistanceChoices.setting(TRIAL));
     public static final Setting<Long> BUDGET = add(POOLED, Setting.of(TRIAL, "budget", "TIME", Parsers::duration)
             .refusedIn(CHAOS, NOT_IN_CHAOS).ignoredIn(SCENARIO)
             .help("A [deadline](#time-budget) for the trials. The most important ones run first."));

@@ -3,6 +3,7 @@ package dev.longhaul.chaos.plan;
 import dev.longhaul.chaos.input.Settings;
 import dev.longhaul.chaos.plan.Block.Step;
 import dev.longhaul.chaos.plan.Plan.CellPlan;
+import dev.longhaul.chaos.trial.DistanceTrials;
 import dev.longhaul.chaos.trial.FaultPlan;
 import dev.longhaul.chaos.trial.RoleFaults;
 import dev.longhaul.chaos.trial.ServiceFaultTrial;
@@ -49,8 +50,14 @@ final class Blocks {
     }
 
     private List<Step> afterFailovers() {
-        return steps(Stage.ROLE_FAULT, Stage.ASYMMETRIC, Stage.STEADY_STATE, Stage.OPERATION, Stage.SCHEDULE,
-                Stage.RECOVERY, Stage.TOLERANCE, Stage.BURST);
+        List<Step> steps = new ArrayList<>(steps(Stage.ROLE_FAULT, Stage.ASYMMETRIC, Stage.STEADY_STATE, Stage.OPERATION, Stage.SCHEDULE,
+                Stage.RECOVERY, Stage.TOLERANCE, Stage.BURST));
+        if (!plan.distances().isEmpty()) {
+            // The trials that follow need a new cluster.
+            long estimate = DistanceTrials.TYPE.estimate(trials) + trials.opening();
+            steps.add(new Step(DistanceTrials.TYPE, 0, "", estimate).withPriority(Priorities.DETAIL));
+        }
+        return steps;
     }
 
     /**

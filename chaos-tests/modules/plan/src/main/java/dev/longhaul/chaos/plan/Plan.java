@@ -5,6 +5,7 @@ import dev.longhaul.chaos.cluster.Protections;
 import dev.longhaul.chaos.input.ApplicationChoices;
 import dev.longhaul.chaos.input.BadChoice;
 import dev.longhaul.chaos.input.Clients;
+import dev.longhaul.chaos.input.DistanceChoices;
 import dev.longhaul.chaos.input.DisturbanceChoices;
 import dev.longhaul.chaos.input.FaultChoices;
 import dev.longhaul.chaos.input.Maintenance;
@@ -132,10 +133,19 @@ public record Plan(List<WorldPlan> worlds) {
             return new CellPlan(cell, system, others, rounds, underLoad, workload, never, settings);
         }
 
-        /** The same with other numbers of trials, which follow the ordinals below {@code first}. */
+        /** The same with other numbers of trials, which follow the ordinals below {@code first}, and no distances. */
         public CellPlan with(Map<TrialKind, Integer> others, Map<TrialKind, Integer> first) {
-            return new CellPlan(cell, system, others, rounds, underLoad, workload, never, settings,
+            return new CellPlan(cell, system, others, rounds, underLoad, workload, never, withoutDistances(),
                     new Sharding.Share(others, first, true));
+        }
+
+        /** Returns the further RTTs at which one of its clusters is measured, in nanoseconds. */
+        public List<Long> distances() {
+            return share.primary() ? settings.find(Settings.DISTANCES).orElse(List.of()) : List.of();
+        }
+
+        private SettingValues withoutDistances() {
+            return settings.with(Settings.DISTANCES, List.of());
         }
 
         /** Makes its trials in its world. */
@@ -277,7 +287,8 @@ public record Plan(List<WorldPlan> worlds) {
         return new CellPlan(cell, system, counts, rounds, config.get(Settings.LOAD), config.workload(), never,
                 ApplicationChoices.of(system.fill().map(fill -> config.values().with(Settings.FILL, List.of(fill)))
                         .orElse(config.values()), system)
-                        .with(Settings.DISTURBANCES, MeasuredDisturbances.of(configuration)));
+                        .with(Settings.DISTURBANCES, MeasuredDisturbances.of(configuration))
+                        .with(Settings.DISTANCES, DistanceChoices.measured(config, configuration.world(), system)));
     }
 
     /** Returns the schedules that the system can run, and adds the other schedules to {@code never}. */
@@ -326,6 +337,7 @@ public record Plan(List<WorldPlan> worlds) {
                 .filter(type -> TrialChoice.forKind(type.kind()).suites().contains(Suite.SPLIT_BRAIN))
                 .forEach(type -> counts.put(type.kind(), Math.min(2, plan.count(type.kind()))));
         return Optional.of(new CellPlan(new Cell(plan.cell().world(), plan.cell().timeouts(), "none"), plan.system(),
-                counts, plan.rounds().with(List.of()), plan.underLoad(), plan.workload(), List.of(), plan.settings()));
+                counts, plan.rounds().with(List.of()), plan.underLoad(), plan.workload(), List.of(),
+                plan.withoutDistances()));
     }
 }

@@ -56,7 +56,7 @@ public final class Priorities {
                     ? thenRepeats(VERDICT, WithdrawalTrial.VARIANTS, ordinal)
                     : thenRepeats(DETAIL, 1, ordinal);
             case RECOVERY -> thenRepeats(DETAIL, RecoveryTrial.lengths(plan.settings()).size(), ordinal);
-            case ASYMMETRIC, TOLERANCE -> DETAIL;
+            case ASYMMETRIC, TOLERANCE, DISTANCE -> DETAIL;
         };
     }
 

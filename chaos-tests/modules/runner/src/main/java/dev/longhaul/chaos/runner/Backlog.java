@@ -98,7 +98,7 @@ final class Backlog {
         if (step.is(Stage.START) || step.is(Stage.WRITE_LATENCY)) {
             return Long.MIN_VALUE + step.type().stage().ordinal();
         }
-        if (step.is(Stage.BURST)) {
+        if (step.is(Stage.BURST) || step.is(Stage.DISTANCE)) {
             return Long.MAX_VALUE;
         }
         return step.isFault() ? Long.MIN_VALUE / 2 : -step.estimate();
@@ -160,7 +160,7 @@ final class Backlog {
     /** Removes the matching trials of all blocks for good, and returns the number of planned ones by kind. */
     synchronized Map<TrialKind, Integer> remove(Predicate<Step> unwanted) {
         Map<TrialKind, Integer> counts = new EnumMap<>(TrialKind.class);
-        pending().stream().filter(step -> unwanted.test(step) && !step.repeat())
+        pending().stream().filter(step -> unwanted.test(step) && !step.repeat() && !step.is(Stage.DISTANCE))
                 .forEach(step -> counts.merge(step.type().kind(), 1, Integer::sum));
         pending.values().forEach(steps -> steps.removeIf(unwanted));
         skipped = skipped.or(unwanted);

@@ -122,6 +122,10 @@ final class ClusterRecorder implements RunSink {
         observer = rto::accept;
     }
 
+    void stopWatching() {
+        observer = line -> {};
+    }
+
     /** The descriptor reads this cluster correctly, so its lines count even if it fails later. */
     void confirm() {
         confirmed = true;

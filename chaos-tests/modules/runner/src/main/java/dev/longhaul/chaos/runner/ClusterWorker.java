@@ -62,12 +62,14 @@ record ClusterWorker(Backend backend, RunSystems systems, RunWriter writer, RunH
                 (fill, loading) -> log.loading(cell, fill, loading))) {
             try {
                 // The load of a built-in node is mostly the start of its JVM, which is the harness's doing.
-                new TrialRunner(cluster, slot, random.named("trials"), recorder, log,
+                TrialRunner runner = new TrialRunner(cluster, slot, random.named("trials"), recorder, log,
                         Goals.of(header.objectives()).revocation(), cpu.apply(cell.own() ? "" : cluster.id()),
-                        backend.remoteEngine().isPresent()).run();
+                        backend.remoteEngine().isPresent());
+                runner.run();
                 recorder.confirm();
                 ProbeWatch.readAllBack(cluster);
                 log.print(cell, recorder.takeFindings());
+                runner.runDistances();
             } catch (Violation violation) {
                 report(violation, backlog, recorder, cluster.id());
             } catch (ClusterFailure | EngineException | LinkException | IllegalStateException failure) {

@@ -356,6 +356,9 @@ public final class Experiment {
             new Twins(plan, config.seed(), config.get(Settings.TWIN), config.tuning().timer(), writer,
                     console).run(backend.now(), earlier.map(EarlierTrials::twins).orElse(0));
         }
+        if (!Thread.currentThread().isInterrupted() && !fellBack(backend)) {
+            new DistanceLines(config, plan, writer, console).run(backend.now());
+        }
         return failed;
     }
 

@@ -53,6 +53,10 @@ public record PlanText(RunConfig config) {
         List<String> lines = new ArrayList<>();
         lines.add(named ? cell.system().described().orElseThrow().descriptor().title() : cell.cell().label());
         cell.trials().forEach((kind, n) -> lines.add(String.format(Locale.ROOT, "%5d  %s", n, name(kind, cell))));
+        if (!cell.distances().isEmpty()) {
+            lines.add("       writes and a leader partition at RTTs of "
+                    + Words.list(cell.distances().stream().map(rtt -> Long.toString(rtt / 1_000_000)).toList()) + " ms");
+        }
         cell.never().forEach(left -> lines.add("       no " + name(left.kind(), cell) + ": " + left.why()));
         return lines;
     }

@@ -21,6 +21,7 @@ import dev.longhaul.results.record.FillRecord;
 import dev.longhaul.results.record.HarnessFailure;
 import dev.longhaul.results.record.Measurement;
 import dev.longhaul.results.record.RunHeader.LeftOut;
+import dev.longhaul.results.record.RunLines;
 import dev.longhaul.results.record.SkipCause;
 import dev.longhaul.results.record.TrialKind;
 import dev.longhaul.results.record.TrialRecord;
@@ -156,6 +157,26 @@ final class TrialLog {
         return new Line(trial, Words.kind(kind, writer.plan(), trial.cell()), flight.told(trial, faults),
                 flight.brief(),
                 flight.latest().filter(measured -> !measured.exact()).isPresent());
+    }
+
+    /** Writes and prints a trial at another distance. Its topology has another name, so that nobody mixes it in. */
+    void writeAtDistance(TrialRecord trial, long rtt, List<FaultRecord> faults, ClusterRecorder recorder) {
+        Cell own = trial.cell();
+        String distance = rtt / 1_000_000 + " ms";
+        faults.forEach(writer::accept);
+        writer.accept(RunLines.renamed(trial, "", any -> new Cell(own.world() + " at " + distance, own.system(),
+                own.timeouts(), own.protection(), own.timersOf())));
+        synchronized (inside) {
+            inside.add(new Span(trial.t(), trial.phases().end()));
+        }
+        recorder.told(trial, faults);
+        if (console.verbose() || !own.yardstick()) {
+            console.line(name(own) + ", at " + distance + " RTT: " + recorder.brief());
+        }
+    }
+
+    void distanceFailed(Cell cell, long rtt, String why) {
+        console.line(name(cell) + ", at " + rtt / 1_000_000 + " ms RTT: not measured: " + oneLine(why));
     }
 
     /** @param repeats whether the trial will be repeated */

@@ -12,6 +12,7 @@ import dev.longhaul.chaos.plan.Priorities;
 import dev.longhaul.chaos.random.Streams;
 import dev.longhaul.chaos.runner.console.Skip;
 import dev.longhaul.chaos.runner.host.CpuStarvation.Totals;
+import dev.longhaul.chaos.trial.DistanceTrials;
 import dev.longhaul.chaos.trial.FaultPlan;
 import dev.longhaul.chaos.trial.HealWatch;
 import dev.longhaul.chaos.trial.LoadLevel;
@@ -61,6 +62,7 @@ final class TrialRunner {
     private boolean sawFailover;
     /** Up to when the host's overloads are recorded. */
     private long overloadsUntil;
+    private Optional<Step> distances = Optional.empty();
 
     /**
      * Creates a runner.
@@ -101,6 +103,12 @@ final class TrialRunner {
             log.atInterrupt.remove(last);
             last.run();
         }
+    }
+
+    /** Runs the trials at other distances, if they were next. Call it last: the cluster does not come back. */
+    void runDistances() {
+        distances.ifPresent(new DistanceRunner(cluster, slot, new DistanceTrials(trials), random.named("distances"),
+                recorder, log, this::judge)::run);
     }
 
     /** Built-in nodes report their own stalls, and the nodes of an existing cluster do not run on this host. */
@@ -176,6 +184,10 @@ final class TrialRunner {
         if (!cell.yardstick() && !step.is(Stage.START)) {
             slot.await(step.priority(), step.runsAlone(), () -> HealWatch.pause(cluster));
         }
+        if (step.is(Stage.DISTANCE)) {
+            distances = Optional.of(step);
+            return false;
+        }
         if (slot.terms.mayStart().test(step)) {
             return run(step);
         }
@@ -241,23 +253,28 @@ final class TrialRunner {
             cluster.trial("");
             cluster.activity().awaits("the cluster to settle");
         }
-        // Each step of a throughput trial records the load of the host itself.
-        if (type.kind() != TrialKind.THROUGHPUT) {
-            boolean crowded = shared || slot.sharesHost();
-            recordOverloads(crowded);
-            // A burst saturates the host by design, and judges the time after it itself.
-            if (dependsOnHost() && type.kind() != TrialKind.BURST) {
-                result = starved.judge(type.stage(), result, trials.cap(type.kind()), crowded, isLargeSample(step));
-            }
-        }
+        result = judge(type, result, shared, isLargeSample(step));
         boolean restartedBefore = backlog.hasTimedFault(
                 kind -> kind == TrialKind.KILL || kind == TrialKind.REGION_LOSS);
         account(step, result, log.write(cluster, plan, type.kind(), schedule, name, streams.seed(), recorder, result));
         return isReusable(step, result, restartedBefore);
     }
 
+    private TrialResult judge(TrialType type, TrialResult result, boolean shared, boolean largeSample) {
+        // Each step of a throughput trial records the load of the host itself.
+        if (type.kind() == TrialKind.THROUGHPUT) {
+            return result;
+        }
+        boolean crowded = shared || slot.sharesHost();
+        recordOverloads(crowded);
+        // A burst saturates the host by design, and judges the time after it itself.
+        return dependsOnHost() && type.kind() != TrialKind.BURST
+                ? starved.judge(type.stage(), result, trials.cap(type.kind()), crowded, largeSample)
+                : result;
+    }
+
     private boolean isLargeSample(Step step) {
-        return plan.share().whole().get(step.type().kind()) >= SAMPLES_FOR_INTERVAL;
+        return plan.share().whole().getOrDefault(step.type().kind(), 0) >= SAMPLES_FOR_INTERVAL;
     }
 
     /** A restarted product can take half a minute to reach its normal timeouts, and clients would only add load. */

@@ -57,7 +57,9 @@ public record TrialType(TrialKind kind, Stage stage, Set<Need> needs,
         /** Searches with many brief disturbances. They run last. */
         TOLERANCE,
         /** The burst may hang a cluster, so it follows the other trials of its round. */
-        BURST
+        BURST,
+        /** All of {@link DistanceTrials} as one step, after which the cluster closes. */
+        DISTANCE
     }
 
     /** A precondition of a trial type. {@code Plan} reports the first one that a configuration does not meet. */

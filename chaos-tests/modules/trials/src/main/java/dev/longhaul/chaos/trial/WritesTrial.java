@@ -21,8 +21,9 @@ import java.util.Set;
  *
  * @param leader the node that should lead; where it cannot be placed nothing is measured. {@link TrialType#ON_LEADER} takes the current leader, if any, and never moves it
  * @param until when attempts to place it end, ns since the run's origin
+ * @param window the measured nanoseconds
  */
-record WritesTrial(Trials trials, String name, int leader, long until) implements Trial {
+record WritesTrial(Trials trials, String name, int leader, long until, long window) implements Trial {
     /** The measured time of all windows together. Each voter leads for an equal share. */
     private static final long ALL_WINDOWS = 10 * Trials.SECOND;
     /** A product's window lasts until each client has sent this many writes, up to {@link #MAX_WINDOW}. */
@@ -40,8 +41,22 @@ record WritesTrial(Trials trials, String name, int leader, long until) implement
     private static final int KEYS_OF_A_REGION = 10;
 
     static final TrialType TYPE = new TrialType(TrialKind.WRITES, Stage.WRITE_LATENCY, Set.of(Need.CLIENTS),
-            WritesTrial::count, WritesTrial::estimate,
+            WritesTrial::count, trials -> estimate(trials),
             request -> new WritesTrial(request.trials(), request.name(), request.index(), Long.MAX_VALUE));
+
+    WritesTrial(Trials trials, String name, int leader, long until) {
+        this(trials, name, leader, until, window(trials));
+    }
+
+    /** Returns a trial with just enough writes for a median. */
+    static WritesTrial brief(Trials trials, String name, int leader) {
+        long enough = (long) (MIN_WRITES * Trials.SECOND / rate(trials));
+        return new WritesTrial(trials, name, leader, Long.MAX_VALUE, Math.clamp(enough, 2 * WARM_UP, ALL_WINDOWS));
+    }
+
+    long estimate() {
+        return window + WARM_UP + Trials.SECOND;
+    }
 
     /**
      * Each voter gets a window, unless Longhaul cannot move the leader, the system has none, or the nodes are so near
@@ -68,7 +83,7 @@ record WritesTrial(Trials trials, String name, int leader, long until) implement
     }
 
     private static long estimate(Trials trials) {
-        return window(trials) + WARM_UP + Trials.SECOND;
+        return new WritesTrial(trials, "", TrialType.ON_LEADER, Long.MAX_VALUE).estimate();
     }
 
     private static double rate(Trials trials) {
@@ -101,7 +116,7 @@ record WritesTrial(Trials trials, String name, int leader, long until) implement
         int node = leader == TrialType.ON_LEADER ? cluster.view().leader() : leader;
         if (leader == TrialType.ON_LEADER
                 || new LeaderPlacement(cluster, trials, course, List.of(node), until).place()) {
-            cluster.suspendSpares(estimate(trials));
+            cluster.suspendSpares(estimate());
             warmUp(cluster);
             write(cluster, course, node);
         }
@@ -129,7 +144,7 @@ record WritesTrial(Trials trials, String name, int leader, long until) implement
         try {
             if (course.readiness().warm(running)) {
                 course.begin();
-                cluster.advanceTo(cluster.now() + window(trials));
+                cluster.advanceTo(cluster.now() + window);
                 course.end();
                 if (cluster.view().leader() != node) {
                     course.outcome().invalid(TrialCause.LEADER_CHANGED,

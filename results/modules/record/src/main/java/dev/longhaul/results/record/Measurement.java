@@ -20,6 +20,8 @@ import java.util.Optional;
         @JsonSubTypes.Type(value = Measurement.Injection.class, name = "injection"),
         @JsonSubTypes.Type(value = Measurement.SustainedLoad.class, name = "sustained_load"),
         @JsonSubTypes.Type(value = Measurement.Burst.class, name = "burst"),
+        @JsonSubTypes.Type(value = Measurement.Distance.class, name = "distance"),
+        @JsonSubTypes.Type(value = Measurement.SimulatedDistance.class, name = "simulated_distance"),
         @JsonSubTypes.Type(value = Measurement.TrialStart.class, name = "trial_start")})
 public sealed interface Measurement extends RunLine {
 
@@ -29,6 +31,19 @@ public sealed interface Measurement extends RunLine {
     String REFUSED = "refused";
     /** In place of an HTTP status: a timeout, a broken connection or another protocol's error. */
     String NO_STATUS = "none";
+
+    /**
+     * From now on, the cluster's sites are at another distance. It never returns to its own topology.
+     *
+     * @param rtt the longest RTT between two sites
+     * @param ownRtt the same of the configuration's own topology
+     */
+    record Distance(long t, String cluster, String trial, Cell cell, long rtt, long ownRtt) implements Measurement {}
+
+    /** @param totals of the built-in node with the configuration's timers; they include the distance */
+    record SimulatedDistance(long t, String cluster, String trial, Cell cell, SimulatedCell totals)
+            implements
+                Measurement {}
 
     /** Says what a trial was, in case it never ends. A simulation writes no such line. */
     record TrialStart(long t, String cluster, String trial, Cell cell, TrialKind kind,

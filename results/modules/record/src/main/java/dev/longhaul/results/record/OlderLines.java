@@ -69,6 +69,8 @@ public final class OlderLines {
                     older.putIfAbsent("winner", older.textNode("unknown"));
                 } else if (older.path("type").asText().equals("sustained_load")) {
                     older.putIfAbsent("stated", older.arrayNode());
+                } else if (older.has("totals")) {
+                    line(older.get("totals"), SimulatedCell.class, imitated);
                 }
                 for (String attempts : List.of("attempts", "stated")) {
                     for (JsonNode attempt : older.path(attempts)) {
@@ -79,6 +81,9 @@ public final class OlderLines {
                 }
             } else if (!older.has(LostRegion.FIELD)) {
                 older.putArray(LostRegion.FIELD);
+            }
+            if (type == SimulatedCell.class) {
+                older.putIfAbsent("distance", older.nullNode());
             }
         }
         return line;

@@ -14,11 +14,12 @@ import java.util.List;
  * @param steps done by hand or by commands of the user's own; empty where there were none
  * @param late when clients were behind their own schedule, as far as the order of the history's lines tells
  * @param remarks what the reader passed over and why, for example a torn last line; empty for a clean directory
+ * @param distances the trials at other distances, whose lines are in none of the other lists
  */
 public record Run(Path directory, RunHeader header, List<TrialRecord> trials, List<RunEvent> events,
         List<FaultRecord> faults, List<DelayChange> links, List<Operation> operations, List<Integer> operationLines,
         List<TwinRecord> twins, List<Access> accesses, List<ManualStep> steps, List<LateStretch> late,
-        List<String> remarks, List<Probe> probes, List<Measurement> measurements) {
+        List<String> remarks, List<Probe> probes, List<Measurement> measurements, List<DistanceRun> distances) {
     private static final Path NOWHERE = Path.of("");
 
     public Run {
@@ -35,6 +36,7 @@ public record Run(Path directory, RunHeader header, List<TrialRecord> trials, Li
         remarks = List.copyOf(remarks);
         probes = List.copyOf(probes);
         measurements = List.copyOf(measurements);
+        distances = List.copyOf(distances);
     }
 
     /** A run without probes. */
@@ -43,7 +45,7 @@ public record Run(Path directory, RunHeader header, List<TrialRecord> trials, Li
             List<TwinRecord> twins, List<Access> accesses, List<ManualStep> steps, List<LateStretch> late,
             List<String> remarks) {
         this(directory, header, trials, events, faults, links, operations, operationLines, twins, accesses, steps, late,
-                remarks, List.of(), List.of());
+                remarks, List.of(), List.of(), List.of());
     }
 
     /** A run with nothing in it; each {@code with...} is the same run with something else in one place. */
@@ -61,27 +63,27 @@ public record Run(Path directory, RunHeader header, List<TrialRecord> trials, Li
 
     public Run withHeader(RunHeader other) {
         return new Run(directory, other, trials, events, faults, links, operations, operationLines, twins, accesses,
-                steps, late, remarks, probes, measurements);
+                steps, late, remarks, probes, measurements, distances);
     }
 
     public Run withTrials(List<TrialRecord> others) {
         return new Run(directory, header, others, events, faults, links, operations, operationLines, twins, accesses,
-                steps, late, remarks, probes, measurements);
+                steps, late, remarks, probes, measurements, distances);
     }
 
     public Run withEvents(List<RunEvent> others) {
         return new Run(directory, header, trials, others, faults, links, operations, operationLines, twins, accesses,
-                steps, late, remarks, probes, measurements);
+                steps, late, remarks, probes, measurements, distances);
     }
 
     public Run withFaults(List<FaultRecord> others) {
         return new Run(directory, header, trials, events, others, links, operations, operationLines, twins, accesses,
-                steps, late, remarks, probes, measurements);
+                steps, late, remarks, probes, measurements, distances);
     }
 
     public Run withLinks(List<DelayChange> others) {
         return new Run(directory, header, trials, events, faults, others, operations, operationLines, twins, accesses,
-                steps, late, remarks, probes, measurements);
+                steps, late, remarks, probes, measurements, distances);
     }
 
     /** These operations, which come from no file. */
@@ -92,42 +94,47 @@ public record Run(Path directory, RunHeader header, List<TrialRecord> trials, Li
     /** These operations, with the {@link #operationLines} of each. */
     public Run withOperations(List<Operation> others, List<Integer> lines) {
         return new Run(directory, header, trials, events, faults, links, others, lines, twins, accesses, steps, late,
-                remarks, probes, measurements);
+                remarks, probes, measurements, distances);
     }
 
     public Run withTwins(List<TwinRecord> others) {
         return new Run(directory, header, trials, events, faults, links, operations, operationLines, others, accesses,
-                steps, late, remarks, probes, measurements);
+                steps, late, remarks, probes, measurements, distances);
     }
 
     public Run withAccesses(List<Access> others) {
         return new Run(directory, header, trials, events, faults, links, operations, operationLines, twins, others,
-                steps, late, remarks, probes, measurements);
+                steps, late, remarks, probes, measurements, distances);
     }
 
     public Run withSteps(List<ManualStep> others) {
         return new Run(directory, header, trials, events, faults, links, operations, operationLines, twins, accesses,
-                others, late, remarks, probes, measurements);
+                others, late, remarks, probes, measurements, distances);
     }
 
     public Run withLate(List<LateStretch> others) {
         return new Run(directory, header, trials, events, faults, links, operations, operationLines, twins, accesses,
-                steps, others, remarks, probes, measurements);
+                steps, others, remarks, probes, measurements, distances);
     }
 
     public Run withRemarks(List<String> others) {
         return new Run(directory, header, trials, events, faults, links, operations, operationLines, twins, accesses,
-                steps, late, others, probes, measurements);
+                steps, late, others, probes, measurements, distances);
     }
 
     public Run withProbes(List<Probe> others) {
         return new Run(directory, header, trials, events, faults, links, operations, operationLines, twins, accesses,
-                steps, late, remarks, others, measurements);
+                steps, late, remarks, others, measurements, distances);
     }
 
     public Run withMeasurements(List<Measurement> others) {
         return new Run(directory, header, trials, events, faults, links, operations, operationLines, twins, accesses,
-                steps, late, remarks, probes, others);
+                steps, late, remarks, probes, others, distances);
+    }
+
+    public Run withDistances(List<DistanceRun> others) {
+        return new Run(directory, header, trials, events, faults, links, operations, operationLines, twins, accesses,
+                steps, late, remarks, probes, measurements, others);
     }
 
     /** Where in {@code history.ndjson} the operation of this index stands; its number where it comes from no file. */

@@ -130,6 +130,12 @@ public record RunHeader(int format, String id, String startedAt, String command,
                 harnessFailures, backendDescription, settings, inputs, origins);
     }
 
+    public RunHeader withWorlds(List<WorldRecord> others) {
+        return new RunHeader(format, id, startedAt, command, seed, backend, backendReason, backendFacts, others,
+                systems, cells, objectives, machine, versions, status, exitCode, wall, insideTrials, earlierRuns,
+                harnessFailures, backendDescription, settings, inputs, origins);
+    }
+
     public RunHeader withHarnessFailures(List<HarnessFailure> others) {
         return new RunHeader(format, id, startedAt, command, seed, backend, backendReason, backendFacts, worlds,
                 systems, cells, objectives, machine, versions, status, exitCode, wall, insideTrials, earlierRuns,

@@ -34,13 +34,13 @@ public final class RunReader {
         Run run = read(head.header(), ends);
         ends.refuseInPart(run);
         ends.refuseRepeatedTrials(run.trials());
-        return run;
+        return DistanceRun.separate(run);
     }
 
     /** The same of a run that this process itself wrote: nothing of it was lost on the way. */
     public static Run readOwn(Path directory) throws IOException {
         RunHeader header = header(directory);
-        return read(header, new FileEnds(directory, header, LineCounts.NONE));
+        return DistanceRun.separate(read(header, new FileEnds(directory, header, LineCounts.NONE)));
     }
 
     private static Run read(RunHeader header, FileEnds ends) throws IOException {

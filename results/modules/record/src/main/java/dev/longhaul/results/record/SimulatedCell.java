@@ -1,6 +1,8 @@
 package dev.longhaul.results.record;
 
+import com.fasterxml.jackson.annotation.JsonInclude;
 import java.util.List;
+import java.util.Optional;
 import java.util.SortedMap;
 
 /**
@@ -15,10 +17,12 @@ import java.util.SortedMap;
  * @param disturbances one for each fault that need not take the leader away
  * @param writes one for each client region and leader's region
  * @param violations invariants that did not hold, in words; empty when all held
+ * @param distance present if the cell is a point of a distance chart
  */
 public record SimulatedCell(Cell cell, long seed, long span, long events, List<KindTotals> kinds,
         List<LostRegion> lostRegions, List<DisturbanceTotals> disturbances, QuietTotals quiet, List<WriteTimes> writes,
-        List<String> violations) {
+        List<String> violations,
+        @JsonInclude(JsonInclude.Include.NON_EMPTY) Optional<Distance> distance) {
     public SimulatedCell {
         kinds = List.copyOf(kinds);
         lostRegions = List.copyOf(lostRegions);
@@ -26,6 +30,30 @@ public record SimulatedCell(Cell cell, long seed, long span, long events, List<K
         writes = List.copyOf(writes);
         violations = List.copyOf(violations);
     }
+
+    /** A cell at the distance of its own topology. */
+    public SimulatedCell(Cell cell, long seed, long span, long events, List<KindTotals> kinds,
+            List<LostRegion> lostRegions, List<DisturbanceTotals> disturbances, QuietTotals quiet,
+            List<WriteTimes> writes, List<String> violations) {
+        this(cell, seed, span, events, kinds, lostRegions, disturbances, quiet, writes, violations, Optional.empty());
+    }
+
+    public SimulatedCell at(Distance point) {
+        return new SimulatedCell(cell, seed, span, events, kinds, lostRegions, disturbances, quiet, writes, violations,
+                Optional.of(point));
+    }
+
+    /**
+     * What the distance charts need beyond the totals.
+     *
+     * @param rtt the longest RTT between two sites, ns
+     * @param ownRtt the same before the topology was stretched
+     * @param tested the trials in which a client could reach an old leader
+     * @param splitBrain the periods in which two nodes answered as leader
+     * @param injections of the tolerance searches
+     */
+    public record Distance(long rtt, long ownRtt, int tested, Times splitBrain,
+            List<Measurement.Injection> injections) {}
 
     /**
      * Times, some of them right-censored.

@@ -14,6 +14,7 @@ import dev.longhaul.chaos.fault.Strain;
 import dev.longhaul.links.DelayDriver;
 import dev.longhaul.links.LinkException;
 import dev.longhaul.regions.DelaySchedule;
+import dev.longhaul.regions.Distances;
 import dev.longhaul.regions.LinkId;
 import dev.longhaul.regions.Overhead;
 import dev.longhaul.regions.World;
@@ -43,7 +44,7 @@ final class EmulatedLinks implements AutoCloseable {
     private static final long CHECK_MILLIS = 200;
 
     private final Layout layout;
-    private final World topology;
+    private volatile World topology;
     private final String cluster;
     private final long origin;
     private final Journal journal;
@@ -151,6 +152,14 @@ final class EmulatedLinks implements AutoCloseable {
         driver = DelayDriver.start(schedule, begin,
                 change -> setDelay(change.link(), change.delayNanos(), change.cause().name().toLowerCase(Locale.ROOT)),
                 e -> journal.fail(failure("update the link delays", e)));
+    }
+
+    /** Replaces the delays and their schedule with those that a new cluster would have in the stretched topology. */
+    void stretch(double factor) {
+        // The driver's thread may be waiting for this object's lock.
+        driver.close();
+        topology = Distances.stretched(layout.whole(), factor);
+        start(overhead);
     }
 
     /** @throws LateLinks if the RTT of two nodes would differ from the topology by more than a calibration allows */

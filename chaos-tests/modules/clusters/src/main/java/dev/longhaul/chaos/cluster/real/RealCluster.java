@@ -26,6 +26,7 @@ import dev.longhaul.chaos.fault.Fault;
 import dev.longhaul.chaos.fault.FaultKind;
 import dev.longhaul.chaos.random.Streams;
 import dev.longhaul.links.embedded.Settings;
+import dev.longhaul.regions.Distances;
 import dev.longhaul.regions.LinkId;
 import dev.longhaul.regions.World;
 import dev.longhaul.results.record.ManualStep;
@@ -276,6 +277,13 @@ public final class RealCluster extends RealTimeCluster {
         return IntStream.range(0, nodes.size())
                 .filter(node -> view().node(node).up() && !view().node(node).paused() && deployment.waitsToVote(node))
                 .boxed().toList();
+    }
+
+    @Override
+    public void stretch(double factor) {
+        calibrations.expire();
+        links.stretch(factor);
+        moveTo(Distances.stretched(layout.world(), factor));
     }
 
     @Override

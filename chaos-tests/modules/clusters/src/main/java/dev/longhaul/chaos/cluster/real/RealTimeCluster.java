@@ -51,7 +51,7 @@ public abstract class RealTimeCluster implements Cluster {
     private static final int DECLARED_SECONDS = 300;
 
     private final RealTimeBackend<?> backend;
-    private final World world;
+    private volatile World world;
     private final Streams streams;
     private final String id;
     private final Journal journal;
@@ -101,6 +101,10 @@ public abstract class RealTimeCluster implements Cluster {
 
     protected final Journal journal() {
         return journal;
+    }
+
+    protected final void moveTo(World stretched) {
+        world = stretched;
     }
 
     protected final Streams streams() {

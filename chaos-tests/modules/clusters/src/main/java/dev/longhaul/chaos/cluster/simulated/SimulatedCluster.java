@@ -26,6 +26,7 @@ import dev.longhaul.chaos.simulator.Simulation;
 import dev.longhaul.chaos.workload.Workload;
 import dev.longhaul.raft.Event;
 import dev.longhaul.raft.RoleName;
+import dev.longhaul.regions.Distances;
 import dev.longhaul.regions.LinkId;
 import dev.longhaul.regions.World;
 import dev.longhaul.results.record.Operation;
@@ -64,7 +65,8 @@ final class SimulatedCluster implements Cluster {
     private final SimulatedBackend backend;
     private final String id;
     private final long origin;
-    private final World world;
+    private final World original;
+    private World world;
     private final SimulatedNodes nodes;
     private final List<LinkId> pairs;
     private final Streams streams;
@@ -86,6 +88,7 @@ final class SimulatedCluster implements Cluster {
         this.backend = backend;
         this.id = id;
         this.origin = origin;
+        this.original = world;
         this.world = world;
         this.pairs = world.nodeLinks();
         this.streams = streams;
@@ -264,6 +267,12 @@ final class SimulatedCluster implements Cluster {
 
     String trial() {
         return trial;
+    }
+
+    @Override
+    public void stretch(double factor) {
+        world = Distances.stretched(original, factor);
+        links.moveTo(world);
     }
 
     @Override

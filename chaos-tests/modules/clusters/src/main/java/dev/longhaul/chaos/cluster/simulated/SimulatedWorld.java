@@ -26,15 +26,18 @@ final class SimulatedWorld {
         void changed(LinkId link, long delay, String cause);
     }
 
-    private final World world;
-    private final Map<LinkId, Long> measured;
+    private World world;
+    private Map<LinkId, Long> measured;
     private final Simulation simulation;
-    private final DelaySchedule schedule;
+    private final long seed;
     private final Told told;
     private final Map<LinkId, Long> scheduled = new HashMap<>();
     private final Strains strains = new Strains();
     private final Map<LinkId, Long> delays = new HashMap<>();
     private Changes changes;
+    /** When the schedule of the delays began. */
+    private long opened;
+    private Simulation.Cancellable due;
     private long delaysSet;
 
     /** @param measured one-way delays of links, ns, in place of the world's */
@@ -42,11 +45,23 @@ final class SimulatedWorld {
         this.world = world;
         this.measured = measured;
         this.simulation = simulation;
-        this.schedule = new DelaySchedule(world, seed, Overhead.NONE);
+        this.seed = seed;
         this.told = told;
     }
 
+    /** Replaces the delays and their schedule with those that a new cluster would have in another topology. */
+    void moveTo(World other) {
+        if (due != null) {
+            due.cancel();
+        }
+        world = other;
+        measured = Map.of();
+        open();
+    }
+
     void open() {
+        DelaySchedule schedule = new DelaySchedule(world, seed, Overhead.NONE);
+        opened = simulation.now();
         schedule.initial().forEach((link, whole) -> {
             scheduled.put(link, whole);
             set(link, base(link), "base");
@@ -64,14 +79,12 @@ final class SimulatedWorld {
 
     private void awaitNext() {
         long next = changes.notBefore();
-        if (next < Long.MAX_VALUE) {
-            simulation.schedule(next - simulation.now(), this::change);
-        }
+        due = next < Long.MAX_VALUE ? simulation.schedule(opened + next - simulation.now(), this::change) : null;
     }
 
     private void change() {
-        for (Optional<Change> next = changes.next(simulation.now()); next.isPresent(); next = changes
-                .next(simulation.now())) {
+        long elapsed = simulation.now() - opened;
+        for (Optional<Change> next = changes.next(elapsed); next.isPresent(); next = changes.next(elapsed)) {
             LinkId link = next.get().link();
             long shift = next.get().delayNanos() - scheduled.get(link);
             set(link, Math.max(0, base(link) + shift), next.get().cause().name().toLowerCase(Locale.ROOT));

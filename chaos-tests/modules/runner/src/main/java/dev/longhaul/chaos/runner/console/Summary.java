@@ -16,6 +16,7 @@ import dev.longhaul.results.page.run.Headline;
 import dev.longhaul.results.page.section.ApplicationTables;
 import dev.longhaul.results.page.section.ApplicationText;
 import dev.longhaul.results.page.section.DiskSection;
+import dev.longhaul.results.page.section.DistanceSection;
 import dev.longhaul.results.page.section.ProcedureText;
 import dev.longhaul.results.page.text.EndingText;
 import dev.longhaul.results.page.text.Facts;
@@ -97,6 +98,9 @@ public final class Summary {
         String headline = ascii(Headline.of(facts));
         HarnessFailure.summary(analysis.run().header()).or(() -> Unmeasured.told(analysis))
                 .filter(problem -> !headline.contains(problem)).map(TerminalText::paragraph).ifPresent(lines::add);
+        if (!facts.distances().isEmpty()) {
+            lines.add(TerminalText.paragraph("Longest RTT: " + ascii(DistanceSection.summary(facts))));
+        }
         lines.addAll(gaps(analysis.run()));
         SystemNotes.of(facts, RunEvent.Note.Kind.WARNING)
                 .forEach(note -> lines.add(TerminalText.paragraph("Warning: " + note)));

@@ -13,6 +13,7 @@ import dev.longhaul.chaos.simulator.invariant.Invariants;
 import dev.longhaul.chaos.trial.Trials;
 import dev.longhaul.regions.NodeRole;
 import dev.longhaul.regions.World;
+import dev.longhaul.results.figure.FigureSet;
 import dev.longhaul.results.figure.run.CellAnalysis;
 import dev.longhaul.results.figure.run.Disturbance;
 import dev.longhaul.results.figure.run.JoinedCell;
@@ -132,6 +133,18 @@ public final class Twin {
             Twin twin = new Twin(world, cell, extent, seed, backend, Stretch.WHOLE);
             twin.rotation = rotation;
             return twin.measure(seed);
+        }
+    }
+
+    /** The totals of a cell, and its periods with two leaders as clients saw them, which the totals omit. */
+    record Detailed(SimulatedCell totals, FigureSet.TwoLeaders twoLeaders) {}
+
+    static Detailed inDetail(World world, Measured measured, Cell cell, Extent extent, List<Integer> rotation,
+            long seed) {
+        try (Backend backend = BackendFactory.simulated(Invariants::cheap, Map.of(world.name(), measured))) {
+            Twin twin = new Twin(world, cell, extent, seed, backend, Stretch.WHOLE);
+            twin.rotation = rotation;
+            return new Detailed(twin.measure(seed), FigureSet.ofTotals(twin.analysis.result()).twoLeaders());
         }
     }
 

@@ -1,5 +1,7 @@
 package dev.longhaul.results.page.chart;
 
+import java.util.Arrays;
+
 /**
  * A picture ready for a page.
  *
@@ -16,6 +18,12 @@ public record Picture(String id, String title, String alternative, String svg, b
     /** A picture of several trials. */
     public Picture(String id, String title, String alternative, String svg, boolean wide, Table data) {
         this(id, title, alternative, svg, wide, data, "");
+    }
+
+    /** Returns whether these values are worth a chart. One or two, or only zeros, read better as a sentence. */
+    public static boolean isWorthDrawing(double... values) {
+        double[] known = Arrays.stream(values).filter(value -> !Double.isNaN(value)).toArray();
+        return known.length > 2 && Arrays.stream(known).anyMatch(value -> value != 0);
     }
 
     /** The drawing as a file of its own: with its colours, for light and dark. */

@@ -28,7 +28,7 @@ public final class Theme {
     }
 
     /** The variable of a series colour, for use in CSS. */
-    static String series(int index) {
+    public static String series(int index) {
         return "var(--s" + (Math.floorMod(index, SERIES) + 1) + ")";
     }
 

@@ -9,6 +9,7 @@ import java.util.Map;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * A part of a {@link Document}: a sequence of blocks, each with an HTML and a Markdown form. All text is escaped.
@@ -168,6 +169,20 @@ public final class Section {
         }, () -> pictures.stream()
                 .map(picture -> "![" + Markdown.escape(picture.title()) + "](" + Document.file(picture) + ")\n")
                 .collect(Collectors.joining("\n")));
+    }
+
+    /** Adds parts in two columns, and returns them. */
+    public List<Section> panels(int count) {
+        List<Section> panels = Stream.generate(() -> new Section("h3")).limit(count).toList();
+        add(true, html -> {
+            html.open("div", "class", "quad");
+            for (Section panel : panels) {
+                panel.html(html.open("div"));
+                html.close("div");
+            }
+            html.close("div");
+        }, () -> panels.stream().map(Section::markdown).collect(Collectors.joining("\n")));
+        return panels;
     }
 
     /** Adds a collapsed table of data. */

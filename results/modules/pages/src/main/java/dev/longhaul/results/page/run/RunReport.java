@@ -8,6 +8,7 @@ import dev.longhaul.results.page.document.Prose;
 import dev.longhaul.results.page.section.ApplicationSection;
 import dev.longhaul.results.page.section.ApplicationText;
 import dev.longhaul.results.page.section.DataSizeSection;
+import dev.longhaul.results.page.section.DistanceSection;
 import dev.longhaul.results.page.section.KeyCharts;
 import dev.longhaul.results.page.section.ReportSections;
 import dev.longhaul.results.page.text.ChoiceNames;
@@ -41,12 +42,26 @@ public final class RunReport {
             ReportSections.addForService(page, facts);
             return page;
         }
-        new KeyCharts(facts).addTo(page);
+        addCharts(page);
         if (!ScenarioFigures.onlySchedules(facts.analysis.figures())) {
             page.section("schedules", "Schedules").table("Schedules", ScenarioSummary.table(facts));
         }
         ReportSections.addTo(page, facts, test.isEmpty());
         return page;
+    }
+
+    /** The distance charts have all of the built-in node's key figures, and only some of a product's faults. */
+    private void addCharts(Document page) {
+        boolean measured = !facts.distances().isEmpty();
+        if (measured) {
+            DistanceSection.writeWithData(page.section(DistanceSection.ID, DistanceSection.TITLE), facts);
+        }
+        if (!measured || facts.products()) {
+            new KeyCharts(facts).addTo(page);
+        }
+        if (!measured && !ScenarioFigures.onlySchedules(facts.analysis.figures())) {
+            DistanceSection.write(page.section(DistanceSection.ID, DistanceSection.TITLE), facts);
+        }
     }
 
     /** Returns the first screen as Markdown, for a pull request. */

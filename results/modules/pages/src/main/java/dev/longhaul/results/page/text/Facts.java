@@ -16,6 +16,8 @@ import dev.longhaul.results.record.Run;
 import dev.longhaul.results.record.RunHeader;
 import dev.longhaul.results.record.SystemTrait;
 import dev.longhaul.results.record.TrialKind;
+import dev.longhaul.results.verdict.DistanceCurve;
+import dev.longhaul.results.verdict.DistanceCurves;
 import dev.longhaul.results.verdict.Evaluation;
 import dev.longhaul.results.verdict.RunEvaluation;
 import dev.longhaul.results.verdict.Status;
@@ -39,6 +41,7 @@ public final class Facts {
 
     private Set<Cell> ownState;
     private Facts shared;
+    private List<DistanceCurve> distances;
 
     public Facts(Analysis analysis) {
         this.analysis = analysis;
@@ -96,6 +99,12 @@ public final class Facts {
     public RunEvaluation evaluation() {
         evaluation = evaluation == null ? analysis.evaluation() : evaluation;
         return evaluation;
+    }
+
+    /** Returns each candidate's figures over a range of distances; none if the run measured only its own. */
+    public List<DistanceCurve> distances() {
+        distances = distances == null ? DistanceCurves.of(analysis.run(), evaluation()) : distances;
+        return distances;
     }
 
     public Evaluation evaluation(CellResult configuration) {

@@ -1,0 +1,104 @@
+package dev.longhaul.chaos.trial;
+
+import dev.longhaul.chaos.input.Settings;
+import dev.longhaul.chaos.trial.TrialType.Stage;
+import dev.longhaul.regions.Distances;
+import dev.longhaul.regions.NodeRole;
+import dev.longhaul.regions.World;
+import dev.longhaul.results.record.TrialKind;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Set;
+import java.util.function.Function;
+import java.util.stream.IntStream;
+import java.util.stream.LongStream;
+
+/**
+ * The trials that measure one cluster at other distances. A partition moves the leader, so all writes come first: at
+ * each distance with the leader near the clients, and then with it far from them.
+ *
+ * @param own the trials of the cluster's own topology, whose settings list the distances
+ */
+public record DistanceTrials(Trials own) {
+
+    /** A request's index is a position in {@link #points()}. This type is in no run's list of planned trials. */
+    public static final TrialType TYPE = new TrialType(TrialKind.WRITES, Stage.DISTANCE, Set.of(), any -> 0,
+            trials -> new DistanceTrials(trials).estimate(0, Integer.MAX_VALUE),
+            request -> new DistanceTrials(request.trials()).create(request.index(), request.name()));
+
+    /**
+     * One trial.
+     *
+     * @param rtt the longest RTT between two sites, in nanoseconds
+     * @param leader the node that must lead, or {@link TrialType#ON_LEADER}
+     */
+    public record Point(long rtt, TrialKind kind, int leader) {}
+
+    /** Returns the trials in the order in which they run. */
+    public List<Point> points() {
+        List<Long> rtts = own.settings().find(Settings.DISTANCES).orElse(List.of());
+        List<Point> points = new ArrayList<>();
+        for (int leader : rtts.isEmpty() ? List.<Integer>of() : leaders(at(rtts.getLast()))) {
+            rtts.forEach(rtt -> points.add(new Point(rtt, TrialKind.WRITES, leader)));
+        }
+        for (int round = 0; round < partitions(); round++) {
+            rtts.forEach(rtt -> points.add(new Point(rtt, TrialKind.CUT_OFF, TrialType.ON_LEADER)));
+        }
+        return points;
+    }
+
+    /** A study spends its time on the verdict. */
+    private long partitions() {
+        return own.settings().has(Settings.STUDY)
+                ? 1
+                : own.settings().find(Settings.TRIALS).orElse((long) LeaderFault.DEFAULT_TRIALS);
+    }
+
+    /** Returns the leaders of the fastest and of the slowest writes, if Longhaul can choose the leader. */
+    private static List<Integer> leaders(Trials trials) {
+        if (!trials.rotatesLeader()) {
+            return List.of(TrialType.ON_LEADER);
+        }
+        World world = trials.world();
+        Function<Integer, LongStream> bounds = leader -> IntStream.range(0, world.clients().size())
+                .mapToLong(client -> world.writeBound(client, leader));
+        List<Integer> voters = world.nodesWith(NodeRole.VOTER);
+        int near = Collections.min(voters, Comparator.comparingLong(node -> bounds.apply(node).min().orElseThrow()));
+        int far = Collections.max(voters, Comparator.comparingLong(node -> bounds.apply(node).max().orElseThrow()));
+        return near == far ? List.of(near) : List.of(near, far);
+    }
+
+    /** Returns the trials at one distance. The cluster's own trials have already watched what follows a heal. */
+    public Trials at(long rtt) {
+        return new Trials(own.timeouts(), Distances.at(own.world(), rtt), own.clients(), own.workload(), own.traits(),
+                own.watches() ? own.settings().with(Settings.WATCH, 0L) : own.settings());
+    }
+
+    private Trial create(int position, String name) {
+        Point point = points().get(position);
+        Trials trials = at(point.rtt());
+        if (point.kind() == TrialKind.WRITES) {
+            return WritesTrial.brief(trials, name, point.leader());
+        }
+        return trials.fault(point.kind(), name, trials.traits().faultsServices() ? TrialType.ON_LEADER : 0);
+    }
+
+    /** Returns the expected nanoseconds of the trials from one position up to, but without, another. */
+    public long estimate(int from, int to) {
+        List<Point> points = points();
+        long sum = 0;
+        for (int position = from; position < Math.min(to, points.size()); position++) {
+            Point point = points.get(position);
+            Trials trials = at(point.rtt());
+            if (point.kind() == TrialKind.WRITES) {
+                boolean moves = position == 0 || points.get(position - 1).leader() != point.leader();
+                sum += WritesTrial.brief(trials, "", point.leader()).estimate() + (moves ? trials.move() : 0);
+            } else {
+                sum += TrialTypes.of(point.kind()).estimate(trials);
+            }
+        }
+        return sum;
+    }
+}

@@ -1,0 +1,109 @@
+package dev.longhaul.results.figure;
+
+import dev.longhaul.results.figure.run.WriteLatency;
+import dev.longhaul.results.figure.statistics.Estimate;
+import dev.longhaul.results.figure.statistics.Sample;
+import dev.longhaul.results.figure.tolerance.Forecast;
+import dev.longhaul.results.figure.tolerance.Tolerance;
+import dev.longhaul.results.figure.trial.Quiet;
+import dev.longhaul.results.record.DisturbanceKind;
+import dev.longhaul.results.record.Measurement;
+import dev.longhaul.results.record.RunHeader.WorldRecord;
+import dev.longhaul.results.record.SimulatedCell;
+import dev.longhaul.results.record.TrialKind;
+import java.util.List;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+
+/**
+ * The figures of one configuration at one distance. Times are in nanoseconds.
+ *
+ * @param rtt the longest RTT between two sites
+ * @param simulated whether it comes from a bulk simulation, and not from a run's trials
+ * @param silence the length of a leader silence that causes an election
+ * @param forecast the elections a month that the topology's disturbances would cause
+ */
+public record DistancePoint(long rtt, boolean simulated, FigureSet figures, Estimate silence, Estimate forecast,
+        FigureValue splitBrain) {
+
+    private static final double HOURS_PER_MONTH = 30 * 24;
+
+    /** Returns the point of a run's trials. */
+    public static DistancePoint measured(long rtt, FigureSet figures) {
+        // The run's own figure may come from its simulation, but a dot stands for trials.
+        List<Tolerance> tolerances = figures.tolerances().real();
+        Estimate forecast = figures.forecast().filter(one -> !tolerances.isEmpty())
+                .map(one -> one.elections(Forecast.MONTH)).orElse(Estimate.NONE);
+        return new DistancePoint(rtt, false, figures, silence(tolerances), forecast, figures.get(Figures.SPLIT_BRAIN));
+    }
+
+    private static Estimate silence(List<Tolerance> tolerances) {
+        return tolerances.stream().filter(one -> one.kind() == DisturbanceKind.SILENCE).findFirst()
+                .map(Tolerance::estimate).orElse(Estimate.NONE);
+    }
+
+    /** @param topology with the disturbances. The first release stored no distance, so there it gives that too. */
+    public static DistancePoint simulated(SimulatedCell cell, WorldRecord topology) {
+        FigureSet figures = new SweepFigures(cell).figures();
+        if (cell.distance().isEmpty()) {
+            return new DistancePoint(longestRtt(topology), true, figures, Estimate.NONE, Estimate.NONE,
+                    FigureValue.NONE);
+        }
+        SimulatedCell.Distance distance = cell.distance().get();
+        List<Tolerance> tolerances = distance.injections().stream()
+                .collect(Collectors.groupingBy(Measurement.Injection::disturbance, TreeMap::new, Collectors.toList()))
+                .entrySet().stream().map(kind -> new Tolerance(kind.getKey(), kind.getValue(), true)).toList();
+        Estimate forecast = Forecast.of(topology, tolerances, figures::writeDowntime, false)
+                .map(one -> one.elections(Forecast.MONTH)).orElse(Estimate.NONE);
+        Sample served = Sample.of(distance.splitBrain().observed().stream().mapToLong(Long::longValue),
+                distance.splitBrain().censored().stream().mapToLong(Long::longValue));
+        return new DistancePoint(distance.rtt(), true, figures, silence(tolerances), forecast,
+                distance.tested() == 0 ? FigureValue.NONE : FigureValue.of(served, distance.tested()));
+    }
+
+    /** Returns the longest RTT between two nodes, or between a client and a node. */
+    public static long longestRtt(WorldRecord topology) {
+        long clients = topology.clientLinks().stream().mapToLong(link -> link.there() + link.back()).max().orElse(0);
+        return Math.max(clients, RoundTrips.betweenNodes(topology).longest());
+    }
+
+    /** Returns the time to leader after leader partitions, or after kills too if wanted or if there are no others. */
+    public Sample timeToLeader(boolean withKills) {
+        Sample partitions = figures.get(Figures.timeToLeader(TrialKind.CUT_OFF)).times();
+        return withKills || partitions.isEmpty() ? figures.get(Figures.TIME_TO_LEADER).times() : partitions;
+    }
+
+    /** Returns whether a failover was measured, but only its clients could show it. */
+    public boolean hidesLeader() {
+        return figures.result().leaderless() && timeToLeader(true).isEmpty() && !downtime().isEmpty();
+    }
+
+    /** Returns the write downtime after leader partitions, or else after kills. */
+    public Sample downtime() {
+        Sample partitions = figures.writeDowntime(TrialKind.CUT_OFF);
+        return partitions.isEmpty() ? figures.writeDowntime(TrialKind.KILL) : partitions;
+    }
+
+    public Quiet steadyState() {
+        return figures.result().quiet();
+    }
+
+    /** Returns the elections a month without any disturbance. Trials are too short to show them. */
+    public Estimate steadyElections() {
+        return simulated && steadyState().nanos() > 0
+                ? Estimate.of(steadyState().elections(), HOURS_PER_MONTH)
+                : Estimate.NONE;
+    }
+
+    /** Returns whether the cluster had a leader for enough of its steady state to be usable. */
+    public boolean hasLeader() {
+        return steadyState().leaderlessShare() <= Quiet.LEADERLESS_LIMIT;
+    }
+
+    /** Returns the latency of the writes between the same client site and leader site as in another measurement. */
+    public Sample writes(WriteLatency route) {
+        return figures.writeLatencies().stream()
+                .filter(one -> one.client().equals(route.client()) && one.leader().equals(route.leader()))
+                .map(WriteLatency::latency).findFirst().orElse(Sample.EMPTY);
+    }
+}

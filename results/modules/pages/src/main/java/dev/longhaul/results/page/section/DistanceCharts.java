@@ -1,0 +1,281 @@
+package dev.longhaul.results.page.section;
+
+import dev.longhaul.results.figure.DistancePoint;
+import dev.longhaul.results.figure.run.WriteLatency;
+import dev.longhaul.results.figure.statistics.Estimate;
+import dev.longhaul.results.figure.statistics.Numbers;
+import dev.longhaul.results.figure.statistics.Rate;
+import dev.longhaul.results.figure.statistics.Sample;
+import dev.longhaul.results.page.chart.DistanceChart;
+import dev.longhaul.results.page.chart.DistanceChart.Break;
+import dev.longhaul.results.page.chart.DistanceChart.Key;
+import dev.longhaul.results.page.chart.DistanceChart.Mark;
+import dev.longhaul.results.page.chart.DistanceChart.Point;
+import dev.longhaul.results.page.chart.DistanceChart.Series;
+import dev.longhaul.results.page.chart.DistanceChart.Style;
+import dev.longhaul.results.page.chart.Picture;
+import dev.longhaul.results.page.chart.Table;
+import dev.longhaul.results.page.chart.Theme;
+import dev.longhaul.results.page.document.Html;
+import dev.longhaul.results.page.document.Section;
+import dev.longhaul.results.page.document.Words;
+import dev.longhaul.results.page.text.Facts;
+import dev.longhaul.results.verdict.DistanceCurve;
+import dev.longhaul.results.verdict.DistanceRule.Judged;
+import dev.longhaul.results.verdict.DistanceRule.Topic;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** The four charts against the RTT, each with a sentence. Lines are simulated, and dots are trials. */
+public final class DistanceCharts {
+
+    private static final double MILLISECOND = 1e6;
+    private static final double SECOND = 1e9;
+    /** A logarithmic axis has no zero. In milliseconds. */
+    private static final double SHORTEST = 0.1;
+
+    /** @param control whether it only shows what the protections prevent */
+    public record Candidate(String name, int color, boolean control, DistanceCurve curve) {}
+
+    /** Gives a point's value in nanoseconds or as a count; {@link Estimate#NONE} if it has none. */
+    private interface Reading {
+        Estimate of(DistanceCurve curve, DistancePoint point);
+    }
+
+    /** @param unit what one step of the axis is worth; 1 for a count */
+    private record Measure(String name, double unit, Reading reading) {
+        String text(Estimate value) {
+            return (value.beyond() ? "over " : "")
+                    + (unit == 1 ? Numbers.significant(value.value()) : Numbers.duration(value.value()));
+        }
+    }
+
+    /** @param zeros the sentence that replaces a chart of zeros */
+    private record Chart(Topic topic, String title, String axis, String zeros, List<Measure> measures) {}
+
+    /** One value of one candidate. */
+    private record Value(Candidate candidate, Measure measure, DistancePoint point, Estimate estimate) {}
+
+    private final List<Candidate> candidates;
+    private final List<Mark> marks;
+    /** Trials at other distances have only partitions, and all points of a chart must cover the same faults. */
+    private final boolean withKills;
+
+    public DistanceCharts(List<Candidate> candidates, List<Mark> marks) {
+        this.candidates = candidates;
+        this.marks = marks;
+        withKills = candidates.stream().noneMatch(one -> one.curve.isMeasured());
+    }
+
+    /**
+     * Writes the charts two by two.
+     *
+     * @param id begins the id of each chart
+     * @param brief whether the charts share one legend, and come without their data and files
+     */
+    public void write(Section section, String id, boolean brief) {
+        List<Chart> charts = List.of(elections(), timeToLeader(), splitBrain(), writeLatency());
+        section.cards(brief, this::legend);
+        List<Section> panels = section.panels(charts.size());
+        for (int index = 0; index < charts.size(); index++) {
+            Chart chart = charts.get(index);
+            write(panels.get(index), id + "-" + Facts.slug(chart.title), chart, brief);
+        }
+    }
+
+    private void legend(Html html) {
+        html.open("ul", "class", "keys");
+        for (Candidate one : candidates) {
+            html.open("li").open("i", "style", "background:" + Theme.series(one.color)).close("i").add("span", one.name)
+                    .close("li");
+        }
+        html.close("ul");
+    }
+
+    private Chart elections() {
+        if (points().anyMatch(point -> point.forecast().measured())) {
+            return new Chart(Topic.ELECTIONS, "Election frequency", "elections a month", "No election is expected",
+                    List.of(new Measure("Elections a month", 1, (curve, point) -> point.forecast())));
+        }
+        if (points().anyMatch(point -> point.silence().measured())) {
+            return new Chart(Topic.ELECTIONS, "Election frequency", "silence that causes an election, s", "",
+                    List.of(new Measure("Silence that causes an election", SECOND, (curve, point) -> point.silence())));
+        }
+        return new Chart(Topic.ELECTIONS, "Election frequency", "elections a month in steady state",
+                "No election occurred in steady state", List.of(new Measure("Elections a month", 1,
+                        (curve, point) -> point.hasLeader() ? point.steadyElections() : Estimate.NONE)));
+    }
+
+    private Chart timeToLeader() {
+        return new Chart(Topic.FAILOVER, "Time to leader", "seconds (● median, ▲ worst)", "", List.of(
+                new Measure("Median", SECOND, (curve, point) -> Estimate.of(failover(point).median())),
+                new Measure("Worst", SECOND,
+                        (curve, point) -> failover(point).n() > 1 ? longest(failover(point)) : Estimate.NONE)));
+    }
+
+    /** Where no leader is visible, only the clients show a failover. */
+    private Sample failover(DistancePoint point) {
+        return point.hidesLeader() ? point.downtime() : point.timeToLeader(withKills);
+    }
+
+    private static Chart splitBrain() {
+        return new Chart(Topic.SPLIT_BRAIN, "Split-brain", "longest time with two leaders, s",
+                "No old leader served beside its successor", List.of(new Measure("Longest", SECOND,
+                        (curve, point) -> point.splitBrain().measured() ? longest(point.splitBrain().times()) : Estimate.NONE)));
+    }
+
+    private static Estimate longest(Sample times) {
+        boolean open = times.censored().anyMatch(time -> time == times.longest());
+        return new Estimate(times.longest(), open, Double.NaN, Double.NaN, times.n());
+    }
+
+    private static Chart writeLatency() {
+        return new Chart(Topic.WRITE_LATENCY, "Write latency", "ms (● leader far, ▲ near)", "",
+                List.of(new Measure("Leader far", MILLISECOND, (curve, point) -> latency(curve, point, List::getLast)),
+                        new Measure("Leader near", MILLISECOND, (curve, point) -> latency(curve, point, List::getFirst))));
+    }
+
+    private static Estimate latency(DistanceCurve curve, DistancePoint point,
+            Function<List<WriteLatency>, WriteLatency> end) {
+        List<WriteLatency> routes = curve.elsewhere().contains(point)
+                ? point.figures().writeLatencies()
+                : curve.routes(point.simulated());
+        return routes.isEmpty() ? Estimate.NONE : Estimate.of(point.writes(end.apply(routes)).median());
+    }
+
+    private Stream<DistancePoint> points() {
+        return candidates.stream().flatMap(one -> one.curve.points().stream()).map(Judged::point);
+    }
+
+    private List<Value> values(Chart chart) {
+        List<Value> values = new ArrayList<>();
+        for (Candidate one : candidates) {
+            if (one.control && chart.topic != Topic.SPLIT_BRAIN) {
+                continue;
+            }
+            List<DistancePoint> points = new ArrayList<>(one.curve.points(false));
+            points.addAll(one.curve.elsewhere());
+            points.sort(Comparator.comparingLong(DistancePoint::rtt));
+            if (one.curve.simulates(chart.topic)) {
+                points.addAll(one.curve.points(true));
+            }
+            chart.measures.forEach(measure -> points
+                    .forEach(point -> values.add(new Value(one, measure, point, measure.reading.of(one.curve, point)))));
+        }
+        values.removeIf(value -> !value.estimate.measured());
+        return values;
+    }
+
+    private void write(Section panel, String id, Chart chart, boolean brief) {
+        List<Value> values = values(chart);
+        String breaks = new DistanceText(candidates).of(chart.topic);
+        boolean hasRange = values.stream().map(value -> value.point.rtt()).distinct().count() > 2;
+        if (!hasRange || !Picture.isWorthDrawing(values.stream().mapToDouble(one -> one.estimate.value()).toArray())) {
+            panel.heading(id, chart.title).text((inWords(chart, values) + " " + breaks).strip());
+            return;
+        }
+        String description = chart.title + " against the longest RTT between two sites. Dots are trials, with the 95%"
+                + " confidence interval where there is one. Lines are simulated. An arrow marks a lower bound, and a"
+                + " cross the RTT at which an objective breaks.";
+        String svg = drawing(chart, values, brief).draw(id, chart.title, brief ? "" : description);
+        if (brief) {
+            panel.heading(id, chart.title).cards(true, html -> html.open("div", "class", "pic").raw(svg).close("div"));
+        } else {
+            panel.chart(new Picture(id, chart.title, description, svg, false, table(chart, values)));
+        }
+        panel.text(breaks.isEmpty() ? farthest(chart, values) : breaks);
+    }
+
+    /** Gives the range of the first measure at the longest RTT that has it. */
+    private static String farthest(Chart chart, List<Value> values) {
+        Measure measure = chart.measures.getFirst();
+        List<Value> all = values.stream().filter(value -> value.measure == measure).toList();
+        long rtt = all.stream().mapToLong(value -> value.point.rtt()).max().orElseThrow();
+        List<String> there = all.stream().filter(value -> value.point.rtt() == rtt).map(Value::estimate)
+                .sorted(Comparator.comparingDouble(Estimate::value)).map(measure::text).distinct().toList();
+        return "At " + DistanceText.rtt(rtt) + " RTT, " + (chart.topic == Topic.WRITE_LATENCY
+                ? "writes to a far leader take "
+                : "it is ") + there.getFirst() + (there.size() > 1 ? " to " + there.getLast() : "") + ".";
+    }
+
+    private static String inWords(Chart chart, List<Value> values) {
+        if (values.isEmpty()) {
+            return "Not measured.";
+        }
+        if (!chart.zeros.isEmpty() && values.stream().allMatch(value -> value.estimate.value() == 0)) {
+            return chart.zeros + ", at up to "
+                    + DistanceText.rtt(values.stream().mapToLong(value -> value.point.rtt()).max().orElseThrow()) + ".";
+        }
+        Measure measure = values.getFirst().measure;
+        return measure.name + ": " + values.stream().filter(value -> value.measure == measure)
+                .map(value -> value.candidate.name + " " + measure.text(value.estimate) + " at "
+                        + DistanceText.rtt(value.point.rtt()) + (value.point.simulated() ? " (simulated)" : ""))
+                .collect(Collectors.joining("; ")) + ".";
+    }
+
+    private DistanceChart drawing(Chart chart, List<Value> values, boolean brief) {
+        List<Series> series = new ArrayList<>();
+        List<Break> breaks = new ArrayList<>();
+        List<Key> keys = new ArrayList<>();
+        for (Candidate one : candidates) {
+            List<Value> own = values.stream().filter(value -> value.candidate == one).toList();
+            boolean joined = own.stream().noneMatch(value -> value.point.simulated()) && one.curve.elsewhere().isEmpty();
+            for (Measure measure : own.stream().map(Value::measure).distinct().toList()) {
+                boolean secondary = measure != chart.measures.getFirst();
+                series.add(new Series(one.color, Style.LINE, secondary, points(own, measure, true)));
+                series.add(new Series(one.color, joined ? Style.JOINED_DOTS : Style.DOTS, secondary,
+                        points(own, measure, false)));
+            }
+            if (!one.control) {
+                one.curve.reach(chart.topic).broken()
+                        .ifPresent(broken -> breaks.add(new Break(place(broken.point()), one.color)));
+            }
+            if (!brief && !own.isEmpty()) {
+                keys.add(new Key(one.name, one.color));
+            }
+        }
+        return new DistanceChart("longest RTT, ms", chart.axis, series, marks, breaks, keys);
+    }
+
+    private static List<Point> points(List<Value> values, Measure measure, boolean simulated) {
+        return values.stream().filter(value -> value.measure == measure && value.point.simulated() == simulated)
+                .map(value -> new Point(place(value.point), value.estimate.value() / measure.unit,
+                        value.estimate.low() / measure.unit, value.estimate.high() / measure.unit,
+                        value.estimate.beyond()))
+                .toList();
+    }
+
+    private static double place(DistancePoint point) {
+        return Math.max(SHORTEST, point.rtt() / MILLISECOND);
+    }
+
+    private static Table table(Chart chart, List<Value> values) {
+        Table table = new Table("Candidate", "RTT (ms)", "Source", "Figure", "Value", "Evidence");
+        for (Value value : values) {
+            DistancePoint point = value.point;
+            table.row(value.candidate.name, Table.Cell.of(Numbers.significant(point.rtt() / MILLISECOND), point.rtt()),
+                    point.simulated() ? "simulation" : "trials", value.measure.name,
+                    Table.Cell.of(value.measure.text(value.estimate), value.estimate.value()), evidence(chart, value));
+        }
+        return table;
+    }
+
+    private static String evidence(Chart chart, Value value) {
+        DistancePoint point = value.point;
+        Rate steady = point.steadyState().elections();
+        String count = "n = " + value.estimate.n();
+        return switch (chart.topic) {
+            case ELECTIONS -> count + "; " + Numbers.count(steady.events()) + " elections in "
+                    + Numbers.duration(steady.nanos()) + " of steady state";
+            case FAILOVER -> count + (point.downtime().isEmpty()
+                    ? ""
+                    : "; longest write downtime " + Words.longest(point.downtime()));
+            case SPLIT_BRAIN -> "n = " + point.splitBrain().total();
+            case WRITE_LATENCY -> count;
+        };
+    }
+}

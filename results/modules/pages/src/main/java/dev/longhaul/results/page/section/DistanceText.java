@@ -1,0 +1,113 @@
+package dev.longhaul.results.page.section;
+
+import dev.longhaul.results.figure.DistancePoint;
+import dev.longhaul.results.figure.statistics.Numbers;
+import dev.longhaul.results.page.section.DistanceCharts.Candidate;
+import dev.longhaul.results.verdict.Criterion;
+import dev.longhaul.results.verdict.DistanceCurve;
+import dev.longhaul.results.verdict.DistanceCurve.Reach;
+import dev.longhaul.results.verdict.DistanceRule.Judged;
+import dev.longhaul.results.verdict.DistanceRule.Topic;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Set;
+
+/** Says at which RTT each candidate breaks. The controls are left out, because they are meant to. */
+public final class DistanceText {
+
+    private static final String UNTESTED = "was not measured farther";
+
+    private final List<Candidate> candidates;
+
+    public DistanceText(List<Candidate> all) {
+        candidates = all.stream().filter(one -> !one.control()).toList();
+    }
+
+    /** Returns one sentence about all objectives; empty without candidates. */
+    public String summary() {
+        List<String> reaches = candidates.stream().map(one -> reach(one.curve())).toList();
+        if (reaches.size() > 1 && Set.copyOf(reaches).size() == 1) {
+            return "Each candidate " + reaches.getFirst() + ".";
+        }
+        return sentence(candidates.stream().map(one -> one.name() + " " + reach(one.curve())).toList());
+    }
+
+    private static String reach(DistanceCurve curve) {
+        Reach reach = curve.reach();
+        if (reach.broken().isEmpty()) {
+            return isTested(curve, reach) ? "holds up to " + rtt(reach.holds().getAsLong()) : UNTESTED;
+        }
+        DistancePoint broken = reach.broken().get().point();
+        if (reach.holds().isEmpty()) {
+            return "breaks " + at(curve, broken);
+        }
+        return "breaks between " + Numbers.significant(reach.holds().getAsLong() / 1e6) + " and " + rtt(broken.rtt())
+                + source(broken);
+    }
+
+    /** Returns whether the candidate holds at some RTT, and has a point other than its own. */
+    private static boolean isTested(DistanceCurve curve, Reach reach) {
+        boolean nearer = curve.points().getFirst().point().rtt() < curve.ownRtt();
+        return reach.holds().isPresent() && (nearer || reach.holds().getAsLong() > curve.ownRtt());
+    }
+
+    private static String at(DistanceCurve curve, DistancePoint point) {
+        return (point.rtt() == curve.ownRtt() ? "already at " : "at ") + rtt(point.rtt()) + source(point);
+    }
+
+    private static String source(DistancePoint point) {
+        return point.simulated() ? " (simulated)" : "";
+    }
+
+    /** Returns one sentence about the objectives of one chart; empty if the chart has none that breaks or holds. */
+    String of(Topic topic) {
+        List<String> clauses = new ArrayList<>();
+        List<Long> holding = new ArrayList<>();
+        List<String> untested = new ArrayList<>();
+        for (Candidate one : candidates) {
+            Reach reach = one.curve().reach(topic);
+            if (reach.broken().isPresent()) {
+                Judged broken = reach.broken().get();
+                clauses.add(one.name() + " " + miss(broken.missed(topic).orElseThrow()) + " "
+                        + at(one.curve(), broken.point()));
+            } else if (isTested(one.curve(), reach)) {
+                holding.add(reach.holds().getAsLong());
+            } else {
+                untested.add(one.name());
+            }
+        }
+        // Few runs limit the latency, so it would say nothing that no objective breaks.
+        if (!holding.isEmpty() && topic != Topic.WRITE_LATENCY) {
+            clauses.add((clauses.isEmpty() ? "No objective breaks " : "no other breaks ")
+                    + (Set.copyOf(holding).size() == 1 ? "up to " + rtt(holding.getFirst()) : "at the RTTs shown"));
+        }
+        if (untested.size() == candidates.size()) {
+            return "";
+        }
+        untested.forEach(name -> clauses.add(name + " " + UNTESTED));
+        return sentence(clauses);
+    }
+
+    private static String miss(Criterion criterion) {
+        return switch (criterion) {
+            case SAFETY -> "is unsafe";
+            case KEEPS_LEADER -> "cannot keep a leader";
+            case ELECTS_LEADER -> "elects no leader";
+            case WRITES_RESUME, REGIONS_SERVED, SINGLE_POINTS -> "does not resume writes";
+            case RECOVERS, SCHEDULES -> "does not recover";
+            case RTO -> "misses the RTO";
+            case RPO -> "misses the RPO";
+            case SPURIOUS_ELECTIONS -> "has too many elections";
+            case LOAD -> "cannot carry the load";
+            default -> "misses the objective " + criterion.key();
+        };
+    }
+
+    private static String sentence(List<String> clauses) {
+        return clauses.isEmpty() ? "" : String.join("; ", clauses) + ".";
+    }
+
+    static String rtt(long nanos) {
+        return Numbers.significant(nanos / 1e6) + " ms";
+    }
+}

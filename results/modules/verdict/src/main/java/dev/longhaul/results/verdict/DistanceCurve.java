@@ -1,0 +1,96 @@
+package dev.longhaul.results.verdict;
+
+import dev.longhaul.results.figure.DistancePoint;
+import dev.longhaul.results.figure.run.WriteLatency;
+import dev.longhaul.results.record.Cell;
+import dev.longhaul.results.verdict.DistanceRule.Judged;
+import dev.longhaul.results.verdict.DistanceRule.Topic;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.function.Predicate;
+
+/**
+ * One candidate over a range of distances, and the distance at which it breaks. RTTs are in nanoseconds.
+ *
+ * @param cell the candidate in the topology that was stretched
+ * @param ownRtt the longest RTT of that topology
+ * @param points that topology's points, by rising RTT
+ * @param elsewhere its trials in the run's other topologies. Those have other shapes, so they decide nothing here.
+ */
+public record DistanceCurve(Cell cell, long ownRtt, List<Judged> points, List<DistancePoint> elsewhere) {
+
+    /**
+     * How far a candidate gets.
+     *
+     * @param holds the longest RTT at which it holds, below any at which it breaks
+     * @param broken the first point at which it misses something
+     */
+    public record Reach(OptionalLong holds, Optional<Judged> broken) {}
+
+    public DistanceCurve {
+        // A product's timers alone cannot overrule its trials. Only those are too short to show rare elections.
+        boolean product = isMeasuredProduct(cell, points);
+        points = points.stream().map(one -> product && one.point().simulated() ? one.onlyIn(Topic.ELECTIONS) : one)
+                .sorted(Comparator.comparingLong((Judged one) -> one.point().rtt())
+                        .thenComparing(one -> one.point().simulated()))
+                .toList();
+    }
+
+    private static long measuredRtts(List<Judged> points) {
+        return points.stream().filter(one -> !one.point().simulated()).count();
+    }
+
+    private static boolean isMeasuredProduct(Cell cell, List<Judged> points) {
+        return !cell.yardstick() && measuredRtts(points) > 1;
+    }
+
+    /** Returns whether a simulated line stands for the candidate. Timers do not show how a product serves. */
+    public boolean simulates(Topic topic) {
+        return topic == Topic.ELECTIONS || topic == Topic.FAILOVER || !isMeasuredProduct(cell, points);
+    }
+
+    /** Returns whether trials ran at several distances. */
+    public boolean isMeasured() {
+        return measuredRtts(points) > 1;
+    }
+
+    /** Returns how far the candidate meets all criteria. It holds only where it has survived a failover. */
+    public Reach reach() {
+        return reach(one -> !one.missed().isEmpty(), Topic.FAILOVER);
+    }
+
+    /** Returns how far the candidate meets the criteria of one chart. */
+    public Reach reach(Topic topic) {
+        return reach(one -> one.missed(topic).isPresent(), topic);
+    }
+
+    private Reach reach(Predicate<Judged> breaks, Topic evidence) {
+        Optional<Judged> broken = points.stream().filter(breaks).findFirst();
+        long limit = broken.map(one -> one.point().rtt()).orElse(Long.MAX_VALUE);
+        OptionalLong holds = points.stream().filter(one -> one.tested().contains(evidence))
+                .mapToLong(one -> one.point().rtt()).filter(rtt -> rtt < limit).max();
+        return new Reach(holds, broken);
+    }
+
+    /** Returns the simulated points, or those of trials, by rising RTT. */
+    public List<DistancePoint> points(boolean simulated) {
+        return points.stream().map(Judged::point).filter(point -> point.simulated() == simulated).toList();
+    }
+
+    /**
+     * Returns the pairs of client site and leader site with the fastest and the slowest writes. All points of a curve
+     * use the same pairs, so that a leader which could not be moved leaves a gap and not a dip.
+     */
+    public List<WriteLatency> routes(boolean simulated) {
+        List<WriteLatency> most = List.of();
+        for (DistancePoint point : points(simulated)) {
+            List<WriteLatency> routes = point.figures().writeLatencies();
+            // The own topology may have pairs that the trials at other distances leave out.
+            boolean typical = simulated || !isMeasured() || point.rtt() != ownRtt;
+            most = typical && routes.size() >= most.size() ? routes : most;
+        }
+        return most.isEmpty() ? most : List.of(most.getFirst(), most.getLast());
+    }
+}

@@ -1,0 +1,96 @@
+package dev.longhaul.results.verdict;
+
+import dev.longhaul.results.figure.DistancePoint;
+import dev.longhaul.results.figure.FigureSet;
+import dev.longhaul.results.figure.tolerance.Forecast;
+import java.util.EnumSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.SortedSet;
+import java.util.TreeSet;
+
+/** Judges a configuration at one distance, by the same criteria as in its own topology. */
+public final class DistanceRule {
+
+    /** The four charts. Each criterion belongs to one of them. */
+    public enum Topic {
+        ELECTIONS, FAILOVER, SPLIT_BRAIN, WRITE_LATENCY;
+
+        public static Topic of(Criterion criterion) {
+            return switch (criterion) {
+                case KEEPS_LEADER, STEADY_STATE, SPURIOUS_ELECTIONS -> ELECTIONS;
+                case SAFETY, RPO, REVOCATION -> SPLIT_BRAIN;
+                case WRITE_FACTOR, LOAD, BURST, THROUGHPUT, LATENCY -> WRITE_LATENCY;
+                default -> FAILOVER;
+            };
+        }
+    }
+
+    /**
+     * A point with its result.
+     *
+     * @param missed the most severe criterion first
+     * @param tested the topics for which the point has evidence. It holds in those in which it misses nothing.
+     */
+    public record Judged(DistancePoint point, List<Criterion> missed, Set<Topic> tested) {
+
+        public Optional<Criterion> missed(Topic topic) {
+            return missed.stream().filter(criterion -> Topic.of(criterion) == topic).findFirst();
+        }
+
+        Judged onlyIn(Topic topic) {
+            return new Judged(point, missed(topic).stream().toList(),
+                    tested.contains(topic) ? Set.of(topic) : Set.of());
+        }
+    }
+
+    private DistanceRule() {
+    }
+
+    /** Judges the trials at one distance. */
+    static Judged measured(DistancePoint point, Evaluation evaluation) {
+        List<Criterion> missed = evaluation.results().stream().filter(CriterionResult::missed)
+                .map(CriterionResult::criterion).toList();
+        Set<Topic> tested = tested(point);
+        // A fault that was healed before writes resumed shows nothing, unless it lasted long enough to miss the RTO.
+        if (point.downtime().censoredCount() > 0) {
+            tested.remove(Topic.FAILOVER);
+        }
+        return new Judged(point, missed, tested);
+    }
+
+    /** Judges a simulation, whose totals can miss the RTO too if the user set one. */
+    public static Judged simulated(DistancePoint point, Map<String, Long> objectives) {
+        Evaluation totals = new TuningCriteria(point.figures().result(), Objectives.of(objectives)).evaluate();
+        SortedSet<Criterion> missed = new TreeSet<>();
+        totals.results().stream().filter(CriterionResult::missed).forEach(result -> missed.add(result.criterion()));
+        long rto = objectives.getOrDefault(Goals.RTO, Long.MAX_VALUE);
+        if (FigureSet.LEADER_FAILURES.stream().anyMatch(fault -> point.figures().writeDowntime(fault).longest() > rto)) {
+            missed.add(Criterion.RTO);
+        }
+        double dailyLimit = totals.result(Criterion.SPURIOUS_ELECTIONS).orElseThrow().limit().value();
+        if (point.forecast().low() > dailyLimit * Forecast.MONTH / Forecast.DAY) {
+            missed.add(Criterion.SPURIOUS_ELECTIONS);
+        }
+        return new Judged(point, List.copyOf(missed), tested(point));
+    }
+
+    private static Set<Topic> tested(DistancePoint point) {
+        Set<Topic> tested = EnumSet.noneOf(Topic.class);
+        if (point.steadyElections().measured() || point.silence().measured()) {
+            tested.add(Topic.ELECTIONS);
+        }
+        if (!point.downtime().isEmpty() || !point.timeToLeader(true).isEmpty()) {
+            tested.add(Topic.FAILOVER);
+        }
+        if (point.splitBrain().measured()) {
+            tested.add(Topic.SPLIT_BRAIN);
+        }
+        if (!point.figures().writeLatencies().isEmpty()) {
+            tested.add(Topic.WRITE_LATENCY);
+        }
+        return tested;
+    }
+}
