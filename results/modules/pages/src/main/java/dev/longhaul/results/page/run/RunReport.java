@@ -9,6 +9,7 @@ import dev.longhaul.results.page.document.Prose;
 import dev.longhaul.results.page.section.ApplicationSection;
 import dev.longhaul.results.page.section.ApplicationText;
 import dev.longhaul.results.page.section.DataSizeSection;
+import dev.longhaul.results.page.section.DistanceSection;
 import dev.longhaul.results.page.section.KeyCharts;
 import dev.longhaul.results.page.section.ReportSections;
 import dev.longhaul.results.page.text.ChoiceNames;
@@ -47,7 +48,7 @@ public final class RunReport {
             ReportSections.addForService(page, facts);
             return page;
         }
-        new KeyCharts(facts).addTo(page);
+        addCharts(page);
         if (facts.products() && test.isEmpty()) {
             new CandidateSections(Candidates.of(facts), documented).addTo(page);
         }
@@ -56,6 +57,20 @@ public final class RunReport {
         }
         ReportSections.addTo(page, facts, test.isEmpty());
         return page;
+    }
+
+    /** The distance charts have all of the built-in node's key figures, and only some of a product's faults. */
+    private void addCharts(Document page) {
+        boolean measured = !facts.distances().isEmpty();
+        if (measured) {
+            DistanceSection.writeWithData(page.section(DistanceSection.ID, DistanceSection.TITLE), facts);
+        }
+        if (!measured || facts.products()) {
+            new KeyCharts(facts).addTo(page);
+        }
+        if (!measured && !ScenarioFigures.onlySchedules(facts.analysis.figures())) {
+            DistanceSection.write(page.section(DistanceSection.ID, DistanceSection.TITLE), facts);
+        }
     }
 
     /** Returns the first screen as Markdown, for a pull request. */
