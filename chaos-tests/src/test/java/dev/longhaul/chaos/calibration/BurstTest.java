@@ -1,6 +1,7 @@
 package dev.longhaul.chaos.calibration;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.within;
 
 import dev.longhaul.chaos.Schemas;
 import dev.longhaul.chaos.client.CpuTicks;
@@ -42,16 +43,19 @@ class BurstTest {
 
     private final Map<String, String> given = new HashMap<>(Map.of("systems", "etcd", "objective.rto", "20s"));
     private Analysis analysis;
+    private Program program = Program.NONE;
+    private Behavior behavior = Behavior.DOWN;
 
     private Evaluation run(int clients, long stall, double hostLoad) throws IOException {
         given.put("objective.burst", Integer.toString(clients));
         RunConfig config = new RunProperties(given).decision(1);
         Plan.CellPlan plan = Plan.of(config).cells().getFirst();
-        VirtualCase spec = new VirtualCase(1, new Plant(Behavior.DOWN, Plant.Symptom.ERROR, stall, 0, 0),
+        VirtualCase spec = new VirtualCase(1, new Plant(behavior, Plant.Symptom.ERROR, stall, 0, 0),
                 VirtualCase.Style.LEADER, "us-eu-ap", TrialKind.KILL, false, Workload.Kind.MIXED, 1);
         try (RunWriter writer = new RunWriter(folder.resolve("run"),
                 spec.header(plan.cell(), Map.of(TrialKind.BURST, 1), config.objectives()));
                 VirtualCluster cluster = new VirtualCluster(spec, writer::accept, _ -> {})) {
+            cluster.store().run(program);
             cluster.failAbove(TOLERATED_REQUESTS);
             cluster.trial("t1");
             TrialResult result = new BurstTrial(plan.in(spec.world()), "t1", writer::accept,
@@ -73,6 +77,29 @@ class BurstTest {
         assertThat(result.outcome()).as(result.obstacle()).isEqualTo(outcome);
         assertThat((long) result.value()).isBetween(recovery * SECOND, (recovery + 2) * SECOND);
         assertThat(Report.write(analysis, folder)).content().contains("ecovery after a burst ≤ 20");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"15, MET", "40, MISSED"})
+    void secretsFromBeforeTheBurstMustBeReadable(long seconds, Outcome outcome) throws IOException {
+        behavior = Behavior.HEALTHY;
+        program = Program.of(new Program.Episode(Program.Effect.OLD_READS_DOWN, Program.Anchor.FAULT, 1, 0, seconds * SECOND));
+
+        CriterionResult result = run(300, 0, 0.1).result(Criterion.BURST).orElseThrow();
+
+        assertThat(result.outcome()).isEqualTo(outcome);
+        assertThat((long) result.value()).isCloseTo(seconds * SECOND - BURST_LENGTH, within(2 * SECOND));
+    }
+
+    @Test
+    void aStoreThatNoLongerFindsThoseSecretsIsUnsafe() throws IOException {
+        behavior = Behavior.HEALTHY;
+        program = Program.of(new Program.Episode(Program.Effect.OLD_KEYS_ABSENT, Program.Anchor.FAULT, 1, 0,
+                40 * SECOND));
+
+        run(300, 0, 0.1);
+
+        assertThat(analysis.safety().violations()).anyMatch(violation -> violation.detail().contains("t1-reads-0"));
     }
 
     @Test

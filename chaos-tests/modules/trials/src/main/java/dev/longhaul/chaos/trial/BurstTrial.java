@@ -42,9 +42,7 @@ public record BurstTrial(Trials trials, String name, RunSink sink, Supplier<CpuT
         TrialSteps steps = TrialSteps.start(cluster, trials);
         try {
             if (steps.warm(trials.workload().withKeyPrefix(name + "-"))) {
-                steps.begin();
-                burst(cluster, steps);
-                steps.end();
+                measure(cluster, steps);
             }
             return steps.finish();
         } finally {
@@ -52,7 +50,24 @@ public record BurstTrial(Trials trials, String name, RunSink sink, Supplier<CpuT
         }
     }
 
-    private void burst(Cluster cluster, TrialSteps steps) {
+    /** The readers write their key once, when they start. So it is older than the burst, like a stored secret. */
+    private void measure(Cluster cluster, TrialSteps steps) {
+        try (Load reads = cluster.start(check(false))) {
+            if (!cluster.await(cluster.now() + trials.leaderWait(), _ -> hasWritten(reads))) {
+                steps.outcome().invalid(TrialCause.OPERATION_FAILED, "the key to read after the burst was not written");
+                return;
+            }
+            steps.begin();
+            burst(cluster, steps, reads);
+            steps.end();
+        }
+    }
+
+    private static boolean hasWritten(Load load) {
+        return load.report().clients().stream().anyMatch(client -> client.lastAcknowledgedWrite() >= 0);
+    }
+
+    private void burst(Cluster cluster, TrialSteps steps, Load reads) {
         long begun = cluster.now();
         BurstReaders readers = new BurstReaders(cluster,
                 trials.settings().find(ObjectiveSettings.BURST).orElse(0L).intValue());
@@ -63,7 +78,7 @@ public record BurstTrial(Trials trials, String name, RunSink sink, Supplier<CpuT
         workload.alongside((_, _) -> readers.stop());
 
         CpuTicks before = cpu.get();
-        Period recovery = awaitService(cluster);
+        Period recovery = awaitService(cluster, reads);
         CpuTicks spent = cpu.get().since(before);
         sink.accept(new Measurement.Burst(begun, cluster.id(), name, readers.mostOpen(), readers.served(), recovery));
         if (recovery.nanos() > trials.rto() && spent.total() > 0 && spent.busy() > LoadStep.SATURATED) {
@@ -75,12 +90,12 @@ public record BurstTrial(Trials trials, String name, RunSink sink, Supplier<CpuT
         }
     }
 
-    /** New clients do the check, because the workload may be stuck in its own queue. */
-    private Period awaitService(Cluster cluster) {
+    /** The check has clients of its own, because the workload may be stuck in its queue. */
+    private Period awaitService(Cluster cluster, Load reads) {
         long ended = cluster.now();
         long deadline = ended + trials.recoveryWait();
         cluster.activity().awaits("the service to return after the burst", deadline);
-        try (Load writes = cluster.start(check(true)); Load reads = cluster.start(check(false))) {
+        try (Load writes = cluster.start(check(true))) {
             boolean serves = cluster.await(deadline,
                     _ -> writes.everyClientAcknowledgedSince(ended) && reads.everyClientAcknowledgedSince(ended));
             return new Period(cluster.now() - ended, !serves);
