@@ -7,6 +7,7 @@ import dev.longhaul.results.record.Cell;
 import dev.longhaul.results.record.MergedParts;
 import dev.longhaul.results.record.RunHeader;
 import dev.longhaul.results.record.TrialKind;
+import dev.longhaul.results.record.TrialRecord;
 import dev.longhaul.results.safety.answer.CheckResult;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
@@ -139,7 +140,7 @@ public final class RunEvaluation {
             case UNFINISHED -> when(cause, !status.equals("complete"));
             case MISSING_SHARD -> when(cause, MergedParts.incomplete(analysis.run().header()));
             case GIVEN_UP -> first(cause, one -> one.criterion() == Criterion.TESTED);
-            case UNMEASURED_TOPOLOGY -> when(cause, !UnmeasuredTopologies.of(analysis).isEmpty());
+            case UNMEASURED_TOPOLOGY -> when(cause, !unmeasuredTopologies().isEmpty());
             case OPEN_CRITERION -> first(cause, CriterionResult::leavesRunOpen);
             case OPEN_SCHEDULE -> first(cause, one -> one.criterion() == Criterion.SCHEDULES && !one.met());
             case MISSING_TRIAL -> when(cause, ApplicationObjectives.lacksTrials(analysis.run()));
@@ -158,10 +159,32 @@ public final class RunEvaluation {
                 .findFirst().map(entry -> new Ending(cause, Optional.of(entry)));
     }
 
+    /** Returns the topologies that lack required real trials, unless all their configurations are ruled out. */
+    public List<String> unmeasuredTopologies() {
+        return UnmeasuredTopologies.of(analysis, this::isRuledOut);
+    }
+
+    /** A simulation does not replace the real trials. */
+    private boolean isRuledOut(Cell cell) {
+        Assessment assessment = assessments.get(cell);
+        return assessment != null && assessment.evaluation().deciding()
+                .filter(result -> result.missed() && !result.simulated()).isPresent();
+    }
+
     /** The suites that measure an application record no history, so they leave no check open. */
     public boolean isSafetyInconclusive() {
         return analysis.safety().answer() == CheckResult.Answer.UNKNOWN
-                && !new Applicability(analysis.run().header()).onlyMeasuresApplication();
+                && !new Applicability(analysis.run().header()).onlyMeasuresApplication()
+                && !isSafetyOpenOnlyAfterAborts();
+    }
+
+    /** Nobody reads an aborted trial's writes back. That decides nothing if its configuration is already ruled out. */
+    private boolean isSafetyOpenOnlyAfterAborts() {
+        List<Cell> open = evaluations().filter(one -> one.result(Criterion.SAFETY).orElseThrow().open())
+                .map(Evaluation::cell).toList();
+        List<Cell> aborted = analysis.run().trials().stream().filter(trial -> !trial.cause().finished())
+                .map(TrialRecord::cell).toList();
+        return !open.isEmpty() && aborted.containsAll(open) && open.stream().allMatch(this::isRuledOut);
     }
 
     private Stream<Evaluation> evaluations() {

@@ -2,6 +2,7 @@ package dev.longhaul.results.verdict;
 
 import dev.longhaul.results.figure.run.RunFigures;
 import dev.longhaul.results.figure.trial.TrialResult;
+import dev.longhaul.results.record.Cell;
 import dev.longhaul.results.record.RunHeader.PlannedCell;
 import dev.longhaul.results.record.TrialKind;
 import dev.longhaul.results.record.TrialRecord;
@@ -11,6 +12,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
 /** Finds the topologies whose required real trials were skipped or discarded. They give a run exit code 2. */
@@ -21,8 +23,12 @@ public final class UnmeasuredTopologies {
     private UnmeasuredTopologies() {
     }
 
-    /** Returns their names, in the order of the run. */
-    public static List<String> of(RunFigures analysis) {
+    /**
+     * Returns their names, in the order of the run.
+     *
+     * @param ruledOut whether a configuration has a verdict that its missing trials could not make a pass
+     */
+    static List<String> of(RunFigures analysis, Predicate<Cell> ruledOut) {
         // A user's fault command is too slow to time an election, but the clients still measure the downtime.
         List<TrialRecord> counted = analysis.trials().stream().filter(one -> one.exact()
                 || one.trial().valid() && analysis.run().header().existingCluster(one.trial().cell()))
@@ -31,7 +37,15 @@ public final class UnmeasuredTopologies {
                 .filter(planned -> !planned.trials().isEmpty()).collect(Collectors
                         .groupingBy(planned -> planned.cell().world(), LinkedHashMap::new, Collectors.toList()));
         worlds.values().removeIf(cells -> isMeasured(cells, counted));
+        Applicability plan = new Applicability(analysis.run().header());
+        worlds.values().removeIf(cells -> isDecided(cells.stream().map(PlannedCell::cell)
+                .filter(cell -> !plan.isReference(cell) && !plan.isAddedControl(cell)).toList(), ruledOut));
         return List.copyOf(worlds.keySet());
+    }
+
+    /** Even an unfinished trial can prove a miss. */
+    private static boolean isDecided(List<Cell> candidates, Predicate<Cell> ruledOut) {
+        return !candidates.isEmpty() && candidates.stream().allMatch(ruledOut);
     }
 
     /** One configuration needs every planned kind of failover. Those that plan fewer kinds are only extras. */

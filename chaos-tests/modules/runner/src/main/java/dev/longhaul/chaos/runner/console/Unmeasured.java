@@ -4,7 +4,6 @@ import dev.longhaul.results.figure.trial.TrialResult;
 import dev.longhaul.results.measure.Analysis;
 import dev.longhaul.results.page.text.UnfinishedRun;
 import dev.longhaul.results.record.SkipCause;
-import dev.longhaul.results.verdict.UnmeasuredTopologies;
 import java.util.List;
 import java.util.Optional;
 
@@ -15,7 +14,7 @@ public final class Unmeasured {
 
     /** Their names, in the order of the run. */
     public static List<String> worlds(Analysis analysis) {
-        return UnmeasuredTopologies.of(analysis.figures());
+        return analysis.evaluation().unmeasuredTopologies();
     }
 
     /** Which they are and what helps; empty if there are none. */

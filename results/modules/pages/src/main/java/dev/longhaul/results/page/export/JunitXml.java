@@ -19,7 +19,6 @@ import dev.longhaul.results.safety.answer.Violation;
 import dev.longhaul.results.verdict.Criterion;
 import dev.longhaul.results.verdict.CriterionResult;
 import dev.longhaul.results.verdict.Evaluation;
-import dev.longhaul.results.verdict.UnmeasuredTopologies;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
@@ -186,7 +185,7 @@ public final class JunitXml {
 
     /** Returns the errors that concern the whole run, and its exit code if no other case explains that. */
     private static List<Case> runErrors(Facts facts, List<Case> others) {
-        List<Case> errors = UnmeasuredTopologies.of(facts.analysis.figures()).stream()
+        List<Case> errors = facts.evaluation().unmeasuredTopologies().stream()
                 .map(name -> new Case(RUN, name, 0, "error",
                         "Not measured: " + name + ". Required trials were skipped or discarded."))
                 .toList();

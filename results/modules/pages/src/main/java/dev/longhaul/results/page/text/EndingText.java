@@ -5,7 +5,6 @@ import dev.longhaul.results.verdict.Criterion;
 import dev.longhaul.results.verdict.CriterionResult;
 import dev.longhaul.results.verdict.Ending;
 import dev.longhaul.results.verdict.RunEvaluation;
-import dev.longhaul.results.verdict.UnmeasuredTopologies;
 import java.util.Optional;
 
 /** Says why a run does not exit with 0, for the console, the pages and {@code junit.xml}. */
@@ -24,7 +23,7 @@ public final class EndingText {
             case MISSING_SHARD -> inconclusive("a part of the plan is missing");
 
             case UNMEASURED_TOPOLOGY ->
-                inconclusive(Words.list(UnmeasuredTopologies.of(facts.analysis.figures())) + " could not be measured");
+                inconclusive(Words.list(facts.evaluation().unmeasuredTopologies()) + " could not be measured");
             case OPEN_CRITERION -> inconclusive(criterion(facts, ending.entry().orElseThrow()));
             case OPEN_SCHEDULE -> ending.entry().orElseThrow().result().missed()
                     ? "the cluster did not recover from a schedule"
