@@ -40,6 +40,8 @@
     <skipUnitTests>${skipTests}</skipUnitTests>
     <!-- Tags of tests that are left out; see the profile "short". Only .ci/full runs the tag "acceptance". -->
     <leftOut>acceptance</leftOut>
+    <!-- The default of -Dwatch in integration tests. The profiles that measure set "none", and get the usual one. -->
+    <testWatchSeconds>1</testWatchSeconds>
     <!-- The profiles that measure skip the style checks, which take minutes in a new clone. -->
     <skipStyleChecks>false</skipStyleChecks>
     <checkstyle.skip>${skipStyleChecks}</checkstyle.skip>
@@ -369,8 +371,7 @@
             <forkCount>${integrationTestForks}</forkCount>
             <excludedGroups>${leftOut}</excludedGroups>
             <systemPropertyVariables>
-              <!-- The default of -Dwatch. The tests of the watch itself run in virtual time, or set it. -->
-              <longhaul.watchSeconds>1</longhaul.watchSeconds>
+              <longhaul.watchSeconds>${testWatchSeconds}</longhaul.watchSeconds>
             </systemPropertyVariables>
           </configuration>
         </plugin>

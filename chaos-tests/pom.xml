@@ -451,6 +451,7 @@
       <id>cross-region</id>
       <properties>
         <integrationTests>**/*Suite.java</integrationTests>
+        <testWatchSeconds>none</testWatchSeconds>
         <skipParallelTests>true</skipParallelTests>
         <releasePhase>none</releasePhase>
       </properties>
@@ -459,6 +460,7 @@
       <id>decision</id>
       <properties>
         <integrationTests>**/DecisionJob.java</integrationTests>
+        <testWatchSeconds>none</testWatchSeconds>
         <skipParallelTests>true</skipParallelTests>
         <releasePhase>none</releasePhase>
       </properties>
@@ -467,6 +469,7 @@
       <id>chaos</id>
       <properties>
         <integrationTests>**/ChaosJob.java</integrationTests>
+        <testWatchSeconds>none</testWatchSeconds>
         <skipParallelTests>true</skipParallelTests>
         <releasePhase>none</releasePhase>
       </properties>
@@ -475,6 +478,7 @@
       <id>sweep</id>
       <properties>
         <integrationTests>**/SweepJob.java</integrationTests>
+        <testWatchSeconds>none</testWatchSeconds>
         <skipParallelTests>true</skipParallelTests>
         <releasePhase>none</releasePhase>
       </properties>
@@ -483,6 +487,7 @@
       <id>distance</id>
       <properties>
         <integrationTests>**/DistanceJob.java</integrationTests>
+        <testWatchSeconds>none</testWatchSeconds>
         <skipParallelTests>true</skipParallelTests>
         <releasePhase>none</releasePhase>
       </properties>
