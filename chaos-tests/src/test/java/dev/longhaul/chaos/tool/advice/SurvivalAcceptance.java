@@ -13,10 +13,12 @@ import dev.longhaul.chaos.fault.Fault;
 import dev.longhaul.chaos.fault.Target;
 import dev.longhaul.chaos.product.descriptor.SystemFiles;
 import dev.longhaul.chaos.random.Streams;
-import dev.longhaul.chaos.tool.advice.FailureTrial.Result;
 import dev.longhaul.chaos.tool.advice.Survival.Latency;
 import dev.longhaul.chaos.tool.advice.Survival.Outcome;
 import dev.longhaul.chaos.tool.advice.TunedProduct.Choice;
+import dev.longhaul.chaos.trial.SiteFailureTrial;
+import dev.longhaul.chaos.trial.SiteFailureTrial.Result;
+import dev.longhaul.chaos.trial.Trials;
 import dev.longhaul.regions.World;
 import dev.longhaul.results.figure.statistics.Quantile;
 import dev.longhaul.results.figure.statistics.Sample;
@@ -119,10 +121,11 @@ class SurvivalAcceptance {
         World world = cluster.world();
         for (int attempt = 0; attempt < MOST_ATTEMPTS; attempt++) {
             history.clear();
-            FailureTrial trial = new FailureTrial(cluster, history, timers.timeouts(), failure,
-                    site -> world.clients().stream().filter(client -> !failure.sites().contains(client)).toList());
-            Optional<Result> result = trial.run(leader, watch, phases);
-            trial.heal();
+            SiteFailureTrial trial = new SiteFailureTrial(new Trials(timers.timeouts(), world, true), leader,
+                    failure.fault(world),
+                    _ -> world.clients().stream().filter(client -> !failure.sites().contains(client)).toList(), watch);
+            trial.run(cluster, new Streams(phases.nextLong())).effects().forEach(cluster::heal);
+            Optional<Result> result = trial.result(history);
             if (result.isPresent()) {
                 return result.get();
             }

@@ -10,7 +10,9 @@ import dev.longhaul.chaos.plan.Plan.CellPlan;
 import dev.longhaul.chaos.random.Streams;
 import dev.longhaul.chaos.simulator.Violation;
 import dev.longhaul.chaos.simulator.invariant.Invariants;
+import dev.longhaul.chaos.trial.Trial;
 import dev.longhaul.chaos.trial.Trials;
+import dev.longhaul.raft.ElectionTimer;
 import dev.longhaul.regions.NodeRole;
 import dev.longhaul.regions.World;
 import dev.longhaul.results.figure.run.CellAnalysis;
@@ -25,6 +27,7 @@ import dev.longhaul.results.figure.trial.Quiet;
 import dev.longhaul.results.figure.trial.TrialResult;
 import dev.longhaul.results.record.Cell;
 import dev.longhaul.results.record.FollowerTimer;
+import dev.longhaul.results.record.Run;
 import dev.longhaul.results.record.RunHeader;
 import dev.longhaul.results.record.RunHeader.PlannedCell;
 import dev.longhaul.results.record.SimulatedCell;
@@ -158,6 +161,18 @@ public final class Twin {
             SimulatedCell part = twin.measure(seed);
             // as many in vain as end it are at least half on one side of any cut
             return Optional.of(part).filter(p -> p.violations().isEmpty() && 2 * twin.mostInVain < HOPELESS);
+        }
+    }
+
+    /** Runs one trial on a new cluster of built-in nodes, and returns the lines that it recorded. */
+    public static Run record(Trials trials, ElectionTimer timer, Trial trial, Streams random) {
+        Cell cell = new Cell(trials.world().name(), trials.timeouts(), "all");
+        Extent extent = Extent.of(1, 0, trials.clients()).timedBy(timer);
+        try (Backend backend = BackendFactory.simulated(Invariants::cheap)) {
+            Twin twin = new Twin(trials.world(), cell, extent, random.seed(), backend, Stretch.WHOLE);
+            try (TwinCluster cluster = twin.open(random)) {
+                return cluster.record(TrialKind.SCHEDULE, twin.name(), trial, random, 0);
+            }
         }
     }
 

@@ -78,6 +78,11 @@ final class TwinCluster implements AutoCloseable {
      * @param cap see {@link dev.longhaul.chaos.trial.Trials#cap}
      */
     TrialResult run(TrialKind kind, String name, Trial trial, Streams random, long cap) {
+        return analysis.accept(record(kind, name, trial, random, cap));
+    }
+
+    /** Runs a trial, and returns its lines without measuring them. */
+    Run record(TrialKind kind, String name, Trial trial, Streams random, long cap) {
         cluster.trial(name);
         var result = trial.run(cluster, random);
         cluster.trial("");
@@ -86,7 +91,7 @@ final class TwinCluster implements AutoCloseable {
         events.clear();
         links.clear();
         operations.clear();
-        return analysis.accept(part);
+        return part;
     }
 
     @Override

@@ -1,20 +1,17 @@
 package dev.longhaul.chaos.tool.advice;
 
-import dev.longhaul.chaos.cluster.Backend;
-import dev.longhaul.chaos.cluster.Cluster;
-import dev.longhaul.chaos.cluster.NodeOptions;
-import dev.longhaul.chaos.cluster.open.BackendFactory;
 import dev.longhaul.chaos.random.Streams;
-import dev.longhaul.chaos.simulator.invariant.Invariants;
-import dev.longhaul.chaos.tool.advice.FailureTrial.Result;
+import dev.longhaul.chaos.runner.simulation.Twin;
 import dev.longhaul.chaos.tool.advice.Survival.Latency;
 import dev.longhaul.chaos.tool.advice.Survival.Outcome;
 import dev.longhaul.chaos.tool.advice.TunedProduct.Choice;
+import dev.longhaul.chaos.trial.SiteFailureTrial;
+import dev.longhaul.chaos.trial.SiteFailureTrial.Result;
+import dev.longhaul.chaos.trial.Trials;
 import dev.longhaul.regions.RegionPair;
 import dev.longhaul.regions.World;
 import dev.longhaul.results.figure.statistics.Quantile;
 import dev.longhaul.results.figure.statistics.Sample;
-import dev.longhaul.results.record.Operation;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
@@ -23,7 +20,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/** Simulates one failure with each set of timers, and with the leader where it matters most. */
+/** Chooses the trials of one failure: each set of timers, and the leader where it matters most. Twin runs them. */
 final class FailureSimulation {
     /**
      * What a real write takes beyond a simulated one, ns. The simulation has almost no disk or processing time, which
@@ -135,17 +132,9 @@ final class FailureSimulation {
     /** Runs one trial on a new cluster. */
     Optional<Result> trial(Choice timers, String leader, long watch, int number) {
         Streams streams = random.named(timers.words()).named(leader).named("trial " + number);
-        List<Operation> history = new ArrayList<>();
-        NodeOptions options = new NodeOptions(timers.timeouts(), "all").timedBy(timers.timer());
-        try (Backend backend = BackendFactory.simulated(Invariants::cheap)) {
-            Cluster cluster = backend.cluster(simulated, options, streams, line -> {
-                if (line instanceof Operation operation) {
-                    history.add(operation);
-                }
-            });
-            return new FailureTrial(cluster, history, timers.timeouts(), failure, this::clients).run(leader, watch,
-                    streams.named("phase").generator());
-        }
+        Trials trials = new Trials(timers.timeouts(), simulated, true).timedBy(timers.timer());
+        SiteFailureTrial trial = new SiteFailureTrial(trials, leader, failure.fault(simulated), this::clients, watch);
+        return trial.result(Twin.record(trials, timers.timer(), trial, streams).operations());
     }
 
     private static boolean interrupted(List<Result> results) {

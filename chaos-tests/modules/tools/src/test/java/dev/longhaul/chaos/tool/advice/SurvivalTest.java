@@ -1,8 +1,10 @@
 package dev.longhaul.chaos.tool.advice;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.longhaul.chaos.tool.advice.Survival.Outcome;
+import dev.longhaul.chaos.trial.SiteFailureTrial;
 import dev.longhaul.regions.CloudSites;
 import dev.longhaul.regions.RegionPair;
 import dev.longhaul.regions.World;
@@ -13,6 +15,7 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.CancellationException;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -120,13 +123,26 @@ class SurvivalTest {
         layout.sites().forEach(site -> failures.add(Failure.site(site)));
         for (Failure failure : failures) {
             for (String leader : layout.sitesWithVoters()) {
-                FailureTrial.Result result = new FailureSimulation(world, failure, world.clients(), 1)
+                SiteFailureTrial.Result result = new FailureSimulation(world, failure, world.clients(), 1)
                         .trial(ProductFamily.all().get(0).defaultChoice(), leader, 0, 0).orElseThrow();
 
                 assertThat(result.leader().isPresent()).as("%s, leader in %s", failure, leader)
                         .isEqualTo(layout.survives(failure));
                 assertThat(result.interrupted()).isEqualTo(!layout.leaders(failure).contains(leader));
             }
+        }
+    }
+
+    @Test
+    void aFailureStopsWithItsThreadLikeAnyOtherSimulation() {
+        World world = Topologies.load(directory, Topologies.THREE_AND_TWO);
+        FailureSimulation simulation = new FailureSimulation(world, Failure.site("second"), world.clients(), 1);
+        Thread.currentThread().interrupt();
+        try {
+            assertThatThrownBy(() -> simulation.trial(ProductFamily.all().get(0).defaultChoice(), "main", 0, 0))
+                    .isInstanceOf(CancellationException.class);
+        } finally {
+            Thread.interrupted();
         }
     }
 
