@@ -37,6 +37,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.OptionalInt;
 import java.util.TreeMap;
 import java.util.function.Consumer;
 import java.util.stream.IntStream;
@@ -66,7 +67,7 @@ class RequiredFaultsTest {
         Trials plain = spec.trials(PROPERTIES);
         return new Trials(plain.timeouts(), plain.world(), plain.clients(), plain.workload(),
                 new Traits(false, false, false, false, true, false, plain.traits().leaderless(),
-                        plain.traits().failover(), new Traits.Processes(instances, roles, false)),
+                        plain.traits().failover(), new Traits.Processes(instances, roles, OptionalInt.empty())),
                 plain.settings());
     }
 

@@ -8,6 +8,7 @@ import dev.longhaul.chaos.product.cluster.DescribedSystem;
 import dev.longhaul.chaos.product.descriptor.ComposeFile;
 import dev.longhaul.chaos.product.descriptor.Operation.Kind;
 import dev.longhaul.chaos.product.descriptor.Packaging;
+import dev.longhaul.chaos.product.descriptor.Procedures;
 import dev.longhaul.chaos.product.descriptor.SystemDescriptor;
 import dev.longhaul.chaos.product.descriptor.Timing;
 import dev.longhaul.chaos.workload.Mix;
@@ -24,6 +25,7 @@ import dev.longhaul.results.record.Timeouts;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.stream.Stream;
 
 /**
@@ -221,8 +223,8 @@ public record SystemChoice(Optional<DescribedSystem> described, List<Timeouts> t
         SystemDescriptor system = described.orElseThrow().descriptor();
         List<RoleRecord> roles = new ArrayList<>(
                 List.of(new RoleRecord(List.of(ServiceInstance.NODE), !system.roles().leaderless())));
-        // A placement makes the first process of its kind the primary.
-        system.procedures().placement()
+        // A placement makes the first supporting process of its kind the primary.
+        system.procedures().placement().filter(placed -> !placed.kind().equals(system.nodes().name()))
                 .ifPresent(placed -> roles.add(new RoleRecord(List.of(placed.kind() + "-1"), false)));
         system.processes().stream().skip(1).forEach(kind -> roles.add(new RoleRecord(List.of(kind.name()), false)));
         return roles;
@@ -232,8 +234,21 @@ public record SystemChoice(Optional<DescribedSystem> described, List<Timeouts> t
     public Traits traits(World placed) {
         return isOwnNode()
                 ? traits()
-                : traits().with(new Traits.Processes(instances(placed), roles(),
-                        described.orElseThrow().descriptor().procedures().placement().isPresent()));
+                : traits().with(new Traits.Processes(instances(placed), roles(), home(placed)));
+    }
+
+    /** Returns a node of the region in which the descriptor's placement puts the leader, if that applies. */
+    private OptionalInt home(World placed) {
+        SystemDescriptor system = described.orElseThrow().descriptor();
+        if (system.procedures().placement().isEmpty()) {
+            return OptionalInt.empty();
+        }
+        Procedures.Placement placement = system.procedures().placement().get();
+        List<String> regions = placement.kind().equals(system.nodes().name())
+                ? placed.nodes()
+                : instances(placed).stream().filter(one -> one.kind().equals(placement.kind()))
+                        .map(ServiceInstance::region).toList();
+        return placement.home(regions).stream().map(index -> Math.max(0, placed.nodes().indexOf(regions.get(index)))).findFirst();
     }
 
     /** What of it shapes its trials. */

@@ -3,6 +3,7 @@ package dev.longhaul.chaos.input;
 import dev.longhaul.results.record.RoleRecord;
 import dev.longhaul.results.record.ServiceInstance;
 import java.util.List;
+import java.util.OptionalInt;
 
 /**
  * What of a system shapes its trials and what they take.
@@ -21,10 +22,14 @@ public record Traits(boolean readsLocally, boolean steadiesLate, boolean isSetUp
     /**
      * What the faults of a planned product can hit.
      *
-     * @param placed whether the system puts its leader in the first region before each trial
+     * @param home a node of the region in which the system puts its leader before each trial, if it does
      */
-    public record Processes(List<ServiceInstance> instances, List<RoleRecord> roles, boolean placed) {
-        static final Processes UNKNOWN = new Processes(List.of(), List.of(), false);
+    public record Processes(List<ServiceInstance> instances, List<RoleRecord> roles, OptionalInt home) {
+        static final Processes UNKNOWN = new Processes(List.of(), List.of(), OptionalInt.empty());
+
+        public boolean placed() {
+            return home.isPresent();
+        }
     }
 
     /** Traits outside a plan, in which only the nodes are known. */

@@ -111,7 +111,7 @@ public final class RoleFaults {
             return IntStream.range(0, world.nodes().size()).boxed();
         }
         if (trials.traits().processes().placed() || trials.traits().isCutByRegion()) {
-            return Stream.of(0);
+            return Stream.of(trials.traits().processes().home().orElse(0));
         }
         long regions = voters.stream().map(world.nodes()::get).distinct().count();
         return trials.rotatesLeader() && regions <= LeaderFault.DEFAULT_TRIALS ? voters.stream() : Stream.empty();

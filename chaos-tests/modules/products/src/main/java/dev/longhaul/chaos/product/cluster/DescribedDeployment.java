@@ -72,7 +72,7 @@ public final class DescribedDeployment extends DescribedNodes {
     public void reportTo(Observer observer) {
         super.reportTo(observer);
         placement = system.procedures().placement()
-                .map(command -> new DescribedPlacement(command, names, ground, observer));
+                .flatMap(command -> DescribedPlacement.of(command, names, ground, observer));
     }
 
     @Override

@@ -9,6 +9,7 @@ import dev.longhaul.chaos.product.descriptor.Procedures;
 import dev.longhaul.chaos.product.request.ClusterNames;
 import dev.longhaul.results.record.RunEvent;
 import java.time.Duration;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.regex.Matcher;
@@ -23,17 +24,26 @@ final class DescribedPlacement implements CompanionPlacement {
     private final ClusterNames names;
     private final Ground ground;
     private final Deployment.Observer observer;
-    private final int first;
+    private final int home;
     private boolean givenUp;
 
-    DescribedPlacement(Procedures.Placement placement, ClusterNames names, Ground ground,
-            Deployment.Observer observer) {
+    private DescribedPlacement(Procedures.Placement placement, ClusterNames names, Ground ground,
+            Deployment.Observer observer, int home) {
         this.placement = placement;
         this.names = names;
         this.ground = ground;
         this.observer = observer;
-        first = IntStream.range(0, names.size()).filter(one -> names.kind(one).name().equals(placement.kind()))
-                .findFirst().orElseThrow();
+        this.home = home;
+    }
+
+    /** Returns nothing if the placement does not apply to this cluster's layout. */
+    static Optional<DescribedPlacement> of(Procedures.Placement placement, ClusterNames names, Ground ground,
+            Deployment.Observer observer) {
+        List<Integer> processes = IntStream.range(0, names.size())
+                .filter(one -> names.kind(one).name().equals(placement.kind())).boxed().toList();
+        return placement.home(processes.stream().map(ground::region).toList()).stream()
+                .mapToObj(index -> new DescribedPlacement(placement, names, ground, observer, processes.get(index)))
+                .findFirst();
     }
 
     boolean isActive() {
@@ -42,14 +52,14 @@ final class DescribedPlacement implements CompanionPlacement {
 
     @Override
     public String region() {
-        return ground.region(first);
+        return ground.region(home);
     }
 
     @Override
     public Optional<String> attempt() {
-        Map<String, String> values = names.of(first);
+        Map<String, String> values = names.of(home);
         Ran ran = ClusterFailure.whileDoing("placing " + placement.kind(),
-                () -> ground.run(first, placement.run().stream().map(word -> word.with(values)).toList(), TIMEOUT));
+                () -> ground.run(home, placement.run().stream().map(word -> word.with(values)).toList(), TIMEOUT));
         if (!ran.good()) {
             return Optional.of("the 'placement' command " + DescribedStep.told(ran, names));
         }

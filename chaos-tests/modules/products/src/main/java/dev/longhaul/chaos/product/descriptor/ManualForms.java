@@ -47,9 +47,9 @@ final class ManualForms {
 
     Optional<Procedures.Placement> placement(Fields fields) {
         return Forms.optional(fields, "placement", key -> {
-            Fields placement = fields.fields(key, "of", "run");
+            Fields placement = fields.fields(key, "of", "sharedRegion", "run");
             String kind = placement.word("of", kinds);
-            return new Procedures.Placement(kind, command(placement, kind));
+            return new Procedures.Placement(kind, Forms.yes(placement, "sharedRegion"), command(placement, kind));
         });
     }
 

@@ -1,11 +1,15 @@
 package dev.longhaul.chaos.product.descriptor;
 
 import dev.longhaul.text.yaml.Fields;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalInt;
+import java.util.Set;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
@@ -33,8 +37,29 @@ public record Procedures(Optional<Transfer> transfer, Filling filling, Optional<
      */
     public record Transfer(Optional<SetUpStep> target, SetUpStep leader, long pause) {}
 
-    /** A command for the first process of a kind. */
-    public record Placement(String kind, List<Template> run) {}
+    /**
+     * A command for one process of a kind, whose region gets the primary.
+     *
+     * @param sharedRegion whether it is only for a process that shares its region with another of its kind
+     */
+    public record Placement(String kind, boolean sharedRegion, List<Template> run) {
+        /**
+         * Returns the index of the process that runs the command; empty if the placement does not apply.
+         *
+         * @param regions of the processes of this kind
+         */
+        public OptionalInt home(List<String> regions) {
+            if (!sharedRegion) {
+                return IntStream.range(0, regions.size()).findFirst();
+            }
+            // In a single region, no placement is worse than another.
+            if (Set.copyOf(regions).size() == 1) {
+                return OptionalInt.empty();
+            }
+            return IntStream.range(0, regions.size())
+                    .filter(index -> Collections.frequency(regions, regions.get(index)) > 1).findFirst();
+        }
+    }
 
     static Procedures only(Supplier<DescribedApplication> application, Map<String, Fields> named, ClientSetup clients) {
         return new Procedures(Optional.empty(), Filling.NONE, Optional.empty(), application, named, Optional.empty(),

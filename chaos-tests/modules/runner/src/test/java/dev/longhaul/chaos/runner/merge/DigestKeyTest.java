@@ -13,6 +13,7 @@ import dev.longhaul.chaos.runner.merge.DigestKey.Match;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
@@ -131,12 +132,16 @@ class DigestKeyTest {
             Map<String, Map<String, Digest>> inputs = SystemInputs.digests(system);
 
             // These changes shape trials: the connection pool, a leader that needs no majority, and the standby's site.
-            Map<String, String> changed = Map.of("processes", "openbao-(patroni.*|postgres|replica)", "roles",
-                    "openbao-(patroni.*|postgres)|patroni.*", "lists", "openbao-patroni.*", "placement",
-                    "openbao-patroni.*");
+            Map<String, String> changed = Map.of("processes", "openbao-(patroni.*|postgres|replica)|patroni-.*",
+                    "roles", "openbao-(patroni.*|postgres)|patroni.*", "lists", "(openbao-patroni|patroni-).*",
+                    "placement", "openbao-patroni.*");
+            Map<String, Digest> parts = new HashMap<>(inputs.get("the descriptor of " + system.name()));
+            if (system.name().startsWith("patroni-")) {
+                assertThat(parts.remove("placement")).as("a new part").isNotNull();
+            }
 
             assertThat(SystemInputs.isShipped(system, inputs)).isTrue();
-            assertThat(inputs.get("the descriptor of " + system.name())).hasSize(released.size())
+            assertThat(parts).hasSize(released.size())
                     .allSatisfy((part, now) -> {
                         boolean differs = system.name().matches(changed.getOrDefault(part, ""));
                         assertThat(OURS.compare(released.path(part).asText(), DigestKey.plain(now)))
