@@ -214,6 +214,17 @@ class LoadSearchTest {
         assertThat(findings()).isEmpty();
     }
 
+    /** The check sends twice the load, so one cluster's trials need half of {@code busy}. */
+    @ParameterizedTest
+    @CsvSource({"200, 0.7, 2, 5", "200, 0.3, 4, 5", "200, 0.7, 4, 2", "200, 0.7, 16, 0.5", "50, 0.7, 4, 1"})
+    void clustersWithoutAStatedLoadAlsoLeaveRoomForEachOther(long capacity, double busy, int atOnce, double probes)
+            throws IOException {
+        hostLoad = busy;
+        clusters = atOnce;
+
+        assertThat(search(capacity).probeRate()).isEqualTo(probes);
+    }
+
     @Test
     void aGivenRateIsNeverLowered() throws IOException {
         given.put("probe.rate", "1");

@@ -151,7 +151,8 @@ final class Blocks {
     private Stream<Step> steps(TrialType type) {
         Priorities priorities = new Priorities(plan, topology);
         return IntStream.range(0, plan.count(type.kind())).map(position -> first(type) + position)
-                .mapToObj(ordinal -> step(type, ordinal).withPriority(priorities.of(type, ordinal)));
+                .mapToObj(ordinal -> step(type, ordinal, priorities.takesAnyLeader(type, ordinal) ? 0 : trials.move())
+                        .withPriority(priorities.of(type, ordinal)));
     }
 
     /** Returns the ordinal of a type's first trial. Other shards or earlier batches have the lower ones. */
@@ -159,12 +160,13 @@ final class Blocks {
         return plan.share().first().getOrDefault(type.kind(), 0);
     }
 
-    private Step step(TrialType type, int ordinal) {
+    /** @param move the nanoseconds to move the leader, if the trial needs it in one place */
+    private Step step(TrialType type, int ordinal, long move) {
         if (type.stage() == Stage.WRITE_LATENCY) {
             int leader = plan.share().whole().get(type.kind()) == 1
                     ? TrialType.ON_LEADER
                     : topology.nodesWith(NodeRole.VOTER).get(ordinal);
-            return new Step(type, leader, "", type.estimate(trials) + trials.move());
+            return new Step(type, leader, "", type.estimate(trials) + move);
         }
         if (type.stage() == Stage.ROLE_FAULT
                 || type.stage() == Stage.FAILOVER && trials.traits().faultsServices() && !hitsOnlyLeaders) {
@@ -181,7 +183,7 @@ final class Blocks {
         long estimate = switch (type.stage()) {
             case SCHEDULE -> schedules.get(ordinal % schedules.size());
             case RECOVERY -> trials.estimateRecovery(ordinal);
-            default -> type.estimate(trials) + (region.isEmpty() ? 0 : trials.move());
+            default -> type.estimate(trials) + (region.isEmpty() ? 0 : move);
         };
         boolean likely = trials.likely(type.kind(), ordinal + 1) > ordinal;
         return new Step(type, ordinal, region, likely

@@ -173,8 +173,11 @@ public record Phase(List<Block> blocks) {
 
     /** Returns the expected nanoseconds of the phase. */
     public long duration(int workers) {
-        long searches = blocks.stream().filter(block -> block.round() == 0 && block.estimate(true) > 0)
-                .mapToLong(block -> LoadSearch.estimate(block.plan().in(block.topology()))).sum();
+        List<Trials> configurations = blocks.stream().filter(block -> block.round() == 0)
+                .map(block -> block.plan().in(block.topology())).toList();
+        // The leaders move at the same time, and then the searches take turns.
+        long searches = configurations.stream().mapToLong(LoadSearch::estimateMove).max().orElse(0)
+                + configurations.stream().mapToLong(LoadSearch::estimate).sum();
         long restarts = blocks.stream().filter(block -> block.plan().cell().yardstick())
                 .flatMap(block -> block.steps().stream())
                 .filter(step -> step.estimate() > 0 && step.restartsNode())

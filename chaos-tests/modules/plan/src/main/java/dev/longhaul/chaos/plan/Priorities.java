@@ -60,6 +60,12 @@ public final class Priorities {
         };
     }
 
+    /** Returns whether a product's trial runs wherever the leader is, as its first site loss and write latency do. */
+    boolean takesAnyLeader(TrialType type, int ordinal) {
+        return hasRounds() && !plan.cell().yardstick() && ordinal == 0
+                && (type.kind() == TrialKind.REGION_LOSS || type.kind() == TrialKind.WRITES);
+    }
+
     private int ofFailover(TrialKind kind, int ordinal) {
         if (plan.cell().yardstick()) {
             return thenRepeats(VERDICT, TURN, ordinal);

@@ -46,6 +46,8 @@ public final class LoadSearch {
     private static final int KEYS = 1000;
     /** Of each region. At a higher rate, a distant client's 64 connections could be the limit. */
     private static final double MAX_STATED_RATE = 100;
+    /** A light load, the stated one, and that with two rates of probes. */
+    private static final int RAMP_ATTEMPTS = 4;
     private static final String READ_PREFIX = "load-read-";
 
     private final Cluster cluster;
@@ -53,7 +55,8 @@ public final class LoadSearch {
     private final Supplier<CpuTicks> cpu;
     private final List<Attempt> attempts = new ArrayList<>();
     private Optional<Attempt> stated = Optional.empty();
-    /** The busy share of the host's CPUs in the latest attempt; 0 if it is unknown. */
+    /** The highest rate that the cluster has sustained, and the busy share of the host's CPUs at that rate. */
+    private double sustainedRate;
     private double hostLoad;
 
     public LoadSearch(Cluster cluster, Trials trials, Supplier<CpuTicks> cpu) {
@@ -62,9 +65,26 @@ public final class LoadSearch {
         this.cpu = cpu;
     }
 
-    /** Returns the nanoseconds of a search in which the default load is sustained; 0 if there is no search. */
+    /**
+     * Returns the nanoseconds for which a search keeps the host to itself; 0 if there is no search. A Compose project
+     * can be a whole application stack, which is not expected to sustain the default load.
+     */
     public static long estimate(Trials trials) {
-        return isNeeded(trials) ? 2 * (trials.move() + FIRST_WINDOW) : 0;
+        if (!isNeeded(trials)) {
+            return 0;
+        }
+        int briefAttempts = trials.settings().has(ObjectiveSettings.LOAD) ? RAMP_ATTEMPTS : 1;
+        long windows = briefAttempts * FIRST_WINDOW;
+        if (trials.traits().faultsServices()) {
+            windows += LoadLevel.choices(trials).stream().mapToLong(LoadSearch::window).sum();
+        }
+        // Each window follows a warm-up of half its length.
+        return Trials.SECOND + windows * 3 / 2;
+    }
+
+    /** Returns the nanoseconds to move the leader before a search. Other clusters can work meanwhile. */
+    public static long estimateMove(Trials trials) {
+        return isNeeded(trials) ? trials.leaderMove() : 0;
     }
 
     /** Returns whether Longhaul may lower the load, or must check the user's. */
@@ -111,20 +131,42 @@ public final class LoadSearch {
         Optional<Long> objective = trials.settings().find(ObjectiveSettings.LOAD)
                 .filter(rate -> rate <= MAX_STATED_RATE * cluster.world().clients().size());
         LoadLevel passed = objective.map(rate -> rampUp(rate, levels)).orElseGet(() -> fromDefault(levels));
-        LoadLevel chosen = SustainedLoad.limit(attempts)
-                .map(limit -> limit.hostBusy() ? share(passed, clusters, levels) : passed)
-                .orElse(objective.isPresent() ? withRoomFor(clusters, levels) : levels.get(levels.size() - 1));
+        Optional<Attempt> limit = SustainedLoad.limit(attempts);
+        LoadLevel carried = limit.isPresent() ? passed : levels.getLast();
+        boolean keepsWorkload = stated.filter(Attempt::sustained).isPresent()
+                && limit.filter(Attempt::hostBusy).isEmpty();
+        LoadLevel chosen = withRoomFor(clusters, carried, levels, keepsWorkload);
         return new SustainedLoad(begun, cluster.id(), "", cell,
                 leader.isPresent() ? cluster.world().nodes().get(leader.getAsInt()) : "", chosen.probeRate(),
                 chosen.clientRate(), List.copyOf(attempts), stated.stream().toList());
     }
 
-    /** Keeps the user's load, but sends fewer probes if all clusters at the last attempt's load exceed the host. */
-    private LoadLevel withRoomFor(int clusters, List<LoadLevel> levels) {
-        LoadLevel usual = levels.getLast();
-        return hostLoad * clusters > 1
-                ? new LoadLevel(levels.get(Math.max(0, levels.size() - 2)).probeRate(), usual.clientRate())
-                : usual;
+    /**
+     * The search runs alone, so it must leave room for the other clusters. Returns the highest level up to
+     * {@code carried} at which all of them together do not saturate the host, or else the lowest.
+     *
+     * @param keepsWorkload whether only the probes may yield
+     */
+    private LoadLevel withRoomFor(int clusters, LoadLevel carried, List<LoadLevel> levels, boolean keepsWorkload) {
+        List<LoadLevel> choices = new ArrayList<>(keepsWorkload ? List.of() : levels);
+        if (stated.filter(Attempt::sustained).isPresent()) {
+            choices.add(new LoadLevel(light(levels).probeRate(), carried.clientRate()));
+        }
+        choices.add(carried);
+        choices.removeIf(level -> level.requestRate() > carried.requestRate());
+        choices.sort(Comparator.comparingDouble(LoadLevel::requestRate));
+        return choices.reversed().stream().filter(level -> clusters * hostLoad(level) <= LoadStep.SATURATED)
+                .findFirst().orElse(choices.getFirst());
+    }
+
+    /** Predicts the share of the host's CPUs that one cluster needs at a level; 0 if nothing was measured. */
+    private double hostLoad(LoadLevel level) {
+        double rate = level.requestRate() * cluster.world().clients().size();
+        return sustainedRate == 0 ? 0 : hostLoad * rate / sustainedRate;
+    }
+
+    private static LoadLevel light(List<LoadLevel> levels) {
+        return levels.get(Math.max(0, levels.size() - 2));
     }
 
     /** Tries the default load. Only if that fails does it work upward from the lowest level. */
@@ -144,7 +186,7 @@ public final class LoadSearch {
      */
     private LoadLevel rampUp(long rate, List<LoadLevel> levels) {
         LoadLevel usual = levels.get(levels.size() - 1);
-        LoadLevel light = levels.get(Math.max(0, levels.size() - 2));
+        LoadLevel light = light(levels);
         if (!sustains(light, FIRST_WINDOW)) {
             LoadLevel lower = fromLowest(levels);
             if (writeKeyToRead(DRAIN_RATE, MAX_DRAIN)) {
@@ -185,12 +227,6 @@ public final class LoadSearch {
                 window);
     }
 
-    /** The search runs alone. If the host's CPUs were its limit, all clusters together can have only that load. */
-    private static LoadLevel share(LoadLevel whole, int clusters, List<LoadLevel> levels) {
-        return levels.stream().filter(level -> level.requestRate() * clusters <= whole.requestRate())
-                .max(Comparator.comparingDouble(LoadLevel::requestRate)).orElse(levels.get(0));
-    }
-
     /** Returns whether a write was acknowledged within {@code limit} nanoseconds. */
     private boolean writeKeyToRead(double rate, long limit) {
         try (Load load = cluster.start(requests(rate, true, 1, READ_PREFIX))) {
@@ -205,13 +241,17 @@ public final class LoadSearch {
     private LoadLevel ascend(List<LoadLevel> levels) {
         LoadLevel passed = levels.get(0);
         for (LoadLevel level : levels) {
-            long window = (long) (MIN_REQUESTS_PER_REGION * Trials.SECOND / (HEADROOM * level.requestRate()));
-            if (!sustains(level, Math.max(MIN_WINDOW, window))) {
+            if (!sustains(level, window(level))) {
                 break;
             }
             passed = level;
         }
         return passed;
+    }
+
+    private static long window(LoadLevel level) {
+        return Math.max(MIN_WINDOW,
+                (long) (MIN_REQUESTS_PER_REGION * Trials.SECOND / (HEADROOM * level.requestRate())));
     }
 
     private double total(LoadLevel level) {
@@ -240,8 +280,13 @@ public final class LoadSearch {
             List<LoadReport> after = List.of(writes.report(), reads.report());
             CpuTicks spent = cpu.get().since(ticks);
             // Without /proc, there are no ticks.
-            hostLoad = spent.total() > 0 ? spent.busy() : 0;
-            return attempt(total, before, after, hostLoad > LoadStep.SATURATED);
+            double busy = spent.total() > 0 ? spent.busy() : 0;
+            Attempt attempt = attempt(total, before, after, busy > LoadStep.SATURATED);
+            if (attempt.sustained() && total > sustainedRate) {
+                sustainedRate = total;
+                hostLoad = busy;
+            }
+            return attempt;
         }
     }
 

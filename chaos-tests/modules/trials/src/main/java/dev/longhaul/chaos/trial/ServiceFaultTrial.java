@@ -79,18 +79,19 @@ public record ServiceFaultTrial(TrialKind kind, Function<Target, Fault> fault, T
         return new ServiceFaultTrial(TrialKind.ROLE_FAULT, fault, request.trials(), request.name(), request.index());
     }
 
-    /** The fault, the rejoin and the read-back. */
+    /** The fault, the rejoin, a Compose project's rest and the read-back. */
     static long estimate(Trials trials) {
-        return Trials.OVERHEAD + 2 * hold(trials) + trials.probing();
+        return Trials.OVERHEAD + 2 * hold(trials) + trials.rest() + trials.probing();
     }
 
     /** Returns the estimate of one trial with its watch. A fault that spares the leader usually changes nothing. */
     public static long estimate(Trials trials, TrialKind kind, int ordinal) {
         RequiredFault.Scope scope = new FaultPlan(trials).target(kind, ordinal).scope();
-        long watch = trials.watch(kind, ordinal);
-        return scope == RequiredFault.Scope.LEADER || scope == RequiredFault.Scope.REGION
-                ? estimate(trials) + watch
-                : Trials.OVERHEAD + Math.max(hold(trials), trials.probing()) + (hold(trials) + watch) * 2 / 3;
+        // The watch begins with the rest.
+        long watch = Math.max(0, trials.watch(kind, ordinal) - trials.rest());
+        boolean hitsLeader = scope == RequiredFault.Scope.LEADER || scope == RequiredFault.Scope.REGION;
+        long saved = hitsLeader ? 0 : (hold(trials) + watch) / 3;
+        return estimate(trials) + watch - saved;
     }
 
     private static long hold(Trials trials) {

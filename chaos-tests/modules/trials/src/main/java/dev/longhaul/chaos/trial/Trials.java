@@ -292,8 +292,12 @@ public record Trials(Timeouts timeouts, World world, Clients clients, Workload w
     /** Returns the mean nanoseconds to move the leader before a trial. Most trials find it in place. */
     public long move() {
         // A placement moves a database's primary back, and then waits for the leader to notice.
-        long placement = traits.processes().placed() ? 2 * settle() : 0;
-        return !rotatesLeader() ? 0 : isBuiltIn() ? longestRtt() : 2 * election() + placement;
+        return rotatesLeader() && traits.processes().placed() ? election() + settle() : leaderMove();
+    }
+
+    /** Returns the mean nanoseconds to move the leader alone. */
+    long leaderMove() {
+        return !rotatesLeader() ? 0 : isBuiltIn() ? longestRtt() : 2 * election();
     }
 
     /** Returns how many targets of a {@link FaultPlan} the trials of a kind fail in turn. */
