@@ -7,6 +7,7 @@ import com.github.dockerjava.api.command.PullImageCmd;
 import com.github.dockerjava.api.exception.NotFoundException;
 import com.github.dockerjava.api.model.ContainerConfig;
 import com.github.dockerjava.api.model.PullResponseItem;
+import dev.longhaul.results.record.ImageRecord;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -45,7 +46,16 @@ public record Images(Image node, Image toxiproxy) {
 
         /** Both, for the record of a run; empty where there is none. A substitute under a vendor's name is marked. */
         public String text() {
-            String mark = substitute && ImageSource.mayPull(name) ? ", a substitute for the official image" : "";
+            return text(substitute && ImageSource.mayPull(name));
+        }
+
+        /** The same for a product, whose substitute is marked under any name. */
+        public String productText() {
+            return text(substitute);
+        }
+
+        private String text(boolean marked) {
+            String mark = marked ? ImageRecord.MARK : "";
             return name.isEmpty() ? "" : name + " (" + id.replace("sha256:", "").substring(0, 12) + mark + ")";
         }
     }

@@ -163,6 +163,13 @@ class ImageSourceTest {
         assertEquals("nats:3 (0123456789ab)", source("nats:3").get("").text());
     }
 
+    @Test
+    void aProductsSubstituteIsMarkedUnderItsOwnNameToo() {
+        labelsOfPresent.put("longhaul/nats:2", Map.of("dev.longhaul.substitute", "true"));
+        assertEquals("longhaul/nats:2 (0123456789ab, a substitute for the official image)",
+                source("longhaul/nats:2").get("").productText());
+    }
+
     private static ImageNames links(LinkServer server) {
         return new ImageNames(Optional.empty(), Optional.empty(), Optional.empty(), Optional.of(server));
     }

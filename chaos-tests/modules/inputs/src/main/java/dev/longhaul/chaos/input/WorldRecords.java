@@ -9,6 +9,7 @@ import dev.longhaul.results.record.ExposureRecord;
 import dev.longhaul.results.record.PacketRecord;
 import dev.longhaul.results.record.RunHeader.ClientLinkRecord;
 import dev.longhaul.results.record.RunHeader.LinkRecord;
+import dev.longhaul.results.record.RunHeader.SupportLinkRecord;
 import dev.longhaul.results.record.RunHeader.WorldRecord;
 import dev.longhaul.results.record.TrialKind;
 import java.util.ArrayList;
@@ -21,6 +22,11 @@ public final class WorldRecords {
 
     /** The record of a world. */
     public static WorldRecord of(World world) {
+        return of(world, List.of());
+    }
+
+    /** @param supporting the sites that have supporting processes */
+    public static WorldRecord of(World world, List<String> supporting) {
         List<LinkRecord> links = world.nodeLinks().stream().map(link -> link(world, link)).toList();
         List<ClientLinkRecord> clients = world.clientLinks().stream()
                 .map(link -> new ClientLinkRecord(world.region(link.from()), link.to().index(), world.delay(link),
@@ -31,7 +37,20 @@ public final class WorldRecords {
                 packets(world), world.exposure().disturbances().stream().map(WorldRecords::series).toList(),
                 world.exposure().failures().stream().map(WorldRecords::rate).toList(),
                 world.exposure().observed().stream().map(count -> new ExposureRecord.Observed(count.elections(),
-                        count.period(), count.timeouts(), count.minimum(), count.system(), count.source())).toList());
+                        count.period(), count.timeouts(), count.minimum(), count.system(), count.source())).toList(),
+                supportLinks(world, supporting));
+    }
+
+    private static List<SupportLinkRecord> supportLinks(World world, List<String> supporting) {
+        List<String> further = supporting.stream().distinct().filter(site -> !world.nodes().contains(site)).toList();
+        if (further.isEmpty()) {
+            return List.of();
+        }
+        World whole = world.with(further);
+        return whole.nodeLinks().stream()
+                .map(link -> new SupportLinkRecord(whole.region(link.from()), whole.region(link.to()),
+                        whole.delay(link), whole.loss(link)))
+                .filter(link -> further.contains(link.from()) || further.contains(link.to())).distinct().toList();
     }
 
     private static ExposureRecord.Series series(Exposure.Series series) {

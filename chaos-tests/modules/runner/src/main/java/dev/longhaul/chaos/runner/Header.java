@@ -19,6 +19,7 @@ import dev.longhaul.results.page.document.Words;
 import dev.longhaul.results.page.text.ImitatedTimers;
 import dev.longhaul.results.page.text.LinkNotes;
 import dev.longhaul.results.record.Cell;
+import dev.longhaul.results.record.CompanionRecord;
 import dev.longhaul.results.record.EngineFacts;
 import dev.longhaul.results.record.HarnessFailure;
 import dev.longhaul.results.record.MergedParts;
@@ -73,7 +74,12 @@ public final class Header {
         config.find(Settings.SHARD).ifPresent(shard -> machine.put(MergedParts.HOST, Machine.host()));
         this.startedAt = DateTimeFormatter.ISO_OFFSET_DATE_TIME.format(started.atZone(ZoneId.of("UTC")));
         this.worlds = plan.worlds().stream().map(WorldPlan::world)
-                .map(backend.description().existingCluster() ? WorldRecords::withoutLinks : WorldRecords::of).toList();
+                .map(backend.description().existingCluster() ? WorldRecords::withoutLinks : this::withLinks).toList();
+    }
+
+    private WorldRecord withLinks(World world) {
+        return WorldRecords.of(world, systems.stream().flatMap(system -> system.companions().stream())
+                .filter(one -> one.world().equals(world.name())).map(CompanionRecord::region).toList());
     }
 
     /** From now on it speaks of the earlier trials, too. */

@@ -105,7 +105,7 @@ public final class RunSystems {
         config.operatorSteps().forEach(step -> step.text(Action.IMAGE).ifPresent(image -> pull(config, step, image)));
     }
 
-    private static List<CompanionRecord> companions(SystemChoice system, List<World> worlds) {
+    static List<CompanionRecord> companions(SystemChoice system, List<World> worlds) {
         return system.described().stream().flatMap(product -> worlds.stream().map(system::place)
                 .flatMap(world -> product.beside(world).stream()
                         .map(one -> new CompanionRecord(world.name(), one.kind(), one.region()))))
@@ -164,7 +164,7 @@ public final class RunSystems {
                 : of.containers().stream().flatMap(kind -> image(of, kind).stream()).toList();
         used.addAll(images);
         others.put(of.name(), new DescribedSystem(of, images.stream().map(Image::name).toList()));
-        records.add(record(system, images.stream().map(Image::text).distinct().collect(Collectors.joining(", ")),
+        records.add(record(system, images.stream().map(Image::productText).distinct().collect(Collectors.joining(", ")),
                 backend.links(system.isOwnNode()), chosen).withSysctls(setsSysctls ? of.file() : "", of.sysctls())
                 .withServices(of.packaging().services()));
     }

@@ -175,7 +175,8 @@ public final class OlderLines {
 
     /** A topology's roles, packet effects and exposure are written only where it has some. */
     private static void optionalLists(JsonNode world) {
-        for (String key : List.of("non_voters", "witnesses", "packets", "disturbances", "failures", "observed")) {
+        for (String key : List.of("non_voters", "witnesses", "packets", "disturbances", "failures", "observed",
+                "support_links")) {
             if (world instanceof ObjectNode older && !older.has(key)) {
                 older.putArray(key);
             }

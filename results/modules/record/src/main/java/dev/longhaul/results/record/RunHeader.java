@@ -174,7 +174,8 @@ public record RunHeader(int format, String id, String startedAt, String command,
     public boolean sameProduct(Cell a, Cell b) {
         return Cell.withoutFill(a.system()).equals(Cell.withoutFill(b.system()))
                 || system(a).filter(one -> !one.image().isEmpty()).flatMap(one -> system(b)
-                        .filter(other -> other.image().equals(one.image()) && other.shipped().equals(one.shipped())))
+                        .filter(other -> ImageRecord.of(other).equals(ImageRecord.of(one))
+                                && other.shipped().equals(one.shipped())))
                         .isPresent();
     }
 
@@ -281,6 +282,7 @@ public record RunHeader(int format, String id, String startedAt, String command,
      * @param disturbances how often the sites are disturbed
      * @param failures how often the leader fails
      * @param observed the elections of the user's own cluster; at most one entry
+     * @param supportLinks every directed link of a site that has supporting processes, but no node
      */
     public record WorldRecord(String name, String title, List<String> nodes, List<String> clients,
             List<LinkRecord> links,
@@ -290,14 +292,19 @@ public record RunHeader(int format, String id, String startedAt, String command,
             @JsonInclude(JsonInclude.Include.NON_EMPTY) List<PacketRecord> packets,
             @JsonInclude(JsonInclude.Include.NON_EMPTY) List<ExposureRecord.Series> disturbances,
             @JsonInclude(JsonInclude.Include.NON_EMPTY) List<ExposureRecord.FailureRate> failures,
-            @JsonInclude(JsonInclude.Include.NON_EMPTY) List<ExposureRecord.Observed> observed) {
+            @JsonInclude(JsonInclude.Include.NON_EMPTY) List<ExposureRecord.Observed> observed,
+            @JsonInclude(JsonInclude.Include.NON_EMPTY) List<SupportLinkRecord> supportLinks) {
 
         /** A topology that does not need packet links. */
         public WorldRecord(String name, String title, List<String> nodes, List<String> clients, List<LinkRecord> links,
                 List<ClientLinkRecord> clientLinks, Map<String, String> sources, List<Integer> nonVoters,
                 List<Integer> witnesses) {
             this(name, title, nodes, clients, links, clientLinks, sources, nonVoters, witnesses, List.of(), List.of(),
-                    List.of(), List.of());
+                    List.of(), List.of(), List.of());
+        }
+
+        public Optional<SupportLinkRecord> supportLink(String from, String to) {
+            return supportLinks.stream().filter(link -> link.from().equals(from) && link.to().equals(to)).findFirst();
         }
 
         /** Returns the name without that of a deployment that places its own nodes. */
@@ -309,7 +316,7 @@ public record RunHeader(int format, String id, String startedAt, String command,
         public WorldRecord exposedTo(List<ExposureRecord.Series> series, List<ExposureRecord.FailureRate> rates) {
             return new WorldRecord(name, title, nodes, clients, links, clientLinks, sources, nonVoters, witnesses,
                     packets, series,
-                    rates, List.of());
+                    rates, List.of(), supportLinks);
         }
 
         /** Returns this topology with the whole exposure of another. */
@@ -321,7 +328,7 @@ public record RunHeader(int format, String id, String startedAt, String command,
         public WorldRecord exposedTo(List<ExposureRecord.Series> series, List<ExposureRecord.FailureRate> rates,
                 List<ExposureRecord.Observed> counts) {
             return new WorldRecord(name, title, nodes, clients, links, clientLinks, sources, nonVoters, witnesses,
-                    packets, series, rates, counts);
+                    packets, series, rates, counts, supportLinks);
         }
 
         /** Whether a node counts toward a quorum. */
@@ -356,6 +363,9 @@ public record RunHeader(int format, String id, String startedAt, String command,
     public record LinkRecord(int from, int to, long delay, long jitter, double episodesPerHour, long episodeLength,
             double episodeFactor, @JsonInclude(JsonInclude.Include.NON_DEFAULT) double loss,
             @JsonInclude(JsonInclude.Include.NON_DEFAULT) long episodeAdded) {}
+
+    /** A directed link between two sites: its one-way delay in ns, and the share of packets lost. */
+    public record SupportLinkRecord(String from, String to, long delay, double loss) {}
 
     /** A client's way to a node, there and back: delays in ns, and shares of packets lost. */
     public record ClientLinkRecord(String client, int node, long there, long back,

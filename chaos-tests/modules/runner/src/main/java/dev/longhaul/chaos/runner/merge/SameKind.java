@@ -4,6 +4,7 @@ import dev.longhaul.chaos.product.descriptor.EarlierText;
 import dev.longhaul.results.record.Cell;
 import dev.longhaul.results.record.EarlierVariant;
 import dev.longhaul.results.record.EngineFacts;
+import dev.longhaul.results.record.ImageRecord;
 import dev.longhaul.results.record.LinkKind;
 import dev.longhaul.results.record.Origin;
 import dev.longhaul.results.record.RunHeader;
@@ -28,7 +29,7 @@ public final class SameKind {
     static final List<Map.Entry<String, Function<SystemRecord, Object>>> SYSTEM = List.of(
             Map.entry("kind", system -> EarlierText.title(reworded(system.title()))),
             Map.entry("version", SystemRecord::version),
-            Map.entry("image", SystemRecord::image),
+            Map.entry("image", system -> system.image().replace(ImageRecord.MARK, "")),
             Map.entry("sysctl setting", system -> system.sysctls().isEmpty() ? "default" : system.sysctls()),
             Map.entry("network", system -> reworded(system.links())),
             // Releases stored the built-in node's default for imitated timers.

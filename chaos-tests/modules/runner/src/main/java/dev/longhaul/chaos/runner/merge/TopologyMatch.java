@@ -45,7 +45,11 @@ record TopologyMatch(WorldRecord old, WorldRecord now) {
                 .anyMatch(was -> was.client().equals(link.client()) && same(was.node(), link.node())
                         && !alike(was, link)))
                 .map(link -> "the latency of the clients in " + link.client());
-        return Stream.concat(links, clients).findFirst()
+        Stream<String> supporting = now.supportLinks().stream()
+                .filter(link -> old.supportLink(link.from(), link.to())
+                        .filter(was -> !close(was.delay(), link.delay()) || was.loss() != link.loss()).isPresent())
+                .map(link -> "the link from " + link.from() + " to " + link.to());
+        return Stream.of(links, clients, supporting).flatMap(differences -> differences).findFirst()
                 .or(() -> Optional.of("an MTU or packet effect")
                         .filter(any -> !packets(old, now).equals(packets(now, old))));
     }

@@ -1,6 +1,6 @@
 package dev.longhaul.results.page.run;
 
-import dev.longhaul.results.figure.SiteRtts;
+import dev.longhaul.results.figure.SiteLink;
 import dev.longhaul.results.figure.statistics.Numbers;
 import dev.longhaul.results.page.document.Grid;
 import dev.longhaul.results.page.document.Prose;
@@ -16,6 +16,7 @@ import dev.longhaul.results.page.text.LinkNotes;
 import dev.longhaul.results.page.text.OriginNotes;
 import dev.longhaul.results.page.text.RunNotes;
 import dev.longhaul.results.record.Builds;
+import dev.longhaul.results.record.ImageRecord;
 import dev.longhaul.results.record.LinkKind;
 import dev.longhaul.results.record.Origin;
 import dev.longhaul.results.record.RunHeader;
@@ -111,7 +112,7 @@ record RecordScope(Facts facts, RecordInputs inputs) {
         if (!keys.isEmpty()) {
             section.grid(digests);
         }
-        Grid worlds = Grid.plain("Topology", "Nodes", "Clients", "Configured RTTs").styled("topologies");
+        Grid worlds = Grid.plain("Topology", "Nodes", "Clients", "Configured RTT and packet loss").styled("topologies");
         run.worlds().forEach(world -> worlds.row(topology(world)));
         section.grid(worlds);
         OriginNotes.addTable(section, facts);
@@ -137,7 +138,9 @@ record RecordScope(Facts facts, RecordInputs inputs) {
         Value name = existing
                 ? Value.of(system.title())
                 : Value.of(new ChoiceNames(run).of(system)).note(system.title());
-        Value images = Value.of(system.image().isEmpty() ? NOT_RECORDED : system.image())
+        Value images = Value.of(system.image().isEmpty()
+                ? NOT_RECORDED
+                : ImageRecord.of(system).stream().map(ImageRecord::text).collect(Collectors.joining("\n")))
                 .note(system.image().isEmpty() || IMAGE_ID.matcher(system.image()).find() ? "" : "ID not recorded");
         Value configuration;
         if (existing || !system.services().isEmpty()) {
@@ -161,24 +164,25 @@ record RecordScope(Facts facts, RecordInputs inputs) {
                 configuration.note(pairs(system.sysctls())));
     }
 
-    private static List<Value> topology(WorldRecord world) {
-        SiteRtts rtts = new SiteRtts(world);
-        List<String> sites = rtts.sites();
-        List<String> pairs = new ArrayList<>();
-        for (int a = 0; a < sites.size(); a++) {
-            for (String other : sites.subList(a + 1, sites.size())) {
-                double rtt = rtts.between(sites.get(a), other);
-                if (Double.isFinite(rtt)) {
-                    pairs.add(sites.get(a) + " to " + other + ": " + Numbers.duration(rtt));
-                }
-            }
-        }
+    private List<Value> topology(WorldRecord world) {
+        List<String> pairs = SiteLink.of(facts.header(), world).stream().map(RecordScope::link).toList();
         String nodes = world.nodesWithRoles().stream()
                 .collect(Collectors.groupingBy(site -> site, LinkedHashMap::new, Collectors.counting())).entrySet()
                 .stream().map(site -> site.getValue() + " in " + site.getKey()).collect(Collectors.joining("\n"));
         return List.of(Value.of(world.name()).note(world.title()), Value.of(nodes),
                 Value.of(String.join("\n", world.clients())),
                 Value.of(pairs.isEmpty() ? "–" : String.join("\n", pairs)));
+    }
+
+    private static String link(SiteLink link) {
+        String sites = link.from() + " to " + link.to() + ": ";
+        if (!link.isRecorded()) {
+            return sites + NOT_RECORDED;
+        }
+        return sites + Numbers.duration(link.rtt()) + ", "
+                + (link.roundTripLoss() == 0
+                        ? "no loss"
+                        : Numbers.significant(100 * link.roundTripLoss()) + "% loss per round trip");
     }
 
     void evidence(Section section) {
