@@ -50,7 +50,8 @@ class BackendDescriptionTest {
                 "Compose started &lt;i&gt;each&lt;/i&gt; service.", "Volumes are &lt;i&gt;copies&lt;/i&gt;.",
                 "All nodes shared one host");
         assertFalse(report.contains("delaying the bytes of each TCP stream"), "the backend has no proxy");
-        DecisionPageTest.assertHas(new ReportParts(files.get(PageFiles.DECISION)).text(), "emulated on one host",
+        DecisionPageTest.assertHas(new ReportParts(files.get(PageFiles.DECISION)).text(), "emulated on one host");
+        DecisionPageTest.assertHas(new ReportParts(files.get(PageFiles.RECORD)).text(),
                 "The trials ran as &lt;i&gt;Compose&lt;/i&gt; services.");
         DecisionPageTest.assertHas(comparison, "compose and processes runs");
         assertTrue(files.get("summary.csv").contains(",compose,"));

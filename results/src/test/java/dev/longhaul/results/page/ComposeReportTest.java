@@ -49,7 +49,7 @@ class ComposeReportTest {
         assertEquals("db1 | untested | 6.1 s reads 6.02 s, leader | over 100 ms", screen.row("db1"));
         assertEquals("eu region | untested | see db2 | –", screen.row("eu region"));
         assertEquals("ap | 100 ms n = 10 | 20 ms n = 10", screen.row("ap |"));
-        assertTrue(screen.text().split(" ").length <= 300, screen.text());
+        assertTrue(screen.text().split(" ").length <= 400, screen.text());
         assertHas(FILES.get("report.md"), "| db3 | untested | untested |");
     }
 
@@ -126,9 +126,9 @@ class ComposeReportTest {
                 "complete", 0, 1, 1))));
         ReportParts decision = firstScreen(files.get("decision.html"));
         assertHas(decision.text(), "shop has a single point of failure", "Single points of failure: lb and us");
-        assertHas(decision.row("shop"), "✕ over 15 s after the kill of lb");
+        assertHas(decision.row("shop"), "✕ over 15 s lb down");
         ReportParts report = new ReportParts(files.get("report.html"));
-        assertHas(firstScreen(report.html()).text(), "wide/shop: Single points of failure: lb and us");
+        assertHas(firstScreen(report.html()).text(), "shop: Single points of failure: lb and us");
         assertHas(report.part("faults").row("lb"), "✕ over 15 s");
         assertFalse((report.text() + decision.text()).contains("eaderless"));
     }

@@ -175,7 +175,7 @@ class DataSizeReportTest {
         String svg = files.get("pictures/data-size-chart.svg");
         assertHas(svg, ">store<", ">other<", "Data size (log scale)", ">1 GB<", "a lower bound", "at 100 Mbit/s",
                 "stroke-dasharray");
-        assertHas(new ReportParts(files.get(PageFiles.DECISION)).part("data-size").text(),
+        assertHas(new ReportParts(files.get(PageFiles.REPORT)).part("data-size").text(),
                 "store (fill 1000MB) 1 GB 5 s 1 over 300 s");
     }
 

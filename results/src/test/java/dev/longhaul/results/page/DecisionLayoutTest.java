@@ -16,19 +16,18 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The first screen of the decision page in a browser. */
+/** The decision page in a browser. */
 @Tag("long")
 class DecisionLayoutTest {
     /** A browser's window cannot be as narrow as a phone, so each page gets a frame. */
     private static final String PROBLEMS = """
             onload = () => document.title = Array.from(document.querySelectorAll('iframe'), frame => {
-              const page = frame.contentDocument, bottom = page.querySelector('header').getBoundingClientRect().bottom;
-              const wide = [...page.querySelectorAll('html, header .scroll, header td')]
+              const page = frame.contentDocument;
+                const bottom = page.querySelector('.summary').getBoundingClientRect().bottom;
+              const wide = [...page.querySelectorAll('html, .scroll, td')]
                 .filter(one => one.scrollWidth > one.clientWidth + 1).map(one => one.tagName + ' overflows');
-              const cut = [...page.querySelectorAll('.cards g text')].filter(text => text.getBBox().width
-                > text.parentNode.querySelector('rect').getBBox().width).map(text => text.textContent + ' is cut');
               const tall = frame.width > 1000 && bottom > frame.height ? ['ends at ' + bottom] : [];
-              return [...wide, ...cut, ...tall].join(', ') || 'fits';
+              return [...wide, ...tall].join(', ') || 'fits';
             }).join('; ');
             """;
     @TempDir
@@ -56,9 +55,11 @@ class DecisionLayoutTest {
     }
 
     @Test
-    void tenProductsFitOnePrintedPage() throws Exception {
-        String page = page(DecisionPageTest.products("wide", 10).run());
+    void eachSideOfFiveCandidatesPrintsOnOneSheet() throws Exception {
+        String page = page(FourSidesTest.fiveCandidates());
 
-        assertEquals(2, browser.sheets(page.replaceFirst("(?s)<nav.*</main>", "<p>The next page</p></main>")));
+        // The run has no distances, which would fill the fourth sheet.
+        assertEquals(3, browser.sheets(page));
+        assertEquals(1, browser.sheets(page.replaceFirst("(?s)<nav.*</main>", "</main>")));
     }
 }

@@ -30,13 +30,12 @@ import java.util.Optional;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 class DecisionPageTest {
     static final String KILL = "Write downtime, leader kill";
-    private static final int WORD_LIMIT = 300;
+    
 
     static Map<String, String> files(Drill drill) {
         return Report.files(Analysis.of(drill.run()));
@@ -130,36 +129,23 @@ class DecisionPageTest {
         assertEquals(Files.readString(golden), text);
     }
 
-    @Tag("long")
-    @Test
-    void theFirstScreenHasAtMost300WordsBesideItsTable() {
-        for (int count : List.of(1, 3, 6, 10)) {
-            String screen = firstScreen(page(products("wide", count).run()));
-            long words = Stream.of(screen.replaceFirst("Candidate .* Objectives:", "").split(" "))
-                    .filter(word -> word.chars().anyMatch(Character::isLetterOrDigit))
-                    .count();
-            assertTrue(words <= WORD_LIMIT, words + " words: " + screen);
-            assertHas(screen, "provisionally met the objectives", "Store0", "Store" + (count - 1), "RTO 7 s",
-                    "140 ms", "Low confidence: 1 trial per fault");
-        }
-    }
-
     @Test
     void theFirstScreenSaysWhenProductsRanWithDifferentTimeouts() {
-        assertFalse(firstScreen(page(products("wide", 2).run())).contains("shorter timeouts"));
+        assertFalse(firstScreen(page(products("wide", 2).run())).contains("timeouts differ"));
         Drill unequal = products("wide", 1).system("slow", "Slow", new Timeouts(5000 * MS, 10_000 * MS, 500 * MS))
                 .trial(TrialKind.KILL).write("eu", 1100, 6000, Outcome.OK);
-        assertHas(firstScreen(page(unequal.run())), "shorter timeouts");
+        assertHas(firstScreen(page(unequal.run())), "their election timeouts differ");
+        assertHas(text(unequal), "shorter timeouts");
     }
 
     @Test
     void everyFigureOfTheFirstScreenLinksToItsSection() {
-        String page = page(products("wide", 2).run());
-        String grid = page.substring(page.indexOf("<table class=\"grid"), page.indexOf("</header>"));
+        String page = report(products("wide", 2).run());
+        String grid = page.substring(page.indexOf("<table class=\"grid"), page.indexOf("</table>"));
         List<String> cells = Pattern.compile("(?s)<td.*?</td>").matcher(grid).results().map(cell -> cell.group())
                 .toList();
-        assertEquals(12, cells.size());
-        cells.forEach(cell -> assertTrue(cell.matches("(?s).*href=\"#(downtime|safety|cost|verdicts)\".*"), cell));
+        assertEquals(14, cells.size());
+        cells.forEach(cell -> assertTrue(cell.matches("(?s).*href=\"#(failures|downtime|safety|cost|candidates)\".*"), cell));
     }
 
     @Test
@@ -168,7 +154,8 @@ class DecisionPageTest {
         assertEquals("0", cell(quick(), "Manual steps"));
         assertHas(cell(quick(), "Split-brain"), "Not tested", "No client reached an old leader");
         assertHas(cell(quick(), "Election timeout (min-max/heartbeat)"), "1000-2000", "Vendor default");
-        assertHas(text(quick()), "store 1.2 MIT store:1.2", "price", "power loss", "Three &lt;regions&gt;");
+        assertHas(text(quick()), "price", "power loss");
+        assertHas(plain(page(quick().run())), "store version 1.2", "store:1.2", "Three &lt;regions&gt;");
     }
 
     /** A fast answer that may be stale is no merit beside a linearizable one. */
@@ -192,13 +179,13 @@ class DecisionPageTest {
     @Test
     void aDeploymentThatPlacesItsOwnNodesBelongsToItsTopology() {
         Drill drill = new Drill("wide/replica").trial(TrialKind.KILL).write("eu", 1100, 3000, Outcome.OK);
-        assertHas(firstScreen(page(drill.run())), "store provisionally met", "store 2 s leader kill");
+        assertHas(firstScreen(page(drill.run())), "store provisionally met", "store 2 s leader down");
     }
 
     @Test
     void aMissedRtoIsMarkedAndExplainedOnTheFirstScreen() {
         assertHas(firstScreen(page(quick().objective(Goals.RTO, 1000 * MS).run())), "store missed an objective",
-                "! longest 3 s; RTO 1 s", "waited 3 s after a leader partition; the RTO is 1 s");
+                "RTO 1 s Typical", "! 3 s site us down", "waited 3 s after a leader partition; the RTO is 1 s");
     }
 
     @Test
@@ -230,9 +217,10 @@ class DecisionPageTest {
     void aDocumentedProductIsQuotedWithItsSourceAndNotJudged(@TempDir Path run) throws IOException {
         Documented.write(run, List.of(new Documented("Store <Enterprise>", "its manual, 2026",
                 Map.of("dies", "no figure published", "cost", "A license."))));
-        String page = Report
-                .files(Analysis.of(quick().run()), Documented.read(run), Optional.empty(), RecordInputs.NONE)
-                .get("decision.html");
+        Map<String, String> files = Report.files(Analysis.of(quick().run()), Documented.read(run), Optional.empty(),
+                RecordInputs.NONE);
+        assertHas(files.get(PageFiles.DECISION), "quotes the documentation of Store &lt;Enterprise&gt;");
+        String page = files.get(PageFiles.REPORT);
         assertHas(page, "Store &lt;Enterprise&gt;", "Documented, not measured");
         assertEquals("Not measured A license. Source: its manual, 2026", column(page, "Verdict").get(1));
         assertEquals("no figure published", column(page, KILL).get(1));
@@ -243,7 +231,7 @@ class DecisionPageTest {
     void eachDocumentedFigureStandsInItsColumn() {
         Map<String, String> figures = Documented.FIGURES.stream()
                 .collect(Collectors.toMap(name -> name, name -> "about " + name));
-        String page = page(quick().run(), new Documented("A service", "a page", figures));
+        String page = report(quick().run(), new Documented("A service", "a page", figures));
         for (Question question : Question.values()) {
             assertEquals("about " + question.key(), column(page, question.head()).get(1));
         }

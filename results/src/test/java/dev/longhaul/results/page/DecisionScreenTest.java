@@ -3,11 +3,11 @@ package dev.longhaul.results.page;
 import static dev.longhaul.results.page.DecisionPageTest.assertHas;
 import static dev.longhaul.results.page.DecisionPageTest.firstScreen;
 import static dev.longhaul.results.page.DecisionPageTest.page;
+import static dev.longhaul.results.page.DecisionPageTest.report;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 
 import dev.longhaul.results.figure.Drill;
-import dev.longhaul.results.measure.Analysis;
 import dev.longhaul.results.record.CompanionRecord;
 import dev.longhaul.results.record.DisturbanceKind;
 import dev.longhaul.results.record.ExposureRecord;
@@ -104,7 +104,7 @@ class DecisionScreenTest {
 
     @Test
     void theLoadIsStatedAfterAToleranceSearch() {
-        assertHas(firstScreen(page(searched(configured(List.of(), List.of())))), "requests a second.");
+        assertHas(firstScreen(page(searched(configured(List.of(), List.of())))), "Tested load", "0.22/s");
     }
 
     @Test
@@ -117,23 +117,23 @@ class DecisionScreenTest {
                                 new Attempt(10, 60, 30, false, List.of()))))
                 .toList();
 
-        assertHas(firstScreen(page(run.withMeasurements(search))), "had to lower the load to about ",
-                " a second for database.");
-        assertFalse(firstScreen(page(run)).contains("lower the load"));
+        assertHas(new ReportParts(page(run.withMeasurements(search))).row("database"), "/s could not carry more");
+        assertFalse(firstScreen(page(run)).contains("could not carry"));
     }
 
     @Test
     void theAdviceIsInTheProductsTermsWithItsConditionAndItsGaps() {
-        String page = page(configured(List.of(), List.of()));
-
+        Run run = configured(List.of(), List.of());
+        String page = page(run);
         assertHas(page, "<h1>Run OpenBao on Raft in three regions, with default timeouts.",
-                "on &lt;PostgreSQL&gt;", "<desc id=\"layout-1-d\">us: 1 node; eu: 1 node, postgres; ap: 1 node",
-                "<pre>longhaul decision -Ddeployments=all -Dadd=");
+                "1 node, postgres in eu");
         assertHas(firstScreen(page), "Only stretched provisionally met the tested objectives without relying on short",
-                "Cost A leader kill stops writes for about", "Alternative tuned would save about 4 s in each failover,"
-                        + " but its short timeouts risk more spurious elections.",
                 "tuned: Saves about 4 s in each failover, but its short timeouts are unproven",
                 "Low confidence: 3 trials", "Not tested Region loss, leader partition,", "'longhaul record'");
+        assertHas(report(run), "on &lt;PostgreSQL&gt;", "us: 1 node; eu: 1 node, postgres; ap: 1 node",
+                "<pre>longhaul decision -Ddeployments=all -Dadd=");
+        assertHas(firstScreen(report(run)),
+                "tuned would save about 4 s in each failover, but its short timeouts risk more spurious elections.");
         Stream.of("Undecided", "-D", "far-copy", "1000-2000", "timeouts differ")
                 .forEach(jargon -> assertFalse(firstScreen(page).contains(jargon), jargon));
     }
@@ -145,8 +145,8 @@ class DecisionScreenTest {
             tested(drill.system(name, "One OpenBao cluster across all regions, with default timeouts"), 1000);
         }
 
-        assertHas(page(drill.run()), "<b>a, b, c, d, e</b> <small>OpenBao on Raft in three regions</small>");
-        assertFalse(page(tested(drill.system("f", "etcd"), 1000).run()).contains("e, f</b> <small>OpenBao"));
+        assertHas(report(drill.run()), "<b>a, b, c, d, e</b> <small>OpenBao on Raft in three regions</small>");
+        assertFalse(report(tested(drill.system("f", "etcd"), 1000).run()).contains("e, f</b> <small>OpenBao"));
     }
 
     @Test
@@ -154,7 +154,9 @@ class DecisionScreenTest {
         Drill drill = new Drill().system("db", "Store in two regions, with a standby and a witness")
                 .sysctls(Map.of("tcp_retries2", "5"));
 
-        assertHas(page(tested(drill, 1000).run()), "with a standby and a witness (tcp_retries2=5)");
+        Run run = tested(drill, 1000).run();
+        assertHas(report(run), "with a standby and a witness (tcp_retries2=5)");
+        assertHas(page(run), "<code>tcp_retries2=5</code>");
     }
 
     @Test
@@ -162,20 +164,20 @@ class DecisionScreenTest {
         String page = page(deployments().run());
 
         assertHas(new ReportParts(page).row("database"),
-                "database | 2.1 s leader kill, n = 3; no figure for leader partition ! longest 8.02 s; RTO 7 s");
+                "database | ! 8.02 s leader down, n = 3 | 2.1 s leader kill, n = 3; no figure for leader");
         assertHas(firstScreen(page), "stretched: Write downtime is 4 s longer", "database: Clients waited 8.02 s after",
-                "far-replica: 1 acknowledged write was lost", "database: What is the longest downtime",
+                "far-replica: 1 acknowledged write was lost");
+        assertHas(firstScreen(report(deployments().run())), "database: What is the longest downtime",
                 "far-replica: Which setup keeps every acknowledged write?");
     }
 
     @Test
-    void aMeasuredToleranceGivesTheSeventhColumnAndTheBreakEvenPoint() {
-        String page = page(searched(configured(List.of(), List.of())));
-
-        assertEquals(7, new ReportParts(page).row("tuned").split(" \\| ").length);
-        assertHas(firstScreen(page), "until an election",
-                "but its short timeouts pay off only if you have fewer than");
-        assertHas(page, "tuned is better than stretched if silences of");
+    void aMeasuredToleranceGivesARiskAndTheBreakEvenPoint() {
+        Run run = searched(configured(List.of(), List.of()));
+        String page = page(run);
+        assertHas(firstScreen(page), "Network interruptions of over 1.9 s can cause elections.");
+        assertHas(report(run), "but its short timeouts pay off only if you have fewer than",
+                "tuned is better than stretched if silences of");
         assertFalse(firstScreen(page).contains("network silences"), firstScreen(page));
     }
 
@@ -183,22 +185,21 @@ class DecisionScreenTest {
     void theKeyDefinesOnlyTheTermsOfTheFirstScreen() {
         String screen = firstScreen(page(searched(configured(List.of(), List.of()))));
 
-        assertHas(screen, "RTO: longest acceptable downtime.", "Silence: a brief network outage.", "Provisional: too");
+        assertHas(screen, "RTO: longest acceptable downtime.", "Provisional: too");
         assertFalse(screen.contains("Heal:"), screen);
         assertFalse(firstScreen(page(deployments().objective(Goals.RTO, 500 * MS).run())).contains("Provisional:"));
     }
 
     @Test
     void theLoadBalancersDelayIsACondition() {
-        assertHas(firstScreen(page(deployments().run())), "Clients find the leader at once; a load balancer’s health");
-        String report = Report.files(Analysis.of(deployments().run())).get("report.html");
-        assertHas(report.substring(0, report.indexOf("</header>")), "a load balancer’s health");
+        assertHas(firstScreen(page(deployments().run())), "A load balancer’s health checks would lengthen");
+        assertHas(report(deployments().run()), "Clients find the leader at once; a load balancer’s health");
     }
 
     @Test
     void machinesIncludeTheDatabase() {
         String page = page(configured(List.of(), List.of()));
-        ReportParts cost = new ReportParts(page.substring(page.indexOf("id=\"cost\"")));
+        ReportParts cost = new ReportParts(page);
         assertHas(cost.row("tuned"), "| 4 |");
         assertHas(cost.row("stretched"), "| 3 |");
     }
@@ -219,7 +220,8 @@ class DecisionScreenTest {
     void aLeaderlessCandidateLacksNoTolerance() {
         Run run = searched(tested(deployments().system("peers", "peers").leaderless(), 3000).run());
 
-        assertHas(new ReportParts(page(run)).row("peers"), "Leaderless");
+        assertHas(report(run), "Leaderless");
+        assertFalse(firstScreen(page(run)).contains("network silences"), firstScreen(page(run)));
     }
 
     @Test
@@ -244,7 +246,7 @@ class DecisionScreenTest {
                 List.of(new ExposureRecord.FailureRate(TrialKind.KILL, 2, false, "assumed")));
 
         assertHas(firstScreen(page(searched(noisy))), "Run OpenBao on Raft in three regions, with default timeouts.",
-                "Expected elections", "tuned: Expected write downtime is");
+                "a year", "tuned: Expected write downtime is");
     }
 
     @Test
@@ -310,7 +312,7 @@ class DecisionScreenTest {
 
     @Test
     void anOlderRunShowsTheCompanionsOfAShippedSystem() throws IOException {
-        assertHas(firstScreen(page(RunReader.read(Path.of("src/test/resources/stored-runs/lost-writes")))),
+        assertHas(page(RunReader.read(Path.of("src/test/resources/stored-runs/lost-writes"))),
                 "1 node, etcd");
     }
 }

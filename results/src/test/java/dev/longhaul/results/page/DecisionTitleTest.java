@@ -108,8 +108,9 @@ class DecisionTitleTest {
     void anObjectiveThatWasNotObservedForLongEnoughDoesNotCountAsMet() {
         Drill drill = tried(new Drill(), "etcd", "etcd, a key-value store", 3200);
         assertHas(title(drill), "etcd provisionally met the objectives");
-        assertHas(title(drill.trial(TrialKind.REGION_LOSS).write("eu", 1100, 9900, Outcome.UNKNOWN)),
-                "etcd provisionally met the tested objectives", "2.2 s");
+        drill.trial(TrialKind.REGION_LOSS).write("eu", 1100, 9900, Outcome.UNKNOWN);
+        assertEquals(List.of(Status.UNKNOWN), statuses(drill));
+        assertHas(firstScreen(page(drill.run())), "Not enough data to recommend", "RTO 60 s (default) undecided");
     }
 
     @Test
@@ -139,10 +140,10 @@ class DecisionTitleTest {
 
     @Test
     void theBuiltInNodeIsAReferenceAndComesLast() {
-        String page = page(three().run(), new Documented("A cloud", "its manual", Map.of("dies", "unknown")));
+        String page = DecisionPageTest.report(three().run(), new Documented("A cloud", "its manual", Map.of("dies", "unknown")));
         assertEquals(List.of("2.2 s", "8 s", "unknown", "500 ms"),
                 column(page, KILL).stream().map(cell -> cell.replaceFirst(" n = .*", "")).toList());
         assertHas(page, "Built-in Raft node", "not a product");
-        assertFalse(firstScreen(page).contains("Built-in"), firstScreen(page));
+        assertHas(new ReportParts(page).rows().get(2), "Built-in Raft node", "not a product");
     }
 }

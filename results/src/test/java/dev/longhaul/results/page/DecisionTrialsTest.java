@@ -193,7 +193,7 @@ class DecisionTrialsTest {
             drill.write("eu", 1200 + i, 3200 + i, Outcome.UNKNOWN);
         }
         assertHas(cell(drill, "Write latency"), "Over 2 s", "6 of 10 writes failed or timed out");
-        assertHas(DecisionPageTest.text(drill), "up to 60% of writes failed");
+        assertHas(firstScreen(page(drill.run())), "up to 60% of writes failed");
         assertHas(DecisionPageTest.files(drill).get("report.html"), "up to 60% of writes failed");
     }
 }

@@ -12,6 +12,7 @@ import dev.longhaul.results.record.FailedTest;
 import dev.longhaul.results.record.Operation;
 import dev.longhaul.results.record.Run;
 import dev.longhaul.results.record.TrialKind;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -19,7 +20,7 @@ import org.junit.jupiter.api.Test;
 
 /** The first screen of {@code report.html} for each kind of run. */
 class FirstScreenTest {
-    private static final int WORD_LIMIT = 315;
+    private static final int WORD_LIMIT = 200;
 
     private static String screen(Run run) {
         return screen(run, Optional.empty());
@@ -27,14 +28,16 @@ class FirstScreenTest {
 
     /** Returns the text up to the end of the navigation bar, without collapsed parts. */
     private static String screen(Run run, Optional<FailedTest> test) {
-        String page = new RunReport(new Facts(Analysis.of(run)), test).page().html();
+        String page = new RunReport(new Facts(Analysis.of(run)), test, List.of()).page().html();
         return page.substring(page.indexOf("<main>"), Math.max(page.indexOf("</nav>"), page.indexOf("</header>")))
                 .replaceAll("(?s)<details.*?</details>", "").replaceAll("<[^>]*>", " ")
                 .replaceAll("[\\s\u00a0]+", " ").strip();
     }
 
+    /** The table has a row for each configuration, so its words do not count. */
     private static void assertShort(String screen) {
-        long words = Stream.of(screen.split(" ")).filter(word -> word.chars().anyMatch(Character::isLetterOrDigit))
+        long words = Stream.of(screen.replaceFirst("Verdict .* (Recommended|pass) ", "").split(" "))
+                .filter(word -> word.chars().anyMatch(Character::isLetterOrDigit))
                 .count();
         assertTrue(words <= WORD_LIMIT, words + " words: " + screen);
     }
@@ -53,11 +56,11 @@ class FirstScreenTest {
     }
 
     @Test
-    void aMissingWriteLatencyIsTakenFromOtherTimeoutsAndLabeled() {
-        String screen = screen(Runs.ended("complete", 0,
+    void aWriteLatencyStandsOnlyInTheRowThatMeasuredIt() {
+        ReportParts page = ReportParts.of(Runs.ended("complete", 0,
                 trial -> trial.kind() != TrialKind.WRITES || !trial.cell().timeouts().label().equals("800-1200")));
-        assertTrue(screen.contains("Use 800-1200 ms") && screen.contains("with 150-300 ms timeouts"), screen);
-        assertFalse(screen(Runs.WHOLE).contains("with 150-300 ms timeouts"));
+        assertEquals("", page.row("800-1200 ms |").split("\\|")[3].strip());
+        assertTrue(page.row("150-300 ms |").split("\\|")[3].contains(" ms n = "));
     }
 
     @Test
@@ -88,7 +91,7 @@ class FirstScreenTest {
     void aLeaderlessSystemHasNoColumnsAboutLeaders() {
         String screen = screen(new Drill().system("store", "Store").leaderless().trial(TrialKind.KILL)
                 .write("eu", 1100, 1500, Operation.Outcome.OK).run());
-        assertTrue(screen.contains("after node kill"), screen);
+        assertTrue(screen.contains("node kill, n = 1"), screen);
         assertFalse(screen.contains("Time to leader") || screen.contains("Split-brain"), screen);
     }
 
@@ -117,8 +120,8 @@ class FirstScreenTest {
     void theReportOfAFailedTestGivesNoVerdictOfItsOwn() {
         Facts facts = new Facts(Analysis.of(new Drill().trial(TrialKind.SCHEDULE)
                 .write("eu", 1100, 1200, Operation.Outcome.OK).readBack("eu", 1300, 1310).run()));
-        assertTrue(new RunReport(facts, Optional.empty()).page().html().contains("Provisional pass"));
-        assertFalse(new RunReport(facts, Optional.of(new FailedTest("A.b", "AssertionError"))).page().html()
+        assertTrue(new RunReport(facts, Optional.empty(), List.of()).page().html().contains("Provisional pass"));
+        assertFalse(new RunReport(facts, Optional.of(new FailedTest("A.b", "AssertionError")), List.of()).page().html()
                 .contains("Provisional pass"));
     }
 

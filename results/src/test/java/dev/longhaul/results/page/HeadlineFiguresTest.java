@@ -41,7 +41,7 @@ class HeadlineFiguresTest {
     private static final Pattern FIGURE = Pattern.compile("data-figure=\"(\\S+) ([^\"]+)\">([^<]*)<");
 
     @ParameterizedTest
-    @CsvSource({"timeouts, time-to-leader write-downtime-kill write-latency split-brain",
+    @CsvSource({"timeouts, time-to-leader write-downtime-failover write-downtime-kill write-latency split-brain",
             "products, time-to-leader write-downtime-kill write-latency split-brain lost-writes",
             "lost-writes, write-downtime-cut_off lost-writes"})
     void everyPageAndFileAgreesWithTheRawFiles(String name, String shown) throws IOException {
@@ -62,7 +62,9 @@ class HeadlineFiguresTest {
             checkCsv(raw, csvRow(files.get("summary.csv"), row));
         }
         Set<String> checked = new HashSet<>();
-        files.forEach((file, text) -> FIGURE.matcher(text).results().forEach(figure -> {
+        // ReadLatencyTest checks that figure against a known answer.
+        files.forEach((file, text) -> FIGURE.matcher(text).results()
+                .filter(figure -> !figure.group(1).equals("read-latency")).forEach(figure -> {
             checkPage(byLabel.get(figure.group(2)), figure.group(1), figure.group(3), file + ": " + figure.group());
             checked.add(figure.group(1));
         }));
@@ -74,6 +76,8 @@ class HeadlineFiguresTest {
     private static void checkPage(Configuration raw, String figure, String text, String where) {
         double expected = switch (figure) {
             case "time-to-leader" -> median(raw.timeToLeader("kill", "cut_off"));
+            case "write-downtime-failover" -> median(new Values(Stream.of("kill", "cut_off")
+                    .flatMap(kind -> raw.downtimes(kind, true).stream()).flatMap(one -> one.all().stream()).toList()));
             case "write-latency" -> worstMedian(raw.writeLatencies());
             case "split-brain" -> raw.splitBrain().low();
             case "spurious-elections" -> raw.elections().exact();
@@ -81,7 +85,7 @@ class HeadlineFiguresTest {
             default ->
                 worstMedian(raw.downtimes(figure.replaceFirst("\\w+-downtime-", ""), figure.startsWith("write")));
         };
-        Matcher number = Pattern.compile("(?:\\S |Until the heal \\(over )?(?:None|([\\d,.]+)(?:\u00a0(ms|s))?)\\)?")
+        Matcher number = Pattern.compile("(?:\\S |over |Until the heal \\(over )?(?:None|([\\d,.]+)(?:\u00a0(ms|s))?)\\)?")
                 .matcher(text);
         assertTrue(number.matches(), where);
         double unit = number.group(2) == null ? 1 : number.group(2).equals("s") ? 1000 * MILLISECOND : MILLISECOND;

@@ -25,7 +25,7 @@ class HtmlReportTest {
     private static final String PAGE = page(Analysis.of(Runs.WHOLE));
 
     private static String page(Analysis analysis) {
-        return new RunReport(new Facts(analysis), Optional.empty()).page().html();
+        return new RunReport(new Facts(analysis), Optional.empty(), List.of()).page().html();
     }
 
     @Test
@@ -92,7 +92,7 @@ class HtmlReportTest {
     void titleIsTheAnswerAndFiguresCarryTheirN() {
         assertTrue(PAGE.contains("<h1>Use 800-1200\u00a0ms election timeouts</h1>"));
         ReportParts top = new ReportParts(PAGE.substring(0, PAGE.indexOf("</header>")));
-        assertTrue(top.row("us-eu-ap").matches("[^|]*\\| [\\d.]+ m?s n = \\d+.*"), top.row("us-eu-ap"));
+        assertTrue(top.row("800-1200 ms").matches("[^|]*\\| [\\d.]+ m?s n = \\d+.*"), top.row("800-1200 ms"));
         assertFalse(top.text().contains("✓ Pass"), "real trials alone give only a provisional pass");
     }
 

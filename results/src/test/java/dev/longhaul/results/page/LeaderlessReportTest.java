@@ -32,7 +32,7 @@ class LeaderlessReportTest {
         String text = DecisionPageTest.text(LeaderlessTest.drill());
         DecisionPageTest.assertHas(DecisionPageTest.cell(LeaderlessTest.drill(), "Write downtime, node kill"),
                 "3 s n = 2", "Read downtime: 2.9 s", "worst target: node 1");
-        DecisionPageTest.assertHas(text, "3 s after a node kill");
+        DecisionPageTest.assertHas(DecisionPageTest.plain(FILES.get("decision.html")), "3 s after a node kill");
         assertEquals("0", DecisionPageTest.cell(LeaderlessTest.drill(), "Manual steps"));
         DecisionPageTest.assertHas(DecisionPageTest.cell(LeaderlessTest.drill(), "Split-brain"), "Leaderless");
         assertFalse(text.contains("never saw") || text.contains("descriptor") || text.contains("leader kill"), text);
@@ -41,7 +41,7 @@ class LeaderlessReportTest {
     @Test
     void theReportShowsDowntimeAndNothingAboutLeaders() {
         ReportParts page = new ReportParts(FILES.get("report.html"));
-        assertEquals(List.of("faults", "downtime", "safety", "method"), page.found("<section id=\"([^\"]*)\""));
+        assertEquals(List.of("distance", "candidates", "failures", "faults", "downtime", "safety", "method"), page.found("<section id=\"([^\"]*)\""));
         String downtime = page.part("downtime").visible().rows().get(0);
         assertTrue(downtime.endsWith("| 3 s n = 2 · node 1 in eu, worst of 3 · reads 2.9 s"), downtime);
         List<String> regions = page.part("downtime-by-region").rows();

@@ -55,7 +55,7 @@ class ProductSettingsTest {
                 .flatMap(world -> analysis.best(world, "store").stream()).findFirst().orElseThrow();
         String words = "--election-timeout=" + best.timeouts().min() / 1_000_000;
 
-        assertTrue(DecisionPageTest.page(analysis.run()).contains("Set <code>" + words + "</code>"));
+        assertTrue(DecisionPageTest.report(analysis.run()).contains("Set <code>" + words + "</code>"));
     }
 
     @Tag("long")

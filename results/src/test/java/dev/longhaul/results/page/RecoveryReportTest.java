@@ -66,12 +66,12 @@ class RecoveryReportTest {
         for (String page : List.of(PageFiles.REPORT, PageFiles.DECISION)) {
             assertHas(firstScreen(files.get(page)), "store needs 29 s to serve a region again after a 30 s partition",
                     "Recovery of service", "29 s n = 3", "29.5 s n = 3", "30 s partition, worst of 2 lengths");
-            ReportParts section = new ReportParts(files.get(page)).part("recovery");
-            assertHas(section.visible().rows().toString(), "store | 10 s partition | 3 | 4 s | 5 s | 4.5 s | 5.5 s",
-                    "store | 30 s partition | 3 | 29 s | 31 s | 29.5 s | 31.5 s");
-            assertEquals("Recovery of redundancy", section.title("recovery-redundancy-0"));
             assertFalse(files.get(page).contains(PROXY));
         }
+        ReportParts section = new ReportParts(files.get(PageFiles.REPORT)).part("recovery");
+        assertHas(section.visible().rows().toString(), "store | 10 s partition | 3 | 4 s | 5 s | 4.5 s | 5.5 s",
+                "store | 30 s partition | 3 | 29 s | 31 s | 29.5 s | 31.5 s");
+        assertEquals("Recovery of redundancy", section.title("recovery-redundancy-0"));
         assertHas(files.get("report.md"), "29 s (n = 3; 30 s partition, worst of 2 lengths)");
         assertHas(new ReportParts(files.get(PageFiles.REPORT)).part("kernel").rows().toString(),
                 "store | kernel version | 6.1.0", "store | tcp_retries2 | 15");
@@ -99,7 +99,7 @@ class RecoveryReportTest {
     void anUnfinishedRecoveryIsALowerBound() {
         Map<String, String> files = DecisionPageTest.files(partitions(new Drill(), 60, 2000, -90_000, -90_000));
         assertHas(firstScreen(files.get(PageFiles.REPORT)), "over 90 s n = 3, 2 timed out");
-        assertHas(firstScreen(files.get(PageFiles.DECISION)), "Over 90 s n = 3, 2 timed out");
+        assertHas(firstScreen(files.get(PageFiles.DECISION)), "over 90 s n = 3, 2 timed out");
         assertHas(files.get("pictures/recovery-service-0.svg"), "a lower bound");
         assertHas(files.get("summary.csv"), ",60000,3,2,,90000,");
     }
@@ -135,7 +135,7 @@ class RecoveryReportTest {
             assertHas(firstScreen(files.get(page)), "provisionally met",
                     ". Slow recovery: store needed up to 31.5 s after a 30 s partition was healed");
         }
-        assertHas(new ReportParts(files.get(PageFiles.DECISION)).part("verdicts").text(),
+        assertHas(new ReportParts(files.get(PageFiles.REPORT)).part("candidates").text(),
                 "No trial missed an objective. Recovery took up to 31.5 s");
         assertHas(Report.headline(Analysis.of(partitions(passing(), 30, 1000, 1000, -90_000).run())),
                 "needed over 90 s");

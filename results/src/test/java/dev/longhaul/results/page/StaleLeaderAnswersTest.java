@@ -26,7 +26,7 @@ class StaleLeaderAnswersTest {
         Map<String, String> files = files(partition().write("eu", 1500, 3100, Outcome.OK)
                 .write("eu", 2400, 3100, Outcome.REFUSED).read("eu", 2500, 3100, Outcome.OK)
                 .readLocally("eu", 2400, 2402).readLocally("eu", 2600, 2602).readLocally("eu", 2800, 2802));
-        DecisionPageTest.assertHas(DecisionPageTest.plain(files.get("decision.html")),
+        DecisionPageTest.assertHas(DecisionPageTest.plain(files.get("report.html")),
                 "The old leader served 2 local reads");
         JsonNode window = window(files);
         assertEquals(2, window.get("acknowledged").asInt());

@@ -13,6 +13,7 @@ import dev.longhaul.results.record.RunReader;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -25,14 +26,18 @@ class StoredPagesTest {
         return Analysis.of(RunReader.read(Path.of("src/test/resources/stored-runs", name)));
     }
 
-    private String decisionPage(String name) throws IOException {
+    private String pages(String name) throws IOException {
         Report.write(stored(name), folder);
-        return Files.readString(folder.resolve(PageFiles.DECISION)).replaceAll("<[^>]*>", "");
+        StringBuilder text = new StringBuilder();
+        for (String page : List.of(PageFiles.DECISION, PageFiles.RECORD, PageFiles.REPORT)) {
+            text.append(Files.readString(folder.resolve(page)).replaceAll("<[^>]*>", ""));
+        }
+        return text.toString();
     }
 
     @Test
     void aScenarioNeitherDeniesItsPartitionNorAdvisesAPropertyThatItRefuses() throws IOException {
-        String page = decisionPage("scenario");
+        String page = pages("scenario");
         assertFalse(page.contains("write downtime after a partition"), page);
         assertFalse(page.contains("-Dadd"), page);
         assertTrue(page.contains("outside a schedule"), page);
@@ -40,7 +45,7 @@ class StoredPagesTest {
 
     @Test
     void theRecordExplainsAnUndecidedObjectiveAndItsCountOfDiscardedTrials() throws IOException {
-        String page = decisionPage("compose");
+        String page = pages("compose");
         assertTrue(page.matches("(?s).*RPO 0\\W*Undecided\\W*Only 2 of 6 faults were tested.*"), page);
         assertTrue(page.contains("3 invalid") && page.contains("1 trial for this reason"), page);
     }

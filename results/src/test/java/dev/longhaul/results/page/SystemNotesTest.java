@@ -26,7 +26,7 @@ class SystemNotesTest {
     private final long fault = run.faults().get(0).inEffect();
 
     private static RunReport report(Run shown) {
-        return new RunReport(new Facts(Analysis.of(shown)), Optional.empty());
+        return new RunReport(new Facts(Analysis.of(shown)), Optional.empty(), List.of());
     }
 
     @Test

@@ -207,10 +207,9 @@ class TestRecordTest {
         RecordInputs.NONE.with(Optional.of("A <b>B</b>"), Optional.of(Baseline.of(facts(kills(strict(), 3000)))))
                 .write(run);
         Report.write(Analysis.of(kills(strict(), 500, 500, 500).run()), run);
-        for (String page : List.of(PageFiles.RECORD, PageFiles.DECISION)) {
-            assertHas(Files.readString(run.resolve(page)), "A &lt;b&gt;B&lt;/b&gt;", "[Fixed] RTO missed",
-                    "1 new, 1 unchanged, 1 fixed, 0 not retested");
-        }
+        assertHas(Files.readString(run.resolve(PageFiles.RECORD)), "A &lt;b&gt;B&lt;/b&gt;", "[Fixed] RTO missed",
+                "1 new, 1 unchanged, 1 fixed, 0 not retested");
+        assertHas(Files.readString(run.resolve(PageFiles.DECISION)), "A &lt;b&gt;B&lt;/b&gt;");
         assertHas(Files.readString(run.resolve("findings.json")), RTO, "\"status\" : \"fixed\"");
         Files.writeString(run.resolve("record-inputs.json"), "{}");
         assertHas(assertThrows(RunFormatException.class, () -> RecordInputs.read(run)).getMessage(),

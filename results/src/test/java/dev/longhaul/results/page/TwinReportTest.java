@@ -30,8 +30,8 @@ class TwinReportTest {
 
     @Test
     void firstScreenTakesItsTailsFromTheSimulationAndSaysSo() {
-        String row = PARTS.row("single-zone RTT");
-        assertTrue(row.matches(".*simulated p99 [\\d.]+ m?s.*\\| 0 in 4 d.*simulated.*"), row);
+        String row = PARTS.row("800-1200 ms |");
+        assertTrue(row.matches(".*simulated p99 [\\d.]+ m?s.*\\| from 0.4 s computed.*"), row);
         PARTS.part("elections").row("single-zone, 800-1200 ms | 0 in 4 d, simulated");
     }
 
@@ -137,7 +137,7 @@ class TwinReportTest {
     void onlyCellsWithATwinAreSaidToHaveOne() {
         Run some = Runs.TWINS.withTwins(Runs.TWINS.twins().subList(0, 2));
         String text = text(Report.files(Analysis.of(some)).get("report.html"));
-        assertTrue(text.contains("Not simulated: single-zone, 800-1200 ms; single-zone, 150-300 ms, protection none"),
+        assertTrue(text.contains("Not simulated: single-zone, 800-1200 ms; single-zone, 150-300 ms, unprotected"),
                 text);
     }
 

@@ -47,11 +47,11 @@ class WriteDowntimeTest {
         drill.trial(TrialKind.CUT_OFF, 0).write("eu", 1100, 3000, Outcome.OK).write("us", 1100, 11_000, Outcome.OK);
         drill.trial(TrialKind.CUT_OFF, 1).write("us", 1100, 9000, Outcome.OK).write("eu", 1100, 11_000, Outcome.OK);
         String page = Report.files(Analysis.of(drill.system("other", "Another store").trial(TrialKind.KILL)
-                .write("eu", 1100, 1500, Outcome.OK).run())).get("decision.html").replace('\u00a0', ' ');
+                .write("eu", 1100, 1500, Outcome.OK).run())).get("report.html").replace('\u00a0', ' ');
         DecisionPageTest.assertHas(String.join("|", DecisionPageTest.column(page, "Write downtime, leader partition")),
                 "2 s to 8 s n = 2");
-        DecisionPageTest.assertHas(DecisionPageTest.plain(page), "store leader partition 2 s",
-                "store leader partition 8 s");
+        DecisionPageTest.assertHas(DecisionPageTest.plain(page), "store site us down t2 2 s",
+                "store site eu down t3 8 s");
     }
 
     private static Drill kill() {

@@ -59,9 +59,13 @@ public record DistanceRun(Cell cell, long rtt, long ownRtt, Run lines) {
             clientLinks.add(new ClientLinkRecord(link.client(), link.node(), Math.round(scale * link.there()),
                     Math.round(scale * link.back()), link.lossThere(), link.lossBack()));
         }
+        List<RunHeader.SupportLinkRecord> supportLinks = world.supportLinks().stream()
+                .map(link -> new RunHeader.SupportLinkRecord(link.from(), link.to(), Math.round(factor * link.delay()),
+                        link.loss()))
+                .toList();
         return new WorldRecord(world.name(), world.title(), world.nodes(), world.clients(), links, clientLinks,
                 world.sources(), world.nonVoters(), world.witnesses(), world.packets(), world.disturbances(),
-                world.failures(), List.of());
+                world.failures(), List.of(), supportLinks);
     }
 
     /** Moves all that a cluster recorded after it left its own topology to {@link Run#distances()}. */

@@ -94,6 +94,17 @@ final class FigureTables {
                 .collect(Collectors.joining(System.lineSeparator()));
     }
 
+    /** What the summary of products has no room for: their elections and split-brain. */
+    String elections() {
+        if (!SummaryTable.showsOutages(facts) || all.isEmpty()) {
+            return "";
+        }
+        List<Column> columns = measured(Stream.of(Figures.TIME_TO_LEADER, Figures.SPURIOUS_ELECTIONS,
+                Figures.SPLIT_BRAIN).map(figure -> column(figure.label(), figure)).toList());
+        String table = columns.isEmpty() ? "" : table("Elections", columns);
+        return table + (table.contains(FigureText.UNTIL_HEAL_MARK) ? "^ Until the heal." + System.lineSeparator() : "");
+    }
+
     /** Write downtime by fault, which is how products are compared; empty for other runs without a region loss. */
     String downtime() {
         List<Column> writes = byFault(Figures.WRITE_DOWNTIME);

@@ -72,7 +72,8 @@ public final class Summary {
         String main = figures.main()
                 + (ScenarioFigures.onlySchedules(analysis.figures()) ? "" : leaderRegions(facts) + failedWrites(facts));
         List<ScenarioFigures> scenarios = ScenarioFigures.of(analysis.figures());
-        return Stream.of(main, figures.downtime(), figures.tolerance(), figures.recovery(), figures.dataSize(),
+        return Stream.of(main, ScenarioFigures.onlySchedules(analysis.figures()) ? "" : figures.elections(),
+                figures.downtime(), figures.tolerance(), figures.recovery(), figures.dataSize(),
                 ScenarioFigures.onlySchedules(analysis.figures()) ? "" : figures.projects(),
                 schedules(analysis.run().header(), Schedules.of(analysis.figures()), scenarios),
                 table(ScenarioTables.faults(analysis.run(), scenarios)), ServedTable.restarts(analysis.run()),

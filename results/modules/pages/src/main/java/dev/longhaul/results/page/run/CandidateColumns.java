@@ -64,7 +64,7 @@ record CandidateColumns(Facts facts, List<Product> products) {
         JudgedOutage worst = found.get();
         String note = Stream.of(failures.name(worst), failures.qualifier(worst), "n = " + all.size())
                 .filter(part -> !part.isEmpty()).collect(Collectors.joining(", "));
-        return Answer.names(failures.time(worst)).flag(true, Failures.status(worst)).brief(note);
+        return Answer.names(failures.time(worst)).flag(true, failures.status(worst)).brief(note);
     }
 
     private Answer typicalDowntime(Product product) {

@@ -61,7 +61,7 @@ final class CandidateSections {
                 + "combination of client region and leader region. “Manual steps” is the largest number of recovery "
                 + "steps that an operator had to perform after one fault. “Machines” counts one for each node, "
                 + "database server and proxy, although some could share a host.");
-        TestRecord.limits(section.heading("limits", "Limits"), facts, candidates.all().stream());
+        TestRecord.limits(section.heading("certainty", "Limits"), facts, candidates.all().stream());
     }
 
     private void downtime(Section section) {

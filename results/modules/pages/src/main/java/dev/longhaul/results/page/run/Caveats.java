@@ -5,7 +5,6 @@ import dev.longhaul.results.figure.statistics.MissRate;
 import dev.longhaul.results.figure.statistics.Numbers;
 import dev.longhaul.results.page.document.Prose;
 import dev.longhaul.results.page.document.Words;
-import dev.longhaul.results.page.section.RecoveryText;
 import dev.longhaul.results.page.section.ToleranceText;
 import dev.longhaul.results.page.text.Facts;
 import dev.longhaul.results.page.text.LoadText;
@@ -118,8 +117,7 @@ final class Caveats {
         IntSummaryStatistics n = favorites.stream().flatMapToInt(one -> one.assessment().trials()).summaryStatistics();
         if (n.getCount() == 0) {
             boolean discarded = favorites.stream().anyMatch(one -> !one.assessment().rankedDowntime().isEmpty());
-            return new Prose().strong(discarded ? "No failover trial was valid." : "No failover was measured.")
-                    .text(" " + RecoveryText.caveat(facts));
+            return new Prose().strong(discarded ? "No failover trial was valid." : "No failover was measured.");
         }
         OptionalDouble missRate = favorites.stream().map(Product::assessment).filter(Assessment::passes)
                 .flatMap(product -> product.confidence().claims().stream())
@@ -131,7 +129,7 @@ final class Caveats {
                 + (favorites.stream().anyMatch(one -> facts.byTarget().contains(one.figures().result()))
                         ? " per fault, over all targets."
                         : " per fault."),
-                "limits");
+                "certainty");
         missRate.ifPresent(bound -> text.text(bound < INFORMATIVE_BOUND
                 ? " That cannot rule out that up to " + Numbers.percent(bound)
                         + " of failures miss the RTO (95% bound)."

@@ -73,6 +73,8 @@ record Column(String key, String head, String section, Function<Product, Answer>
 
     static List<Column> in(String section, Facts facts) {
         return Stream.of(headline(facts).stream(), ifMeasured(facts, Figures.LOGIN_DOWNTIME, "downtime"),
+                ifMeasured(facts, Figures.TIME_TO_LEADER, "downtime"),
+                ifMeasured(facts, Figures.SPURIOUS_ELECTIONS, "cost"),
                 ifMeasured(facts, Figures.STALE_READ_AGE, "safety"),
                 Stream.of(of(Question.RUN, "cost", Product::machines),
                         new Column("traffic", "Inter-region traffic", "cost", Product::traffic)))

@@ -13,6 +13,7 @@ import dev.longhaul.results.page.section.DistanceSection;
 import dev.longhaul.results.page.section.KernelAdvice;
 import dev.longhaul.results.page.section.ProcedureText;
 import dev.longhaul.results.page.section.RecordInputs;
+import dev.longhaul.results.page.section.RecoveryText;
 import dev.longhaul.results.page.text.Facts;
 import dev.longhaul.results.page.text.HarnessNotes;
 import dev.longhaul.results.page.text.ObjectiveText;
@@ -69,6 +70,9 @@ public final class DecisionPage {
         top.statements(asked.question());
         Grid table = SummaryTable.of(facts);
         top.grid(table).note(SummaryTable.legend(facts, table));
+        if (!SummaryTable.showsOutages(facts) && FigureColumns.showsRecovery(facts)) {
+            top.note(RecoveryText.caveat(facts));
+        }
         OriginNotes.warning(facts.header()).ifPresent(note -> top.warning(Prose.of(note)));
 
         Map<String, List<Prose>> lists = new LinkedHashMap<>();

@@ -1,6 +1,6 @@
 package dev.longhaul.results.page.run;
 
-import dev.longhaul.results.figure.SiteRtts;
+import dev.longhaul.results.figure.SiteLink;
 import dev.longhaul.results.figure.statistics.Numbers;
 import dev.longhaul.results.page.document.Grid;
 import dev.longhaul.results.page.document.PageFiles;
@@ -13,20 +13,24 @@ import dev.longhaul.results.page.text.Facts;
 import dev.longhaul.results.page.text.LayoutCards;
 import dev.longhaul.results.page.text.RunNotes;
 import dev.longhaul.results.record.Cell;
+import dev.longhaul.results.record.ImageRecord;
 import dev.longhaul.results.record.Origin;
 import dev.longhaul.results.record.RunHeader;
 import dev.longhaul.results.record.Shard;
 import dev.longhaul.results.record.SystemRecord;
 import dev.longhaul.results.record.TrialRecord;
-import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** The last side of the decision page: a short test record. {@link RecordPage} has the full one. */
 record EvidenceSide(Candidates candidates, RecordInputs inputs) {
     private static final List<String> IDENTITY = List.of("Run", "Author", "Started", "Kind of evidence",
             "Longhaul version", "Test host");
+    private static final String BUILT_FOR_PROJECT = "longhaul/compose:";
 
     void write(Section section) {
         Facts facts = candidates.facts();
@@ -44,8 +48,10 @@ record EvidenceSide(Candidates candidates, RecordInputs inputs) {
         }
         identity.put("Images", images(run));
         for (String topology : run.topologies()) {
-            identity.put("Links" + (run.topologies().size() == 1 ? "" : " in " + topology),
-                    String.join("; ", links(run, topology)));
+            String links = String.join("; ", links(run, topology));
+            boolean lossless = !links.isEmpty() && !links.contains("packet loss");
+            identity.put("RTTs" + (run.topologies().size() == 1 ? "" : " in " + topology),
+                    links + (lossless ? "; no packet loss" : ""));
         }
         identity.values().removeIf(String::isEmpty);
         section.facts(identity).code(Origin.all(run).stream().map(origin -> CommandText.shown(origin.run().command()))
@@ -69,18 +75,29 @@ record EvidenceSide(Candidates candidates, RecordInputs inputs) {
     }
 
     private static String images(RunHeader run) {
-        return "";
+        List<ImageRecord> all = run.systems().stream().flatMap(system -> ImageRecord.of(system).stream()).toList();
+        // A project's own images are named by a hash, which only the full record needs.
+        List<String> named = all.stream().filter(image -> !image.name().startsWith(BUILT_FOR_PROJECT))
+                .map(image -> image.name() + (image.substitute() ? "*" : "")).distinct().toList();
+        boolean built = all.stream().anyMatch(image -> image.name().startsWith(BUILT_FOR_PROJECT));
+        boolean substitutes = all.stream().anyMatch(ImageRecord::substitute);
+        return Stream.concat(named.stream(), built ? Stream.of("images built from Dockerfiles") : Stream.empty())
+                .collect(Collectors.joining(", "))
+                + (substitutes ? ". * A local substitute for the official image." : "");
     }
 
-    /** Returns "dc1–dc2 6 ms" for each pair of sites, with its packet loss if it has any. */
+    /** Returns "dc1 to dc2 6 ms" for each pair of sites, with its packet loss if it has any. */
     static List<String> links(RunHeader run, String topology) {
-        SiteRtts rtts = new SiteRtts(TestRecord.widest(run, topology));
-        List<String> all = new ArrayList<>();
-        for (String a : rtts.sites()) {
-            for (String b : rtts.sites().subList(rtts.sites().indexOf(a) + 1, rtts.sites().size())) {
-                all.add(a + " to " + b + ": " + Numbers.duration(rtts.between(a, b)));
-            }
-        }
-        return all;
+        Map<Set<String>, String> links = new LinkedHashMap<>();
+        run.worlds().stream().filter(world -> world.topology().equals(topology))
+                .flatMap(world -> SiteLink.of(run, world).stream()).filter(SiteLink::isRecorded)
+                .forEach(link -> links.putIfAbsent(Set.of(link.from(), link.to()), link(link)));
+        return List.copyOf(links.values());
+    }
+
+    private static String link(SiteLink link) {
+        double loss = link.roundTripLoss();
+        return link.from() + " to " + link.to() + " " + Numbers.duration(link.rtt())
+                + (loss == 0 ? "" : " with " + Numbers.significant(100 * loss) + "% packet loss");
     }
 }

@@ -10,6 +10,7 @@ import dev.longhaul.results.page.text.Facts;
 import dev.longhaul.results.verdict.JudgedOutage;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -18,6 +19,11 @@ final class FailureGrid {
     static final String ID = "failures";
     /** A printed page has room for this many columns. */
     private static final int MOST_CANDIDATES = 6;
+    private static final List<Map.Entry<String, String>> MARKS = List.of(
+            Map.entry("| ✕ ", "✕ A single point of failure."), Map.entry("| ! ", "! Missed the RTO."),
+            Map.entry("| ? ", "? May have missed the RTO."),
+            Map.entry(" over ", "Over: still down when Longhaul ended the failure."),
+            Map.entry("| – ", "– The candidate has no such part."));
 
     private final List<Product> products;
     private final List<Failures> failures;
@@ -38,7 +44,9 @@ final class FailureGrid {
             List<Product> some = products.subList(from, Math.min(products.size(), from + MOST_CANDIDATES));
             section.grid(new FailureGrid(facts, some).grid());
         }
-        section.note("! Missed the RTO. ? May have missed it. Over: still down when the trial ended. – No such part.");
+        String cells = section.plain();
+        section.note(MARKS.stream().filter(mark -> cells.contains(mark.getKey())).map(Map.Entry::getValue)
+                .collect(Collectors.joining(" ")));
     }
 
     private Grid grid() {
@@ -75,6 +83,6 @@ final class FailureGrid {
     private static Value cell(Failures failures, JudgedOutage worst) {
         String note = Stream.of(failures.affected(worst), failures.qualifier(worst)).filter(part -> !part.isEmpty())
                 .collect(Collectors.joining("; "));
-        return Value.of(failures.time(worst)).status(Failures.status(worst)).note(note);
+        return Value.of(failures.time(worst)).status(failures.status(worst)).note(note);
     }
 }

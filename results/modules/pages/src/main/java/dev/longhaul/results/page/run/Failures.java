@@ -36,11 +36,6 @@ final class Failures {
         parts = new FailedParts(facts.analysis.run(), assessment.figures().result());
     }
 
-    /** Returns the mark of an outage that missed the RTO or may have, and otherwise null. */
-    static Status status(JudgedOutage outage) {
-        return outage.outcome() == Outcome.MET ? null : ObjectiveText.symbol(outage.outcome());
-    }
-
     static String label(FailedPart part) {
         return switch (part.kind()) {
             case SITE -> "site " + part.name();
@@ -54,6 +49,16 @@ final class Failures {
     /** Returns those with a figure. A wait that was mostly Longhaul's own lateness has none. */
     List<JudgedOutage> outages() {
         return assessment.confidence().outages().stream().filter(outage -> !outage.time().isEmpty()).toList();
+    }
+
+    /** Returns the mark of an outage that fails the candidate, or missed the RTO or may have; otherwise null. */
+    Status status(JudgedOutage outage) {
+        boolean singlePoint = assessment.status() == Status.FAIL && assessment.figures().result().targets().lasting()
+                .stream().anyMatch(row -> row.trial().equals(outage.trial()));
+        if (singlePoint) {
+            return Status.FAIL;
+        }
+        return outage.outcome() == Outcome.MET ? null : ObjectiveText.symbol(outage.outcome());
     }
 
     List<FailedPart> parts() {

@@ -54,10 +54,11 @@ final class FigureColumns {
 
     List<SummaryTable.Column> all() {
         List<Figure> shown = new ArrayList<>(Figures.columns(figures));
-        if (!showsRecovery(facts)) {
+        boolean failovers = shown.contains(Figures.FAILOVER_DOWNTIME);
+        if (!showsRecovery(facts) && (failovers || RecoveryTimes.optimistic(facts.header()))) {
             shown.removeAll(RECOVERY.keySet());
         }
-        if (shown.contains(Figures.FAILOVER_DOWNTIME) || shown.stream().anyMatch(Figures.WRITE_DOWNTIME::contains)) {
+        if (failovers || shown.stream().anyMatch(Figures.WRITE_DOWNTIME::contains)) {
             shown.removeAll(Figures.READ_DOWNTIME);
         }
         if (rows.stream().anyMatch(row -> tolerated(row).isPresent())) {
@@ -132,7 +133,17 @@ final class FigureColumns {
                     .note(sharedFault(figure).isEmpty() ? RecoveryText.headlineFault(set, recovery.get()) : "")
                     .figure(figure.key(), row.cell());
         }
-        return FigureText.cell(figure, set, false).terse(terse(figure, set));
+        return FigureText.cell(figure, set, false).terse(terse(figure, set))
+                .note(figure == Figures.TIME_TO_LEADER && row.best() ? simulatedTail(set) : "");
+    }
+
+    private static String simulatedTail(FigureSet set) {
+        if (set.result().twin().filter(twin -> !twin.disagrees()).isEmpty()) {
+            return "";
+        }
+        return set.simulatedTimeToLeader().p99()
+                .map(p99 -> "simulated p99 " + (p99.beyond() ? "over " : "") + Numbers.duration(p99.value()))
+                .orElse("");
     }
 
     private static String terse(Figure figure, FigureSet set) {

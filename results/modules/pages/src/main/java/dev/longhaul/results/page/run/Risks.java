@@ -86,8 +86,20 @@ final class Risks {
     }
 
     private List<String> inherent(Product product) {
-        return Stream.of(operator(product), leaderRegion(product), linkCut(product), silences(product),
+        if (!product.assessment().passes()) {
+            return splitBrain(product).stream().toList();
+        }
+        return Stream.of(splitBrain(product), operator(product), leaderRegion(product), linkCut(product), silences(product),
                 loadBalancer(product)).flatMap(Optional::stream).toList();
+    }
+
+    private static Optional<String> splitBrain(Product product) {
+        FigureSet.TwoLeaders two = product.figures().twoLeaders();
+        if (two.served().isEmpty()) {
+            return Optional.empty();
+        }
+        return Optional.of("Split-brain: an old leader served beside its successor for " + Words.longest(two.served())
+                + ". Ask the vendor how to fence it.");
     }
 
     private static Optional<String> operator(Product product) {

@@ -1,6 +1,7 @@
 package dev.longhaul.results.page.run;
 
 import dev.longhaul.results.figure.ScenarioFigures;
+import dev.longhaul.results.figure.downtime.Downtime;
 import dev.longhaul.results.page.document.Grid;
 import dev.longhaul.results.page.document.Value;
 import dev.longhaul.results.page.document.Words;
@@ -52,8 +53,9 @@ public final class SummaryTable {
     /** Returns whether the columns are those of a choice between products, and not those of their figures. */
     public static boolean showsOutages(Facts facts) {
         boolean judgedByService = facts.products() || ScenarioFigures.onlySchedules(facts.analysis.figures());
-        return judgedByService
-                && facts.evaluation().assessments().stream().anyMatch(one -> !one.confidence().outages().isEmpty());
+        return judgedByService && facts.evaluation().assessments().stream()
+                .flatMap(one -> one.confidence().outages().stream())
+                .anyMatch(outage -> Downtime.measures(outage.kind()));
     }
 
     /** Returns what a reader must know to read the table, or nothing. */

@@ -17,6 +17,19 @@ import java.util.stream.Collectors;
 
 /** The names of the products and deployments of a run. */
 public final class ChoiceNames {
+    /** The shipped deployments in plain words, by their names in files. Their titles are too long for a table. */
+    private static final Map<String, String> DEPLOYMENTS = Map.ofEntries(Map.entry("stretched", "OpenBao on Raft"),
+            Map.entry("stretched-tuned", "OpenBao on Raft, short timeouts"),
+            Map.entry("witness", "OpenBao on Raft, tie-breaker"),
+            Map.entry("one-database", "OpenBao on one PostgreSQL server"),
+            Map.entry("patroni-database", "OpenBao on asynchronous PostgreSQL"),
+            Map.entry("synchronous-database", "OpenBao on synchronous PostgreSQL"),
+            Map.entry("strict-database", "OpenBao on strictly synchronous PostgreSQL"),
+            Map.entry("two-region-database", "OpenBao on PostgreSQL in two regions"),
+            Map.entry("far-copy", "OpenBao with a remote replica"),
+            Map.entry("snapshots", "OpenBao with remote snapshots"),
+            Map.entry("replica", "OpenBao with a database replica"));
+
     private final RunHeader run;
 
     public ChoiceNames(RunHeader run) {
@@ -115,8 +128,11 @@ public final class ChoiceNames {
         if (Cell.isYardstick(system.name()) || run.imitatedProducts().containsKey(system.name())) {
             return builtIn(system.name());
         }
-        if (isCandidate(system) || isUnnamedDeployment(system)) {
+        if (isCandidate(system)) {
             return system.title();
+        }
+        if (isUnnamedDeployment(system)) {
+            return DEPLOYMENTS.get(system.name());
         }
         String[] parts = Cell.withoutFill(system.name()).split("\\+(?=\\w+=)", 2);
         // Files keep the released name of this deployment.
@@ -136,9 +152,8 @@ public final class ChoiceNames {
 
     /** A user who asks for all deployments has named none of them. */
     private boolean isUnnamedDeployment(SystemRecord system) {
-        String name = system.name();
-        return typed("-D(options|deployments)=all") && system.services().isEmpty()
-                && !name.contains("+") && !system.title().isBlank() && !typed(Pattern.quote(name));
+        return DEPLOYMENTS.containsKey(system.name()) && typed("-D(options|deployments)=all")
+                && !typed(Pattern.quote(system.name()));
     }
 
     private String builtIn(String system) {
