@@ -32,7 +32,8 @@ import picocli.CommandLine.Parameters;
 
 /** {@code longhaul init}: drafts the file that stretches a Compose project. */
 @Command(name = "init", mixinStandardHelpOptions = true, description = {
-        "Writes longhaul.yaml, which assigns the services of a Docker Compose project to regions.",
+        "Writes a study file (--study), or the file that describes a Compose project or chart.",
+        "That file, longhaul.yaml, assigns the services of a Docker Compose project to regions.",
         "With --chart or --manifests, it does the same for a release on Kubernetes.",
         "The command places the services, and fills in the requests for products that it knows. It starts no"
                 + " container."}, footer = {

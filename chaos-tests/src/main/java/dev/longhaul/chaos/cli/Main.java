@@ -1,8 +1,8 @@
 package dev.longhaul.chaos.cli;
 
 import dev.longhaul.chaos.runner.StopSignal;
-import dev.longhaul.results.verdict.ExitCode;
 import dev.longhaul.chaos.runner.host.BuildId;
+import dev.longhaul.results.verdict.ExitCode;
 import dev.longhaul.text.BadFile;
 import dev.longhaul.text.Durations;
 import dev.longhaul.text.UserPaths;
@@ -22,10 +22,10 @@ import picocli.CommandLine.TypeConversionException;
 /** The {@code longhaul} command. Exit codes: {@link dev.longhaul.results.verdict.ExitCode}; 2 also for bad usage. */
 @Command(name = "longhaul", mixinStandardHelpOptions = true, description = {
         "Longhaul is a chaos and latency testbed for multi-region clusters."}, footer = {
+                "  longhaul init --study                                  Describe your sites and candidates",
+                "  longhaul run study.yaml                                Test the candidates against your RTO",
                 "  longhaul run --cluster simulated --regions us-eu-ap    Take a first look, without Docker",
-                "  longhaul run --systems etcd --faults kill,partition    Test etcd in containers",
                 "  longhaul advise --regions us-eu-ap                     See which failures a layout survives",
-                "  longhaul decision --objective.rto 5s                   Compare products against an RTO",
                 "", "Run 'longhaul COMMAND --help' for the options of a command."}, subcommands = {
                         RunCommand.class, RunCommand.Decision.class, RunCommand.Chaos.class, ReportCommand.class,
                         MergeCommand.class, RecheckCommand.class,
@@ -73,8 +73,12 @@ public final class Main {
     /** One command alone, as it is under {@link #line()}: to look at all of them takes most of the time of a short one. */
     private static Optional<CommandLine> command(String name) {
         return Stream.of(Main.class.getAnnotation(Command.class).subcommands())
-                .filter(type -> type != HelpCommand.class && type.getAnnotation(Command.class).name().equals(name))
+                .filter(type -> type != HelpCommand.class && isNamed(type.getAnnotation(Command.class), name))
                 .findFirst().map(type -> dressed(new CommandLine(type).setCommandName("longhaul " + name)));
+    }
+
+    private static boolean isNamed(Command command, String name) {
+        return command.name().equals(name) || List.of(command.aliases()).contains(name);
     }
 
     private static CommandLine dressed(CommandLine line) {

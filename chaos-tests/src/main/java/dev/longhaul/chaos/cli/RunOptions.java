@@ -20,7 +20,9 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
+import picocli.CommandLine.Spec;
 
 /** The base of the commands that make one run: their properties, their output directory, and the run itself. */
 abstract class RunOptions implements Callable<Integer>, Flags.TakesProperties {
@@ -33,6 +35,12 @@ abstract class RunOptions implements Callable<Integer>, Flags.TakesProperties {
 
     @Option(names = "--plan", description = "Prints the trials and their duration, and starts nothing.")
     private boolean plan;
+
+    @Option(names = "--help-all", hidden = true)
+    private boolean helpAll;
+
+    @Spec
+    private CommandSpec command;
 
     abstract RunConfig config(RunProperties given, long freshSeed);
 
@@ -52,6 +60,10 @@ abstract class RunOptions implements Callable<Integer>, Flags.TakesProperties {
 
     @Override
     public Integer call() throws Exception {
+        if (helpAll) {
+            System.out.print(HelpText.all(command.commandLine()));
+            return 0;
+        }
         properties.parsed().refuseUnknown();
         if (properties.printHelp()) {
             return 0;

@@ -30,7 +30,7 @@ class BadUsageTest {
 
     @Test
     void noCommandShowsTheCommands() {
-        assertThat(errors()).contains("Test a cluster:");
+        assertThat(errors()).contains("Start here:");
     }
 
     static List<String> errors(String... arguments) {

@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.longhaul.chaos.input.Setting;
 import dev.longhaul.chaos.input.Settings;
-import dev.longhaul.results.verdict.ExitCode;
 import dev.longhaul.chaos.runner.host.Machine;
+import dev.longhaul.results.verdict.ExitCode;
 import dev.longhaul.text.Aliases;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -38,9 +38,29 @@ class HelpTextTest {
     }
 
     @Test
+    void theMainHelpBeginsWithTheCommandsOfAStudy() {
+        assertThat(main.getUsageMessage().lines().dropWhile(line -> !line.startsWith("  init ")).limit(3))
+                .map(line -> line.strip().split(" ")[0]).containsExactly("init", "run", "report");
+    }
+
+    @Test
+    void theHelpOfRunAndDecisionFitsOneScreenAndNamesOnlyRealOptions() {
+        for (String name : List.of("run", "decision")) {
+            CommandLine command = main.getSubcommands().get(name);
+            List<String> lines = command.getUsageMessage().lines().toList();
+
+            assertThat(lines).hasSizeLessThanOrEqualTo(32)
+                    .anyMatch(line -> line.contains("longhaul " + name + " --help-all"));
+            assertThat(lines.stream().filter(line -> line.startsWith("  --")))
+                    .map(line -> line.substring("  --".length()).split(" ")[0]).isNotEmpty()
+                    .isSubsetOf(Flags.names(command.getCommandSpec()));
+        }
+    }
+
+    @Test
     void everyHelpFitsATerminalAndHasExamplesThatParse() {
         for (CommandLine command : commands()) {
-            List<String> lines = command.getUsageMessage().lines().toList();
+            List<String> lines = HelpText.all(command).lines().toList();
             assertThat(lines).allMatch(line -> line.length() <= 100);
             assertThat(lines.subList(lines.indexOf("Examples:") + 1, lines.size())).isNotEmpty()
                     .allSatisfy(example -> assertThat(Main.line()
@@ -51,7 +71,7 @@ class HelpTextTest {
 
     @Test
     void theHelpOfRunHasEveryPropertyWithItsDefault() {
-        String help = main.getSubcommands().get("run").getUsageMessage();
+        String help = HelpText.all(main.getSubcommands().get("run"));
         for (Setting<?> property : Settings.all()) {
             String entry = help.substring(help.indexOf("\n  --" + property.spellings().get(0) + " "));
             assertThat(entry.split("Default:\\s+")[1].lines().findFirst()).contains(property.shownDefault());

@@ -50,7 +50,7 @@ final class PropertyHints {
     static String unknown(String name) {
         String ours = FOREIGN_NAMES.get(name.toLowerCase(Locale.ROOT));
         String hint = ours == null ? Nearest.hint(name, SPELLINGS) : ". Use " + ours + " instead.";
-        return "unknown property" + (hint.isEmpty() ? ". 'longhaul run --help' lists all properties." : hint);
+        return "unknown property" + (hint.isEmpty() ? ". 'longhaul run --help-all' lists all properties." : hint);
     }
 
     static boolean asksForObjectives(String name, String value) {
