@@ -55,12 +55,27 @@ public record OutageText(Facts facts, Cell cell) {
     private String describe(Found found) {
         Wait length = found.length;
         TrialRecord trial = found.downtime.trial();
-        String lower = length.lower() == 0 ? "0" : Numbers.duration(length.lower());
         return "Longest outage: " + ProbeText.requests(found.outage.kind()) + " from " + found.outage.client()
                 + " failed for " + Words.longest(length.upperBound()) + ProbeText.reason(found.outage) + " in trial "
                 + trial.trial() + ", " + Words.kind(trial.kind(), facts.header(), cell) + "."
-                + (length.over() ? " Its bounds are " + lower + " and " + Numbers.duration(length.upper()) + "." : "")
-                + others(found);
+                + (length.over() ? " " + bounds(found) : "") + others(found);
+    }
+
+    private static String bounds(Found found) {
+        Wait length = found.length;
+        String upper = Numbers.duration(length.upper());
+        if (length.lower() > 0) {
+            return "Its bounds are " + Numbers.duration(length.lower()) + " and " + upper + ".";
+        }
+        String doubt;
+        if (length.least() < length.most()) {
+            doubt = "Longhaul or its host may have caused it";
+        } else if (found.outage.failed() == 0) {
+            doubt = "no probe failed, and the route to a new leader could explain such a delay";
+        } else {
+            doubt = "too few probes failed";
+        }
+        return "It lasted at most " + upper + ". It has no lower bound, because " + doubt + ".";
     }
 
     /** Names the other kinds of request that failed in the same trial for longer than its writes and reads. */
