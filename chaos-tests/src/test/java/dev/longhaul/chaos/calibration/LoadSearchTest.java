@@ -52,9 +52,20 @@ class LoadSearchTest {
     private double hostLoad = 0.1;
     private int clusters = 1;
     private double errorShare;
+    /** The capacity from the end of the first attempt on; 0 if it never changes. */
+    private long warmCapacity;
     private long maxBacklog = 2 * PlantedLimits.DEADLINE;
     private OptionalInt limitedClient = OptionalInt.empty();
+    private int readings;
     private Facts facts;
+
+    /** Each attempt reads the ticks at its start and at its end. */
+    private CpuTicks ticks(VirtualCluster cluster) {
+        if (++readings == 2 && warmCapacity > 0) {
+            cluster.plant(warmCapacity, 3600, hostLoad);
+        }
+        return new CpuTicks(cluster.now(), (long) (cluster.now() * (1 - hostLoad)), 0, 0);
+    }
 
     private Plan.CellPlan plan() {
         return Plan.of(new RunProperties(given).decision(1)).cells().get(0);
@@ -80,7 +91,7 @@ class LoadSearchTest {
             cluster.store().limits.plantBacklog(maxBacklog);
             limitedClient.ifPresent(cluster.store().limits::limitOnly);
             found = new LoadSearch(cluster, planned,
-                    () -> new CpuTicks(cluster.now(), (long) (cluster.now() * (1 - hostLoad)), 0, 0))
+                    () -> ticks(cluster))
                     .run(plan.cell(), clusters);
             writer.accept(found);
             cluster.store().limits.plantErrors(0);
@@ -246,5 +257,16 @@ class LoadSearchTest {
 
         given.put("probe.rate", "none");
         assertThat(LoadLevel.choices(plan().in(world))).containsExactly(new LoadLevel(0, 1));
+    }
+
+    @Test
+    void aFirstAttemptThatFailedOnASaturatedHostIsRepeatedBeforeTheSlowSearch() throws IOException {
+        hostLoad = 0.95;
+        warmCapacity = 1000;
+
+        SustainedLoad found = search(40, 1000);
+
+        assertThat(found.attempts()).extracting(SustainedLoad.Attempt::sustained).containsExactly(false, true);
+        assertThat(found.limit()).isEmpty();
     }
 }

@@ -172,7 +172,12 @@ public final class LoadSearch {
     /** Tries the default load. Only if that fails does it work upward from the lowest level. */
     private LoadLevel fromDefault(List<LoadLevel> levels) {
         LoadLevel usual = levels.get(levels.size() - 1);
-        return sustains(usual, FIRST_WINDOW) ? usual : fromLowest(levels);
+        if (sustains(usual, FIRST_WINDOW)) {
+            return usual;
+        }
+        // A server that is still warming up saturates the host for some seconds, and the ascent takes minutes.
+        boolean worthRepeating = attempts.getLast().hostBusy() && writeKeyToRead(DRAIN_RATE, MAX_DRAIN);
+        return worthRepeating && sustains(usual, FIRST_WINDOW) ? usual : fromLowest(levels);
     }
 
     /** A load near the capacity would never clear the backlog, and would fail because of it. */
