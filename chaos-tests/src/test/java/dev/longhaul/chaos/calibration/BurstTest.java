@@ -83,7 +83,8 @@ class BurstTest {
     @CsvSource({"15, MET", "40, MISSED"})
     void secretsFromBeforeTheBurstMustBeReadable(long seconds, Outcome outcome) throws IOException {
         behavior = Behavior.HEALTHY;
-        program = Program.of(new Program.Episode(Program.Effect.OLD_READS_DOWN, Program.Anchor.FAULT, 1, 0, seconds * SECOND));
+        program = Program
+                .of(new Program.Episode(Program.Effect.OLD_READS_DOWN, Program.Anchor.FAULT, 1, 0, seconds * SECOND));
 
         CriterionResult result = run(300, 0, 0.1).result(Criterion.BURST).orElseThrow();
 

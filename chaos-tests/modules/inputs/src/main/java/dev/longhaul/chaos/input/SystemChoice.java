@@ -248,7 +248,8 @@ public record SystemChoice(Optional<DescribedSystem> described, List<Timeouts> t
                 ? placed.nodes()
                 : instances(placed).stream().filter(one -> one.kind().equals(placement.kind()))
                         .map(ServiceInstance::region).toList();
-        return placement.home(regions).stream().map(index -> Math.max(0, placed.nodes().indexOf(regions.get(index)))).findFirst();
+        return placement.home(regions).stream().map(index -> Math.max(0, placed.nodes().indexOf(regions.get(index))))
+                .findFirst();
     }
 
     /** What of it shapes its trials. */

@@ -25,9 +25,10 @@ class SynchronousStandbyTest {
             "patroni-synchronous, a b c, ''", "patroni, a a b c, ''"})
     void theFailoversHitASiteWithBothCopiesOrElseRotate(String system, String nodes, String others,
             @TempDir Path folder) throws IOException {
-        Path topology = Files.writeString(folder.resolve("sites.yaml"), "title: Sites\nnodes: [" + nodes.replace(" ", ", ")
-                + "]\nsource: assumed\nlocal: {roundTrip: 0.3, source: assumed}\n"
-                + "roundTrips: {a: {b: 10, c: 20}, b: {c: 20}}\n");
+        Path topology = Files.writeString(folder.resolve("sites.yaml"),
+                "title: Sites\nnodes: [" + nodes.replace(" ", ", ")
+                        + "]\nsource: assumed\nlocal: {roundTrip: 0.3, source: assumed}\n"
+                        + "roundTrips: {a: {b: 10, c: 20}, b: {c: 20}}\n");
         Plan.WorldPlan world = Plan
                 .of(new RunProperties(Map.of("systems", system, "regions", topology.toString())).decision(1)).worlds()
                 .getFirst();

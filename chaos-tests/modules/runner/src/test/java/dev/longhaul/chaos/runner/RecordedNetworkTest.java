@@ -72,7 +72,8 @@ class RecordedNetworkTest {
     /** Returns the run as releases wrote it that did not record such links. */
     private static Path older(Path run) throws IOException {
         Path header = run.resolve("run.json");
-        Files.writeString(header, Files.readString(header).replaceAll("(?s),\\s*\"support_links\"\\s*:\\s*\\[.*?]", ""));
+        Files.writeString(header,
+                Files.readString(header).replaceAll("(?s),\\s*\"support_links\"\\s*:\\s*\\[.*?]", ""));
         return run;
     }
 

@@ -57,7 +57,8 @@ public record SiteLink(String from, String to, double rtt, double lossThere, dou
             return Optional.empty();
         }
         return Optional.of(
-                new SiteLink(from, to, there.get().delay() + back.get().delay(), there.get().loss(), back.get().loss()));
+                new SiteLink(from, to, there.get().delay() + back.get().delay(), there.get().loss(),
+                        back.get().loss()));
     }
 
     public boolean isRecorded() {
