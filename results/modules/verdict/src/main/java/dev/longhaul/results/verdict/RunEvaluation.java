@@ -164,11 +164,13 @@ public final class RunEvaluation {
         return UnmeasuredTopologies.of(analysis, this::isRuledOut);
     }
 
-    /** A simulation does not replace the real trials. */
+    /** Returns whether real trials have missed a service objective, or one that the user has set. */
     private boolean isRuledOut(Cell cell) {
         Assessment assessment = assessments.get(cell);
-        return assessment != null && assessment.evaluation().deciding()
-                .filter(result -> result.missed() && !result.simulated()).isPresent();
+        return assessment != null && assessment.evaluation().objectives().stream()
+                .filter(result -> result.missed() && !result.simulated())
+                .anyMatch(result -> result.limit().chosen()
+                        || result.criterion().role() == Criterion.Role.SERVICE_OBJECTIVE);
     }
 
     /** The suites that measure an application record no history, so they leave no check open. */
