@@ -42,6 +42,8 @@
     <leftOut>acceptance</leftOut>
     <!-- The default of -Dwatch in integration tests. The profiles that measure set "none", and get the usual one. -->
     <testWatchSeconds>1</testWatchSeconds>
+    <!-- The test sources to compile. -->
+    <testSources>**/*.java</testSources>
     <!-- The profiles that measure skip the style checks, which take minutes in a new clone. -->
     <skipStyleChecks>false</skipStyleChecks>
     <checkstyle.skip>${skipStyleChecks}</checkstyle.skip>
@@ -457,6 +459,9 @@
         <version>3.16.0</version>
         <configuration>
           <showWarnings>true</showWarnings>
+          <testIncludes>
+            <testInclude>${testSources}</testInclude>
+          </testIncludes>
           <compilerArgs>
             <!-- "processing": annotations of libraries that no processor claims are not our warnings. -->
             <arg>-Xlint:all,-processing,-classfile</arg>
@@ -574,6 +579,8 @@
       <!-- The main job: real clusters over emulated regions; its report is in results/runs. -->
       <id>cross-region</id>
       <properties>
+        <!-- Only the package "suite", without its unit tests. -->
+        <testSources>%regex[.*/suite/(?!.*Test).*[.]java]</testSources>
         <skipStyleChecks>true</skipStyleChecks>
         <skipUnitTests>true</skipUnitTests>
       </properties>

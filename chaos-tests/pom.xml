@@ -149,7 +149,7 @@
     <skipIntegrationTests>${skipTests}</skipIntegrationTests>
     <skipParallelTests>${skipIntegrationTests}</skipParallelTests>
     <unitTestForks>2</unitTestForks>
-    <!-- When the licenses are checked and the release archive is built. The profiles that measure need neither. -->
+    <!-- When the class list, the licenses and the release archive are made. The profiles that measure need none. -->
     <releasePhase>package</releasePhase>
   </properties>
 
@@ -309,7 +309,7 @@
           </execution>
           <execution>
             <id>classes</id>
-            <phase>package</phase>
+            <phase>${releasePhase}</phase>
             <goals><goal>exec</goal></goals>
             <configuration>
               <executable>${java.home}/bin/java</executable>

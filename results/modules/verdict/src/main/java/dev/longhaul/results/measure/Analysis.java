@@ -15,7 +15,14 @@ import java.util.List;
 import java.util.Optional;
 
 /** A run with its figures, its verdicts and its recommendation. The pages and the exports print the same answers. */
-public record Analysis(RunFigures figures) {
+public final class Analysis {
+    private final RunFigures figures;
+    private RunEvaluation evaluation;
+
+    public Analysis(RunFigures figures) {
+        this.figures = figures;
+    }
+
     /**
      * Checks and measures a run. An interrupted one counts as far as it went.
      *
@@ -33,6 +40,10 @@ public record Analysis(RunFigures figures) {
     /** Returns the same figures under the header that the run ends with. */
     public Analysis with(RunHeader header) {
         return new Analysis(figures.with(header));
+    }
+
+    public RunFigures figures() {
+        return figures;
     }
 
     public Run run() {
@@ -57,9 +68,12 @@ public record Analysis(RunFigures figures) {
         return figures.safety();
     }
 
-    /** Judges every configuration. Each call does so again, so keep the result. */
-    public RunEvaluation evaluation() {
-        return new RunEvaluation(figures);
+    /** Judges every configuration, on the first call. */
+    public synchronized RunEvaluation evaluation() {
+        if (evaluation == null) {
+            evaluation = new RunEvaluation(figures);
+        }
+        return evaluation;
     }
 
     /** Returns the verdict of a configuration of this run. */
@@ -72,10 +86,9 @@ public record Analysis(RunFigures figures) {
      * different jobs, and one empty entry if Longhaul recommends nothing.
      */
     public List<Recommendation> recommendations() {
-        RunEvaluation evaluation = evaluation();
         List<Recommendation> all = new ArrayList<>();
         for (String topology : run().header().topologies()) {
-            List<Cell> winners = winners(evaluation, topology);
+            List<Cell> winners = winners(evaluation(), topology);
             if (winners.isEmpty()) {
                 all.add(new Recommendation(topology, Optional.empty()));
             }
@@ -86,11 +99,10 @@ public record Analysis(RunFigures figures) {
 
     /** Returns the best timeouts of one system in a topology, as if it had no rivals. */
     public Optional<Cell> best(String topology, String system) {
-        RunEvaluation evaluation = evaluation();
-        if (evaluation.comparesTimeouts()) {
-            return winners(evaluation, topology).stream().filter(cell -> cell.system().equals(system)).findFirst();
+        if (evaluation().comparesTimeouts()) {
+            return winners(evaluation(), topology).stream().filter(cell -> cell.system().equals(system)).findFirst();
         }
-        return evaluation.bestTimeouts(topology, system);
+        return evaluation().bestTimeouts(topology, system);
     }
 
     private static List<Cell> winners(RunEvaluation evaluation, String topology) {

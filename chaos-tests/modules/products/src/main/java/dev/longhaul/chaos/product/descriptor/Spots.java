@@ -10,9 +10,11 @@ import java.util.Set;
  *
  * @param places by key with its parents, such as {@code clients.operations.get.answers[1].value}
  * @param document the descriptor, after {@code like} and {@code change}
- * @param secrets the values in the document that may be credentials
+ * @param labeled the values that the document labels as credentials
+ * @param secrets those, and the other values that may be credentials
  */
-public record Spots(String file, Map<String, Yaml.Place> places, Yaml document, Set<String> secrets) {
+public record Spots(String file, Map<String, Yaml.Place> places, Yaml document, Set<String> labeled,
+        Set<String> secrets) {
     static Spots of(String file, Yaml document) {
         Map<String, Yaml.Place> places = new HashMap<>();
         walk("", document, document.place(), places);
@@ -20,8 +22,9 @@ public record Spots(String file, Map<String, Yaml.Place> places, Yaml document, 
         Map.copyOf(places).forEach((path, place) -> places
                 .putIfAbsent(path.replaceFirst("\\[\\d+](?=\\.(reads|shipped|absent)$)", ""), place));
         likenesses(document, places);
-        WrittenSecrets.in(document).forEach(Redaction::register);
-        return new Spots(file, Map.copyOf(places), document, WrittenSecrets.possible(document));
+        Set<String> labeled = WrittenSecrets.in(document);
+        labeled.forEach(Redaction::register);
+        return new Spots(file, Map.copyOf(places), document, labeled, WrittenSecrets.possible(document, labeled));
     }
 
     private static void walk(String path, Yaml value, Yaml.Place place, Map<String, Yaml.Place> places) {

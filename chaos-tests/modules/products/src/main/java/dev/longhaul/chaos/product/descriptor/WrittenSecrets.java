@@ -37,10 +37,15 @@ public final class WrittenSecrets {
 
     /** Also returns the values of HTTP requests, and whatever else looks like a password. A product may echo them. */
     public static Set<String> possible(Yaml document) {
+        return possible(document, in(document));
+    }
+
+    /** @param labeled what {@link #in} has found, which is slow to find again */
+    static Set<String> possible(Yaml document, Set<String> labeled) {
         // Paths are shown, so a word in one is no secret.
         Set<String> inPaths = PATH_WORD.matcher(Digest.json(document).toString()).results().map(MatchResult::group)
                 .collect(Collectors.toSet());
-        return Stream.concat(in(document).stream(), literals("", document)
+        return Stream.concat(labeled.stream(), literals("", document)
                 .filter(value -> !inPaths.contains(value) && !PUBLIC.matcher(value).matches()))
                 .collect(Collectors.toSet());
     }

@@ -71,7 +71,8 @@ public final class ClusterNames {
         system.requirements().secrets(variable -> Optional.ofNullable(System.getenv(variable))).forEach(this::keep);
         system.packaging().values().forEach(this::keep);
         system.packaging().secrets().forEach(this::hide);
-        hideWritten(system.spots().document());
+        system.spots().labeled().forEach(this::hide);
+        everKept.addAll(system.spots().secrets());
     }
 
     /** Returns the same cluster's variables for an edited file. */

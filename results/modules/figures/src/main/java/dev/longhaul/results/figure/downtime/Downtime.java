@@ -13,7 +13,9 @@ import dev.longhaul.results.record.TrialRecord;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Predicate;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
@@ -29,6 +31,8 @@ public final class Downtime {
     private final TrialWindow window;
     private final ProbeDowntime fromProbes;
     private final WorkloadDowntime fromWorkload;
+    /** Each length takes a pass over the trial's requests, and pages ask for it many times. */
+    private final Map<Outage, Wait> lengths = new ConcurrentHashMap<>();
     private List<Region> regions;
 
     /**
@@ -161,8 +165,8 @@ public final class Downtime {
 
     /** Returns an outage's length since the fault. It is a lower bound if the heal may have ended the outage. */
     public Wait length(Outage outage) {
-        List<Operation> series = requests(outage.client(), outage.writes());
-        return fromProbes.length(outage, window.sinceStart(series));
+        return lengths.computeIfAbsent(outage,
+                _ -> fromProbes.length(outage, window.sinceStart(requests(outage.client(), outage.writes()))));
     }
 
     /** Returns the sum of one region's outages while it was connected, or 0 without probes. */
