@@ -7,15 +7,18 @@ import dev.longhaul.chaos.plan.Plan;
 import dev.longhaul.chaos.runner.Experiment;
 import dev.longhaul.chaos.runner.Experiment.Finished;
 import dev.longhaul.chaos.runner.console.Display;
-import dev.longhaul.results.verdict.ExitCode;
 import dev.longhaul.chaos.tool.distance.DistancePlan;
 import dev.longhaul.chaos.tool.distance.SimulatedDistances;
 import dev.longhaul.results.page.RoundTripPage;
 import dev.longhaul.results.record.HarnessFailure;
+import dev.longhaul.results.verdict.Criterion;
+import dev.longhaul.results.verdict.DistanceCurves;
+import dev.longhaul.results.verdict.ExitCode;
 import java.io.IOException;
 import java.io.PrintStream;
 import java.io.PrintWriter;
 import java.nio.file.Path;
+import java.util.List;
 
 /** The trials of the main job at some of the distances, a run for each system, so that the first picture does not wait for the last. */
 final class RealDistances {
@@ -51,7 +54,9 @@ final class RealDistances {
             Finished run = new Experiment(config, out).aloneInTheJvm().showing(display)
                     .run(directory.resolve(RoundTripPage.RUNS));
             HarnessFailure.summary(run.analysis().run().header()).ifPresent(err::println);
-            return run.exit().code();
+            boolean unsafe = DistanceCurves.trials(run.analysis().run(), run.analysis().evaluation()).values().stream()
+                    .flatMap(List::stream).anyMatch(point -> point.missed().contains(Criterion.SAFETY));
+            return (unsafe ? ExitCode.UNSAFE : run.exit()).code();
         } catch (BadChoice impossible) {
             err.println(system.name() + " was not tested on real nodes: " + impossible.getMessage());
             return ExitCode.UNKNOWN.code();

@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.longhaul.chaos.input.RunConfig;
 import dev.longhaul.chaos.input.Suite;
+import dev.longhaul.chaos.plan.Plan;
 import dev.longhaul.chaos.runner.console.Display;
 import dev.longhaul.chaos.tool.distance.DistancePlan;
 import dev.longhaul.chaos.tool.distance.SimulatedDistances;
@@ -40,16 +41,18 @@ class RealDistancesTest {
                 .run(directory, "test", "again");
         Map<String, String> inVirtualTime = new TreeMap<>(plan.given());
         inVirtualTime.put("cluster", "simulated");
-        return new DistancePlan(plan.distances(), plan.measured(), plan.systems(), plan.seed(), inVirtualTime);
+        return new DistancePlan(plan.distances(), plan.measured(), plan.systems(), plan.seed(), inVirtualTime,
+                plan.topology());
     }
 
     @Test
-    void theRunIsOneOfTheMainJobInTheWorldsOfThePage() throws Exception {
+    void oneClusterStartsAtTheShortestRttAndMovesToTheOthers() throws Exception {
         DistancePlan plan = plan();
 
         RunConfig run = plan.realRun(plan.systems().get(0), directory.resolve(SimulatedDistances.WORLDS));
 
-        assertEquals(List.of("8ms", "50ms"), run.worlds().stream().map(world -> world.name()).toList());
+        assertEquals(List.of("8ms"), run.worlds().stream().map(world -> world.name()).toList());
+        assertEquals(List.of(50_000_000L), Plan.of(run).cells().getFirst().distances());
         assertEquals(Set.of(Suite.TIME_TO_LEADER, Suite.WRITE_LATENCY, Suite.ELECTION_FREQUENCY), run.suites());
     }
 
@@ -70,7 +73,7 @@ class RealDistancesTest {
                 + ".*?<td[^>]*><b>1[\\d.]+\u00a0ms</b>.*"), page);
         assertTrue(
                 page.matches(
-                        "(?s).*Write downtime after a leader kill \\(real nodes\\).*?</th><td[^>]*><b>\\d+\u00a0ms.*"),
+                        "(?s).*Write downtime after a leader failure \\(real nodes\\).*?</th><td[^>]*><b>\\d+\u00a0ms.*"),
                 page);
     }
 }

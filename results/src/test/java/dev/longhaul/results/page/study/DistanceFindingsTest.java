@@ -41,7 +41,7 @@ class DistanceFindingsTest {
     }
 
     private static TestedSystem system(RttFigures... points) {
-        return new TestedSystem(new Setting("etcd", TIMEOUTS), "etcd", new RttSeries(List.of(points)));
+        return new TestedSystem(new Setting("etcd", TIMEOUTS), "etcd", 0, new RttSeries(List.of(points)));
     }
 
     private static String firstScreen(TestedSystem... systems) {
@@ -76,13 +76,14 @@ class DistanceFindingsTest {
         String screen = firstScreen(sensitive);
         assertTrue(screen.contains("| At 60% (in 7 of 100 minutes) | No election (up to 60% of the time) "
                 + "| At 18 ms RTT (in 3 of 100 pauses) |"), screen);
-        assertEquals(6, RttCharts.degradedLinks(sensitive).orElseThrow().data().rows().size());
+        assertEquals(List.of(4),
+                RttCharts.degradedLinks(sensitive).stream().map(chart -> chart.data().rows().size()).toList());
     }
 
     @Test
     void degradedLinksWithoutAnElectionGetNoChart() {
         TestedSystem robust = system(disturbed(18, 0, 0));
-        assertEquals(Optional.empty(), RttCharts.degradedLinks(robust));
+        assertEquals(List.of(), RttCharts.degradedLinks(robust));
         assertTrue(firstScreen(robust).contains("| No election (up to 60%) |"), firstScreen(robust));
         assertEquals(Optional.empty(), system(point(1, 0, 0, 1000)).series().threshold(What.LOSS));
     }

@@ -44,9 +44,11 @@ record DistanceLines(RunConfig config, Plan plan, RunWriter writer, Console cons
     private static final List<Long> RANGE = List.of(1L, 10L, 30L, 100L, 300L, 1000L, 2000L);
     /** Each halves the ratio between the last RTT that holds and the first that breaks, on a logarithmic scale. */
     private static final int BISECTIONS = 3;
-    private static final Effort SETTING = new Effort(FigureSet.LEADER_FAILURES, List.of(), 21, 40_000, 50, 1);
+    private static final Effort SETTING = new Effort(FigureSet.LEADER_FAILURES, List.of(), 45, 40_000, 50, 1, true);
+    /** Like the trials at other distances. */
+    private static final Effort MEASURED = new Effort(List.of(TrialKind.CUT_OFF), List.of(), 90, 40_000, 50, 1, false);
     /** A control only shows split-brain. */
-    private static final Effort CONTROL = new Effort(List.of(TrialKind.CUT_OFF), List.of(), 6, 0, 1, 0);
+    private static final Effort CONTROL = new Effort(List.of(TrialKind.CUT_OFF), List.of(), 6, 0, 1, 0, true);
 
     /**
      * @param now nanoseconds since the run's origin
@@ -95,9 +97,10 @@ record DistanceLines(RunConfig config, Plan plan, RunWriter writer, Console cons
                 : given.orElse(cell.distances()));
         long own = Distances.longest(world);
         rtts.add(own);
+        Effort effort = cell.distances().isEmpty() ? SETTING : MEASURED;
         SortedMap<Long, SimulatedCell> points = new TreeMap<>();
         for (long rtt : rtts) {
-            points.put(rtt, simulation.at(rtt, control ? CONTROL : SETTING));
+            points.put(rtt, simulation.at(rtt, control ? CONTROL : effort));
             boolean hopeless = control ? rtt > simulation.timeouts().min() : breaks(world, points.get(rtt));
             if (searches && hopeless) {
                 break;

@@ -17,7 +17,7 @@ import java.util.stream.LongStream;
 
 /**
  * The trials that measure one cluster at other distances. A partition moves the leader, so all writes come first: at
- * each distance with the leader near the clients, and then with it far from them.
+ * each distance with the leader far from the clients, and then with it near them.
  *
  * @param own the trials of the cluster's own topology, whose settings list the distances
  */
@@ -56,7 +56,7 @@ public record DistanceTrials(Trials own) {
                 : own.settings().find(Settings.TRIALS).orElse((long) LeaderFault.DEFAULT_TRIALS);
     }
 
-    /** Returns the leaders of the fastest and of the slowest writes, if Longhaul can choose the leader. */
+    /** Returns the leaders of the slowest and of the fastest writes, if Longhaul can choose the leader. */
     private static List<Integer> leaders(Trials trials) {
         if (!trials.rotatesLeader()) {
             return List.of(TrialType.ON_LEADER);
@@ -67,7 +67,7 @@ public record DistanceTrials(Trials own) {
         List<Integer> voters = world.nodesWith(NodeRole.VOTER);
         int near = Collections.min(voters, Comparator.comparingLong(node -> bounds.apply(node).min().orElseThrow()));
         int far = Collections.max(voters, Comparator.comparingLong(node -> bounds.apply(node).max().orElseThrow()));
-        return near == far ? List.of(near) : List.of(near, far);
+        return near == far ? List.of(near) : List.of(far, near);
     }
 
     /** Returns the trials at one distance. The cluster's own trials have already watched what follows a heal. */

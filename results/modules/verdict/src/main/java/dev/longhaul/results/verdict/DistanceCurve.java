@@ -84,12 +84,17 @@ public record DistanceCurve(Cell cell, long ownRtt, List<Judged> points, List<Di
      * use the same pairs, so that a leader which could not be moved leaves a gap and not a dip.
      */
     public List<WriteLatency> routes(boolean simulated) {
+        List<DistancePoint> all = points(simulated);
         List<WriteLatency> most = List.of();
-        for (DistancePoint point : points(simulated)) {
-            List<WriteLatency> routes = point.figures().writeLatencies();
+        for (DistancePoint point : all) {
             // The own topology may have pairs that the trials at other distances leave out.
-            boolean typical = simulated || !isMeasured() || point.rtt() != ownRtt;
-            most = typical && routes.size() >= most.size() ? routes : most;
+            List<WriteLatency> shared = point.figures().writeLatencies().stream().filter(route -> all.stream()
+                    .anyMatch(other -> other != point && !other.writes(route).isEmpty())).toList();
+            most = shared.size() >= most.size() ? shared : most;
+        }
+        if (most.isEmpty()) {
+            most = all.stream().map(point -> point.figures().writeLatencies()).filter(routes -> !routes.isEmpty())
+                    .findFirst().orElse(List.of());
         }
         return most.isEmpty() ? most : List.of(most.getFirst(), most.getLast());
     }

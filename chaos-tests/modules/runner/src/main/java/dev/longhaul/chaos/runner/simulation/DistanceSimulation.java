@@ -42,15 +42,14 @@ public record DistanceSimulation(World own, SystemChoice system, Cell cell, List
      * @param heartbeats the length of the steady state, up to a month. Heartbeats are what takes CPU time.
      * @param elections this many end the steady state early
      * @param writes windows of writes under each leader
+     * @param rotates whether the leader fails in each site in turn, and not wherever the last election has put it
      */
     public record Effort(List<TrialKind> kinds, List<NamedSchedule> schedules, int failovers, long heartbeats,
-            int elections, int writes) {}
+            int elections, int writes, boolean rotates) {}
 
     /** Returns the timeouts that the simulated nodes get. */
     public Timeouts timeouts() {
-        return system.isOwnNode() || system.timersOnly() && cell.timersOnly()
-                ? cell.timeouts()
-                : system.simulated().nodeTimeouts(cell.timeouts());
+        return cell.yardstick() ? cell.timeouts() : system.simulated().nodeTimeouts(cell.timeouts());
     }
 
     /** @param rtt the longest RTT between two sites, in nanoseconds */
@@ -62,7 +61,8 @@ public record DistanceSimulation(World own, SystemChoice system, Cell cell, List
         Extent extent = new Extent(effort.kinds, effort.schedules, effort.failovers, effort.failovers, 0, 0.5,
                 Clients.WORKING, Math.min(MONTH, effort.heartbeats * timeouts().heartbeat()), effort.elections,
                 effort.writes, timer);
-        Twin.Detailed result = Twin.inDetail(world, disks, played, extent, rotation(world, timer), seed);
+        List<Integer> rotation = effort.rotates ? rotation(world, timer) : List.of();
+        Twin.Detailed result = Twin.inDetail(world, disks, played, extent, rotation, seed);
         List<Measurement.Injection> injections = new ArrayList<>();
         if (SimulatedCells.result(result.totals()).quiet().leaderlessShare() <= Quiet.LEADERLESS_LIMIT) {
             disturbances.forEach(kind -> injections.addAll(SimulatedTolerance
@@ -74,7 +74,7 @@ public record DistanceSimulation(World own, SystemChoice system, Cell cell, List
                 injections));
     }
 
-    /** Real trials fail the leader in each site that can keep one, and the time to leader depends on that site. */
+    /** Returns the nodes that can keep the role of leader. */
     private List<Integer> rotation(World world, ElectionTimer timer) {
         return world.nodesWith(NodeRole.VOTER).stream()
                 .filter(node -> timeouts().adaptive() || world.commitBound(node) < timer.quorumTimeout(timeouts().min()))

@@ -3,21 +3,23 @@ package dev.longhaul.chaos.tool.distance;
 import dev.longhaul.chaos.cluster.Backend;
 import dev.longhaul.chaos.container.Host;
 import dev.longhaul.chaos.input.BadChoice;
+import dev.longhaul.chaos.input.DistanceChoices;
 import dev.longhaul.chaos.input.RunConfig;
 import dev.longhaul.chaos.input.RunProperties;
 import dev.longhaul.chaos.input.Setting;
 import dev.longhaul.chaos.input.Settings;
 import dev.longhaul.chaos.input.SystemChoice;
-import dev.longhaul.text.Doubts;
-import dev.longhaul.text.Durations;
+import dev.longhaul.regions.Distances;
+import dev.longhaul.regions.World;
+import dev.longhaul.results.figure.statistics.Numbers;
 import dev.longhaul.text.Nearest;
-import dev.longhaul.text.NumberText;
 import dev.longhaul.text.WordList;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
@@ -31,31 +33,33 @@ import java.util.stream.Stream;
  * @param systems each with its settings
  * @param seed of every random stream
  * @param given properties of the main job, as they were given
+ * @param topology the user's own, which is stretched to each RTT; empty for three equidistant nodes
  */
 public record DistancePlan(List<Long> distances, List<Long> measured, List<SystemChoice> systems, long seed,
-        Map<String, String> given) {
+        Map<String, String> given, Optional<World> topology) {
     /** The round trips that are simulated. */
     public static final String DISTANCES = "distances";
     /** Those that have trials on real nodes. */
     public static final String MEASURED = "measured";
     private static final Setting<List<Long>> SIMULATED_RTTS = Setting
-            .of("Distances", DISTANCES, "LIST", DistancePlan::trips).byDefault("1,8,18,50,100,150,300")
+            .of("Distances", DISTANCES, "LIST", DistancePlan::simulatedRtts).byDefault("1,8,18,50,100,150,300")
             .help("RTTs to simulate, in whole ms.");
     private static final Setting<List<Long>> MEASURED_RTTS = Setting
-            .of("Distances", MEASURED, "LIST",
-                    (name, text) -> text.equals("none") ? List.<Long>of() : trips(name, text))
+            .of("Distances", MEASURED, "LIST", DistanceChoices::parse)
             .byDefault("1,18,150").help("RTTs in ms to test on real nodes in addition to the simulation, or `none`.");
     private static final Setting<?> SYSTEMS = Settings.SYSTEMS.byDefault("etcd,openbao");
     private static final Setting<?> TIMEOUTS = Settings.TIMEOUTS.byDefault("default");
+    private static final Setting<?> TOPOLOGY = Setting.of("Distances", Settings.REGIONS.name(), "NAME",
+            Settings.REGIONS.parser()).help("A topology to stretch, in place of three equidistant nodes.");
     private static final Setting<?> SEED = Settings.SEED.byDefault("1");
     /** The properties of {@code longhaul distance}, with its defaults. */
     public static final List<Setting<?>> SETTINGS = List.of(SIMULATED_RTTS, MEASURED_RTTS, SYSTEMS, TIMEOUTS,
+            TOPOLOGY, Settings.SITES,
             Settings.TRIALS, Settings.BUDGET, SEED, Settings.CLIENT_RATE, Settings.CLIENT_KEYS, Settings.CLIENT_TIMEOUT,
             Settings.CLUSTER, Settings.LINKS, Settings.IMAGE_NODE, Settings.IMAGE_TOXIPROXY, Settings.IMAGE_JRE,
             Settings.IMAGE_LINKS, Settings.IMAGE_PACKETS, Settings.VERBOSE);
     private static final String CLUSTER = "cluster";
     private static final long MILLISECOND = 1_000_000;
-    private static final long LONGEST = 2000 * MILLISECOND;
     /** Between two regions of one country, and on two continents. */
     private static final List<Long> BAD_LINKS = List.of(18 * MILLISECOND, 150 * MILLISECOND);
 
@@ -76,12 +80,12 @@ public record DistancePlan(List<Long> distances, List<Long> measured, List<Syste
         all.forEach((name, value) -> {
             if (takes(name) && !taken.contains(name)) {
                 throw new BadChoice(Settings.typedName(name), value, "'longhaul distance' does not support this "
-                        + "property, because it sets its own topologies and faults. It accepts -D"
+                        + "property, because it sets its own faults. It accepts -D"
                         + String.join(", -D", taken));
             }
         });
         Map<String, String> chosen = new TreeMap<>(all);
-        chosen.keySet().removeIf(name -> !taken.contains(name) || Settings.named(name).isEmpty());
+        chosen.keySet().removeIf(name -> !taken.contains(name) || name.equals(DISTANCES) || Settings.named(name).isEmpty());
         boolean simulated = chosen.getOrDefault(CLUSTER, "").strip().equals(Backend.SIMULATED);
         if (simulated) {
             chosen.remove(CLUSTER);
@@ -96,7 +100,10 @@ public record DistancePlan(List<Long> distances, List<Long> measured, List<Syste
                     "-D" + CLUSTER + "=simulated runs no trials on real nodes. Remove one of the two "
                             + "properties.");
         }
-        return new DistancePlan(SIMULATED_RTTS.read(all), measured, config.systems(), config.seed(), chosen);
+        Optional<World> topology = topology(config);
+        SortedSet<Long> distances = new TreeSet<>(SIMULATED_RTTS.read(all));
+        topology.ifPresent(world -> distances.add(Distances.longest(world)));
+        return new DistancePlan(List.copyOf(distances), measured, config.systems(), config.seed(), chosen, topology);
     }
 
     /** Whether a property means something here, if only to be refused. */
@@ -124,29 +131,26 @@ public record DistancePlan(List<Long> distances, List<Long> measured, List<Syste
                 .or(() -> new RunProperties(all).help());
     }
 
-    private static List<Long> trips(String name, String value) {
-        List<Long> trips = WordList.list(value).stream().map(word -> trip(name, value, word)).sorted().toList();
-        if (trips.stream().distinct().count() < trips.size()) {
-            throw new BadChoice(name, value, "an RTT is listed twice. Remove the duplicate.");
+    private static List<Long> simulatedRtts(String name, String value) {
+        List<Long> rtts = DistanceChoices.parse(name, value);
+        if (rtts.isEmpty()) {
+            throw new BadChoice(name, value, "at least one RTT is needed, such as 1,18,150.");
         }
-        return trips;
+        return rtts;
     }
 
-    private static long trip(String name, String value, String word) {
-        NumberText.thousands(word).ifPresent(remark -> Doubts.raise(new BadChoice(name, value, remark)));
-        long nanos;
-        try {
-            nanos = Durations.nanos(word, "ms");
-        } catch (IllegalArgumentException wrong) {
-            throw new BadChoice(name, value,
-                    "invalid RTT '" + word + "'. Use a list of RTTs in ms, such as 1,18,150.");
+    /** Returns the user's own topology, if they gave one. */
+    private static Optional<World> topology(RunConfig config) {
+        Setting<?> setting = config.values().has(Settings.SITES) ? Settings.SITES : Settings.REGIONS;
+        if (!config.values().has(setting)) {
+            return Optional.empty();
         }
-        if (nanos < MILLISECOND || nanos > LONGEST || nanos % MILLISECOND != 0) {
-            throw new BadChoice(name, value,
-                    "invalid RTT '" + word + "'. Use a whole number of milliseconds from 1 to " + LONGEST / MILLISECOND
-                            + ".");
+        World world = config.worlds().getFirst();
+        if (config.worlds().size() > 1 || !DistanceChoices.stretches(config, world)) {
+            throw new BadChoice(setting.name(), config.settings().get(setting.name()),
+                    "'longhaul distance' needs one topology, with clients and at least two sites.");
         }
-        return nanos;
+        return Optional.of(world);
     }
 
     /** Virtual time has Raft's elections alone, among nodes that all vote. */
@@ -166,6 +170,11 @@ public record DistancePlan(List<Long> distances, List<Long> measured, List<Syste
                 : Stream.of(distances.get(0), distances.get(distances.size() - 1)).distinct().toList();
     }
 
+    /** Returns the RTT at which clusters start if the user gave no topology. */
+    long evenRtt() {
+        return (measured.isEmpty() ? distances : measured).getFirst();
+    }
+
     /** What is to come, for people. */
     public String text() {
         String names = systems.stream().map(SystemChoice::name).collect(Collectors.joining(", "));
@@ -176,16 +185,19 @@ public record DistancePlan(List<Long> distances, List<Long> measured, List<Syste
     }
 
     private static String milliseconds(List<Long> trips) {
-        return trips.stream().map(trip -> Long.toString(trip / MILLISECOND)).collect(Collectors.joining(", ")) + " ms";
+        return trips.stream().map(trip -> Numbers.significant((double) trip / MILLISECOND)).collect(Collectors.joining(", ")) + " ms";
     }
 
-    /** The run that tests one of the systems on real nodes, in the topologies that {@code folder} holds. */
+    /** The run that tests one of the systems on real nodes, by default in the topology that {@code folder} holds. */
     public RunConfig realRun(SystemChoice system, Path folder) {
         Map<String, String> run = new TreeMap<>(given);
         run.put("systems", system.described().map(one -> named(one.name())).orElse(system.name()));
-        run.put("regions", measured.stream().map(trip -> EvenWorld.file(folder, trip).toString())
+        if (topology.isEmpty()) {
+            run.put("regions", EvenWorld.file(folder, evenRtt()).toString());
+        }
+        run.put(DISTANCES, measured.stream().map(rtt -> Long.toString(rtt / MILLISECOND))
                 .collect(Collectors.joining(",")));
-        run.put("faults", "kill");
+        run.put("faults", "cut-off");
         run.put("suites", "TimeToLeader,WriteLatency,ElectionFrequency");
         run.put("disturbances", "none");
         run.put("twin", "off");

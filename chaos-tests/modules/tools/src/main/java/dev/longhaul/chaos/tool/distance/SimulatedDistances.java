@@ -2,21 +2,23 @@ package dev.longhaul.chaos.tool.distance;
 
 import dev.longhaul.chaos.fault.Fault;
 import dev.longhaul.chaos.fault.Target;
-import dev.longhaul.chaos.input.Clients;
+import dev.longhaul.chaos.input.ClientChoices;
+import dev.longhaul.chaos.input.DisturbanceChoices;
 import dev.longhaul.chaos.input.SystemChoice;
 import dev.longhaul.chaos.input.WorldRecords;
 import dev.longhaul.chaos.input.schedule.Schedule.Step;
 import dev.longhaul.chaos.input.schedule.ScheduleChoice;
 import dev.longhaul.chaos.product.descriptor.Timing;
-import dev.longhaul.chaos.runner.simulation.Extent;
+import dev.longhaul.chaos.runner.simulation.DistanceSimulation;
 import dev.longhaul.chaos.runner.simulation.NamedSchedule;
-import dev.longhaul.chaos.runner.simulation.Twin;
 import dev.longhaul.chaos.runner.simulation.Workers;
+import dev.longhaul.regions.Distances;
 import dev.longhaul.regions.World;
 import dev.longhaul.results.figure.run.Pauses;
 import dev.longhaul.results.figure.statistics.Numbers;
 import dev.longhaul.results.page.RoundTripPage;
 import dev.longhaul.results.page.document.Words;
+import dev.longhaul.results.page.study.DistancePage;
 import dev.longhaul.results.record.Cell;
 import dev.longhaul.results.record.FollowerTimer;
 import dev.longhaul.results.record.SimulatedCell;
@@ -31,6 +33,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.concurrent.Callable;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -40,7 +43,6 @@ public final class SimulatedDistances {
     /** The worlds, in the directory. */
     public static final String WORLDS = "worlds";
     private static final long SECOND = 1_000_000_000L;
-    private static final long DAY = 24 * 3600 * SECOND;
     private static final int MOST_ELECTIONS = 400;
 
     private final DistancePlan plan;
@@ -50,7 +52,7 @@ public final class SimulatedDistances {
     /**
      * How much is simulated at each round trip.
      *
-     * @param losses kills of the leader, and as many pauses
+     * @param losses partitions of the leader, and as many pauses
      * @param heartbeats of operation without a fault, for a month at most: they are what takes time
      * @param writes windows of writes under each leader
      * @param minutes of each kind and share of bad links, where these are simulated
@@ -67,7 +69,7 @@ public final class SimulatedDistances {
         this.out = out;
     }
 
-    private record Task(World world, Cell cell, SystemChoice nodes, boolean badLinks) {}
+    private record Task(long rtt, World world, Cell cell, SystemChoice system) {}
 
     /**
      * Measures them, many at a time, and keeps them in the directory.
@@ -78,62 +80,64 @@ public final class SimulatedDistances {
      * @throws InterruptedException if this thread is interrupted; what was finished is kept
      */
     public void run(Path directory, String version, String command) throws IOException, InterruptedException {
-        List<World> worlds = new ArrayList<>();
-        for (long distance : plan.distances()) {
-            worlds.add(EvenWorld.write(directory.resolve(WORLDS), distance));
-        }
-        List<String> bad = plan.withBadLinks().stream().map(EvenWorld::name).toList();
-        for (long distance : plan.measured()) {
-            EvenWorld.write(directory.resolve(WORLDS), distance);
-        }
+        World own = plan.topology().isPresent()
+                ? plan.topology().get()
+                : EvenWorld.write(directory.resolve(WORLDS), plan.evenRtt());
+        SortedMap<Long, World> worlds = new TreeMap<>();
+        plan.distances().forEach(rtt -> worlds.put(rtt, named(Distances.at(own, rtt), EvenWorld.name(rtt))));
         List<Task> tasks = new ArrayList<>();
         TreeMap<String, String> settings = new TreeMap<>();
+        plan.topology().ifPresent(world -> settings.put(DistancePage.TOPOLOGY, world.name()));
         for (SystemChoice system : plan.systems()) {
             for (Timeouts set : system.timeouts()) {
                 settings.put(system.name() + " " + set.label(), told(system, set));
-                worlds.forEach(world -> tasks.add(
-                        new Task(world, new Cell(world.name(), system.name(), set, "all"), system.simulated(),
-                                bad.contains(world.name()))));
+                worlds.forEach((rtt, world) -> tasks
+                        .add(new Task(rtt, world, new Cell(world.name(), system.name(), set, "all"), system)));
             }
         }
         SweepHeader header = new SweepHeader(SweepHeader.FORMAT, "Effect of inter-region RTT",
                 RoundTripPage.FILE,
-                command, version, plan.seed(), command, settings, worlds.stream().map(WorldRecords::of).toList(),
+                command, version, plan.seed(), command, settings, worlds.values().stream().map(WorldRecords::of).toList(),
                 tasks.stream().map(Task::cell).toList());
         try (SweepDirectory kept = SweepDirectory.open(directory, header)) {
-            measure(tasks, kept);
+            measure(own, tasks, kept);
         }
         out.println(Words.SIMULATED_RATES);
     }
 
-    private void measure(List<Task> tasks, SweepDirectory kept) throws IOException, InterruptedException {
+    private void measure(World own, List<Task> tasks, SweepDirectory kept) throws IOException, InterruptedException {
         int threads = Math.min(tasks.size(), Runtime.getRuntime().availableProcessors());
         AtomicInteger done = new AtomicInteger();
         new Workers("longhaul-distance", threads, cause -> "The simulation of an RTT failed: " + cause)
-                .run(tasks.stream().<Callable<SimulatedCell>>map(task -> () -> measured(task)).toList(), cell -> {
+                .run(tasks.stream().<Callable<SimulatedCell>>map(task -> () -> measured(own, task)).toList(), cell -> {
                     kept.accept(cell);
                     out.println("[" + done.incrementAndGet() + "/" + tasks.size() + " simulated] " + told(cell));
                     out.flush();
                 });
     }
 
-    /** The nodes are Longhaul's, and wait as the product does. */
-    private SimulatedCell measured(Task task) {
-        Timeouts played = task.nodes.nodeTimeouts(task.cell.timeouts());
+    /** A sweep's directory tells its topologies apart by name. */
+    private static World named(World world, String name) {
+        return new World(name, world.title(), world.nodes(), world.clients(), world.oneWay(), world.jitterShare(),
+                world.drift(), world.episodes(), world.sources(), world.roles(), world.loss(), world.packets(),
+                world.exposure(), world.spare());
+    }
+
+    private SimulatedCell measured(World own, Task task) {
         NamedSchedule pause = new NamedSchedule("pause", new ScheduleChoice.Once("pause",
                 Step.at(SECOND, new Fault.Pause(Target.LEADER), Pauses.USUAL)));
-        Extent extent = new Extent(List.of(TrialKind.KILL), List.of(pause), effort.losses, effort.losses, 0, 0.5,
-                Clients.WORKING, Math.min(30 * DAY, effort.heartbeats * played.heartbeat()), MOST_ELECTIONS,
-                effort.writes, task.nodes.timer());
-        Cell own = new Cell(task.world.name(), played, "all");
-        SimulatedCell cell = Twin.measure(task.world, own, extent, plan.seed());
+        DistanceSimulation simulation = new DistanceSimulation(own, task.system, task.cell, List.of(),
+                ClientChoices.USUAL, DisturbanceChoices.usual(own), plan.seed());
+        SimulatedCell cell = simulation.at(task.rtt, new DistanceSimulation.Effort(List.of(TrialKind.CUT_OFF),
+                List.of(pause), effort.losses, effort.heartbeats, MOST_ELECTIONS, effort.writes, false));
         List<DisturbanceTotals> disturbed = new ArrayList<>(cell.disturbances());
-        if (task.badLinks) {
-            disturbed.addAll(new BadMinutes(task.world, own, task.nodes.timer(), effort.minutes, plan.seed())
-                    .measure());
+        if (plan.withBadLinks().contains(task.rtt)) {
+            Cell played = new Cell(task.world.name(), simulation.timeouts(), "all");
+            disturbed.addAll(new BadMinutes(task.world, played, task.system.simulated().timer(), effort.minutes,
+                    plan.seed()).measure());
         }
         return new SimulatedCell(task.cell, cell.seed(), cell.span(), cell.events(), cell.kinds(), cell.lostRegions(),
-                disturbed, cell.quiet(), cell.writes(), cell.violations());
+                disturbed, cell.quiet(), cell.writes(), cell.violations(), cell.distance());
     }
 
     private static Optional<Timing> timing(SystemChoice system) {

@@ -4,7 +4,11 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.longhaul.chaos.tool.distance.SimulatedDistances.Effort;
+import dev.longhaul.regions.Distances;
+import dev.longhaul.regions.World;
+import dev.longhaul.results.figure.DistancePoint;
 import dev.longhaul.results.page.RoundTripPage;
+import dev.longhaul.results.record.RunHeader.WorldRecord;
 import dev.longhaul.results.record.SimulatedCell;
 import dev.longhaul.results.record.SimulatedCell.DisturbanceTotals;
 import dev.longhaul.results.record.store.SweepDirectory;
@@ -50,11 +54,23 @@ class SimulatedDistancesTest {
         assertTrue(page.contains("This page has no trials on real nodes"), page);
     }
 
+    @Test
+    void theUsersTopologyIsStretchedAndMarked() throws Exception {
+        run(Map.of("cluster", "simulated", "systems", "longhaul", "regions", "us-eu-ap", "distances", "20,400"));
+
+        List<WorldRecord> worlds = SweepDirectory.read(directory).header().worlds();
+        World own = World.load("us-eu-ap");
+        assertEquals(List.of(20_000_000L, Distances.longest(own), 400_000_000L),
+                worlds.stream().map(DistancePoint::longestRtt).toList());
+        assertEquals(own.nodes(), worlds.getFirst().nodes());
+        assertTrue(Files.readString(RoundTripPage.write(directory)).contains(">today<"));
+    }
+
     /** Its followers wait for 5 to 15 s, and the limit is that of another product. */
     @Tag("long")
     @Test
     void aProductWaitsByItsOwnTimersAndHasTheLimitOfItsFamily() throws Exception {
-        run(Map.of("cluster", "simulated", "systems", "openbao", "distances", "18"));
+        run(Map.of("cluster", "simulated", "systems", "openbao", "distances", "18,50,100"));
 
         SimulatedCell cell = SweepDirectory.read(directory).cells().get(0);
         assertEquals("openbao", cell.cell().system());
@@ -80,11 +96,11 @@ class SimulatedDistancesTest {
     @Tag("long")
     @Test
     void severalSystemsStandInOnePictureToo() throws Exception {
-        run(Map.of("cluster", "simulated", "systems", "longhaul,etcd", "distances", "8,18"));
+        run(Map.of("cluster", "simulated", "systems", "longhaul,etcd", "distances", "8,18,50"));
 
         RoundTripPage.write(directory);
 
-        String picture = Files.readString(directory.resolve("pictures/systems.svg"));
+        String picture = Files.readString(directory.resolve("pictures/distance-time-to-leader.svg"));
         assertTrue(picture.contains(">Built-in node<") && picture.contains(">etcd<"), picture);
     }
 }

@@ -1,15 +1,20 @@
 package dev.longhaul.results.page.study;
 
-import dev.longhaul.results.figure.FigureSet;
+import dev.longhaul.results.figure.DistancePoint;
 import dev.longhaul.results.figure.RttFigures;
 import dev.longhaul.results.figure.RttSeries;
 import dev.longhaul.results.measure.Analysis;
+import dev.longhaul.results.page.chart.DistanceChart.Mark;
 import dev.longhaul.results.page.chart.Table;
 import dev.longhaul.results.page.document.Document;
 import dev.longhaul.results.page.document.Prose;
 import dev.longhaul.results.page.document.Section;
 import dev.longhaul.results.page.document.Setting;
 import dev.longhaul.results.page.document.Words;
+import dev.longhaul.results.page.section.DistanceCharts;
+import dev.longhaul.results.page.section.DistanceCharts.Candidate;
+import dev.longhaul.results.page.section.DistanceSection;
+import dev.longhaul.results.page.section.DistanceText;
 import dev.longhaul.results.page.text.ChoiceNames;
 import dev.longhaul.results.page.text.CommandText;
 import dev.longhaul.results.page.text.HarnessNotes;
@@ -18,17 +23,25 @@ import dev.longhaul.results.record.Cell;
 import dev.longhaul.results.record.SimulatedCell;
 import dev.longhaul.results.record.SweepHeader;
 import dev.longhaul.results.record.SweepRecord;
-import dev.longhaul.results.verdict.Goals;
+import dev.longhaul.results.verdict.DistanceCurve;
+import dev.longhaul.results.verdict.DistanceCurves;
+import dev.longhaul.results.verdict.DistanceRule;
+import dev.longhaul.results.verdict.DistanceRule.Judged;
 import dev.longhaul.results.verdict.Status;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.stream.Stream;
 
 /** The page that shows each system over a range of RTTs, simulated and on real nodes. */
 public final class DistancePage {
+    /** The key of the sweep's settings that names the user's own topology, if one was stretched. */
+    public static final String TOPOLOGY = "Topology";
+
     private DistancePage() {
     }
 
@@ -38,12 +51,15 @@ public final class DistancePage {
      * @param runs the runs on real nodes, by the path of their report relative to the page
      */
     public static Document of(SweepRecord simulated, Map<String, Analysis> runs) {
-        List<TestedSystem> systems = systems(simulated, runs);
+        Map<Setting, Points> points = points(simulated, runs.values());
+        List<TestedSystem> systems = systems(points, runs.values());
         List<SimulatedCell> unsafe = simulated.cells().stream().filter(cell -> !cell.violations().isEmpty()).toList();
         DistanceSummary summary = new DistanceSummary(systems);
         String title = runs.values().stream().flatMap(run -> HarnessNotes.title(run.run().header()).stream())
                 .findFirst().orElse(unsafe.isEmpty() ? summary.title() : "Safety violation in the simulation");
-        Document page = new Document("Longhaul distance report · three nodes in three regions, at equal RTTs", title);
+        String topology = simulated.header().settings().getOrDefault(TOPOLOGY,
+                "three nodes in three regions, at equal RTTs");
+        Document page = new Document("Longhaul distance report · " + topology, title);
         unsafe.forEach(cell -> page.top().error(Prose.of(Status.UNSAFE.text() + ": " + Words.cell(cell.cell()) + ": "
                 + String.join("; ", cell.violations()))));
         int planned = simulated.header().cells().size();
@@ -54,8 +70,8 @@ public final class DistancePage {
         runs.values().stream().flatMap(run -> LinkNotes.fallback(run.run().header()).stream()).findFirst()
                 .ifPresent(note -> page.top().warning(Prose.of(note)));
         summary.addTo(page.top());
-        if (systems.size() > 1) {
-            page.section("side-by-side", "Comparison").chart(RttCharts.comparison(systems));
+        if (!systems.isEmpty()) {
+            charts(page.section(DistanceSection.ID, DistanceSection.TITLE), simulated, systems, points);
         }
         systems.forEach(system -> system(page.section(system.id(), system.name()), system, simulated.header()));
         degradedLinks(page.section("packet-loss", "Packet loss"), systems);
@@ -67,25 +83,66 @@ public final class DistancePage {
         return page;
     }
 
-    private static List<TestedSystem> systems(SweepRecord simulated, Map<String, Analysis> runs) {
-        Map<Setting, List<RttFigures>> points = new LinkedHashMap<>();
-        simulated.header().cells().forEach(cell -> points.putIfAbsent(Setting.of(cell), new ArrayList<>()));
-        simulated.cells().forEach(cell -> points.get(Setting.of(cell.cell()))
-                .add(RttFigures.simulated(cell, simulated.header().worlds())));
-        for (Analysis run : runs.values()) {
-            FigureSet.of(run.figures(), Goals.of(run.run().header().objectives()).revocation())
-                    .forEach((cell, figures) -> points.computeIfAbsent(Setting.of(cell), any -> new ArrayList<>())
-                            .add(RttFigures.real(figures, run.run().header().worlds())));
+    /** One system with one setting at all RTTs, for the tables and for the charts. */
+    private record Points(Cell cell, List<RttFigures> figures, List<Judged> judged) {
+        Points(Cell cell) {
+            this(cell, new ArrayList<>(), new ArrayList<>());
         }
+    }
+
+    private static Map<Setting, Points> points(SweepRecord simulated, Collection<Analysis> runs) {
+        Map<Setting, Points> all = new LinkedHashMap<>();
+        simulated.header().cells().forEach(cell -> all.putIfAbsent(Setting.of(cell), new Points(cell)));
+        for (SimulatedCell cell : simulated.cells()) {
+            DistancePoint point = DistancePoint.simulated(cell, simulated.header().worlds().stream()
+                    .filter(world -> world.name().equals(cell.cell().world())).findFirst().orElseThrow());
+            Points own = all.get(Setting.of(cell.cell()));
+            own.figures.add(RttFigures.simulated(cell, point));
+            own.judged.add(DistanceRule.simulated(point, Map.of()));
+        }
+        for (Analysis run : runs) {
+            DistanceCurves.trials(run.run(), run.evaluation()).forEach((cell, points) -> {
+                Points own = all.computeIfAbsent(Setting.of(cell), any -> new Points(cell));
+                own.judged.addAll(points);
+                points.forEach(one -> own.figures.add(RttFigures.real(one.point())));
+            });
+        }
+        return all;
+    }
+
+    private static List<TestedSystem> systems(Map<Setting, Points> points, Collection<Analysis> runs) {
         List<TestedSystem> systems = new ArrayList<>();
         points.forEach((setting, all) -> {
             boolean alone = points.keySet().stream().filter(other -> other.system().equals(setting.system()))
                     .count() == 1;
-            String name = name(setting.system(), runs.values());
-            systems.add(new TestedSystem(setting, alone ? name : name + " " + setting.timeouts().text(),
-                    new RttSeries(all)));
+            String name = name(setting.system(), runs);
+            systems.add(new TestedSystem(setting, alone ? name : name + " " + setting.timeouts().text(), systems.size(),
+                    new RttSeries(all.figures)));
         });
         return systems.stream().filter(system -> !system.series().points().isEmpty()).toList();
+    }
+
+    private static void charts(Section section, SweepRecord simulated, List<TestedSystem> systems,
+            Map<Setting, Points> points) {
+        // Three equidistant nodes are nobody's own topology.
+        long own = 0;
+        if (simulated.header().settings().containsKey(TOPOLOGY)) {
+            own = simulated.cells().stream().flatMap(cell -> cell.distance().stream())
+                    .mapToLong(SimulatedCell.Distance::ownRtt).findFirst().orElse(0);
+        }
+        Set<Mark> marks = new LinkedHashSet<>(own > 0 ? List.of(new Mark(own / 1e6, "today")) : List.of());
+        List<Candidate> candidates = new ArrayList<>();
+        for (TestedSystem system : systems) {
+            Points all = points.get(system.setting());
+            candidates.add(new Candidate(system.name(), system.color(), false,
+                    new DistanceCurve(all.cell, own, all.judged, List.of())));
+            system.limit().ifPresent(limit -> marks
+                    .add(new Mark(limit.rtt(), limit.label() + ": " + RttCharts.milliseconds(limit.rtt()))));
+        }
+        section.text(new DistanceText(candidates).summary())
+                .note("Lines are simulated, dots are trials on real nodes, and ✕ marks a break.");
+        new DistanceCharts(candidates, List.copyOf(marks)).write(section, DistanceSection.ID, false);
+        section.details("All figures", RttCharts.table(systems));
     }
 
     /** Only a real run records how a product's name is capitalized. */
@@ -99,7 +156,7 @@ public final class DistancePage {
     }
 
     private static void system(Section section, TestedSystem system, SweepHeader header) {
-        section.chart(RttCharts.of(system)).text(system.evidence());
+        section.text(system.headline() + ". " + system.evidence());
         system.limit().ifPresent(limit -> section
                 .note(Prose.of(limit.explanation() + " Source: ").link(limit.source(), limit.url()).text(".")));
         section.note(header.settings().getOrDefault(system.key(), ""));
@@ -118,9 +175,9 @@ public final class DistancePage {
     private static void method(Section section) {
         section.list(Stream.of(
                 "On real nodes, write downtime is the longest time that any client waited for a successful write after "
-                        + "the leader kill. In the simulation, it is the time from the kill to the first successful "
+                        + "the leader failure. In the simulation, it is the time from the failure to the first successful "
                         + "write, in the slowest client region.",
-                "A local client is in the leader’s region. A remote client is in one of the two regions without the "
+                "A local client is in the leader’s region. A remote client is in a region without the "
                         + "leader.",
                 "The simulation runs the built-in Raft node with each product’s election timers. Simulated results "
                         + "omit the time that a product needs to process a write, or to start serving after an "

@@ -54,7 +54,7 @@ final class DistanceSummary {
         }
         String source = real ? " (real nodes)" : " (simulated)";
         top.heading("What triggers an election (simulated)").grid(stability()).note(Words.SIMULATED_RATES);
-        top.heading("Write downtime after a leader kill" + source).grid(byRtt(RttFigures::downtime));
+        top.heading("Write downtime after a leader failure" + source).grid(byRtt(RttFigures::downtime));
         top.heading("Write latency from outside the leader’s region" + source).grid(byRtt(RttFigures::remoteWrites));
         top.note("Times are medians of n measurements. The simulation uses each product’s election timers but omits "
                 + "the product’s processing time." + (real ? "" : " This page has no trials on real nodes."));
@@ -88,7 +88,7 @@ final class DistanceSummary {
     private Value degraded(TestedSystem system, What kind, String unit) {
         return system.series().threshold(kind).map(one -> one.minutes().hits() == 0
                 ? Value.of("No election").note(detail("up to " + one.level().percent() + unit))
-                : Value.of("At " + one.level().percent() + unit).link(system.id() + "-bad-links")
+                : Value.of("At " + one.level().percent() + unit).link(RttCharts.id(system, kind))
                         .note(detail("in " + RttCharts.outOf(one.minutes()) + " minutes")))
                 .orElseGet(() -> Value.missing("Not simulated"));
     }

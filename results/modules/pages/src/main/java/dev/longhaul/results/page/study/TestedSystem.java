@@ -16,7 +16,7 @@ import java.util.stream.Stream;
  *
  * @param name includes the setting only if the page has several settings of the system
  */
-record TestedSystem(Setting setting, String name, RttSeries series) {
+record TestedSystem(Setting setting, String name, int color, RttSeries series) {
     /** Returns the key of the system's description in the stored settings. */
     String key() {
         return setting.system() + " " + setting.timeouts().label();
