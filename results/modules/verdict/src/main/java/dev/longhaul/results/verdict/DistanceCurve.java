@@ -24,7 +24,7 @@ public record DistanceCurve(Cell cell, long ownRtt, List<Judged> points, List<Di
     /**
      * How far a candidate gets.
      *
-     * @param holds the longest RTT at which it holds, below any at which it breaks
+     * @param holds the longest RTT at which it holds, below any at which it breaks or may break
      * @param broken the first point at which it misses something
      */
     public record Reach(OptionalLong holds, Optional<Judged> broken) {}
@@ -58,17 +58,18 @@ public record DistanceCurve(Cell cell, long ownRtt, List<Judged> points, List<Di
 
     /** Returns how far the candidate meets all criteria. It holds only where it has survived a failover. */
     public Reach reach() {
-        return reach(one -> !one.missed().isEmpty(), Topic.FAILOVER);
+        return reach(one -> !one.missed().isEmpty(), one -> !one.doubted().isEmpty(), Topic.FAILOVER);
     }
 
     /** Returns how far the candidate meets the criteria of one chart. */
     public Reach reach(Topic topic) {
-        return reach(one -> one.missed(topic).isPresent(), topic);
+        return reach(one -> one.missed(topic).isPresent(), one -> one.doubted().contains(topic), topic);
     }
 
-    private Reach reach(Predicate<Judged> breaks, Topic evidence) {
+    private Reach reach(Predicate<Judged> breaks, Predicate<Judged> doubts, Topic evidence) {
         Optional<Judged> broken = points.stream().filter(breaks).findFirst();
-        long limit = broken.map(one -> one.point().rtt()).orElse(Long.MAX_VALUE);
+        long limit = points.stream().filter(breaks.or(doubts)).mapToLong(one -> one.point().rtt()).min()
+                .orElse(Long.MAX_VALUE);
         OptionalLong holds = points.stream().filter(one -> one.tested().contains(evidence))
                 .mapToLong(one -> one.point().rtt()).filter(rtt -> rtt < limit).max();
         return new Reach(holds, broken);

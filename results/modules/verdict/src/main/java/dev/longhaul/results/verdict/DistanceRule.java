@@ -33,8 +33,9 @@ public final class DistanceRule {
      *
      * @param missed the most severe criterion first
      * @param tested the topics for which the point has evidence. It holds in those in which it misses nothing.
+     * @param doubted the topics with a value beyond its limit, but too few trials to call that a miss
      */
-    public record Judged(DistancePoint point, List<Criterion> missed, Set<Topic> tested) {
+    public record Judged(DistancePoint point, List<Criterion> missed, Set<Topic> tested, Set<Topic> doubted) {
 
         public Optional<Criterion> missed(Topic topic) {
             return missed.stream().filter(criterion -> Topic.of(criterion) == topic).findFirst();
@@ -42,7 +43,8 @@ public final class DistanceRule {
 
         Judged onlyIn(Topic topic) {
             return new Judged(point, missed(topic).stream().toList(),
-                    tested.contains(topic) ? Set.of(topic) : Set.of());
+                    tested.contains(topic) ? Set.of(topic) : Set.of(),
+                    doubted.contains(topic) ? Set.of(topic) : Set.of());
         }
     }
 
@@ -58,7 +60,7 @@ public final class DistanceRule {
         if (point.downtime().censoredCount() > 0) {
             tested.remove(Topic.FAILOVER);
         }
-        return new Judged(point, missed, tested);
+        return new Judged(point, missed, tested, Set.of());
     }
 
     /** Judges a simulation, whose totals can miss the RTO too if the user set one. */
@@ -66,15 +68,22 @@ public final class DistanceRule {
         Evaluation totals = new TuningCriteria(point.figures().result(), Objectives.of(objectives)).evaluate();
         SortedSet<Criterion> missed = new TreeSet<>();
         totals.results().stream().filter(CriterionResult::missed).forEach(result -> missed.add(result.criterion()));
-        long rto = objectives.getOrDefault(Goals.RTO, Long.MAX_VALUE);
-        if (FigureSet.LEADER_FAILURES.stream().anyMatch(fault -> point.figures().writeDowntime(fault).longest() > rto)) {
+        long worstWait = FigureSet.LEADER_FAILURES.stream()
+                .mapToLong(fault -> point.figures().writeDowntime(fault).longest()).max().orElseThrow();
+        if (worstWait > objectives.getOrDefault(Goals.RTO, Long.MAX_VALUE)) {
             missed.add(Criterion.RTO);
         }
         double dailyLimit = totals.result(Criterion.SPURIOUS_ELECTIONS).orElseThrow().limit().value();
         if (point.forecast().low() > dailyLimit * Forecast.MONTH / Forecast.DAY) {
             missed.add(Criterion.SPURIOUS_ELECTIONS);
         }
-        return new Judged(point, List.copyOf(missed), tested(point));
+        Set<Topic> doubted = EnumSet.noneOf(Topic.class);
+        totals.objectives().stream().filter(result -> result.value() > result.limit().value())
+                .forEach(result -> doubted.add(Topic.of(result.criterion())));
+        // A p99 of so few trials is their worst.
+        totals.result(Criterion.TIME_TO_FIRST_WRITE).filter(result -> worstWait > result.limit().value())
+                .ifPresent(result -> doubted.add(Topic.FAILOVER));
+        return new Judged(point, List.copyOf(missed), tested(point), doubted);
     }
 
     private static Set<Topic> tested(DistancePoint point) {

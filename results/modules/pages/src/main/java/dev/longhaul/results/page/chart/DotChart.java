@@ -12,7 +12,12 @@ import org.knowm.xchart.style.markers.SeriesMarkers;
 /** Times beside a limit, every one a dot: a row for each thing that is compared, a shape and a colour for each kind of time. */
 public final class DotChart {
     /** What is compared, by its name. */
-    public record Row(String label, List<Dot> dots) {
+    public record Row(String label, int color, List<Dot> dots) {
+        /** A row that is no candidate. Its dots have the color of their kind. */
+        public Row(String label, List<Dot> dots) {
+            this(label, BY_KIND, dots);
+        }
+
         public Row {
             label = shortened(label);
             dots = List.copyOf(dots);
@@ -40,6 +45,7 @@ public final class DotChart {
     /** The same as {@link Markers} draws by these indexes. */
     private static final List<Marker> SHAPES = List.of(SeriesMarkers.CIRCLE, SeriesMarkers.SQUARE,
             SeriesMarkers.TRIANGLE_UP);
+    private static final int BY_KIND = -1;
     private static final int SIZE = 9;
     private static final int ROW = 36;
     /** Many rows share this height, down to {@link #LOWEST_ROW} each, so that the chart fits the first screen. */
@@ -81,7 +87,7 @@ public final class DotChart {
         frame.baseline();
         List<Integer> used = rows.stream().flatMap(row -> row.dots.stream()).map(Dot::kind).distinct().sorted()
                 .toList();
-        legend(frame, kinds, used, rows.stream().flatMap(row -> row.dots.stream()).anyMatch(Dot::over));
+        legend(frame, kinds, used, rows.stream().allMatch(row -> row.color == BY_KIND), rows.stream().flatMap(row -> row.dots.stream()).anyMatch(Dot::over));
         limit.ifPresent(held -> limit(frame, x, held));
         for (int row = 0; row < rows.size(); row++) {
             double middle = frame.y(1 - (row + 0.5) / rows.size());
@@ -117,10 +123,10 @@ public final class DotChart {
         return 1 - (row + 0.5 + LANE * (kinds.indexOf(kind) - (kinds.size() - 1) / 2.0)) / rows.size();
     }
 
-    private static void legend(ChartFrame frame, List<String> kinds, List<Integer> used, boolean over) {
+    private static void legend(ChartFrame frame, List<String> kinds, List<Integer> used, boolean colored, boolean over) {
         double at = 6;
         for (int kind : used) {
-            frame.front.add("path", "d", Markers.path(kind, at, 10, SIZE / 2.0), "fill", Theme.series(kind));
+            frame.front.add("path", "d", Markers.path(kind, at, 10, SIZE / 2.0), "fill", colored ? Theme.series(kind) : "var(--muted)");
             frame.front.text(at + 10, 14, "start", "s", kinds.get(kind));
             at += 30 + ChartFrame.textWidth(kinds.get(kind));
         }
@@ -144,6 +150,7 @@ public final class DotChart {
         chart.getStyler().setMarkerSize(SIZE);
         chart.getStyler().setXAxisMin(0.0).setXAxisMax(1.0).setYAxisMin(0.0).setYAxisMax(1.0);
         for (int row = 0; row < rows.size(); row++) {
+            int color = rows.get(row).color;
             for (int kind : kinds) {
                 double[] xs = rows.get(row).dots.stream().filter(dot -> dot.kind == kind)
                         .mapToDouble(dot -> x.at(dot.seconds)).toArray();
@@ -151,7 +158,7 @@ public final class DotChart {
                 Arrays.fill(ys, place(rows, row, kind, kinds));
                 if (xs.length > 0) {
                     chart.addSeries(row + " " + kind, xs, ys).setXYSeriesRenderStyle(XYSeriesRenderStyle.Scatter)
-                            .setMarker(SHAPES.get(kind)).setMarkerColor(Theme.seriesPaint(kind));
+                            .setMarker(SHAPES.get(kind)).setMarkerColor(Theme.seriesPaint(color == BY_KIND ? kind : color));
                 }
             }
         }

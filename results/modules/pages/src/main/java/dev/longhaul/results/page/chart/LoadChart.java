@@ -16,7 +16,7 @@ public final class LoadChart {
     public record Point(double rate, double latency, boolean sustained) {}
 
     /** One configuration, with its points by rising rate. */
-    public record Series(String label, List<Point> points) {}
+    public record Series(String label, int color, List<Point> points) {}
 
     private LoadChart() {
     }
@@ -35,14 +35,14 @@ public final class LoadChart {
             for (Point point : all.get(index).points) {
                 double atX = frame.x(x.at(point.rate));
                 double atY = frame.y(y.at(point.latency));
-                mark(frame, index, atX, atY, point.sustained);
+                mark(frame, index, all.get(index).color, atX, atY, point.sustained);
                 if (point.sustained) {
                     line.append(line.isEmpty() ? 'M' : 'L').append(Svg.number(atX)).append(' ').append(Svg.number(atY));
                 }
             }
             frame.back.add("path", "d", line, "stroke-dasharray", Theme.dashes(index), "style",
-                    "stroke:" + Theme.series(index) + ";stroke-width:1.5;fill:none");
-            mark(frame, index, LEFT + MARK, index * LINE + 8, true);
+                    "stroke:" + Theme.series(all.get(index).color) + ";stroke-width:1.5;fill:none");
+            mark(frame, index, all.get(index).color, LEFT + MARK, index * LINE + 8, true);
             frame.front.text(LEFT + 14, index * LINE + 12, "start", "s", all.get(index).label);
         }
         frame.front.text(LEFT, all.size() * LINE + 12, "start", "m s",
@@ -56,8 +56,8 @@ public final class LoadChart {
         return Axis.logarithmic(range.getMin(), range.getMax(), title);
     }
 
-    private static void mark(ChartFrame frame, int series, double x, double y, boolean filled) {
-        String color = Theme.series(series);
+    private static void mark(ChartFrame frame, int series, int palette, double x, double y, boolean filled) {
+        String color = Theme.series(palette);
         frame.front.add("path", "d", Markers.path(series, x, y, MARK), "style",
                 "stroke:" + color + ";stroke-width:1.3;fill:" + (filled ? color : "none"));
     }

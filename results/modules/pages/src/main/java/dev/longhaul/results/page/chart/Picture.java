@@ -1,6 +1,10 @@
 package dev.longhaul.results.page.chart;
 
 import java.util.Arrays;
+import java.util.List;
+import java.util.function.Supplier;
+import java.util.stream.Collectors;
+import java.util.stream.DoubleStream;
 
 /**
  * A picture ready for a page.
@@ -24,6 +28,31 @@ public record Picture(String id, String title, String alternative, String svg, b
     public static boolean isWorthDrawing(double... values) {
         double[] known = Arrays.stream(values).filter(value -> !Double.isNaN(value)).toArray();
         return known.length > 2 && Arrays.stream(known).anyMatch(value -> value != 0);
+    }
+
+    /** Returns this picture if its values are worth a chart, and otherwise one that says them in a sentence. */
+    public Picture orSentence(DoubleStream plotted) {
+        return orSentence(plotted, data::sentence);
+    }
+
+    /** The same for a picture of bars, whose labels and notes make a shorter sentence than their data. */
+    public Picture orSentence(List<BarChart.Bar> bars) {
+        return orSentence(bars.stream().mapToDouble(BarChart.Bar::value),
+                () -> bars.stream().map(bar -> bar.label() + ": " + bar.note()).collect(Collectors.joining("; ", "", ".")));
+    }
+
+    private Picture orSentence(DoubleStream plotted, Supplier<String> sentence) {
+        double[] values = plotted.filter(value -> !Double.isNaN(value)).toArray();
+        if (isWorthDrawing(values)) {
+            return this;
+        }
+        return new Picture(id, title, values.length > 2 ? "Every measured value is zero." : sentence.get(), "", false,
+                data, trial);
+    }
+
+    /** Returns whether {@link #alternative()} stands in place of a drawing. */
+    public boolean isSentence() {
+        return svg.isEmpty();
     }
 
     /** The drawing as a file of its own: with its colours, for light and dark. */

@@ -18,7 +18,7 @@ public final class RecoveryChart {
     public record Point(double length, double median, List<Double> finished, List<Double> lowerBounds) {}
 
     /** One configuration, with its points by rising length. */
-    public record Series(String label, List<Point> points) {}
+    public record Series(String label, int color, List<Point> points) {}
 
     private RecoveryChart() {
     }
@@ -38,7 +38,7 @@ public final class RecoveryChart {
         frame.baseline();
         for (int index = 0; index < all.size(); index++) {
             series(frame, x, y, all.get(index), index);
-            mark(frame, shape(index), LEFT + MARK, index * LINE + 8, Theme.series(index), true);
+            mark(frame, shape(index), LEFT + MARK, index * LINE + 8, Theme.series(all.get(index).color), true);
             frame.front.text(LEFT + 14, index * LINE + 12, "start", "s", all.get(index).label);
         }
         if (bounds) {
@@ -57,7 +57,7 @@ public final class RecoveryChart {
     }
 
     private static void series(ChartFrame frame, Axis x, Axis y, Series series, int index) {
-        String color = Theme.series(index);
+        String color = Theme.series(series.color);
         StringBuilder medians = new StringBuilder();
         for (Point point : series.points) {
             double at = frame.x(x.at(point.length));

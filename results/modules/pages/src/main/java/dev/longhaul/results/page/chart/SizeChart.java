@@ -35,7 +35,7 @@ public final class SizeChart {
     public record Point(double size, double seconds, boolean lowerBound) {}
 
     /** One system, with its points by rising size. */
-    public record Series(String label, List<Point> failover, List<Point> catchUp) {}
+    public record Series(String label, int color, List<Point> failover, List<Point> catchUp) {}
 
     /** The shortest catch-up that the links allow. */
     public record Limit(String label, double secondsPerByte) {}
@@ -124,9 +124,9 @@ public final class SizeChart {
             hasLines = true;
             lines.addSeries(panel.left + " " + index, joined.stream().map(point -> at.apply(point.size)).toList(),
                     joined.stream().map(point -> y.at(point.seconds)).toList()).setMarker(SeriesMarkers.NONE)
-                    .setLineStyle(Theme.line(index)).setLineColor(Theme.seriesPaint(index));
+                    .setLineStyle(Theme.line(index)).setLineColor(Theme.seriesPaint(all.get(index).color));
         }
-        points.forEach(point -> mark(index, Theme.series(index), at.apply(point.size), panel.y(y.at(point.seconds)),
+        points.forEach(point -> mark(index, Theme.series(all.get(index).color), at.apply(point.size), panel.y(y.at(point.seconds)),
                 point.lowerBound));
     }
 
@@ -143,8 +143,8 @@ public final class SizeChart {
         for (int index = 0; index < all.size(); index++) {
             double row = legendRow(all.get(index).label);
             frame.front.add("path", "d", "M0 " + Svg.number(row) + "h40", "stroke-dasharray", Theme.dashes(index),
-                    "style", "stroke-width:2;stroke:" + Theme.series(index));
-            mark(index, Theme.series(index), 20, row, false);
+                    "style", "stroke-width:2;stroke:" + Theme.series(all.get(index).color));
+            mark(index, Theme.series(all.get(index).color), 20, row, false);
         }
         if (hasBounds()) {
             mark(0, "var(--fg)", 20, legendRow("Did not finish: a lower bound") + 4, true);

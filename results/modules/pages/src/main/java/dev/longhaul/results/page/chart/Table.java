@@ -2,6 +2,7 @@ package dev.longhaul.results.page.chart;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
 
 /**
  * A table of text and numbers.
@@ -23,6 +24,21 @@ public record Table(List<String> head, List<List<Cell>> rows) {
 
     public Table(String... head) {
         this(List.of(head), new ArrayList<>());
+    }
+
+    /** Returns the rows as one sentence: the first cell of each, and then its other cells after their column's name. */
+    String sentence() {
+        List<String> clauses = new ArrayList<>();
+        for (List<Cell> row : rows) {
+            List<String> cells = new ArrayList<>();
+            for (int column = 1; column < head.size(); column++) {
+                String name = head.get(column);
+                cells.add(name.substring(0, 1).toLowerCase(Locale.ROOT) + name.substring(1) + " " + row.get(column).text);
+            }
+            cells.removeIf(cell -> cell.endsWith(" –"));
+            clauses.add(row.getFirst().text + ": " + String.join(", ", cells));
+        }
+        return String.join("; ", clauses) + ".";
     }
 
     /** Adds a row; a {@link Cell} is taken as it is, all else as text. */

@@ -15,7 +15,7 @@ public final class ToleranceChart {
     public record Point(double size, double downtime, boolean election) {}
 
     /** One configuration, with its points by rising size. */
-    public record Series(String label, List<Point> points) {}
+    public record Series(String label, int color, List<Point> points) {}
 
     private ToleranceChart() {
     }
@@ -32,8 +32,8 @@ public final class ToleranceChart {
         frame.axisY(y, 4);
         frame.baseline();
         for (int index = 0; index < all.size(); index++) {
-            series(frame, x, y, all.get(index), index);
-            mark(frame, index, LEFT + MARK, index * LINE + 8, true);
+            series(frame, x, y, all.get(index), all.get(index).color);
+            mark(frame, all.get(index).color, LEFT + MARK, index * LINE + 8, true);
             frame.front.text(LEFT + 14, index * LINE + 12, "start", "s", all.get(index).label);
         }
         frame.front.text(LEFT, all.size() * LINE + 12, "start", "s m", "filled: an election · hollow: none");

@@ -6,13 +6,13 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.stream.DoubleStream;
 
-/** The trade: what a setting costs in elections against how fast it replaces a leader; a colour per world, a marker per setting. */
+/** The trade: what a setting costs in elections against how fast it replaces a leader; a color per setting, a marker per topology. */
 public final class TradeChart {
     /**
      * A setting in a world.
      *
-     * @param world index of the world's colour
-     * @param setting index of the setting's marker
+     * @param color index of the setting's color
+     * @param world index of the topology's marker
      * @param x time to leader in s
      * @param low its interval, NaN for none
      * @param high its interval
@@ -20,7 +20,7 @@ public final class TradeChart {
      * @param bound y is only an upper bound: drawn hollow
      * @param usable drawn crossed out if not
      */
-    public record Point(String label, int world, int setting, double x, double low, double high, double y,
+    public record Point(String label, int color, int world, double x, double low, double high, double y,
             boolean bound, boolean usable) {}
 
     /** Side (right, left, above or below) and lower edge of a label, as seen from its point, best first. */
@@ -47,7 +47,7 @@ public final class TradeChart {
         frame.baseline();
         double at = frame.left;
         for (int w = 0; w < worlds.size(); w++) {
-            frame.front.rect(at, 10, 11, 11, Theme.series(w)).text(at + 16, 20, "start", "", worlds.get(w));
+            frame.front.add("path", "d", Markers.path(w, at + 5, 16, 5), "style", "fill:var(--muted)").text(at + 16, 20, "start", "", worlds.get(w));
             at += 34 + ChartFrame.textWidth(worlds.get(w));
             edge(frame, x, y, points, w);
         }
@@ -73,7 +73,7 @@ public final class TradeChart {
         }
         if (path.indexOf("L") > 0) {
             frame.front.add("path", "d", path, "fill", "none", "style",
-                    "stroke:" + Theme.series(world) + ";stroke-width:1.5;opacity:.55");
+                    "stroke:var(--muted);stroke-width:1.5;opacity:.55");
         }
     }
 
@@ -82,15 +82,15 @@ public final class TradeChart {
             frame.front.add("path", "d",
                     "M" + Svg.number(frame.x(x.at(p.low))) + " " + Svg.number(frame.y(y.at(p.y))) + "H"
                             + Svg.number(frame.x(x.at(p.high))),
-                    "style", "stroke:" + Theme.series(p.world) + ";stroke-width:1.2;opacity:.6");
+                    "style", "stroke:" + Theme.series(p.color) + ";stroke-width:1.2;opacity:.6");
         }
     }
 
     private static void mark(ChartFrame frame, Axis x, Axis y, Point p) {
         double cx = frame.x(x.at(p.x));
         double cy = frame.y(y.at(p.y));
-        String colour = Theme.series(p.world);
-        frame.front.add("path", "d", Markers.path(p.setting, cx, cy, 6), "style",
+        String colour = Theme.series(p.color);
+        frame.front.add("path", "d", Markers.path(p.world, cx, cy, 6), "style",
                 "stroke:" + colour + ";stroke-width:2;fill:" + (p.bound ? "var(--bg)" : colour));
         if (!p.usable) {
             frame.front.add("path", "d",
@@ -123,7 +123,7 @@ public final class TradeChart {
             }
             taken.add(place);
             frame.front.open("text", "class", "s halo", "x", place.getX(), "y", place.getY() + 9, "style",
-                    "fill:" + Theme.series(p.world)).raw(Svg.escape(p.label)).close("text");
+                    "fill:" + Theme.series(p.color)).raw(Svg.escape(p.label)).close("text");
         }
     }
 }

@@ -14,6 +14,10 @@ final class DataHtml {
 
     /** Writes a chart under its title, with its description and data collapsed below it. */
     static void picture(Html html, Picture picture) {
+        if (picture.isSentence()) {
+            sentence(html, picture);
+            return;
+        }
         html.keep(picture);
         html.open("figure", "id", picture.id(), "class",
                 picture.wide() ? "wide" : "narrow");
@@ -27,6 +31,12 @@ final class DataHtml {
         html.add("p", picture.alternative());
         table(html, picture.title(), picture.data());
         html.close("details").close("figure");
+    }
+
+    private static void sentence(Html html, Picture picture) {
+        html.open("div", "id", picture.id()).add("h3", picture.title()).add("p", picture.alternative());
+        table(html.open("details").add("summary", "Data"), picture.title(), picture.data());
+        html.close("details").close("div");
     }
 
     static void table(Html html, String caption, Table table) {

@@ -167,7 +167,9 @@ public final class Section {
             pictures.forEach(picture -> DataHtml.picture(html, picture));
             html.close("div");
         }, () -> pictures.stream()
-                .map(picture -> "![" + Markdown.escape(picture.title()) + "](" + Document.file(picture) + ")\n")
+                .map(picture -> picture.isSentence()
+                        ? Markdown.escape(picture.title() + ". " + picture.alternative()) + "\n"
+                        : "![" + Markdown.escape(picture.title()) + "](" + Document.file(picture) + ")\n")
                 .collect(Collectors.joining("\n")));
     }
 

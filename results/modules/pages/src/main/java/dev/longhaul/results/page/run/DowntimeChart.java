@@ -37,7 +37,7 @@ final class DowntimeChart {
                 }
             }
             rows.add(new DotChart.Row(product.name() + (product.assessment().needsOperator() ? " (+ operator)" : ""),
-                    dots));
+                    facts.color(product.cell()), dots));
         }
         if (data.rows().isEmpty()) {
             return Optional.empty();

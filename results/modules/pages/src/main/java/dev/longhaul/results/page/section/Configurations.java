@@ -72,7 +72,7 @@ record Configurations(Facts facts, boolean opaque) {
     }
 
     int color(CellResult configuration) {
-        return facts.colour(configuration.cell().world());
+        return facts.color(configuration.cell());
     }
 
     /** Returns "us-eu-ap, 800-1200 ms" or "us-eu-ap, etcd", without the topology if the run has only one. */

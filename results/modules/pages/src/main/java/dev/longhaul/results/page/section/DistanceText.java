@@ -15,6 +15,7 @@ import java.util.Set;
 /** Says at which RTT each candidate breaks. The controls are left out, because they are meant to. */
 public final class DistanceText {
 
+    private static final String SIMULATED = " (simulated)";
     private static final String UNTESTED = "was not measured farther";
 
     private final List<Candidate> candidates;
@@ -39,7 +40,7 @@ public final class DistanceText {
         }
         DistancePoint broken = reach.broken().get().point();
         if (reach.holds().isEmpty()) {
-            return "breaks " + at(curve, broken);
+            return "breaks " + (broken.rtt() == curve.ownRtt() ? "already " : "") + at(broken);
         }
         return "breaks between " + Numbers.significant(reach.holds().getAsLong() / 1e6) + " and " + rtt(broken.rtt())
                 + source(broken);
@@ -51,12 +52,12 @@ public final class DistanceText {
         return reach.holds().isPresent() && (nearer || reach.holds().getAsLong() > curve.ownRtt());
     }
 
-    private static String at(DistanceCurve curve, DistancePoint point) {
-        return (point.rtt() == curve.ownRtt() ? "already at " : "at ") + rtt(point.rtt()) + source(point);
+    private static String at(DistancePoint point) {
+        return "at " + rtt(point.rtt()) + source(point);
     }
 
     private static String source(DistancePoint point) {
-        return point.simulated() ? " (simulated)" : "";
+        return point.simulated() ? SIMULATED : "";
     }
 
     /** Returns one sentence about the objectives of one chart; empty if the chart has none that breaks or holds. */
@@ -69,7 +70,7 @@ public final class DistanceText {
             if (reach.broken().isPresent()) {
                 Judged broken = reach.broken().get();
                 clauses.add(one.name() + " " + miss(broken.missed(topic).orElseThrow()) + " "
-                        + at(one.curve(), broken.point()));
+                        + at(broken.point()));
             } else if (isTested(one.curve(), reach)) {
                 holding.add(reach.holds().getAsLong());
             } else {
@@ -98,12 +99,19 @@ public final class DistanceText {
             case RTO -> "misses the RTO";
             case RPO -> "misses the RPO";
             case SPURIOUS_ELECTIONS -> "has too many elections";
+            case TIME_TO_FIRST_WRITE -> "resumes writes too late";
+            case TIME_TO_LEADER -> "elects a leader too late";
+            case WRITE_FACTOR, LATENCY -> "is too slow";
             case LOAD -> "cannot carry the load";
             default -> "misses the objective " + criterion.key();
         };
     }
 
     private static String sentence(List<String> clauses) {
+        if (clauses.size() > 1 && clauses.stream().allMatch(clause -> clause.endsWith(SIMULATED))) {
+            return "In the simulation, " + sentence(clauses.stream()
+                    .map(clause -> clause.substring(0, clause.length() - SIMULATED.length())).toList());
+        }
         return clauses.isEmpty() ? "" : String.join("; ", clauses) + ".";
     }
 

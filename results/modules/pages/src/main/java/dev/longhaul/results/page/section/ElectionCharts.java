@@ -48,7 +48,7 @@ record ElectionCharts(Configurations run) {
                     found.filter(Tolerance::inferred).isPresent() ? "inferred from downtime" : "",
                     steady).filter(part -> !part.isEmpty()).collect(Collectors.joining(", "));
             curves.add(new ElectionChart.Curve((run.name(one.cell()) + ": " + text + " " + run.rejection(one)).strip(),
-                    run.facts().marker(one.cell()), run.color(one),
+                    run.color(one), run.facts().worlds().indexOf(one.cell().world()),
                     found.map(ElectionCharts::points).orElse(List.of())));
             data.row(run.name(one.cell()), text,
                     found.map(seen -> Tables.count(seen.injections().size())).orElse(Tables.NONE),

@@ -66,7 +66,7 @@ record FailoverCharts(Configurations run, String topology) {
             IntStream.rangeClosed(1, simulated.length).filter(PERCENTILES_IN_TABLE::contains).forEach(
                     p -> data.row(name + ", simulated", Tables.time(simulated[p - 1]), Tables.percent(p / 100.0)));
             int style = run.facts().marker(one.cell());
-            curves.add(new CdfChart.Curve(name, style, style, seconds(sample.observed()),
+            curves.add(new CdfChart.Curve(name, run.color(one), style, seconds(sample.observed()),
                     sample.censoredCount(), seconds(Arrays.stream(simulated))));
         }
         String id = "cdf-" + Facts.slug(topology) + "-" + Facts.slug(fault.name()) + suffix(number);
@@ -76,7 +76,7 @@ record FailoverCharts(Configurations run, String topology) {
         return curves.isEmpty()
                 ? Optional.empty()
                 : Optional.of(new Picture(id, title, description, CdfChart.draw(id, title, description, AXIS, curves),
-                        false, data));
+                        false, data).orSentence(data.rows().stream().mapToDouble(row -> row.get(1).key())));
     }
 
     private Picture phases(List<CellResult> configurations, int number) {

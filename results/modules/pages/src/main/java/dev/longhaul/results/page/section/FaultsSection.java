@@ -102,7 +102,8 @@ record FaultsSection(Configurations run) {
         String title = "Write downtime by region and service, one mark per trial";
         String description = "Each row is a region or a service. An arrow marks an outage that lasted until the heal.";
         return new Picture(id, title, description, DotChart.draw(id, title, description, "seconds",
-                List.of("Kill", "Region loss", "Partition"), rows), true, data);
+                List.of("Kill", "Region loss", "Partition"), rows), true, data)
+                .orSentence(rows.stream().flatMap(row -> row.dots().stream()).mapToDouble(DotChart.Dot::seconds));
     }
 
     private static Table table(Targets project) {

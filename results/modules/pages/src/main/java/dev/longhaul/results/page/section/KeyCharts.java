@@ -100,7 +100,7 @@ public final class KeyCharts {
         }
         String id = figure == Figures.SPLIT_BRAIN ? "longest-split-brain" : figure.key();
         return Optional.of(new Picture(id, title, description, BarChart.draw(id, title, description, axis, bars),
-                false, data));
+                false, data).orSentence(bars));
     }
 
     private String text(Figure figure, FigureSet figures) {

@@ -95,7 +95,7 @@ record LatencySection(Configurations run) {
                 + "possible write latency, given the network round-trip times.";
         return new Picture(id, title, description,
                 BarChart.draw(id, title, description, "median, ms (dashed: RTT minimum)", bars), false,
-                table(List.of(one)));
+                table(List.of(one))).orSentence(bars);
     }
 
     private Table table(List<CellResult> configurations) {

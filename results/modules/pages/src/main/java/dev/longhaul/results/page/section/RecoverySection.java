@@ -71,7 +71,7 @@ public record RecoverySection(Facts facts) {
     private Stream<Picture> chart(String topology, Stage stage) {
         List<Cell> cells = facts.cells(topology).stream().map(CellResult::cell).toList();
         List<RecoveryChart.Series> series = cells.stream()
-                .map(cell -> new RecoveryChart.Series(RecoveryText.withinTopology(facts, cell),
+                .map(cell -> new RecoveryChart.Series(RecoveryText.withinTopology(facts, cell), facts.color(cell),
                         facts.figures(cell).recoveries().stream().filter(RecoveryTimes::fixedLength)
                                 .map(times -> point(times, stage)).toList()))
                 .filter(one -> !one.points().isEmpty()).toList();
@@ -87,7 +87,10 @@ public record RecoverySection(Facts facts) {
                 + "a trial ended before the cluster recovered, the true median may be higher than shown.";
         return Stream.of(new Picture(id, title, description, RecoveryChart.draw(id, title, description,
                 RecoveryText.marked("Time after the heal, s", facts.header()), series), false,
-                table(cells, RecoveryTimes::fixedLength, stage)));
+                table(cells, RecoveryTimes::fixedLength, stage))
+                .orSentence(series.stream().flatMap(one -> one.points().stream())
+                        .flatMap(point -> Stream.concat(point.finished().stream(), point.lowerBounds().stream()))
+                        .mapToDouble(Double::doubleValue)));
     }
 
     private static RecoveryChart.Point point(RecoveryTimes times, Stage stage) {

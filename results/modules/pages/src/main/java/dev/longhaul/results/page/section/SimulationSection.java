@@ -96,7 +96,8 @@ record SimulationSection(Configurations run) {
         return bars.isEmpty()
                 ? Optional.empty()
                 : Optional.of(new Picture("simulated-ratio", title, description, BarChart.draw("simulated-ratio", title,
-                        description, "ratio (dashed: equal; whisker: 95% CI)", bars), false, ratios(compared)));
+                        description, "ratio (dashed: equal; whisker: 95% CI)", bars), false, ratios(compared))
+                        .orSentence(bars));
     }
 
     private Table ratios(List<CellResult> compared) {

@@ -15,6 +15,7 @@ import java.util.Optional;
 import java.util.function.Function;
 import java.util.function.ToLongFunction;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** The chart of failover and catch-up against data size. */
 final class SizePicture {
@@ -64,13 +65,16 @@ final class SizePicture {
                 .collect(Collectors.groupingBy(cell -> DataSizeText.system(facts, cell), LinkedHashMap::new,
                         Collectors.toList()))
                 .entrySet().stream().map(system -> new SizeChart.Series(system.getKey(),
+                        facts.color(system.getValue().getFirst()),
                         points(system.getValue(), this::failover), points(system.getValue(), this::catchUp)))
                 .toList();
         SizeChart.Unit unit = byObjects
                 ? new SizeChart.Unit("Mounts, leases and other objects", Numbers::significant)
                 : new SizeChart.Unit("Data size", Numbers::bytes);
         return new Picture(ID, TITLE, DESCRIPTION, SizeChart.draw(ID, TITLE, DESCRIPTION, unit, series, limit()), true,
-                table());
+                table()).orSentence(series.stream()
+                        .flatMap(one -> Stream.concat(one.failover().stream(), one.catchUp().stream()))
+                        .mapToDouble(SizeChart.Point::seconds));
     }
 
     private List<SizeChart.Point> points(List<Cell> system, Function<Cell, Sample> times) {

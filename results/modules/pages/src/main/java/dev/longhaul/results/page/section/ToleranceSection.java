@@ -156,7 +156,7 @@ public final class ToleranceSection {
                     seen.size()), seen.election() ? "yes" : "no",
                     Table.Cell.of(Numbers.duration(seen.downtime()), seen.downtime())));
             if (!timed.isEmpty()) {
-                series.add(new ToleranceChart.Series(text.name(one), timed.stream().map(
+                series.add(new ToleranceChart.Series(text.name(one), facts.color(one.cell()), timed.stream().map(
                         seen -> new ToleranceChart.Point(seen.size() / unit, seen.downtime() / SECOND, seen.election()))
                         .toList()));
             }

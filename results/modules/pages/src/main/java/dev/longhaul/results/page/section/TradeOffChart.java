@@ -61,7 +61,7 @@ final class TradeOffChart {
         return Optional.of(new Picture("trade-picture", title, description,
                 TradeChart.draw("trade-picture", title, description, statistic + ", s", "spurious elections per day",
                         run.facts().worlds(), points.stream().map(this::mark).toList()),
-                true, data));
+                true, data).orSentence(points.stream().mapToDouble(point -> point.timeToLeader().value())));
     }
 
     private TradeChart.Point mark(Point point) {
@@ -69,7 +69,8 @@ final class TradeOffChart {
         Quantile time = point.timeToLeader();
         double unit = Words.interval(time).isEmpty() ? Double.NaN : Tables.SECOND;
         boolean none = point.spurious().events() == 0;
-        return new TradeChart.Point(run.setting(one.cell()), run.color(one), run.facts().marker(one.cell()),
+        return new TradeChart.Point(run.setting(one.cell()), run.color(one),
+                run.facts().worlds().indexOf(one.cell().world()),
                 time.value() / Tables.SECOND, time.interval().low() / unit, time.interval().high() / unit,
                 none ? point.spurious().dailyInterval().high() : point.spurious().perDay(), none,
                 !run.facts().rejected(one));

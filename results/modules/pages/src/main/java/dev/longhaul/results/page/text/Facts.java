@@ -184,13 +184,9 @@ public final class Facts {
         return Schedules.of(analysis.figures());
     }
 
-    public int colour(String world) {
-        return worlds.indexOf(world);
-    }
-
     /**
      * Returns the color of a candidate, as an index of the charts' palette. A candidate is a system with one setting,
-     * in whichever topology. Controls come last, so that they never take the color of a setting.
+     * in whichever topology and with whichever fill. Controls come last, so that they never take the color of a setting.
      */
     public int color(Cell cell) {
         List<List<Object>> candidates = analysis.cells().stream().map(CellResult::cell)
@@ -201,7 +197,7 @@ public final class Facts {
     }
 
     private static List<Object> candidate(Cell cell) {
-        return List.of(Setting.of(cell), cell.protection());
+        return List.of(Cell.withoutFill(cell.system()), cell.earlierSettings(), cell.timeouts(), cell.protection());
     }
 
     public int marker(Cell cell) {
