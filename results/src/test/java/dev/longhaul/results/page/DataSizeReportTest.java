@@ -182,7 +182,7 @@ class DataSizeReportTest {
     @Test
     void fillsThatDifferOnlyInMountsArePlottedByTheirNumber() {
         Drill drill = new Drill();
-        for (long mounts : List.of(10L, 1000L)) {
+        for (long mounts : List.of(10L, 100L, 1000L)) {
             drill.filled("store", "mounts=" + mounts, 0, Map.of("mounts", mounts)).trial(TrialKind.KILL)
                     .write("eu", 1100, 2000 + mounts, Outcome.OK);
         }

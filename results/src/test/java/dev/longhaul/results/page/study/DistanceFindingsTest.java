@@ -10,16 +10,21 @@ import dev.longhaul.results.figure.run.LinkTrouble.What;
 import dev.longhaul.results.figure.statistics.Proportion;
 import dev.longhaul.results.figure.statistics.Rate;
 import dev.longhaul.results.figure.statistics.Sample;
+import dev.longhaul.results.page.RoundTripPage;
 import dev.longhaul.results.page.document.Document;
 import dev.longhaul.results.page.document.Setting;
 import dev.longhaul.results.record.Cell;
 import dev.longhaul.results.record.Timeouts;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 
 class DistanceFindingsTest {
     private static final long MILLISECOND = 1_000_000;
@@ -86,6 +91,20 @@ class DistanceFindingsTest {
         assertEquals(List.of(), RttCharts.degradedLinks(robust));
         assertTrue(firstScreen(robust).contains("| No election (up to 60%) |"), firstScreen(robust));
         assertEquals(Optional.empty(), system(point(1, 0, 0, 1000)).series().threshold(What.LOSS));
+    }
+
+    /** The first release stored a distance as an ordinary sweep, without split-brain or tolerance. */
+    @Test
+    void storedResultsWithoutDistancesInTheirCellsStillOpen(@TempDir Path directory) throws IOException {
+        Path stored = Path.of("src/test/resources/golden-sweep");
+        Files.copy(stored.resolve("cells.ndjson"), directory.resolve("cells.ndjson"));
+        Files.writeString(directory.resolve("sweep.json"), Files.readString(stored.resolve("sweep.json"))
+                .replaceFirst("\"file\" ?: ?\"[^\"]*\"", "\"file\": \"distance\""));
+
+        String page = Files.readString(RoundTripPage.write(directory));
+
+        assertTrue(page.contains("id=\"distance-time-to-leader\""), page);
+        assertTrue(page.matches("(?s).*>Split-brain</h3>\\s*<p>Not measured\\..*"), page);
     }
 
     @Test
