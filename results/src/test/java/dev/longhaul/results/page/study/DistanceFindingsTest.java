@@ -10,16 +10,21 @@ import dev.longhaul.results.figure.run.LinkTrouble.What;
 import dev.longhaul.results.figure.statistics.Proportion;
 import dev.longhaul.results.figure.statistics.Rate;
 import dev.longhaul.results.figure.statistics.Sample;
+import dev.longhaul.results.page.RoundTripPage;
 import dev.longhaul.results.page.document.Document;
 import dev.longhaul.results.page.document.Setting;
 import dev.longhaul.results.record.Cell;
 import dev.longhaul.results.record.Timeouts;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 
 class DistanceFindingsTest {
     private static final long MILLISECOND = 1_000_000;
@@ -41,7 +46,7 @@ class DistanceFindingsTest {
     }
 
     private static TestedSystem system(RttFigures... points) {
-        return new TestedSystem(new Setting("etcd", TIMEOUTS), "etcd", new RttSeries(List.of(points)));
+        return new TestedSystem(new Setting("etcd", TIMEOUTS), "etcd", 0, new RttSeries(List.of(points)));
     }
 
     private static String firstScreen(TestedSystem... systems) {
@@ -76,15 +81,30 @@ class DistanceFindingsTest {
         String screen = firstScreen(sensitive);
         assertTrue(screen.contains("| At 60% (in 7 of 100 minutes) | No election (up to 60% of the time) "
                 + "| At 18 ms RTT (in 3 of 100 pauses) |"), screen);
-        assertEquals(6, RttCharts.degradedLinks(sensitive).orElseThrow().data().rows().size());
+        assertEquals(List.of(4),
+                RttCharts.degradedLinks(sensitive).stream().map(chart -> chart.data().rows().size()).toList());
     }
 
     @Test
     void degradedLinksWithoutAnElectionGetNoChart() {
         TestedSystem robust = system(disturbed(18, 0, 0));
-        assertEquals(Optional.empty(), RttCharts.degradedLinks(robust));
+        assertEquals(List.of(), RttCharts.degradedLinks(robust));
         assertTrue(firstScreen(robust).contains("| No election (up to 60%) |"), firstScreen(robust));
         assertEquals(Optional.empty(), system(point(1, 0, 0, 1000)).series().threshold(What.LOSS));
+    }
+
+    /** The first release stored a distance as an ordinary sweep, without split-brain or tolerance. */
+    @Test
+    void storedResultsWithoutDistancesInTheirCellsStillOpen(@TempDir Path directory) throws IOException {
+        Path stored = Path.of("src/test/resources/golden-sweep");
+        Files.copy(stored.resolve("cells.ndjson"), directory.resolve("cells.ndjson"));
+        Files.writeString(directory.resolve("sweep.json"), Files.readString(stored.resolve("sweep.json"))
+                .replaceFirst("\"file\" ?: ?\"[^\"]*\"", "\"file\": \"distance\""));
+
+        String page = Files.readString(RoundTripPage.write(directory));
+
+        assertTrue(page.contains("id=\"distance-time-to-leader\""), page);
+        assertTrue(page.matches("(?s).*>Split-brain</h3>\\s*<p>Not measured\\..*"), page);
     }
 
     @Test

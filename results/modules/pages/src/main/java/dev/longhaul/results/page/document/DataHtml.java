@@ -14,6 +14,10 @@ final class DataHtml {
 
     /** Writes a chart under its title, with its description and data collapsed below it. */
     static void picture(Html html, Picture picture) {
+        if (picture.isSentence()) {
+            sentence(html, picture);
+            return;
+        }
         openPicture(html, picture);
         if (!picture.trial().isEmpty()) {
             html.open("p", "class", "watch")
@@ -36,6 +40,12 @@ final class DataHtml {
                 picture.wide() ? "wide" : "narrow");
         html.open("figcaption").add("h3", picture.title()).close("figcaption");
         html.open("div", "class", "pic").raw(picture.svg()).close("div");
+    }
+
+    private static void sentence(Html html, Picture picture) {
+        html.open("div", "id", picture.id()).add("h3", picture.title()).add("p", picture.alternative());
+        table(html.open("details").add("summary", "Data"), picture.title(), picture.data());
+        html.close("details").close("div");
     }
 
     static void table(Html html, String caption, Table table) {

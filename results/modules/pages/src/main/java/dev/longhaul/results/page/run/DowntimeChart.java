@@ -37,7 +37,7 @@ final class DowntimeChart {
                         Table.Cell.of(failures.time(outage), time.longest()));
             }
             rows.add(new DotChart.Row(product.name() + (product.assessment().needsOperator() ? " (+ operator)" : ""),
-                    dots));
+                    facts.color(product.cell()), dots));
         }
         if (data.rows().size() < FEWEST_POINTS) {
             return Optional.empty();
