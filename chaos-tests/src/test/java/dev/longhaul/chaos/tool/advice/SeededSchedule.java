@@ -1,89 +1,149 @@
 package dev.longhaul.chaos.tool.advice;
 
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Random;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
-/** Draws a scenario in which each fault ends, and the cluster recovers, before the next begins. */
+/**
+ * Draws a scenario of incidents. The cluster recovers from each before the next begins, except from the last. A step
+ * named "incident KIND" precedes each, for {@code Truth}.
+ */
 final class SeededSchedule {
+    private static final Path FILES = Path.of("src/test/resources/logs/systems").toAbsolutePath();
+    /** Three of the five nodes. */
+    private static final int QUORUM = 3;
+
     private final Random random;
-    private final List<String> steps = new ArrayList<>();
+    private final List<String> incidents = new ArrayList<>();
 
     private SeededSchedule(long seed) {
         random = new Random(seed);
     }
 
+    /** Vault and Consul share their Raft with OpenBao. They get three nodes, JSON logs and single faults. */
     static String scenario(String system, long seed) {
         SeededSchedule schedule = new SeededSchedule(seed);
         String timeouts = switch (system) {
             case "etcd" -> schedule.etcd();
+            case "openbao" -> schedule.openbao();
             case "patroni" -> schedule.patroni();
-            // Longhaul cannot ask Consul to transfer leadership.
-            default -> schedule.hashicorp("consul".equals(system) ? 0 : 3);
+            default -> schedule.singleFaults(system);
         };
-        return "title: Known causes\nsystem: %s\ntopology: three-az\ntimeouts: %s\nseed: %d\nschedule:\n%s"
-                .formatted(system, timeouts, seed, String.join("", schedule.steps));
+        String cluster = system.matches("vault|consul")
+                ? "system: " + system + "\ntopology: three-az"
+                : "system: " + FILES.resolve(system + "-text.yaml") + "\ntopology: " + FILES.resolve("five-nodes.yaml");
+        return "title: Known causes\n%s\ntimeouts: %s\nseed: %d\nschedule:\n%s".formatted(cluster, timeouts, seed,
+                String.join("", schedule.incidents));
     }
 
     private String etcd() {
-        faults(3, "kill", "leader", 2500, 5000);
-        faults(6, "pause", "leader", 2000, 8000);
-        faults(4, "partition", "leader", 2000, 8000);
-        faults(1, "deaf", "leader", 2500, 6000);
-        faults(1, "mute", "leader", 2500, 6000);
-        faults(5, "disk_stall", "leader", 2000, 8000);
-        planned(2, 2);
-        decoys(2000, 5000);
-        Collections.shuffle(steps, random);
-        step("do: clean_restart, target: all, arguments: [--pre-vote=false]", 0);
-        faults(2, "partition", "follower", 3000, 6000);
+        onLeader(2500, 8000, "kill", "pause", "pause", "partition", "deaf", "mute", "disk_stall", "disk_stall");
+        raft(3000, 6000);
+        incident("stop", 0, "do: clean_restart, target: all, arguments: [--pre-vote=false]");
+        onFollower(3000, 6000, "partition");
+        sites(8000, 10_000);
+        // A removed member exits, after which a schedule can only wait. The two others are no quorum of four.
+        lastOutage("remove", 8000, "fault: kill, target: follower", "fault: kill, target: follower",
+                "do: procedure, name: remove, target: leader");
         return "1000-2000/100";
     }
 
-    private String hashicorp(int transfers) {
-        faults(4, "kill", "leader", 3000, 8000);
-        faults(6, "pause", "leader", 1500, 9000);
-        faults(5, "partition", "leader", 1500, 9000);
-        faults(1, "deaf", "leader", 3000, 8000);
-        faults(1, "mute", "leader", 3000, 8000);
-        faults(2, "disk_stall", "leader", 3000, 7000);
-        planned(transfers, 2);
-        decoys(3000, 6000);
-        Collections.shuffle(steps, random);
+    private String openbao() {
+        onLeader(3000, 9000, "kill", "pause", "pause", "partition", "deaf", "mute", "disk_stall");
+        raft(5000, 8000);
+        incident("remove", 0, "do: procedure, name: remove, target: leader");
+        lastOutage("kill_followers", 10_000, followers("kill", ""));
         return "2000-4000/200";
     }
 
+    private void raft(int shortest, int longest) {
+        onLeader(shortest, longest, "disk_full");
+        onFollower(shortest, longest, "pause", "partition");
+        sites(2 * shortest, 2 * longest);
+        incident("transfer", 0, "do: step_down");
+        incident("stop", 0, "do: clean_restart, target: leader");
+        incident("stopped_followers", 0, "do: stop, target: followers", "do: wait, for: " + shortest + "ms",
+                "do: start");
+        for (String fault : List.of("kill", "pause")) {
+            int millis = random.nextInt(shortest, longest);
+            incident(fault + "_followers", millis, followers(fault, ", for: " + millis + "ms"));
+        }
+        Collections.shuffle(incidents, random);
+    }
+
     private String patroni() {
-        faults(2, "kill", "leader", 26_000, 32_000);
-        faults(2, "pause", "leader", 26_000, 32_000);
-        faults(2, "partition", "leader", 26_000, 32_000);
-        faults(1, "disk_stall", "leader", 8000, 12_000);
-        planned(2, 1);
-        Collections.shuffle(steps, random);
+        onLeader(26_000, 30_000, "kill", "pause", "partition");
+        onLeader(10_000, 14_000, "disk_full");
+        sites(26_000, 30_000);
+        incident("transfer", 0, "do: step_down");
+        incident("stop", 0, "do: clean_restart, target: leader");
+        incident("stopped_followers", 0, "do: stop, target: followers", "do: start");
+        incident("dcs", 18_000, "fault: pause, target: service etcd, for: 18s");
+        Collections.shuffle(incidents, random);
+        incident("remove", 0, "do: procedure, name: remove, target: leader");
+        lastOutage("dcs", 20_000, "fault: pause, target: service etcd");
         return "ttl=20+loop_wait=2+retry_timeout=5";
     }
 
-    private void planned(int transfers, int restarts) {
-        for (int i = 0; i < transfers + restarts; i++) {
-            step(i < transfers ? "do: step_down" : "do: clean_restart, target: leader", 0);
+    private String singleFaults(String system) {
+        onLeader(3000, 9000, "kill", "kill", "pause", "pause", "partition", "partition", "deaf", "mute");
+        onFollower(3000, 6000, "pause", "partition");
+        incident("stop", 0, "do: clean_restart, target: leader");
+        // Longhaul cannot ask Consul to transfer leadership.
+        if ("vault".equals(system)) {
+            incident("transfer", 0, "do: step_down");
         }
+        Collections.shuffle(incidents, random);
+        incidents.add(steps("end"));
+        return "2000-4000/200";
     }
 
-    /** These faults leave misleading lines in the logs, but should cause no election. */
-    private void decoys(int shortest, int longest) {
-        List.of("pause", "partition", "disk_stall").forEach(fault -> faults(1, fault, "follower", shortest, longest));
+    private void onLeader(int shortest, int longest, String... faults) {
+        Stream.of(faults).forEach(fault -> fault(fault, fault, "leader", shortest, longest));
     }
 
-    private void faults(int count, String fault, String target, int shortest, int longest) {
-        for (int i = 0; i < count; i++) {
-            int millis = random.nextInt(shortest, longest);
-            step("fault: %s, target: %s, for: %dms".formatted(fault, target, millis), millis);
-        }
+    /** These faults leave misleading lines in the logs, but with pre-vote they cause no election. */
+    private void onFollower(int shortest, int longest, String... faults) {
+        Stream.of(faults).forEach(fault -> fault("follower", fault, "follower", shortest, longest));
     }
 
-    private void step(String text, int millis) {
-        steps.add("  - {%s}\n  - {do: wait, for: %dms}\n  - {do: wait, target: all}\n  - {do: wait, for: %dms}\n"
-                .formatted(text, millis + 2000, random.nextInt(3000, 5000)));
+    /** Four of the five nodes are in these sites, so the leader usually is in one of them. */
+    private void sites(int shortest, int longest) {
+        Stream.of("a", "b").forEach(site -> fault("site", "partition", "region site-" + site, shortest, longest));
+    }
+
+    private void fault(String kind, String fault, String target, int shortest, int longest) {
+        int millis = random.nextInt(shortest, longest);
+        incident(kind, millis, "fault: %s, target: %s, for: %dms".formatted(fault, target, millis));
+    }
+
+    private static String[] followers(String fault, String length) {
+        return Collections.nCopies(QUORUM, "fault: " + fault + ", target: follower" + length).toArray(String[]::new);
+    }
+
+    private void incident(String kind, int millis, String... steps) {
+        incidents.add(steps(kind, steps) + lines("do: wait, for: " + (millis + 1500) + "ms", "do: wait, target: all",
+                "do: wait, for: " + random.nextInt(2500, 3500) + "ms"));
+    }
+
+    /** The logs are collected at the marker "end". */
+    private void lastOutage(String kind, int millis, String... steps) {
+        incidents.add(steps(kind, steps) + lines("do: wait, for: " + millis + "ms", marker("end")));
+    }
+
+    private static String steps(String kind, String... steps) {
+        return lines(marker(kind)) + lines(steps);
+    }
+
+    private static String marker(String kind) {
+        return "do: wait, for: 10ms, step: incident " + kind;
+    }
+
+    private static String lines(String... steps) {
+        return Stream.of(steps).map(step -> "  - {" + step + "}\n").collect(Collectors.joining());
     }
 }

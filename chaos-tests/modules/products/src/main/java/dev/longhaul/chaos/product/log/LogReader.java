@@ -84,7 +84,7 @@ public final class LogReader {
         if (!whole.stripLeading().startsWith("{") || whole.length() > MOST_LINE) {
             return Optional.empty();
         }
-        return LogLine.ofJson(List.of(form), whole);
+        return LogLine.ofJson(form, whole);
     }
 
     private Optional<Sign> sign(LogRule rule, LogLine line, Matcher found) {

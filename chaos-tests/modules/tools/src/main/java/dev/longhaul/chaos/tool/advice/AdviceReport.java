@@ -31,7 +31,7 @@ public final class AdviceReport {
         this.request = request;
         this.diagnosis = Optional.of(diagnosis);
         topologies = List.of();
-        statements = DiagnosisText.of(diagnosis, request).stream().sorted(Statement.ORDER).toList();
+        statements = DiagnosisText.of(diagnosis, request);
     }
 
     /** Diagnoses the elections in logs, without a simulation. */

@@ -2,9 +2,12 @@ package dev.longhaul.chaos.tool.advice;
 
 import dev.longhaul.chaos.product.tuning.Terms;
 import dev.longhaul.chaos.product.tuning.Tuning;
+import dev.longhaul.chaos.tool.diagnosis.Bounds;
 import dev.longhaul.chaos.tool.diagnosis.Cause;
-import dev.longhaul.chaos.tool.diagnosis.Election;
-import dev.longhaul.chaos.tool.diagnosis.Election.Finding;
+import dev.longhaul.chaos.tool.diagnosis.Coverage;
+import dev.longhaul.chaos.tool.diagnosis.Finding;
+import dev.longhaul.chaos.tool.diagnosis.History;
+import dev.longhaul.chaos.tool.diagnosis.Period;
 import dev.longhaul.chaos.tool.diagnosis.ProductLogs;
 import dev.longhaul.results.figure.statistics.Numbers;
 import dev.longhaul.text.BadFile;
@@ -16,7 +19,7 @@ import java.util.Optional;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
 
-/** The elections in a user's logs, and what longer timeouts would have done. Times are in nanoseconds. */
+/** The periods without a leader in a user's logs, and what longer timeouts would have done. Times are in nanoseconds. */
 final class Diagnosis {
     static final long MILLI = 1_000_000;
     static final long SECOND = 1000 * MILLI;
@@ -37,7 +40,9 @@ final class Diagnosis {
     /** The settings that the logs show; empty if they show none. */
     final Map<String, Long> logged = new LinkedHashMap<>();
     final Map<String, Long> current;
-    final List<Election> elections;
+    final List<Period> periods;
+    final History.Leader leaderAtEnd;
+    final Coverage coverage;
     final List<Longer> longer;
 
     Diagnosis(ProductLogs logs, Optional<CurrentSettings> given) {
@@ -55,8 +60,11 @@ final class Diagnosis {
         Map<String, Long> values = new LinkedHashMap<>(given.map(CurrentSettings::usable).orElse(tuning.defaults()));
         values.putAll(logged);
         current = values;
-        elections = logs.elections(timers());
-        if (elections.size() > MOST_ELECTIONS) {
+        History history = logs.history(timers());
+        periods = history.periods();
+        leaderAtEnd = history.leaderAtEnd();
+        coverage = logs.coverage(history);
+        if (periods.size() > MOST_ELECTIONS) {
             throw new BadFile("the logs have over " + Numbers.count(MOST_ELECTIONS) + " elections. Pass those of a"
                     + " shorter period.");
         }
@@ -80,6 +88,9 @@ final class Diagnosis {
 
     /** Up to the longest that the vendor supports. Patroni has no limit. */
     private LongStream steps() {
+        if (logs.usesLock()) {
+            return LongStream.empty();
+        }
         if (isPatroni()) {
             return LongStream.of(10, 20, 30, 60, 120);
         }
@@ -122,30 +133,62 @@ final class Diagnosis {
         Map<String, Long> changed = new LinkedHashMap<>(values);
         changed.entrySet().removeAll(current.entrySet());
         // A gap that the current setting outlasts does not explain its election.
-        long prevented = disturbances().filter(one -> one.longest() >= harmless(current, one.cause())
-                && one.longest() < harmless(values, one.cause())).count();
+        long prevented = disturbances().filter(one -> one.gap().longest() >= harmless(current, one.cause())
+                && one.gap().longest() < harmless(values, one.cause())).count();
         return new Longer(values, Terms.text(changed), prevented,
-                disturbances().filter(one -> one.shortest() < fatal(values, one.cause())).count(),
+                disturbances().filter(one -> one.gap().shortest() < fatal(values, one.cause())).count(),
                 (tuning.failoverSeconds(values) - tuning.failoverSeconds(current)) * SECOND);
     }
 
     Stream<Finding> disturbances() {
-        return elections.stream().map(Election::finding).filter(finding -> finding.cause().isDisturbance());
+        return periods.stream().map(Period::finding).filter(finding -> finding.cause().isDisturbance());
     }
 
-    List<Finding> findings(Cause cause) {
-        return elections.stream().map(Election::finding).filter(finding -> finding.cause() == cause).toList();
+    List<Period> periods(Cause cause) {
+        return periods.stream().filter(period -> period.cause() == cause).toList();
     }
 
     /** The causes that occurred, the commonest first. */
     List<Cause> causes() {
-        return Stream.of(Cause.values()).filter(cause -> !findings(cause).isEmpty())
-                .sorted(Comparator.comparing(cause -> -findings(cause).size())).toList();
+        return Stream.of(Cause.values()).filter(cause -> !periods(cause).isEmpty())
+                .sorted(Comparator.comparing(cause -> -periods(cause).size())).toList();
     }
 
-    /** The elections that neither a handover nor a restart explains. */
+    /** The periods for which the logs show no need. */
     long spurious() {
-        return elections.size() - findings(Cause.PLANNED).size() - findings(Cause.RESTART).size();
+        return periods.stream().filter(period -> period.cause().isSpurious()).count();
+    }
+
+    /** The spurious elections of the time in which none can be missing. Empty if there is no rate for a forecast. */
+    Optional<List<Period>> observed() {
+        List<Period> observed = periods.stream().filter(coverage::includes)
+                .filter(period -> period.is(Period.Outcome.ELECTED) && period.cause().isSpurious()).toList();
+        // A cluster without a leader has no spurious elections, but that says nothing good about its timeouts.
+        if (coverage.isEmpty() || logs.usesLock() || observed.isEmpty() && leaderAtEnd != History.Leader.PRESENT) {
+            return Optional.empty();
+        }
+        return Optional.of(observed);
+    }
+
+    /** Whether the logs would have shown every period. */
+    boolean isComplete() {
+        return coverage.limit() == Coverage.Limit.NONE;
+    }
+
+    /** The whole time without a leader. */
+    Bounds total() {
+        Bounds sum = periods.stream().map(Period::length).reduce(Bounds::plus).orElse(Bounds.NONE);
+        return isComplete() ? sum : new Bounds(sum.shortest(), 0);
+    }
+
+    List<String> missing() {
+        return periods.stream().flatMap(period -> period.missing().stream()).distinct().toList();
+    }
+
+    boolean isFailsafe() {
+        boolean inFile = given.flatMap(CurrentSettings::file)
+                .flatMap(file -> file.reading().others().given("failsafe_mode")).filter("true"::equals).isPresent();
+        return inFile || logs.isFailsafe() || current.getOrDefault("failsafe_mode", 0L) > 0;
     }
 
     /** The shortest setting that certainly prevents at least half of the spurious elections. */
@@ -154,10 +197,10 @@ final class Diagnosis {
     }
 
     long first() {
-        return elections.stream().mapToLong(Election::time).reduce(logs.first(), Math::min);
+        return periods.stream().mapToLong(Period::time).reduce(logs.first(), Math::min);
     }
 
     long last() {
-        return elections.stream().mapToLong(Election::time).reduce(logs.last(), Math::max);
+        return periods.stream().mapToLong(Period::time).reduce(logs.last(), Math::max);
     }
 }

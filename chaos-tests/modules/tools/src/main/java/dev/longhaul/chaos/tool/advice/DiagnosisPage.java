@@ -1,8 +1,9 @@
 package dev.longhaul.chaos.tool.advice;
 
 import dev.longhaul.chaos.tool.advice.Statement.Part;
+import dev.longhaul.chaos.tool.diagnosis.Bounds;
 import dev.longhaul.chaos.tool.diagnosis.Cause;
-import dev.longhaul.chaos.tool.diagnosis.Election;
+import dev.longhaul.chaos.tool.diagnosis.Period;
 import dev.longhaul.results.figure.statistics.Numbers;
 import dev.longhaul.results.page.chart.CauseChart;
 import dev.longhaul.results.page.chart.Picture;
@@ -30,10 +31,10 @@ final class DiagnosisPage {
         Stream.concat(report.request.warnings().stream(),
                 report.statements(Part.ASSUMED, Part.UNUSED, Part.WARNING, Part.CAVEAT).map(Statement::text))
                 .forEach(text -> top.warning(Prose.of(text)));
-        if (!diagnosis.elections.isEmpty()) {
-            top.grid(causes(diagnosis)).chart(chart(diagnosis));
+        if (!diagnosis.periods.isEmpty()) {
+            top.text(answers.get(1).text()).grid(causes(diagnosis)).chart(chart(diagnosis));
         }
-        answers.stream().skip(1).forEach(answer -> {
+        answers.stream().skip(diagnosis.periods.isEmpty() ? 1 : 2).forEach(answer -> {
             top.text(new Prose().strong(answer.text()));
             if (!answer.lines().isEmpty()) {
                 top.grid(settings(diagnosis));
@@ -46,10 +47,13 @@ final class DiagnosisPage {
     }
 
     private static Grid causes(Diagnosis diagnosis) {
-        Grid grid = Grid.plain("Cause", "Elections", "Leader out of reach");
-        diagnosis.causes().forEach(cause -> grid.row(Stream.of(cause.key() + ": " + cause.meaning(),
-                Numbers.count(diagnosis.findings(cause).size()),
-                DiagnosisText.gaps(diagnosis.findings(cause))).map(Value::of).toList()));
+        Grid grid = Grid.plain("Cause", "Periods", "Without a leader", "Old leader out of reach");
+        for (Cause cause : diagnosis.causes()) {
+            List<Period> periods = diagnosis.periods(cause);
+            grid.row(Stream.of(cause.key() + ": " + cause.meaning(), Numbers.count(periods.size()),
+                    DiagnosisText.range(periods.stream().map(Period::length).reduce(Bounds::plus).orElseThrow()),
+                    DiagnosisText.gaps(periods)).map(Value::of).toList());
+        }
         return grid;
     }
 
@@ -62,22 +66,29 @@ final class DiagnosisPage {
     }
 
     private static Picture chart(Diagnosis diagnosis) {
-        int count = diagnosis.elections.size();
-        List<Election> shown = diagnosis.elections.subList(Math.max(0, count - MOST_SHOWN), count);
-        List<Cause> causes = diagnosis.causes();
-        Table data = new Table("Time", "Term", "Old leader", "Cause", "Gap");
-        shown.forEach(one -> data.row(DiagnosisFiles.time(one.time()),
-                Table.Cell.of(one.term() == 0 ? "" : Long.toString(one.term()), one.term()), one.oldLeader(),
-                one.cause().key(), Table.Cell.of(DiagnosisText.gaps(List.of(one.finding())), one.finding().longest())));
+        int count = diagnosis.periods.size();
+        List<Period> shown = diagnosis.periods.subList(Math.max(0, count - MOST_SHOWN), count);
+        List<String> causes = diagnosis.causes().stream().map(Cause::key).distinct().toList();
+        Table data = new Table("Start", "Without a leader", "End", "Old leader", "Cause", "Gap");
+        shown.forEach(one -> data.row(DiagnosisFiles.time(one.start()),
+                Table.Cell.of(DiagnosisText.range(one.length()), one.length().shortest()), end(one), one.oldLeader(),
+                one.cause().key(), Table.Cell.of(DiagnosisText.gaps(List.of(one)), one.finding().gap().longest())));
         String title = count > MOST_SHOWN
-                ? "The last " + Numbers.count(MOST_SHOWN) + " elections"
-                : "Elections over time";
-        String alternative = "The time and cause of each election, and how long the leader was out of reach.";
+                ? "The last " + Numbers.count(MOST_SHOWN) + " periods without a leader"
+                : "Periods without a leader";
+        String alternative = "The time and cause of each period, and how long the old leader was out of reach.";
         return new Picture("elections", title, alternative, CauseChart.draw("elections", title, alternative,
-                count > MOST_SHOWN ? shown.get(0).time() : diagnosis.first(), diagnosis.last(),
-                causes.stream().map(Cause::key).toList(),
-                shown.stream().map(one -> new CauseChart.Point(one.time(), causes.indexOf(one.cause()),
-                        one.finding().shortest(), one.finding().longest())).toList()),
+                count > MOST_SHOWN ? shown.getFirst().time() : diagnosis.first(), diagnosis.last(), causes,
+                shown.stream().map(one -> new CauseChart.Point(one.time(), causes.indexOf(one.cause().key()),
+                        one.finding().gap().shortest(), one.finding().gap().longest())).toList()),
                 true, data);
+    }
+
+    private static String end(Period period) {
+        return switch (period.end().outcome()) {
+            case ELECTED -> period.end().term() == 0 ? "New leader" : "Election in term " + period.end().term();
+            case ONGOING -> "None";
+            case UNSEEN -> "Not in the logs";
+        };
     }
 }

@@ -1,27 +1,24 @@
 package dev.longhaul.chaos.tool.advice;
 
-import static dev.longhaul.chaos.tool.advice.Diagnosis.MILLI;
-import static dev.longhaul.chaos.tool.advice.Diagnosis.SECOND;
-
 import dev.longhaul.chaos.product.descriptor.ConfigurationFile;
 import dev.longhaul.chaos.product.tuning.Terms;
 import dev.longhaul.chaos.tool.advice.Diagnosis.Longer;
 import dev.longhaul.chaos.tool.advice.Statement.Part;
 import dev.longhaul.chaos.tool.advice.Statement.Weight;
+import dev.longhaul.chaos.tool.diagnosis.Bounds;
 import dev.longhaul.chaos.tool.diagnosis.Cause;
-import dev.longhaul.chaos.tool.diagnosis.Election;
-import dev.longhaul.chaos.tool.diagnosis.Election.Finding;
+import dev.longhaul.chaos.tool.diagnosis.History;
+import dev.longhaul.chaos.tool.diagnosis.Period;
 import dev.longhaul.chaos.tool.diagnosis.ProductLogs;
 import dev.longhaul.results.figure.statistics.Numbers;
 import dev.longhaul.results.page.document.TerminalText;
 import dev.longhaul.results.page.document.Words;
+import java.nio.file.Path;
 import java.time.Instant;
 import java.time.ZoneOffset;
 import java.time.format.DateTimeFormatter;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Says what the logs show, and what to do about it. */
@@ -40,17 +37,21 @@ final class DiagnosisText {
         logs = diagnosis.logs;
     }
 
+    /** The result comes first, before the input. */
     static List<Statement> of(Diagnosis diagnosis, AdviceRequest request) {
         DiagnosisText text = new DiagnosisText(diagnosis);
         text.addInput(request);
         text.addDoubts();
-        text.addAnswer();
-        if (diagnosis.spurious() > 0) {
+        if (!diagnosis.periods.isEmpty()) {
+            text.addCauses();
+            text.addRemedy();
+        }
+        if (diagnosis.spurious() > 0 && !text.logs.usesLock()) {
             text.addSettings();
         }
-        text.addRemedy();
         text.addTopology();
-        return text.statements;
+        Statement result = Statement.of(Part.ANSWER, text.result());
+        return Stream.concat(Stream.of(result), text.statements.stream().sorted(Statement.ORDER)).toList();
     }
 
     private void add(Part part, Weight weight, String text, List<String> lines) {
@@ -62,19 +63,17 @@ final class DiagnosisText {
     }
 
     private void addInput(AdviceRequest request) {
-        String origin = diagnosis.given.map(own -> own.file().map(ConfigurationFile::name).orElse("--timeouts"))
-                .orElse("");
-        String source = diagnosis.logged.isEmpty() ? origin : "the logs";
-        add(Part.READ, Weight.ESSENTIAL, "Read the logs of " + Words.count(logs.nodes().size(), "node", "nodes") + " ("
-                + logs.title() + "): " + Terms.text(diagnosis.current).replace("+", ", ")
-                + (source.isEmpty() ? " (assumed)." : " (from " + source + ")."));
-        if (source.isEmpty()) {
-            add(Part.ASSUMED, Weight.HIGH, "If your timeouts differ, add the configuration file or --timeouts.");
+        String read = "Read the logs of " + Words.count(logs.nodes().size(), "node", "nodes") + " (" + logs.title() + ")";
+        if (logs.usesLock()) {
+            add(Part.READ, Weight.ESSENTIAL, read + ". They show a lock in the storage and no Raft, so no multiplier"
+                    + " applies.");
+        } else {
+            addTimeouts(read);
         }
-        diagnosis.given.flatMap(CurrentSettings::assumption).filter(any -> diagnosis.logged.isEmpty())
-                .ifPresent(text -> add(Part.ASSUMED, Weight.HIGH, text));
-        diagnosis.given.filter(own -> !own.usable().equals(diagnosis.current)).ifPresent(own -> add(Part.WARNING,
-                Weight.HIGH, origin + " has other timeouts than the logs: " + Terms.text(own.usable()) + "."));
+        if (!logs.skipped().isEmpty()) {
+            add(Part.UNUSED, Weight.ESSENTIAL, "Skipped " + names(logs.skipped().stream().map(Path::toString).toList())
+                    + ": no line of a known product. Decompress any format other than gzip.");
+        }
         if (logs.isYearless()) {
             add(Part.ASSUMED, Weight.LOW, "The stamps have no year. Longhaul assumes the 12 months before each file"
                     + " was saved.");
@@ -88,38 +87,108 @@ final class DiagnosisText {
         }
     }
 
-    private void addDoubts() {
-        List<Election> missing = diagnosis.elections.stream().filter(Election::logMissing).toList();
-        List<String> names = missing.stream().map(Election::oldLeader).distinct().toList();
-        String add = names.isEmpty()
-                ? ""
-                : "Add the log of " + Words.list(names.stream().limit(MOST_NAMES).toList())
-                        + (names.size() > MOST_NAMES ? " (elections.csv names more)" : "") + " to explain "
-                        + Words.count(missing.size(), "election", "elections") + ". ";
-        // Only etcd's followers log each new leader's term.
-        boolean uncounted = logs.members() > logs.nodes().size() || !names.isEmpty() && !"etcd".equals(logs.system());
-        if (uncounted || !add.isEmpty()) {
-            add(Part.WARNING, Weight.ESSENTIAL,
-                    (add + (uncounted ? "The elections that a node without a log won are not counted." : "")).strip());
+    private void addTimeouts(String read) {
+        String origin = diagnosis.given.map(own -> own.file().map(ConfigurationFile::name).orElse("--timeouts"))
+                .orElse("");
+        String source = diagnosis.logged.isEmpty() ? origin : "the logs";
+        add(Part.READ, Weight.ESSENTIAL, read + ": " + Terms.text(diagnosis.current).replace("+", ", ")
+                + (source.isEmpty() ? " (assumed)." : " (from " + source + ")."));
+        if (source.isEmpty()) {
+            add(Part.ASSUMED, Weight.HIGH, "If your timeouts differ, add the configuration file or --timeouts.");
         }
+        if (diagnosis.logged.isEmpty()) {
+            diagnosis.given.flatMap(CurrentSettings::assumption).ifPresent(text -> add(Part.ASSUMED, Weight.HIGH, text));
+        }
+        diagnosis.given.filter(own -> !own.usable().equals(diagnosis.current)).ifPresent(own -> add(Part.WARNING,
+                Weight.HIGH, origin + " has other timeouts than the logs: " + Terms.text(own.usable()) + "."));
         if (logs.timeouts().size() > 1) {
             add(Part.WARNING, Weight.HIGH, "The timeouts differ between nodes or over time. The advice starts from the"
                     + " latest ones.");
         }
     }
 
-    private void addAnswer() {
-        int count = diagnosis.elections.size();
-        add(Part.ANSWER, Weight.ESSENTIAL, (count == 0 ? "No election" : Words.count(count, "election", "elections"))
-                + " in " + Numbers.duration(diagnosis.last() - diagnosis.first()) + ", from " + time(diagnosis.first())
-                + " to " + time(diagnosis.last()) + ".",
-                table(diagnosis.causes().stream().map(cause -> List.of(Numbers.count(diagnosis.findings(cause).size()),
-                        cause.key(), Stream.of(cause.meaning(), gaps(diagnosis.findings(cause)))
-                                .filter(text -> !text.isEmpty()).collect(Collectors.joining(" for "))))));
-        if (count == 0) {
-            add(Part.CAVEAT, Weight.ESSENTIAL, "Elections show only at log level info or finer, and for OpenBao and"
-                    + " Vault only with Raft storage. Quiet logs do not justify shorter timeouts.");
+    private static String names(List<String> names) {
+        if (names.size() <= MOST_NAMES) {
+            return Words.list(names);
         }
+        return String.join(", ", names.subList(0, MOST_NAMES)) + " and " + (names.size() - MOST_NAMES) + " more";
+    }
+
+    private void addDoubts() {
+        String incomplete = switch (diagnosis.coverage.limit()) {
+            case NONE -> "";
+            case UNEVEN -> "The logs do not show every node for the whole time, so periods may be missing.";
+            case MISSING -> "The logs do not show every election, so periods may be missing.";
+            case LEVEL -> "The logs have no line of level info, so they show some losses of a leader, but no win.";
+            case UNREAD -> "Some lines mention an election in a form that Longhaul cannot read. Pass them unchanged.";
+        };
+        String doubt = (incomplete + " " + request()).strip();
+        if (!doubt.isEmpty()) {
+            add(Part.WARNING, Weight.ESSENTIAL, doubt);
+        }
+    }
+
+    /** Asks only for logs that are known to be missing. */
+    private String request() {
+        long count = diagnosis.periods.stream().filter(period -> !period.missing().isEmpty()).count();
+        if (count > 0) {
+            return "To explain " + Words.count(count, "period", "periods") + ", add the log of "
+                    + names(diagnosis.missing()) + " for that time.";
+        }
+        if (diagnosis.isComplete()) {
+            return "";
+        }
+        if (!logs.absent().isEmpty()) {
+            return "Add the log of " + names(logs.absent()) + ".";
+        }
+        if (!logs.terse().isEmpty()) {
+            return "Set the level info on " + names(logs.terse()) + ".";
+        }
+        return logs.nodes().size() == 1 ? "Only " + logs.nodes().getFirst() + " has a log." : "";
+    }
+
+    private String result() {
+        int count = diagnosis.periods.size();
+        if (count == 0) {
+            return resultWithoutPeriods();
+        }
+        String length = range(diagnosis.total());
+        String periods = (diagnosis.isComplete() ? "" : "at least ") + Words.count(count, "period", "periods");
+        return "No leader " + (length.isEmpty() ? "" : "for " + length + ", ") + "in " + periods + ". "
+                + switch (diagnosis.leaderAtEnd) {
+                    case PRESENT -> "The cluster has one when the logs end.";
+                    case ABSENT -> "The cluster still has none when the logs end.";
+                    case UNKNOWN -> "The logs do not show whether the cluster has one when they end.";
+                };
+    }
+
+    private String resultWithoutPeriods() {
+        if (diagnosis.coverage.isEmpty() || diagnosis.leaderAtEnd != History.Leader.PRESENT) {
+            return "The logs do not show whether the cluster lost its leader in "
+                    + span(diagnosis.first(), diagnosis.last()) + ".";
+        }
+        add(Part.CAVEAT, Weight.ESSENTIAL, "Quiet logs do not justify shorter timeouts.");
+        return "No election in " + span(diagnosis.coverage.from(), diagnosis.coverage.to())
+                + ". The cluster had a leader throughout.";
+    }
+
+    private static String span(long from, long to) {
+        return Numbers.duration(to - from) + ", from " + time(from) + " to " + time(to);
+    }
+
+    private void addCauses() {
+        add(Part.ANSWER, Weight.ESSENTIAL, "The logs cover " + span(diagnosis.first(), diagnosis.last()) + ".",
+                table(diagnosis.causes().stream().map(cause -> {
+                    List<Period> periods = diagnosis.periods(cause);
+                    String gaps = gaps(periods);
+                    return List.of(Numbers.count(periods.size()), cause.key(),
+                            cause.meaning() + (gaps.isEmpty() ? down(periods) : " for " + gaps));
+                })));
+    }
+
+    private static String down(List<Period> periods) {
+        List<String> down = periods.stream().flatMap(period -> period.finding().down().stream()).distinct().toList();
+        return down.isEmpty() ? "" : ": " + names(down);
     }
 
     static String time(long nanos) {
@@ -127,20 +196,25 @@ final class DiagnosisText {
     }
 
     /** The range that contains all these gaps; empty if the logs show none. */
-    static String gaps(List<Finding> findings) {
-        long low = findings.stream().mapToLong(Finding::shortest).min().orElse(0);
-        if (!findings.stream().allMatch(Finding::isBounded)) {
-            return low == 0 ? "" : "at least " + Numbers.duration(low);
+    static String gaps(List<Period> periods) {
+        return range(periods.stream().map(period -> period.finding().gap()).reduce(Bounds::or).orElseThrow());
+    }
+
+    /** Empty if there is no bound. */
+    static String range(Bounds bounds) {
+        String low = Numbers.duration(bounds.shortest());
+        if (!bounds.isBounded()) {
+            return bounds.shortest() == 0 ? "" : "at least " + low;
         }
-        String high = Numbers.duration(findings.stream().mapToLong(Finding::longest).max().orElse(0));
-        return low == 0
-                ? "up to " + high
-                : Numbers.duration(low).equals(high) ? high : Numbers.duration(low) + " to " + high;
+        String high = Numbers.duration(bounds.longest());
+        if (bounds.shortest() == 0) {
+            return "up to " + high;
+        }
+        return low.equals(high) ? high : low + " to " + high;
     }
 
     private static List<String> table(Stream<List<String>> rows) {
-        List<List<String>> all = rows.toList();
-        return all.isEmpty() ? List.of() : TerminalText.table(all, TerminalText.WIDTH - 2).lines().toList();
+        return TerminalText.table(rows.toList(), TerminalText.WIDTH - 2).lines().toList();
     }
 
     private void addSettings() {
@@ -174,8 +248,13 @@ final class DiagnosisText {
     }
 
     private void addRemedy() {
-        diagnosis.causes().stream().findFirst().ifPresent(cause -> add(Part.NEXT, Weight.ESSENTIAL,
-                "For the commonest cause (" + cause.key() + "), " + remedy(cause)));
+        Period last = diagnosis.periods.getLast();
+        if (last.is(Period.Outcome.ONGOING)) {
+            add(Part.NEXT, Weight.ESSENTIAL, "For the last period (" + last.cause().key() + "), " + remedy(last.cause()));
+        } else {
+            Cause cause = diagnosis.causes().stream().filter(one -> one != Cause.UNKNOWN).findFirst().orElse(Cause.UNKNOWN);
+            add(Part.NEXT, Weight.ESSENTIAL, "For the cause '" + cause.key() + "', " + remedy(cause));
+        }
         diagnosis.advised().ifPresent(advised -> diagnosis.given.filter(own -> own.file().isPresent())
                 .ifPresent(own -> add(Part.NEXT, Weight.LOW, "To lengthen the timeouts, change these lines:",
                         own.changes(advised.values()))));
@@ -186,7 +265,13 @@ final class DiagnosisText {
             case DISK -> "give the WAL a fast disk of its own, and look for backups or other writers at those times.";
             case PAUSE -> "look for CPU limits, swapping, VM snapshots or live migration on the old leaders' hosts.";
             case NETWORK -> "look for packet loss or saturated links at those times. 'longhaul record' measures them.";
-            case DCS -> "set failsafe_mode: true (Patroni 3.0 or later), and check the DCS and the network to it.";
+            case DCS -> "check the DCS and the network to it." + (diagnosis.isFailsafe()
+                    ? ""
+                    : " With failsafe_mode: true (Patroni 3.0 or later), a primary stays while it reaches all other nodes.");
+            case ISOLATED -> "look for packet loss or a node that was down at those times. failsafe_mode is on, but"
+                    + " keeps a primary only while it reaches all other nodes.";
+            case DISK_ERROR -> "free space on the old leaders' disks, and look for I/O errors in their kernel logs.";
+            case QUORUM -> "find out why those nodes were down. Stop one node at a time, and wait until it is back.";
             case FOLLOWER -> switch (logs.system()) {
                 case "etcd" -> "start every member with --pre-vote, which is the default from etcd 3.5.";
                 case "consul" -> "upgrade to Consul 1.20 or later, and leave raft_prevote_disabled off.";
@@ -195,41 +280,17 @@ final class DiagnosisText {
             case RESTART ->
                 "look for out-of-memory kills, crashes and failed liveness probes. Hand over before a stop.";
             case PLANNED -> "check what stops or moves the leader. In a rolling restart, take the leader last.";
-            case UNKNOWN -> "pass the logs of all nodes for the same period, or run 'longhaul record' at your sites.";
+            case UNKNOWN -> logs.usesLock()
+                    ? "look at the storage's own logs, and at the network to it."
+                    : "look at the hosts' own logs for those times, or run 'longhaul record' at your sites.";
         };
     }
 
     private void addTopology() {
-        String period = period(diagnosis.last() - diagnosis.first());
-        List<String> lines = new ArrayList<>(List.of("observed: {elections: " + diagnosis.spurious() + ", in: " + period
-                + ", timeouts: " + Terms.text(diagnosis.current) + ", source: logs}"));
-        Map.of(Cause.DISK, "disk_stall", Cause.PAUSE, "pause", Cause.NETWORK, "silence", Cause.DCS, "silence")
-                .entrySet().stream().sorted(Map.Entry.comparingByKey()).forEach(kind -> {
-                    List<Finding> found = diagnosis.findings(kind.getKey());
-                    long least = diagnosis.harmless(diagnosis.current, kind.getKey());
-                    long low = found.stream().mapToLong(one -> Math.max(least, one.shortest())).min().orElse(0);
-                    long high = found.stream().mapToLong(Finding::longest).reduce(low, Math::max);
-                    if (!found.isEmpty()) {
-                        lines.add("  - {kind: %s, length: %dms-%dms, count: %d, in: %s, resolution: %dms, source: logs}"
-                                .formatted(kind.getValue(), low / MILLI, high / MILLI, found.size(), period,
-                                        least / MILLI));
-                    }
-                });
-        if (lines.size() > 1) {
-            lines.add(1, "disturbances:");
-        }
-        add(Part.NEXT, Weight.HIGH, "To forecast or test other settings, add this to your topology:", lines);
-        if (diagnosis.disturbances().anyMatch(Finding::isBounded)) {
+        diagnosis.observed().ifPresent(observed -> statements.add(new DiagnosisTopology(diagnosis, observed).statement()));
+        if (diagnosis.disturbances().anyMatch(finding -> finding.gap().isBounded())) {
             add(Part.NEXT, Weight.LOW,
                     "To replay the disturbances, run 'longhaul run replay.yaml' in the page's directory.");
         }
-    }
-
-    /** In the largest unit that keeps two digits. */
-    private static String period(long nanos) {
-        long seconds = Math.max(1, (nanos + SECOND / 2) / SECOND);
-        return Stream.of(Map.entry(86_400L, "d"), Map.entry(3600L, "h"), Map.entry(60L, "min"))
-                .filter(unit -> seconds >= 10 * unit.getKey()).findFirst()
-                .map(unit -> Math.round((double) seconds / unit.getKey()) + unit.getValue()).orElse(seconds + "s");
     }
 }

@@ -1,21 +1,24 @@
 package dev.longhaul.chaos.tool.diagnosis;
 
-import java.util.Locale;
-
-/** Why a leader was replaced. */
+/** Why a cluster lost its leader. Causes with one key differ in their remedy. */
 public enum Cause {
-    DISK("the leader's fsync blocked"),
-    PAUSE("the leader's process stood still"),
-    NETWORK("the leader ran, but heard from no quorum"),
-    DCS("the primary could not renew its lock in the DCS"),
-    FOLLOWER("a follower without pre-vote deposed a healthy leader"),
-    RESTART("the leader's process ended without a handover"),
-    PLANNED("the leader was told to hand over or to stop"),
-    UNKNOWN("the logs do not show the cause");
+    DISK("disk", "the leader's fsync blocked"),
+    PAUSE("pause", "the leader's process stood still"),
+    NETWORK("network", "the leader ran, but heard from no quorum"),
+    DCS("dcs", "the primary could not renew its lock in the DCS"),
+    ISOLATED("dcs", "the primary reached neither the DCS nor all nodes"),
+    FOLLOWER("follower", "a follower without pre-vote deposed a healthy leader"),
+    UNKNOWN("unknown", "the logs do not show the cause"),
+    DISK_ERROR("disk", "the leader could not write to its disk"),
+    QUORUM("quorum", "too many other nodes were down or stood still"),
+    RESTART("restart", "the leader's process ended without a handover"),
+    PLANNED("planned", "the leader was told to hand over, stop or leave");
 
+    private final String key;
     private final String meaning;
 
-    Cause(String meaning) {
+    Cause(String key, String meaning) {
+        this.key = key;
         this.meaning = meaning;
     }
 
@@ -24,11 +27,16 @@ public enum Cause {
     }
 
     public String key() {
-        return name().toLowerCase(Locale.ROOT);
+        return key;
     }
 
     /** Whether the leader was only out of reach for a while, so that a longer timeout may have kept it. */
     public boolean isDisturbance() {
-        return compareTo(DCS) <= 0;
+        return compareTo(ISOLATED) <= 0;
+    }
+
+    /** Whether the logs show nothing that made an election necessary. */
+    public boolean isSpurious() {
+        return compareTo(UNKNOWN) <= 0;
     }
 }

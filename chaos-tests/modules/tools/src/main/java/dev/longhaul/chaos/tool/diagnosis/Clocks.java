@@ -27,7 +27,7 @@ final class Clocks {
         for (Event event : node.events) {
             String key = event.is(Kind.WON, Kind.LEADER, Kind.CANDIDATE) && event.term() > 0
                     ? Long.toString(event.term())
-                    : PatroniElections.owner(node, event);
+                    : PatroniPeriods.owner(node, event);
             if (!key.isEmpty() && !key.equals(previous)) {
                 // The first leader in a log is no change.
                 if (!previous.isEmpty()) {

@@ -3,10 +3,7 @@ package dev.longhaul.chaos.tool.diagnosis;
 import static dev.longhaul.chaos.tool.diagnosis.Event.MILLI;
 import static dev.longhaul.chaos.tool.diagnosis.Event.SECOND;
 
-import dev.longhaul.chaos.tool.diagnosis.Election.Finding;
 import dev.longhaul.chaos.tool.diagnosis.Event.Kind;
-import dev.longhaul.chaos.tool.diagnosis.RaftElections.Handover;
-import dev.longhaul.chaos.tool.diagnosis.RaftElections.Place;
 import java.util.Comparator;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -15,11 +12,12 @@ import java.util.stream.Stream;
 final class EtcdCauses {
     /** The lines that a resumed process logs at once are this close. */
     private static final long MOMENT = 200 * MILLI;
+    private static final long CAMPAIGN = 120 * SECOND;
     private static final long LONGEST = 3600 * SECOND;
     /** Two clocks differ by at most one part in this many. */
     private static final long DRIFT = 10_000;
 
-    private final RaftElections raft;
+    private final RaftCluster raft;
     private final Handover handover;
     private final Place end;
     private final long time;
@@ -28,15 +26,15 @@ final class EtcdCauses {
     private final boolean assumed;
     private final long heartbeat;
 
-    EtcdCauses(RaftElections raft, Handover handover, ProductLogs.Timers timers) {
+    EtcdCauses(RaftCluster raft, Handover handover) {
         this.raft = raft;
         this.handover = handover;
         end = handover.end();
         time = end.event().time();
         error = end.event().error();
-        timeout = raft.setting(end).orElse(timers.timeout());
-        assumed = timers.assumed();
-        heartbeat = timers.heartbeat();
+        timeout = raft.delays(end).timeout();
+        assumed = raft.timers.assumed();
+        heartbeat = raft.timers.heartbeat();
     }
 
     Finding find() {
@@ -57,7 +55,11 @@ final class EtcdCauses {
                     : new Finding(Cause.PAUSE, gap, gap);
         }
         if (end.event().is(Kind.QUORUM_LOST)) {
-            return sync.isPresent() ? Finding.UNKNOWN : network();
+            Followers followers = new Followers(raft, handover);
+            return followers.lostQuorum().orElseGet(() -> sync.isPresent() ? Finding.UNKNOWN : network(followers));
+        }
+        if (handover.win().isEmpty()) {
+            return Finding.UNKNOWN;
         }
         return unnoticedPause().orElseGet(() -> sync.isEmpty() && isFollower()
                 ? Finding.of(Cause.FOLLOWER)
@@ -82,24 +84,44 @@ final class EtcdCauses {
     }
 
     /** The check for a quorum fails after one to two timeouts of silence. */
-    private Finding network() {
-        Optional<Long> heard = end.after(LONGEST).filter(event -> event.is(Kind.HEARD, Kind.LEADER)).findFirst()
-                .map(event -> event.time() - time);
-        // A leader that hears the election was blocked by something else. One whose peers exited was not cut off.
-        if (end.before(2 * timeout).anyMatch(event -> event.is(Kind.HEARD, Kind.PEER_DOWN))
-                || heard.orElse(end.node().last - time) <= timeout
-                || heard.filter(this::followersStalled).isPresent()) {
+    private Finding network(Followers followers) {
+        Optional<Event> reached = reached();
+        long away = reached.map(Event::time).orElse(end.node().last) - time;
+        // A leader that hears the election was blocked by something else.
+        boolean heard = end.before(2 * timeout).anyMatch(this::isFromWinner);
+        boolean othersRan = wasReplacedWhileAway(away) || !followers.sawExit() && followers.campaignedInVain();
+        if (heard || away <= timeout || !othersRan) {
             return Finding.UNKNOWN;
         }
-        return new Finding(Cause.NETWORK, heard.map(length -> length + timeout - error).orElse(timeout),
-                heard.map(length -> length + 2 * timeout + error).orElse(0L));
+        if (reached.isPresent()) {
+            return new Finding(Cause.NETWORK, away + timeout - error, away + 2 * timeout + error);
+        }
+        long campaigned = end.after(LONGEST).filter(event -> event.is(Kind.CAMPAIGN, Kind.CANDIDATE))
+                .mapToLong(event -> event.time() - time - error).max().orElse(0);
+        return new Finding(Cause.NETWORK, Math.max(0, campaigned) + timeout, 0);
     }
 
-    /** Running followers elect a leader while the old one is away, or else campaign in vain for a long time. */
-    private boolean followersStalled(long away) {
-        return lateness().filter(late -> late + away <= MOMENT).isPresent() && notes().noneMatch(
-                note -> note.before(LONGEST).takeWhile(event -> !event.is(Kind.LEADER, Kind.SLOW_SYNC))
-                        .anyMatch(event -> event.is(Kind.LOST) && note.event().time() - event.time() > 2 * timeout));
+    /** The first sign of the quorum's side. A neighbor that was cut off with the leader is none. */
+    private Optional<Event> reached() {
+        return end.after(LONGEST).filter(event -> event.is(Kind.LEADER) || isFromWinner(event)).findFirst();
+    }
+
+    private boolean isFromWinner(Event event) {
+        return event.is(Kind.HEARD) && handover.win().filter(win -> win.event().is(Kind.WON)
+                ? win.node().ids.contains(event.peer())
+                : win.event().peer().equals(event.peer())).isPresent();
+    }
+
+    /** Only a running quorum can elect a leader. Followers that stood still ask the old leader too. */
+    private boolean wasReplacedWhileAway(long away) {
+        if (handover.win().isEmpty() || handover.win().get().event().is(Kind.WON) && handover.win().get().node() == end.node()) {
+            return false;
+        }
+        // Without two elections in one log, the clocks can only be trusted.
+        Optional<Long> late = lateness().or(() -> notes().map(note -> time - note.time()).filter(offset -> Math.abs(offset) < CAMPAIGN).findFirst());
+        return late.map(offset -> offset + away > MOMENT).orElseGet(() -> end.after(LONGEST)
+                .takeWhile(event -> !event.is(Kind.LEADER))
+                .noneMatch(event -> event.is(Kind.ASKED) && event.term() == handover.term()));
     }
 
     /**
@@ -119,14 +141,20 @@ final class EtcdCauses {
 
     /** The longest time between the two elections in another node's log; 0 if none has both. */
     private long tenure() {
-        return notes().flatMap(to -> learned(to.node()).filter(from -> !RaftElections.mayBeLate(from))
+        return notes().flatMap(to -> learned(to.node()).filter(from -> !RaftPeriods.mayBeLate(from))
                 .map(from -> to.event().time() - from.event().time()).stream())
                 .max(Comparator.naturalOrder()).orElse(0L);
     }
 
-    /** Where the other nodes note the new leader. */
+    /** Where the other nodes note the new leader on time. One that was away or has restarted notes it later. */
     private Stream<Place> notes() {
-        return raft.places(handover.term(), handover.term(), Kind.LEADER).filter(note -> note.node() != end.node());
+        return raft.places(handover.term(), handover.term(), Kind.LEADER).filter(note -> note.node() != end.node())
+                .filter(note -> note.before(MOMENT).anyMatch(event -> event.is(Kind.WON)) || isPrompt(note));
+    }
+
+    private static boolean isPrompt(Place note) {
+        return !RaftPeriods.mayBeLate(note) && note.before(CAMPAIGN)
+                .noneMatch(event -> event.is(Kind.LEADER) && event.term() == note.event().term());
     }
 
     private Optional<Place> learned(NodeLog node) {
@@ -141,7 +169,13 @@ final class EtcdCauses {
                 .filter(term -> end.after(timeout / 2 - error).noneMatch(event -> event.is(Kind.LEADER))
                         || end.after(timeout).anyMatch(event -> event.is(Kind.CANDIDATE)))
                 .filter(term -> handover.oldTerm() > 0 && term > handover.oldTerm() + 1
-                        || raft.hasLoneCandidate(handover, term))
+                        || hasLoneCandidate(term))
                 .isPresent();
+    }
+
+    /** Whether the leader kept its followers, except the one node that campaigned up to a term. */
+    private boolean hasLoneCandidate(long term) {
+        long candidates = raft.places(handover.oldTerm() + 1, term, Kind.CANDIDATE).map(Place::node).distinct().count();
+        return candidates == 1 && raft.nodes.size() > 2;
     }
 }

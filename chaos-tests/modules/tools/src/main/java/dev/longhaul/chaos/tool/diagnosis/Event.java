@@ -1,7 +1,5 @@
 package dev.longhaul.chaos.tool.diagnosis;
 
-import java.util.List;
-
 /**
  * What one line says. Times are in nanoseconds.
  *
@@ -25,6 +23,8 @@ record Event(Kind kind, long time, int error, long term, long length, String pee
         /** The next election is the cluster's first. */
         BOOTSTRAP,
         TIMED_OUT,
+        /** etcd asks for pre-votes. */
+        CAMPAIGN,
         PRE_VOTE,
         CANDIDATE,
         WON,
@@ -33,7 +33,7 @@ record Event(Kind kind, long time, int error, long term, long length, String pee
         LEADER,
         /** It no longer does. */
         LOST,
-        /** A new leader names one of its followers. */
+        /** The node names another member. With hashicorp/raft, only a leader does. */
         PEER,
         /** The leader has reached the peer. */
         CONTACT,
@@ -46,20 +46,33 @@ record Event(Kind kind, long time, int error, long term, long length, String pee
         DEPOSED,
         /** The node handled another node's message, so it was running and reachable. */
         HEARD,
+        /** The peer has asked for this node's vote in a term. */
+        ASKED,
         /** Another node's process has ended. */
         PEER_DOWN,
         SLOW_SYNC,
+        WRITE_FAILED,
         LATE_HEARTBEAT,
+        /** OpenBao or Vault holds the lock of its storage. */
+        ACTIVE,
+        UNSEALED,
         /** Patroni's primary has renewed its lock. */
         RENEWED,
         DCS_ERROR,
         DCS_LOST,
+        /** Patroni's failsafe_mode is on. */
+        FAILSAFE,
         /** The next event does not continue the previous one, because the clock went back. */
         BREAK
     }
 
     boolean is(Kind... kinds) {
-        return List.of(kinds).contains(kind);
+        for (Kind one : kinds) {
+            if (one == kind) {
+                return true;
+            }
+        }
+        return false;
     }
 
     boolean repeats(Event other) {

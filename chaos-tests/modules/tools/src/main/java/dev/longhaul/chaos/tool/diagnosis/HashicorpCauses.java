@@ -3,11 +3,9 @@ package dev.longhaul.chaos.tool.diagnosis;
 import static dev.longhaul.chaos.tool.diagnosis.Event.MILLI;
 import static dev.longhaul.chaos.tool.diagnosis.Event.SECOND;
 
-import dev.longhaul.chaos.tool.diagnosis.Election.Finding;
 import dev.longhaul.chaos.tool.diagnosis.Event.Kind;
-import dev.longhaul.chaos.tool.diagnosis.RaftElections.Handover;
-import dev.longhaul.chaos.tool.diagnosis.RaftElections.Place;
 import java.util.Comparator;
+import java.util.List;
 import java.util.Optional;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
@@ -26,22 +24,25 @@ final class HashicorpCauses {
     private static final long CAMPAIGN = 120 * SECOND;
     private static final long LONGEST = 3600 * SECOND;
 
+    private final RaftCluster cluster;
+    private final Handover handover;
     private final Place end;
-    private final Place win;
     private final long lease;
     private final boolean leaseStated;
-    private final boolean preVote;
+    /** The win of another node. */
+    private final Optional<Place> successor;
     /** The successor's first timeout of this election. A transfer has none. */
     private final Optional<Event> timedOut;
 
-    HashicorpCauses(RaftElections raft, Handover handover, ProductLogs.Timers timers) {
+    HashicorpCauses(RaftCluster cluster, Handover handover) {
+        this.cluster = cluster;
+        this.handover = handover;
         end = handover.end();
-        win = handover.win();
-        lease = raft.setting(end).orElse(timers.timeout() / 2);
-        leaseStated = raft.setting(end).isPresent();
-        preVote = win.before(CAMPAIGN).anyMatch(event -> event.is(Kind.PRE_VOTE));
-        timedOut = win.before(CAMPAIGN).takeWhile(event -> !event.is(Kind.FOLLOWER, Kind.WON))
-                .filter(event -> event.is(Kind.TIMED_OUT)).findFirst();
+        lease = cluster.delays(end).timeout() / 2;
+        leaseStated = cluster.statedTimeout(end).isPresent();
+        successor = handover.win().filter(win -> win.node() != end.node());
+        timedOut = successor.flatMap(win -> win.before(CAMPAIGN).takeWhile(event -> !event.is(Kind.FOLLOWER, Kind.WON))
+                .filter(event -> event.is(Kind.TIMED_OUT)).findFirst());
     }
 
     Finding find() {
@@ -52,13 +53,16 @@ final class HashicorpCauses {
                     .orElseGet(() -> pause(3 * lease));
         }
         // A new process also begins as a follower, and its start may be missing from the log.
-        if (Stream.concat(end.before(LATE), end.after(2 * SECOND)).noneMatch(event -> event.is(Kind.STEPPED_DOWN))) {
+        boolean steppedDown = Stream.concat(end.before(LATE), end.after(2 * SECOND))
+                .anyMatch(event -> event.is(Kind.STEPPED_DOWN));
+        if (!steppedDown || handover.win().isEmpty()) {
             return Finding.UNKNOWN;
         }
         // Without pre-vote, a follower can depose a running leader. That leader then answers its successor at once.
         boolean missed = missedFollower();
-        long absence = win.node() == end.node() ? 0 : absence().orElse(-1L);
-        if (timedOut.isPresent() && win.node() != end.node() && (preVote || absence >= (missed ? lease : lease / 4))) {
+        boolean preVote = handover.win().get().before(CAMPAIGN).anyMatch(event -> event.is(Kind.PRE_VOTE));
+        long absence = successor.isEmpty() ? 0 : absence().orElse(-1L);
+        if (timedOut.isPresent() && (preVote || absence >= (missed ? lease : lease / 4))) {
             return pause(2 * lease);
         }
         return !preVote && missed && absence >= 0 && absence < lease / 4 ? Finding.of(Cause.FOLLOWER) : Finding.UNKNOWN;
@@ -66,7 +70,8 @@ final class HashicorpCauses {
 
     private Finding noticedAfter(long silence) {
         if (silence >= lease && silence <= lease + ON_TIME) {
-            return end.before(2 * lease).anyMatch(event -> event.is(Kind.PEER_DOWN)) ? Finding.UNKNOWN : network();
+            Followers followers = new Followers(cluster, handover);
+            return followers.lostQuorum().orElseGet(() -> othersRan(followers) ? network() : Finding.UNKNOWN);
         }
         // A check on time under another lease would end near a step.
         return silence > lease + LATE && (leaseStated || silence % LEASE_STEP > 2 * ON_TIME)
@@ -74,16 +79,32 @@ final class HashicorpCauses {
                 : Finding.UNKNOWN;
     }
 
-    /** The silence is over when the old leader wins, or gives up its campaign. */
+    private boolean othersRan(Followers followers) {
+        boolean replacedWhileAway = timedOut.isPresent() && absence().map(length -> length >= lease / 4)
+                .orElseGet(() -> successor.get().after(2 * lease).anyMatch(event -> event.is(Kind.NO_CONTACT)));
+        return replacedWhileAway || !followers.sawExit() && followers.campaignedInVain()
+                || followers.areAllUp() && lostAllAtOnce();
+    }
+
+    /** In a short silence, no follower logs anything. All of them stand still at once far more rarely than a link fails. */
+    private boolean lostAllAtOnce() {
+        List<Event> silent = end.before(lease).filter(event -> event.is(Kind.NO_CONTACT)).toList();
+        return silent.stream().map(Event::peer).distinct().count() >= cluster.members.count - 1
+                && silent.stream().allMatch(event -> event.length() < 2 * lease);
+    }
+
+    /** The silence is over when the old leader wins, or gives up its campaign for the quorum's side. */
     private Finding network() {
-        LongStream own = end.after(LONGEST).filter(event -> event.is(Kind.FOLLOWER, Kind.WON)).skip(1).limit(1)
+        // Without pre-vote, a neighbor that was cut off with it also ends its campaign.
+        boolean alone = cluster.members.count <= 3;
+        LongStream own = end.after(LONGEST).filter(event -> event.is(Kind.FOLLOWER, Kind.WON)).skip(1)
+                .filter(event -> alone || event.is(Kind.WON)).limit(1)
                 .mapToLong(event -> event.time() + event.error() - end.event().time() + lease);
         return new Finding(Cause.NETWORK, lease, LongStream.concat(own, longest()).min().orElse(0));
     }
 
     private Finding pause(long shortest) {
-        long seen = timedOut.filter(any -> win.node() != end.node())
-                .map(event -> win.event().time() - event.time() - event.error() + 2 * lease).orElse(0L);
+        long seen = timedOut.map(event -> successor.get().time() - event.time() - event.error() + 2 * lease).orElse(0L);
         long least = Math.max(shortest, absence().filter(length -> length >= lease).isPresent() ? seen : 0);
         return new Finding(Cause.PAUSE, least, longest().map(most -> Math.max(least, most)).findAny().orElse(0));
     }
@@ -91,14 +112,18 @@ final class HashicorpCauses {
     /** The successor timed out at most six leases into the silence, and later reached the old leader. */
     private LongStream longest() {
         return absence().stream().mapToLong(
-                length -> length + win.event().time() + win.event().error() - timedOut.get().time() + 6 * lease);
+                length -> length + successor.get().time() + successor.get().event().error() - timedOut.get().time() + 6 * lease);
     }
 
     /** The time from the successor's win to its first contact with the old leader. */
     private Optional<Long> absence() {
+        if (timedOut.isEmpty()) {
+            return Optional.empty();
+        }
+        Place win = successor.orElseThrow();
         // A node that has voted in vain no longer names the old leader when it times out again.
         return win.before(CAMPAIGN).takeWhile(event -> !event.is(Kind.WON))
-                .filter(event -> timedOut.isPresent() && event.is(Kind.TIMED_OUT) && !event.peer().isEmpty())
+                .filter(event -> event.is(Kind.TIMED_OUT) && !event.peer().isEmpty())
                 .findFirst()
                 .flatMap(first -> win.after(LONGEST).takeWhile(event -> !event.is(Kind.FOLLOWER))
                         .filter(event -> event.is(Kind.CONTACT) && event.peer().equals(first.peer())).findFirst())

@@ -1,8 +1,6 @@
 package dev.longhaul.chaos.tool.diagnosis;
 
-import com.fasterxml.jackson.core.JsonPointer;
 import com.fasterxml.jackson.dataformat.yaml.YAMLMapper;
-import dev.longhaul.chaos.product.log.LogForm;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
@@ -12,21 +10,16 @@ import java.util.Optional;
 import java.util.regex.Pattern;
 
 /** The content of logs.yaml. */
-record LogPatterns(List<Pattern> prefixes, List<JsonFormat> json, List<Product> products,
+record LogPatterns(List<Pattern> prefixes, JsonKeys json, List<String> info, List<Product> products,
         Map<String, List<Rule>> rules) {
     static final LogPatterns SHIPPED = load();
 
-    record JsonFormat(String time, String message) {
-        LogForm form() {
-            return new LogForm(Optional.of(JsonPointer.compile(time)), Optional.of(JsonPointer.compile(message)),
-                    Optional.empty(), List.of());
-        }
-    }
+    record JsonKeys(List<String> time, List<String> message) {}
 
     record Product(String system, String title, List<String> marks, String rules) {}
 
     /** Searching for {@code has} first spares nearly all lines the parsing and the pattern. */
-    record Rule(Event.Kind kind, String has, Pattern fields) {
+    record Rule(Event.Kind kind, String has, Pattern fields, boolean foreign) {
         Rule {
             fields = Pattern.compile(fields == null ? "" : fields.pattern(), Pattern.CASE_INSENSITIVE);
         }

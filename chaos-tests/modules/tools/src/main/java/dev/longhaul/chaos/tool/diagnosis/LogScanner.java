@@ -12,11 +12,13 @@ import java.time.LocalDate;
 import java.time.ZoneOffset;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
@@ -28,6 +30,9 @@ final class LogScanner {
     private static final int MOST_NAME = 128;
     /** A stamp may lack its fraction, and threads do not log in the order of their stamps. */
     private static final long DISORDER = 2 * Event.SECOND;
+    /** Every time zone is a multiple of this. */
+    private static final long ZONE_STEP = 900 * Event.SECOND;
+    private static final Set<Kind> DECISIVE = Set.of(Kind.WON, Kind.LOST, Kind.QUORUM_LOST, Kind.TIMED_OUT, Kind.ACTIVE);
     private static final LogPatterns PATTERNS = LogPatterns.SHIPPED;
     /** What logrotate appends to a name. */
     private static final Pattern ROTATION = Pattern.compile("(?<=\\.log)[-.][\\d-]+(\\.gz)?$|\\.gz$");
@@ -35,10 +40,16 @@ final class LogScanner {
     final List<NodeLog> pieces = new ArrayList<>();
     /** Whether the year of some event was assumed. */
     boolean yearless;
+    /** The files without a line of a known product. */
+    final List<Path> foreign = new ArrayList<>();
+    /** The products that have a line with the words of an election, but no event for it. */
+    final Set<Product> unread = new HashSet<>();
 
     private final long limit;
     private final Map<String, String> names = new HashMap<>();
     private final Map<String, Source> sources = new LinkedHashMap<>();
+    /** The latest source of each host that has events. */
+    private final Map<String, Source> hosts = new HashMap<>();
     private Path file;
     private LocalDate saved;
     private int events;
@@ -53,14 +64,15 @@ final class LogScanner {
         // The writer's time zone may be a day ahead.
         saved = LocalDate.ofInstant(Instant.ofEpochMilli(log.toFile().lastModified()), ZoneOffset.UTC).plusDays(1);
         sources.clear();
+        hosts.clear();
+        Wrappers wrappers = new Wrappers();
         int known = pieces.size();
-        if (!LogLines.read(log, limit, this::line)) {
+        if (!LogLines.read(log, limit, text -> line(wrappers.unwrap(text)))) {
             throw tooLarge("it exceeds " + Numbers.bytes(limit) + " of text");
         }
         sources.values().forEach(Source::close);
         if (pieces.size() == known) {
-            throw new BadFile(log + ": no line of etcd, OpenBao, Vault, Consul or Patroni with a time stamp was found."
-                    + " Pass their logs as text or JSON. Decompress any format other than gzip.");
+            foreign.add(log);
         }
     }
 
@@ -73,7 +85,12 @@ final class LogScanner {
             Matcher prefix = pattern.matcher(line);
             if (prefix.lookingAt()) {
                 String host = group(prefix, "host");
-                source(host, host + " " + group(prefix, "program")).read(line, prefix.end());
+                String program = group(prefix, "program");
+                if (!"systemd".equals(program)) {
+                    source(host, host + " " + program).read(line, prefix.end());
+                } else if (hosts.containsKey(host)) {
+                    hosts.get(host).readForeign(line, prefix.end());
+                }
                 return true;
             }
         }
@@ -108,6 +125,7 @@ final class LogScanner {
         private NodeLog piece;
         private String previous = "";
         private int previousStart;
+        private boolean showsRoles;
         private int forward;
         private int backward;
 
@@ -123,38 +141,73 @@ final class LogScanner {
             if (product == null || line.length() == start) {
                 return;
             }
-            List<Rule> rules = PATTERNS.rules().get(product.rules());
-            boolean wanted = piece == null;
-            for (int at = 0; at < rules.size() && !wanted; at++) {
-                wanted = lower.contains(rules.get(at).has());
+            showsRoles = showsRoles || PATTERNS.info().stream().anyMatch(lower::contains);
+            List<Rule> mentioned = mentioned(lower);
+            if (!mentioned.isEmpty() && mentioned.stream().allMatch(Rule::foreign)) {
+                readForeign(line, start);
+                return;
             }
-            if (wanted) {
-                Message.of(line, start, saved).ifPresent(message -> add(message, rules));
+            if (piece == null || !mentioned.isEmpty()) {
+                Optional<Message> message = Message.of(line, start, saved);
+                message.ifPresent(one -> advance(one.stamp().nanos()));
+                boolean understood = message.isPresent() && add(message.get(), message.get().stamp().nanos(), mentioned);
+                if (!understood && mentioned.stream().anyMatch(rule -> DECISIVE.contains(rule.kind()))) {
+                    unread.add(product);
+                }
+            }
+            if (piece != null) {
+                piece.showsRoles |= showsRoles;
             }
             previous = line;
             previousStart = start;
         }
 
-        private void add(Message message, List<Rule> rules) {
-            long time = message.stamp().nanos();
+        private List<Rule> mentioned(String lower) {
+            List<Rule> mentioned = new ArrayList<>(0);
+            for (Rule rule : PATTERNS.rules().get(product.rules())) {
+                if (lower.contains(rule.has())) {
+                    mentioned.add(rule);
+                }
+            }
+            return mentioned;
+        }
+
+        /** Reads a line of systemd or PostgreSQL. Its time zone may differ, so it follows the product's last event. */
+        void readForeign(String line, int start) {
+            List<Rule> rules = mentioned(line.toLowerCase(Locale.ROOT)).stream().filter(Rule::foreign).toList();
+            if (piece != null && !rules.isEmpty()) {
+                Message.of(line, start, saved).ifPresent(message -> {
+                    long later = Math.floorMod(message.stamp().nanos() - piece.last + DISORDER, ZONE_STEP) - DISORDER;
+                    add(message, piece.last + Math.max(0, later), rules);
+                });
+            }
+        }
+
+        private void advance(long time) {
             if (piece == null || time < piece.last - DISORDER) {
                 backward += piece == null ? 0 : 1;
                 piece = new NodeLog(product, host.isEmpty() ? ROTATION.matcher(file.toString()).replaceFirst("") : host,
                         !host.isEmpty(), time);
                 pieces.add(piece);
+                hosts.put(host, this);
                 name("");
             }
             forward += time > piece.last + DISORDER ? 1 : 0;
             piece.last = Math.max(piece.last, time);
+        }
+
+        /** Returns whether a rule applied. */
+        private boolean add(Message message, long time, List<Rule> rules) {
+            boolean applied = false;
             for (Rule rule : rules) {
-                if (message.own().contains(rule.has())) {
-                    Matcher fields = rule.fields().matcher(message.text());
-                    if (fields.find()) {
-                        event(rule.kind(), message, fields).ifPresent(event -> add(event, fields));
-                        yearless |= message.yearless();
-                    }
+                Matcher fields = rule.fields().matcher(message.text());
+                if (message.own().contains(rule.has()) && fields.find()) {
+                    event(rule.kind(), time, message, fields).ifPresent(event -> add(event, fields));
+                    yearless |= message.yearless();
+                    applied = true;
                 }
             }
+            return applied;
         }
 
         private void add(Event event, Matcher fields) {
@@ -170,11 +223,11 @@ final class LogScanner {
         }
 
         /** Empty if a number is damaged. */
-        private Optional<Event> event(Kind kind, Message message, Matcher fields) {
+        private Optional<Event> event(Kind kind, long time, Message message, Matcher fields) {
             String term = group(fields, "term");
             String length = group(fields, "length");
             try {
-                return Optional.of(new Event(kind, message.stamp().nanos(), (int) message.stamp().error(),
+                return Optional.of(new Event(kind, time, (int) message.stamp().error(),
                         term.isEmpty() ? 0 : Long.parseLong(term), length.isEmpty() ? 0 : Durations.nanos(length, "ns"),
                         name(group(fields, "peer"))));
             } catch (IllegalArgumentException damaged) {

@@ -1,8 +1,8 @@
 package dev.longhaul.chaos.tool.diagnosis;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import dev.longhaul.chaos.product.log.LogForm;
-import dev.longhaul.chaos.product.log.LogLine;
+import com.fasterxml.jackson.databind.node.MissingNode;
+import dev.longhaul.chaos.product.log.HttpAnswer;
 import dev.longhaul.chaos.product.log.LogStamp;
 import java.time.LocalDate;
 import java.time.MonthDay;
@@ -30,8 +30,7 @@ record Message(LogStamp stamp, boolean yearless, String own, String text) {
     /** The stamps of the prefix and the product follow each other within this many characters. */
     private static final int HEAD = 60;
     private static final DateTimeFormatter MONTH_DAY = DateTimeFormatter.ofPattern("MMM d", Locale.ENGLISH);
-    private static final List<LogForm> FORMS = LogPatterns.SHIPPED.json().stream().map(LogPatterns.JsonFormat::form)
-            .toList();
+    private static final LogPatterns.JsonKeys KEYS = LogPatterns.SHIPPED.json();
 
     /**
      * Returns empty if the line has no time.
@@ -41,15 +40,33 @@ record Message(LogStamp stamp, boolean yearless, String own, String text) {
      */
     static Optional<Message> of(String line, int start, LocalDate saved) {
         int brace = line.indexOf("{\"", start);
-        if (brace >= 0 && brace <= start + HEAD) {
-            Optional<LogLine> json = LogLine.ofJson(FORMS, line.substring(brace));
-            if (json.isPresent()) {
-                return json.flatMap(parts -> LogStamp.of(parts.stamp()).map(stamp -> new Message(stamp, false,
-                        parts.message().toLowerCase(Locale.ROOT), parts.message() + fields(parts.json()))));
-            }
+        JsonNode json = brace >= 0 && line.endsWith("}")
+                ? HttpAnswer.of(0, line.substring(brace)).json()
+                : MissingNode.getInstance();
+        Optional<String> message = field(json, KEYS.message());
+        if (message.isPresent() && brace <= start + HEAD) {
+            String own = message.get().toLowerCase(Locale.ROOT);
+            String text = message.get() + fields(json);
+            return field(json, KEYS.time()).flatMap(LogStamp::of).map(stamp -> new Message(stamp, false, own, text))
+                    .or(() -> stamped(line, start, brace, saved, own, text));
         }
         int quote = line.indexOf('"', start);
         int end = quote < 0 ? line.length() : quote;
+        // etcd's console format has its fields as JSON after the message.
+        String text = json.isObject() && quote == brace + 1
+                ? line.substring(start, brace) + fields(json)
+                : line.substring(start);
+        return stamped(line, start, end, saved, line.substring(start, end).toLowerCase(Locale.ROOT), text);
+    }
+
+    /** A number is given without an exponent. */
+    private static Optional<String> field(JsonNode json, List<String> names) {
+        return names.stream().map(json::path).filter(JsonNode::isValueNode).findFirst()
+                .map(value -> value.isNumber() ? value.decimalValue().toPlainString() : value.asText());
+    }
+
+    /** Uses the last stamp near the start of the line, up to an index. */
+    private static Optional<Message> stamped(String line, int start, int end, LocalDate saved, String own, String text) {
         Matcher stamps = STAMP.matcher(line).region(0, Math.min(end, start + HEAD + HEAD));
         MatchResult last = null;
         while (stamps.find() && stamps.start() <= start + HEAD) {
@@ -59,8 +76,8 @@ record Message(LogStamp stamp, boolean yearless, String own, String text) {
             return Optional.empty();
         }
         boolean yearless = last.group(1) != null;
-        return LogStamp.of(yearless ? dated(last, saved) : last.group()).map(stamp -> new Message(stamp, yearless,
-                line.substring(start, end).toLowerCase(Locale.ROOT), line.substring(start)));
+        return LogStamp.of(yearless ? dated(last, saved) : last.group())
+                .map(stamp -> new Message(stamp, yearless, own, text));
     }
 
     private static String dated(MatchResult stamp, LocalDate saved) {

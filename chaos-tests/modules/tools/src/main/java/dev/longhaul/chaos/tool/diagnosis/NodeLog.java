@@ -8,6 +8,7 @@ import java.util.Comparator;
 import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -24,9 +25,13 @@ final class NodeLog {
     final List<Event> events = new ArrayList<>();
     long first;
     long last;
+    /** Whether the log has level info or finer, at which the products log their roles. */
+    boolean showsRoles;
 
     private final boolean prefixed;
     private final Set<String> peers = new HashSet<>();
+    /** The names by which the node has called itself. Its alias is none. */
+    private final Set<String> selves = new HashSet<>();
     private String self = "";
     private long timedOut;
     private long campaign;
@@ -41,10 +46,14 @@ final class NodeLog {
 
     /** Returns false if one node cannot have logged this event after the earlier ones. */
     boolean add(Event event, String id, String alias) {
-        // A pod can get its old address again.
-        boolean mixed = !prefixed && !id.isEmpty() && !id.equals(self) && ids.contains(id)
-                || event.is(Kind.TIMED_OUT) && event.time() - timedOut < CAMPAIGN;
-        self = id.isEmpty() ? self : id;
+        // A pod can get its old address again. At level warn, nothing is logged between two timeouts.
+        boolean renamedBack = !prefixed && !id.equals(self) && selves.contains(id);
+        boolean timedOutTwice = showsRoles && event.is(Kind.TIMED_OUT) && event.time() - timedOut < CAMPAIGN;
+        if (!id.isEmpty()) {
+            self = id;
+            selves.add(id);
+        }
+        showsRoles |= event.is(Kind.WON, Kind.LEADER, Kind.FOLLOWER, Kind.CANDIDATE, Kind.RENEWED, Kind.ACTIVE);
         Stream.of(id, alias).filter(text -> !text.isEmpty()).forEach(ids::add);
         peers.add(event.peer());
         if (event.is(Kind.TIMED_OUT, Kind.FOLLOWER, Kind.WON, Kind.START)) {
@@ -58,7 +67,7 @@ final class NodeLog {
                 : event);
         dropRepeats(1);
         dropRepeats(2);
-        return !mixed;
+        return !renamedBack && !timedOutTwice;
     }
 
     /** Keeps the first and the last two of a run of equal events, or of equal pairs, such as Patroni's in each loop. */
@@ -105,6 +114,7 @@ final class NodeLog {
         piece.events.clear();
         ids.addAll(piece.ids);
         peers.addAll(piece.peers);
+        showsRoles |= piece.showsRoles;
         last = Math.max(last, piece.last);
     }
 
@@ -126,8 +136,56 @@ final class NodeLog {
 
     /** Returns the index of the next event of these kinds, or the number of events. */
     int next(int after, Kind... kinds) {
-        return IntStream.range(after + 1, events.size()).filter(at -> events.get(at).is(kinds)).findFirst()
-                .orElse(events.size());
+        int at = after + 1;
+        while (at < events.size() && !events.get(at).is(kinds)) {
+            at++;
+        }
+        return Math.min(at, events.size());
+    }
+
+    /** Returns the index of the previous event of these kinds, or the floor if there is none above it. */
+    int previous(int before, int floor, Kind... kinds) {
+        int at = before - 1;
+        while (at > floor && !events.get(at).is(kinds)) {
+            at--;
+        }
+        return at;
+    }
+
+    /** The number of events up to a time. */
+    private int countUpTo(long time) {
+        int low = 0;
+        int high = events.size();
+        while (low < high) {
+            int middle = (low + high) >>> 1;
+            if (events.get(middle).time() <= time) {
+                low = middle + 1;
+            } else {
+                high = middle;
+            }
+        }
+        return low;
+    }
+
+    Optional<Event> latest(long upTo, Kind... kinds) {
+        int at = previous(countUpTo(upTo), -1, kinds);
+        return at < 0 ? Optional.empty() : Optional.of(events.get(at));
+    }
+
+    Optional<Event> earliest(long after, Kind... kinds) {
+        int at = next(countUpTo(after) - 1, kinds);
+        return at == events.size() ? Optional.empty() : Optional.of(events.get(at));
+    }
+
+    List<Event> between(long after, long upTo) {
+        int from = countUpTo(after);
+        return events.subList(from, Math.max(from, countUpTo(upTo)));
+    }
+
+    /** Whether the node had been told to stop or to leave, and has not run since. */
+    boolean isStoppedAt(long time) {
+        return latest(time, Kind.STOPPING, Kind.START, Kind.WON, Kind.CAMPAIGN, Kind.TIMED_OUT)
+                .filter(event -> event.is(Kind.STOPPING)).isPresent();
     }
 
     /** The events before one, latest first, within a time and the same process. */

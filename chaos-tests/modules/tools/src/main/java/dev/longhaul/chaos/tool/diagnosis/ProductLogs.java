@@ -26,7 +26,9 @@ public final class ProductLogs {
     private final List<NodeLog> nodes;
     private final NodeLog longest;
     private final boolean yearless;
-    private final RaftElections raft;
+    private final boolean unread;
+    private final List<Path> skipped;
+    private final Members members;
 
     /**
      * The settings that apply where a node's log does not state them.
@@ -40,21 +42,27 @@ public final class ProductLogs {
     ProductLogs(List<Path> files, long limit) {
         LogScanner scanner = new LogScanner(limit);
         files.forEach(scanner::read);
+        if (scanner.pieces.isEmpty()) {
+            throw new BadFile(files.getFirst() + ": no line of etcd, OpenBao, Vault, Consul or Patroni with a time stamp"
+                    + " was found. Pass their logs as text, JSON or CSV. Decompress any format other than gzip.");
+        }
+        skipped = scanner.foreign;
         List<Product> found = scanner.pieces.stream().map(piece -> piece.product).distinct()
                 .sorted(Comparator.comparing(LogPatterns.SHIPPED.products()::indexOf)).toList();
         product = found.get(0);
         others = found.stream().skip(1).map(Product::title).toList();
         yearless = scanner.yearless;
+        unread = scanner.unread.contains(product);
         nodes = NodeLog.join(scanner.pieces.stream().filter(piece -> piece.product == product).toList());
         if (nodes.size() > MOST_NODES) {
             throw new BadFile("the logs are of over " + MOST_NODES + " nodes. Pass those of one cluster's servers.");
         }
         longest = nodes.stream().max(Comparator.comparingLong(node -> node.last - node.first)).orElseThrow();
         Clocks.align(nodes, longest);
-        raft = new RaftElections(nodes);
+        members = new Members(nodes, product);
     }
 
-    /** @throws BadFile if a file is unreadable, too large or no known log, or if they are not of one cluster */
+    /** @throws BadFile if a file is unreadable or too large, if none is a known log, or if they are not of one cluster */
     public static ProductLogs read(List<Path> files) {
         return new ProductLogs(files, MOST_BYTES);
     }
@@ -62,9 +70,11 @@ public final class ProductLogs {
     /** Whether a file begins like a log of any program, and not like a configuration file. */
     public static boolean isLog(Path file) {
         List<String> head = new ArrayList<>();
+        Wrappers wrappers = new Wrappers();
         if (Files.isRegularFile(file)) {
             LogLines.read(file, (long) HEAD_LINES * LogLines.MOST_LINE,
-                    line -> line.isEmpty() || line.startsWith("#") || head.add(line) && head.size() < HEAD_LINES);
+                    line -> line.isEmpty() || line.startsWith("#")
+                            || head.add(wrappers.unwrap(line)) && head.size() < HEAD_LINES);
         }
         long stamped = head.stream().map(Message.STAMP::matcher).filter(Matcher::find)
                 .filter(stamp -> stamp.start() < STAMP_COLUMN).count();
@@ -96,9 +106,29 @@ public final class ProductLogs {
         return nodes.stream().map(node -> node.name).sorted().toList();
     }
 
-    /** The size of the cluster, as far as the logs show it. */
-    public int members() {
-        return Math.max(nodes.size(), raft.members());
+    /** The files without a line of a known product. */
+    public List<Path> skipped() {
+        return skipped;
+    }
+
+    /** The nodes without a log, as the others name them. */
+    public List<String> absent() {
+        return members.absent;
+    }
+
+    /** The nodes whose log has no line of level info. */
+    public List<String> terse() {
+        return nodes.stream().filter(node -> !node.showsRoles).map(node -> node.name).sorted().toList();
+    }
+
+    /** Whether OpenBao or Vault takes a lock of its storage, to which no multiplier applies. */
+    public boolean usesLock() {
+        return "openbao".equals(product.system()) && LockPeriods.applies(nodes);
+    }
+
+    /** Whether Patroni has logged that failsafe_mode is on. */
+    public boolean isFailsafe() {
+        return nodes.stream().flatMap(node -> node.all(Kind.FAILSAFE)).findAny().isPresent();
     }
 
     /** The start of the longest log, whose clock all times use. */
@@ -106,8 +136,9 @@ public final class ProductLogs {
         return longest.first;
     }
 
+    /** Its end, or that of a log which continues it. */
     public long last() {
-        return longest.last;
+        return nodes.stream().filter(node -> node.first <= longest.last).mapToLong(node -> node.last).max().orElseThrow();
     }
 
     /** Whether Longhaul assumed the year of some times. */
@@ -137,12 +168,29 @@ public final class ProductLogs {
                 .map(Event::length).filter(length -> length >= Event.MILLI).distinct();
     }
 
-    /** Returns the elections in their order. */
-    public List<Election> elections(Timers timers) {
-        return switch (product.rules()) {
-            case "etcd" -> raft.elections(handover -> new EtcdCauses(raft, handover, timers).find());
-            case "hashicorp" -> raft.elections(handover -> new HashicorpCauses(raft, handover, timers).find());
-            default -> new PatroniElections(nodes, timers).elections();
-        };
+    public History history(Timers timers) {
+        if ("patroni".equals(product.rules())) {
+            return new PatroniPeriods(members, timers).history();
+        }
+        return usesLock()
+                ? new LockPeriods(members).history()
+                : new RaftPeriods(new RaftCluster(members, isEtcd(), timers)).history();
+    }
+
+    private boolean isEtcd() {
+        return "etcd".equals(product.rules());
+    }
+
+    public Coverage coverage(History history) {
+        if (unread) {
+            return Coverage.none(Coverage.Limit.UNREAD);
+        }
+        if (terse().size() == nodes.size()) {
+            return Coverage.none(Coverage.Limit.LEVEL);
+        }
+        List<Period> periods = history.periods();
+        long from = periods.stream().mapToLong(Period::time).reduce(first(), Math::min);
+        long to = periods.stream().mapToLong(Period::time).reduce(last(), Math::max);
+        return isEtcd() ? Coverage.ofAnyLog(periods, from, to) : Coverage.ofAllLogs(members, periods, from, to);
     }
 }

@@ -1,19 +1,22 @@
 # The log lines from which 'longhaul advise' diagnoses elections. Case is ignored.
 #
 # prefixes  Start a line, and name its node with 'host'. 'program' separates the processes of one host.
-# json      Where each JSON format has its time and its message. The other fields follow the message as KEY=VALUE.
+# json      The usual keys of the time and the message. The other fields follow the message as KEY=VALUE.
+# info      Marks a line of level info. Only a log that has one can show that nothing happened.
 # products  A product's log begins at the first line with one of its 'marks'. Of several products, the first is used.
 # rules     A message that contains 'has' and matches 'fields' is an event of a 'kind' (see Event.java). The groups are
 #           'term', 'peer', 'length' (nanoseconds, unless it has a unit), and 'self' or 'alias' for the node itself.
+#           A 'foreign' rule reads the lines of systemd or PostgreSQL among the product's.
 prefixes:
   - '\[pod/(?<host>[\w.-]+)/(?<program>[\w.-]+)\] '
   - '(?<host>[\w.-]+) +\| '
   - '(?:[A-Z][a-z]{2} +\d\d? [\d:.]+|\d{4}-\d\d-\d\dT\S+) (?<host>[\w.-]+) (?<program>[\w./-]+)(?:\[\d+\])?: '
 
 json:
-  - {time: /ts, message: /msg}
-  - {time: /@timestamp, message: /@message}
-  - {time: /asctime, message: /message}
+  time: [ts, '@timestamp', asctime, timestamp, time]
+  message: [msg, '@message', message]
+
+info: ['"info"', "\tinfo\t", '[info]', ' info: ', ' i | ']
 
 products:
   - system: patroni
@@ -33,7 +36,7 @@ products:
     title: etcd
     marks: ['"logger":"raft"', '"caller":"raft', '"caller":"etcd', '"caller":"embed/', '"caller":"mvcc/',
       '"caller":"wal/', '"caller":"osutil/', ' | etcd', ' | raft', ' | embed', ' | mvcc', ' | wal', ' | pkg/osutil',
-      raft20, 'etcd[', 'raft.node: ']
+      raft20, 'etcd[', 'raft.node: ', "\traft\t", 'etcdserver/server.go', 'etcdmain/', 'rafthttp/', 'embed/etcd.go']
     rules: etcd
 
 rules:
@@ -45,20 +48,29 @@ rules:
     - {kind: HEARTBEAT_SETTING, has: starting an etcd server, fields: ' heartbeat-interval=(?<length>\S+)'}
     - {kind: HEARTBEAT_SETTING, has: 'heartbeat = ', fields: 'heartbeat = (?<length>\d+ms)'}
     - {kind: STOPPING, has: ' signal', fields: 'received (?:\w+ )?signal[;,] shutting down'}
+    - {kind: STOPPING, has: server error, fields: permanently removed}
+    - {kind: STOPPING, has: 'etcdserver: the member has been permanently removed'}
+    - {kind: WRITE_FAILED, has: failed to save raft hard state}
+    - {kind: WRITE_FAILED, has: raft save state and entries error}
+    - {kind: WRITE_FAILED, has: failed to commit tx}
     - {kind: TRANSFER, has: starts to transfer leadership}
     - {kind: BOOTSTRAP, has: became follower at term 0}
     - {kind: WON, has: became leader at, fields: '\b(?<self>\w+) became leader at term (?<term>\d+)'}
     - {kind: FOLLOWER, has: became follower at, fields: '\b(?<self>\w+) became follower at term (?<term>\d+)'}
     - {kind: CANDIDATE, has: became candidate at, fields: '\b(?<self>\w+) became candidate at term (?<term>\d+)'}
+    - {kind: CAMPAIGN, has: became pre-candidate at}
     - kind: LOST
       has: 'raft.node: '
       fields: 'node: (?<self>\w+) (?:lost leader|changed leader from) (?<peer>\w+) (?:to \w+ )?at term (?<term>\d+)'
     - kind: LEADER
       has: 'raft.node: '
       fields: 'node: (?<self>\w+) (?:elected leader|changed leader from \w+ to) (?<peer>\w+) at term (?<term>\d+)'
-    - {kind: QUORUM_LOST, has: since quorum is not active}
-    - {kind: HEARD, has: lease is not expired}
-    - {kind: HEARD, has: message with higher term}
+    - {kind: QUORUM_LOST, has: since quorum is not active, fields: '\b(?<self>\w+) stepped down'}
+    - {kind: HEARD, has: lease is not expired, fields: 'from (?<peer>\w+)'}
+    - {kind: HEARD, has: message with higher term, fields: 'from (?<peer>\w+)'}
+    - {kind: ASKED, has: msgvote message with higher term, fields: 'from (?<peer>\w+) \[term: (?<term>\d+)'}
+    - {kind: PEER, has: became active, fields: '(?:peer-id=|peer )(?<peer>[0-9a-f]{8,})'}
+    - {kind: PEER, has: lost tcp streaming, fields: 'local-member-id=(?<self>\w+) remote-peer-id=(?<peer>\w+)'}
     - {kind: DEPOSED, has: resp message with higher term, fields: 'from (?<peer>\w+) \[term: (?<term>\d+)'}
     - {kind: SLOW_SYNC, has: slow fdatasync, fields: 'took=(?<length>\S+)'}
     - {kind: SLOW_SYNC, has: sync duration of, fields: 'duration of (?<length>[^\s,]+)'}
@@ -75,6 +87,10 @@ rules:
     - {kind: STOPPING, has: marked as sealed}
     - {kind: STOPPING, has: server starting leave}
     - {kind: STOPPING, has: shutting down server}
+    - {kind: STOPPING, has: removed ourself}
+    - {kind: WRITE_FAILED, has: failed to commit logs}
+    - {kind: UNSEALED, has: vault is unsealed}
+    - {kind: ACTIVE, has: 'acquired lock, enabling active operation'}
     - {kind: TRANSFER, has: stepping down from active operation}
     - {kind: TRANSFER, has: attempting to transfer leadership}
     - {kind: BOOTSTRAP, has: attempting bootstrap}
@@ -87,16 +103,27 @@ rules:
     - {kind: FOLLOWER, has: entering follower state, fields: '^(?:.*Node at (?<self>\S+) \[)?'}
     - {kind: PEER, has: 'added peer', fields: '(?:peer=|added peer )(?<peer>[^\s,]+)'}
     - {kind: CONTACT, has: pipelining replication, fields: '\{\w+ \S+ (?<peer>[^\s}]+)\}'}
-    - {kind: NO_CONTACT, has: failed to contact, fields: '(?:time=| in )(?<length>\d\S*)'}
+    - {kind: CONTACT, has: 'rejected, sending older logs', fields: '\{\w+ \S+ (?<peer>[^\s}]+)\}'}
+    - {kind: NO_CONTACT, has: failed to contact, fields: '(?:server-id=|contact )(?<peer>\S+) (?:time=|in )(?<length>\d\S*)'}
     - {kind: QUORUM_LOST, has: failed to contact quorum}
-    - {kind: STEPPED_DOWN, has: leadership lost}
+    - {kind: STEPPED_DOWN, has: 'leadership lost, stopping'}
+    - {kind: STEPPED_DOWN, has: cluster leadership lost}
     - {kind: HEARD, has: since we have a leader}
-    - {kind: PEER_DOWN, has: failed to heartbeat to, fields: 'connection refused'}
+    - {kind: PEER_DOWN, has: failed to heartbeat to, fields: 'connection refused|connection reset|EOF|lookup '}
 
   patroni:
     - {kind: WON, has: promoted self to}
     - {kind: RENEWED, has: the leader with the lock, fields: 'I am (?:\((?<self>[^\s)]+)\), )?the leader'}
     - {kind: RENEWED, has: the standby leader with the lock}
+    - {kind: RENEWED, has: continue to run as a leader because failsafe}
+    - {kind: FAILSAFE, has: because failsafe mode is enabled}
+    - {kind: FAILSAFE, has: request failed to, fields: 'POST \S+/failsafe'}
+    - {kind: PEER_DOWN, has: request failed to, fields: 'POST \S+/failsafe'}
+    - {kind: STOPPING, has: stopping patroni, foreign: true}
+    # The description of Patroni's own unit.
+    - {kind: STOPPING, has: stopping runners to orchestrate, foreign: true}
+    - {kind: STOPPING, has: received fast shutdown request, foreign: true}
+    - {kind: WRITE_FAILED, has: 'panic:  could not ', fields: 'No space left|Input/output error', foreign: true}
     - {kind: LEADER, has: 'lock owner: ', fields: 'owner: (?:None|(?<peer>\S+)); I am (?<self>\S+)'}
     - {kind: LEADER, has: 'leader (', fields: 'I am \((?<self>[^\s)]+)\), a .*following a .*leader \((?<peer>[^\s)]+)\)'}
     - {kind: START, has: postgresql is not running}

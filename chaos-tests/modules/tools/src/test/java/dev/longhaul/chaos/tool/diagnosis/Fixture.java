@@ -14,10 +14,13 @@ import java.util.List;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.IntStream;
 
 /**
- * The logs of a real run of {@code SeededSchedule} with seed 1, at level info, and the truth about its elections. To
- * renew one, copy them from a directory that {@code LogDiagnosisAcceptance} has written.
+ * The logs of a real run of {@code SeededSchedule} with seed 1, from initialization on, and the truth about its periods.
+ * Those named "-text" are of five nodes, in the product's text format. To renew one, copy the files from a directory
+ * that {@code LogDiagnosisAcceptance} has written. The others are of three nodes and single faults, and are rendered in
+ * the formats of older versions.
  */
 public record Fixture(String system) {
     public static final List<String> NODES = List.of("n0", "n1", "n2");
@@ -33,7 +36,8 @@ public record Fixture(String system) {
     }
 
     public List<Path> files() {
-        return NODES.stream().map(node -> directory(system).resolve(node + ".log.gz")).toList();
+        return IntStream.range(0, system.endsWith("-text") ? 5 : 3)
+                .mapToObj(node -> directory(system).resolve("n" + node + ".log.gz")).toList();
     }
 
     public List<Truth> truth() {
@@ -44,23 +48,28 @@ public record Fixture(String system) {
         }
     }
 
-    public List<Line> lines(int node) {
-        List<Line> lines = new ArrayList<>();
-        LogLines.read(files().get(node), Long.MAX_VALUE, text -> {
-            parse(text).ifPresent(lines::add);
-            return true;
-        });
+    public static List<String> text(Path file) {
+        List<String> lines = new ArrayList<>();
+        LogLines.read(file, Long.MAX_VALUE, lines::add);
         return lines;
     }
 
+    public List<Line> lines(int node) {
+        return text(files().get(node)).stream().flatMap(text -> parse(text).stream()).toList();
+    }
+
     /** Diagnoses logs of a seeded schedule, with the timeouts that it had. */
-    public static List<Election> diagnose(String system, List<Path> files) {
+    public static List<Period> diagnose(String system, List<Path> files) {
+        return ProductLogs.read(files).history(timers(system)).periods();
+    }
+
+    static ProductLogs.Timers timers(String system) {
         long second = Event.SECOND;
-        return ProductLogs.read(files).elections(switch (system) {
+        return switch (system.replace("-text", "")) {
             case "etcd" -> new ProductLogs.Timers(second, second / 10, false);
             case "patroni" -> new ProductLogs.Timers(7 * second, 2 * second, false);
             default -> new ProductLogs.Timers(2 * second, 0, false);
-        });
+        };
     }
 
     private static Optional<Line> parse(String text) {

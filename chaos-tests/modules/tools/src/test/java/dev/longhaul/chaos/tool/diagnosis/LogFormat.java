@@ -24,7 +24,6 @@ public enum LogFormat {
     /** Under systemd, etcd 3.3 leaves the stamp to the journal. */
     ETCD_JOURNAL("etcd"),
     HASHICORP_JSON("openbao", "vault", "consul"),
-    HASHICORP_TEXT("openbao", "vault", "consul"),
     HASHICORP_1_0("consul"),
     PATRONI_TEXT("patroni"),
     PATRONI_JSON("patroni");
@@ -62,10 +61,6 @@ public enum LogFormat {
             case ETCD_JOURNAL -> capnslog(line);
             case HASHICORP_JSON -> json.put("@level", line.level()).put("@message", line.message())
                     .put("@module", line.module()).put("@timestamp", time.toString()).setAll(line.fields()).toString();
-            case HASHICORP_TEXT -> stamp("uuuu-MM-dd'T'HH:mm:ss.SSS'Z' ", time) + "%-7s ".formatted("[" + level + "]")
-                    + line.module() + ": " + line.message() + ":" + line.fields().properties().stream()
-                            .map(field -> " " + field.getKey() + "=" + hclog(field.getKey(), field.getValue()))
-                            .collect(Collectors.joining());
             case HASHICORP_1_0 -> stamp("uuuu/MM/dd HH:mm:ss [", time) + level + "] " + early(line);
             case PATRONI_TEXT -> stamp("uuuu-MM-dd HH:mm:ss,SSS ", time) + level + ": " + line.message();
             case PATRONI_JSON -> json.put("asctime", stamp("uuuu-MM-dd HH:mm:ss,SSS", time)).put("levelname", level)
@@ -94,14 +89,6 @@ public enum LogFormat {
         };
     }
 
-    private static String hclog(String key, JsonNode value) {
-        if ("time".equals(key)) {
-            return BigDecimal.valueOf(value.asLong(), 9) + "s";
-        }
-        String text = value.has("Address") ? server(value) : value.asText();
-        return text.contains(" ") ? JsonNodeFactory.instance.textNode(text).toString() : text;
-    }
-
     private static String server(JsonNode peer) {
         return "{Voter " + peer.path("ID").asText() + " " + peer.path("Address").asText() + "}";
     }
@@ -116,9 +103,11 @@ public enum LogFormat {
                     + " reached, starting election";
             case "election won" -> "Election won. Tally: " + fields.get("tally");
             case "failed to contact" -> "Failed to contact " + fields.get("server-id").asText() + " in "
-                    + hclog("time", fields.get("time"));
+                    + BigDecimal.valueOf(fields.get("time").asLong(), 9) + "s";
             case "added peer, starting replication" -> "Added peer " + fields.get("peer").asText()
                     + ", starting replication";
+            case "appendEntries rejected, sending older logs" -> "AppendEntries to " + server(fields.get("peer"))
+                    + " rejected, sending older logs";
             case "pipelining replication" -> "pipelining replication to peer " + server(fields.get("peer"));
             default -> line.message();
         };

@@ -40,7 +40,7 @@ class ProductLogsTest {
     }
 
     private static List<Cause> causes(String system, Path... files) {
-        return Fixture.diagnose(system, List.of(files)).stream().map(Election::cause).toList();
+        return Fixture.diagnose(system, List.of(files)).stream().map(Period::cause).toList();
     }
 
     /** Real processes whose leader was paused, killed and stopped. Then both followers were paused. */
@@ -52,7 +52,7 @@ class ProductLogsTest {
 
     @Test
     void aTermThatEtcd31GivesAWrongLeaderIsNoElection() {
-        assertThat(Fixture.diagnose("etcd", new Fixture("etcd-3.1").files())).extracting(Election::term)
+        assertThat(Fixture.diagnose("etcd", new Fixture("etcd-3.1").files())).extracting(period -> period.end().term())
                 .containsExactly(3L, 5L, 6L, 7L, 9L);
     }
 
@@ -142,7 +142,7 @@ class ProductLogsTest {
             "2026-05-01 10:00:01.000000 I | raft: a1 became leader at term 99999999999999999999",
             "{\"ts\":\"2026-05-01T10:00:01Z\",\"msg\":\"b2 became leader at term 9"})
     void keyNamesAndDamagedLinesAreNoEvents(String line) throws IOException {
-        assertThat(Fixture.diagnose("etcd", List.of(file("a", WON, line)))).extracting(Election::term)
+        assertThat(Fixture.diagnose("etcd", List.of(file("a", WON, line)))).extracting(period -> period.end().term())
                 .containsExactly(7L);
     }
 

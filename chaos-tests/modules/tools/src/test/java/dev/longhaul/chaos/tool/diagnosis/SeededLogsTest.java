@@ -74,8 +74,8 @@ class SeededLogsTest {
                         lines.stream().sorted(Map.Entry.comparingByKey()).map(Map.Entry::getValue).toList()));
     }
 
-    private static List<Cause> causes(List<Election> elections) {
-        return elections.stream().map(Election::cause).toList();
+    private static List<Cause> causes(List<Period> elections) {
+        return elections.stream().map(Period::cause).toList();
     }
 
     @ParameterizedTest
@@ -92,16 +92,16 @@ class SeededLogsTest {
     @MethodSource("formats")
     void neitherFormatsNorPrefixesNorClocksChangeACause(String system, LogFormat format) throws IOException {
         Fixture fixture = new Fixture(system);
-        List<Election> original = Fixture.diagnose(system, fixture.files());
+        List<Period> original = Fixture.diagnose(system, fixture.files());
         for (Prefix prefix : format == LogFormat.ETCD_JOURNAL
                 ? List.of(Prefix.JOURNALD, Prefix.RSYSLOG)
                 : List.of(Prefix.values())) {
             List<Path> files = write(fixture, format, prefix, List.of(0, 1, 2));
-            List<Election> elections = Fixture.diagnose(system, files);
+            List<Period> elections = Fixture.diagnose(system, files);
 
             assertThat(files).allMatch(ProductLogs::isLog);
             int explained = Truth.check(system, fixture.truth(), elections);
-            assertThat(elections).isSortedAccordingTo(Comparator.comparingLong(Election::time));
+            assertThat(elections).isSortedAccordingTo(Comparator.comparingLong(Period::time));
             if (format.hasWholeSeconds()) {
                 assertThat(explained).as("%s", prefix).isGreaterThan(2 * elections.size() / 3);
             } else {
@@ -120,7 +120,7 @@ class SeededLogsTest {
             List<Integer> nodes = new ArrayList<>(List.of(0, 1, 2));
             String name = Fixture.NODES.get(nodes.remove(missing));
             List<Truth> all = fixture.truth();
-            List<Election> elections = Fixture.diagnose(system, write(fixture, format, Prefix.RSYSLOG, nodes));
+            List<Period> elections = Fixture.diagnose(system, write(fixture, format, Prefix.RSYSLOG, nodes));
             List<String> winners = Stream.concat(all.stream().skip(1).map(Truth::oldLeader),
                     Stream.of(lastWinner(fixture))).toList();
 
@@ -176,19 +176,19 @@ class SeededLogsTest {
         LogFormat format = Stream.of(LogFormat.values()).filter(one -> one.systems.contains(system)).findFirst()
                 .orElseThrow();
         List<List<Line>> logs = IntStream.range(0, 3).mapToObj(fixture::lines).toList();
-        List<Election> all = Fixture.diagnose(system, fixture.files());
+        List<Period> all = Fixture.diagnose(system, fixture.files());
         int explained = 0;
         for (int first = 1; first < all.size(); first++) {
             for (int late : List.of(-1, first % 3)) {
                 List<Path> files = new ArrayList<>();
                 for (int node = 0; node < 3; node++) {
-                    Election before = all.get(Math.min(all.size() - 2, first - 1 + (node == late ? 2 : 0)));
+                    Period before = all.get(Math.min(all.size() - 2, first - 1 + (node == late ? 2 : 0)));
                     Instant from = Instant.EPOCH.plusNanos(before.time()).plusSeconds(1);
                     files.add(Files.write(directory.resolve("n" + node), logs.get(node).stream()
                             .filter(line -> line.time().isAfter(from)).map(line -> format.render(line, Duration.ZERO))
                             .toList()));
                 }
-                List<Election> elections = Fixture.diagnose(system, files);
+                List<Period> elections = Fixture.diagnose(system, files);
                 elections.forEach(election -> nearest(fixture, all, election).check(system, election));
                 if (late < 0) {
                     // An old leader of etcd may learn of an earlier election after the logs begin.
@@ -201,7 +201,7 @@ class SeededLogsTest {
         assertThat(explained).as("first elections with a cause").isGreaterThan(all.size() / 3);
     }
 
-    private static Truth nearest(Fixture fixture, List<Election> all, Election election) {
+    private static Truth nearest(Fixture fixture, List<Period> all, Period election) {
         return fixture.truth().get(IntStream.range(0, all.size()).boxed()
                 .min(Comparator.comparing(at -> Math.abs(all.get(at).time() - election.time()))).orElseThrow());
     }

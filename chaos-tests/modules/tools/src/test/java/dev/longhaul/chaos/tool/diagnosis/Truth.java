@@ -2,113 +2,86 @@ package dev.longhaul.chaos.tool.diagnosis;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
-import java.io.IOException;
-import java.nio.file.Files;
-import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.List;
 
 /**
- * An election of a real run, and the step of its schedule that came before.
+ * A period without a leader in a real run, and the incident of its schedule that came before.
  *
- * @param step what was done, such as "pause" or "stop"; "follower" if it was done to another node than the old leader
- * @param first whether it is the first election after that step
+ * @param term that of the election; 0 if none came
+ * @param incident such as "pause" or "stop"; "follower" if it spared the old leader and its quorum
+ * @param first whether it is the first period of that incident
  * @param millis how long the fault lasted; 0 for an operator step
+ * @param began when the incident began, in milliseconds since 1970; 0 if that was not recorded
+ * @param won when the election ended; 0 if none came, or if that was not recorded
  */
-public record Truth(long term, String oldLeader, String step, boolean first, long millis) {
-    /** Reads the elections in the first trial of a run. */
-    public static List<Truth> of(Path run) throws IOException {
-        List<JsonNode> steps = lines(run.resolve("steps.ndjson")).stream()
-                .filter(step -> !step.get("step").asText().matches("(wait|start) .*")).toList();
-        List<JsonNode> faults = lines(run.resolve("faults.ndjson"));
-        List<Truth> elections = new ArrayList<>();
-        String leader = "";
-        JsonNode previous = null;
-        for (JsonNode event : lines(run.resolve("events.ndjson"))) {
-            if ("Leader".equals(event.path("role").asText())) {
-                JsonNode step = steps.stream().filter(one -> one.get("t").asLong() <= event.get("t").asLong())
-                        .reduce((earlier, later) -> later).orElse(null);
-                if (step != null) {
-                    String text = step.get("step").asText();
-                    elections.add(new Truth(event.get("term").asLong(), leader,
-                            text.endsWith(leader) ? text.replaceFirst(":? n\\d+$", "") : "follower", step != previous,
-                            millis(faults, step)));
-                }
-                previous = step;
-                leader = "n" + event.get("node").asInt();
-            }
-        }
-        return elections;
-    }
-
-    private static long millis(List<JsonNode> faults, JsonNode step) {
-        return faults.stream().filter(fault -> fault.get("t").asLong() >= step.get("t").asLong()
-                && fault.get("t").asLong() <= step.get("end").asLong())
-                .mapToLong(fault -> fault.get("heal_begun").asLong() - fault.get("in_effect").asLong())
-                .reduce(0, Math::max) / Event.MILLI;
-    }
-
-    private static List<JsonNode> lines(Path file) throws IOException {
-        ObjectMapper json = new ObjectMapper();
-        List<JsonNode> lines = new ArrayList<>();
-        for (String line : Files.readAllLines(file)) {
-            lines.add(json.readTree(line));
-        }
-        return lines.stream().filter(line -> "c1".equals(line.path("cluster").asText())).toList();
-    }
+public record Truth(long term, String oldLeader, String incident, boolean first, long millis, long began, long won) {
+    /** Longhaul's own times of faults and elections are this exact on a busy host. */
+    private static final long SLACK = 500;
 
     static Truth parse(String line) {
         String[] fields = line.split(",");
         return new Truth(Long.parseLong(fields[0]), fields[1], fields[2], Boolean.parseBoolean(fields[3]),
-                Long.parseLong(fields[4]));
-    }
-
-    /** The one right cause. Patroni logs nothing when it is stopped, and reaches the others only through its DCS. */
-    public Cause cause(String system) {
-        boolean patroni = "patroni".equals(system);
-        // Without pre-vote, a node that is still campaigning deposes the first winner.
-        return switch (first ? step : "follower") {
-            case "kill" -> Cause.RESTART;
-            case "pause" -> Cause.PAUSE;
-            case "disk stall" -> Cause.DISK;
-            case "partition", "deaf", "mute" -> patroni ? Cause.DCS : Cause.NETWORK;
-            case "stop" -> patroni ? Cause.RESTART : Cause.PLANNED;
-            case "hand over leadership from", "request a switchover" -> Cause.PLANNED;
-            case "follower" -> Cause.FOLLOWER;
-            default -> throw new IllegalArgumentException(step);
-        };
-    }
-
-    /**
-     * Checks that each election is counted, that no cause is wrong, and that no gap's upper bound is below its fault.
-     *
-     * @return the number of elections with a cause
-     */
-    public static int check(String system, List<Truth> truths, List<Election> elections) {
-        assertThat(elections).hasSameSizeAs(truths);
-        for (int at = 0; at < truths.size(); at++) {
-            truths.get(at).check(system, elections.get(at));
-        }
-        return (int) elections.stream().filter(election -> election.cause() != Cause.UNKNOWN).count();
-    }
-
-    void check(String system, Election election) {
-        String what = this + " as " + election;
-        assertThat(election.term()).as(what).isEqualTo("patroni".equals(system) ? 0 : term);
-        assertThat(election.cause()).as(what).isIn(cause(system), Cause.UNKNOWN);
-        if (election.finding().isBounded()) {
-            // A stalled disk blocks only from the next fsync.
-            assertThat(election.finding().longest() / Event.MILLI).as(what).isGreaterThan(millis - 500);
-        }
-        if (election.cause() == Cause.PAUSE) {
-            assertThat(election.finding().shortest() / Event.MILLI).as(what).isLessThan(millis + 1000);
-        }
+                Long.parseLong(fields[4]), Long.parseLong(fields[5]), Long.parseLong(fields[6]));
     }
 
     /** The line in a fixture's truth.csv. */
     public String line() {
-        return term + "," + oldLeader + "," + step + "," + first + "," + millis;
+        return term + "," + oldLeader + "," + incident + "," + first + "," + millis + "," + began + "," + won;
+    }
+
+    /** The one right cause. Patroni reaches the other nodes only through its DCS. */
+    public Cause cause(String system) {
+        // A leader with a full disk can win again. Without pre-vote, a node that is still campaigning deposes the winner.
+        return switch (first || "disk_full".equals(incident) ? incident : "follower") {
+            case "kill" -> Cause.RESTART;
+            case "pause" -> Cause.PAUSE;
+            case "disk_stall" -> Cause.DISK;
+            case "disk_full" -> Cause.DISK_ERROR;
+            case "partition", "deaf", "mute", "dcs" -> system.startsWith("patroni") ? Cause.DCS : Cause.NETWORK;
+            case "stop", "transfer", "remove" -> Cause.PLANNED;
+            case "stopped_followers", "kill_followers", "pause_followers" -> Cause.QUORUM;
+            case "follower" -> Cause.FOLLOWER;
+            default -> throw new IllegalArgumentException(incident);
+        };
+    }
+
+    /**
+     * Checks that each period is found, that no cause is wrong, and that no bound contradicts its fault.
+     *
+     * @return the number of periods with a cause
+     */
+    public static int check(String system, List<Truth> truths, List<Period> periods) {
+        assertThat(periods).hasSameSizeAs(truths);
+        for (int at = 0; at < truths.size(); at++) {
+            truths.get(at).check(system, periods.get(at));
+        }
+        return (int) periods.stream().filter(period -> period.cause() != Cause.UNKNOWN).count();
+    }
+
+    void check(String system, Period period) {
+        String what = this + " as " + period;
+        assertThat(period.end().outcome()).as(what).isEqualTo(term == 0 ? Period.Outcome.ONGOING : Period.Outcome.ELECTED);
+        assertThat(period.end().term()).as(what).isEqualTo(system.startsWith("patroni") ? 0 : term);
+        checkCause(system, period);
+        if (won > 0) {
+            assertThat(period.length().shortest() / Event.MILLI).as(what).isLessThan(won - began + SLACK);
+        }
+        // These faults take the leader away at once.
+        if (won > 0 && first && incident.matches("kill|pause|partition") && period.length().isBounded()) {
+            assertThat(period.length().longest() / Event.MILLI).as(what).isGreaterThan(won - began - SLACK);
+        }
+    }
+
+    void checkCause(String system, Period period) {
+        String what = this + " as " + period;
+        Bounds gap = period.finding().gap();
+        assertThat(period.cause()).as(what).isIn(cause(system), Cause.UNKNOWN);
+        if (gap.isBounded()) {
+            // A stalled disk blocks only from the next fsync.
+            assertThat(gap.longest() / Event.MILLI).as(what).isGreaterThan(millis - SLACK);
+        }
+        if (period.cause() == Cause.PAUSE) {
+            assertThat(gap.shortest() / Event.MILLI).as(what).isLessThan(millis + 2 * SLACK);
+        }
     }
 }
