@@ -15,6 +15,8 @@ import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Instant;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -22,6 +24,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 import picocli.CommandLine;
 
 class AdviseLogsTest {
@@ -51,6 +54,21 @@ class AdviseLogsTest {
         return screen;
     }
 
+    private static String words(String screen) {
+        return screen.replaceAll("\\s+", " ");
+    }
+
+    /** Advises on the real logs of one incident. */
+    private String incident(String name, Object... more) throws IOException {
+        try (Stream<Path> files = Files.list(Fixture.directory("cases").resolve(name))) {
+            return words(advise(files.sorted().toList(), more));
+        }
+    }
+
+    private List<String> column(String key) throws IOException {
+        return json().get("elections").valueStream().map(period -> period.get(key).asText()).toList();
+    }
+
     private JsonNode json() throws IOException {
         return new ObjectMapper().readTree(written.resolve("advice.json").toFile()).get("logs");
     }
@@ -59,13 +77,14 @@ class AdviseLogsTest {
     void etcdsLogsGiveCausesSettingsAndLinesForATopology() throws IOException {
         String screen = advise(new Fixture("etcd").files());
 
-        assertThat(screen).contains("27 elections in 330 s", "election-timeout=10000 would have prevented at least 15",
-                "For the commonest cause (disk)").containsPattern("5000 +prevents 6 to 15 +adds up to 8 s");
+        assertThat(screen).startsWith("No leader for ").contains("in 27 periods. The cluster has one when the logs end.",
+                "election-timeout=10000 would have prevented at least 15", "For the cause 'disk'",
+                "It omits 8 periods without a spurious election.").containsPattern("5000 +prevents 6 to 15 +adds up to 8 s");
         assertThat(Files.readAllLines(written.resolve("elections.csv"))).hasSize(28)
-                .startsWith("time,term,old_leader,cause,gap_ms,min_gap_ms")
-                .contains("2027-01-04T22:20:51.796Z,9," + Fixture.directory("etcd").resolve("n2.log")
-                        + ",disk,6760,6760");
-        assertThat(written.resolve("advice.html")).content().contains("Elections over time", "<svg");
+                .startsWith("time,term,old_leader,cause,gap_ms,min_gap_ms,start,outcome,length_ms,min_length_ms,down")
+                .anyMatch(row -> row.startsWith("2027-01-04T22:20:51.796Z,9," + Fixture.directory("etcd").resolve("n2.log")
+                        + ",disk,6760,6760,"));
+        assertThat(written.resolve("advice.html")).content().contains("Periods without a leader", "<svg");
         Schemas.check("scenario", written.resolve("replay.yaml"));
 
         Path topology = Files.writeString(directory.resolve("sites.yaml"), """
@@ -96,13 +115,13 @@ class AdviseLogsTest {
 
     @Test
     void aMissingLogIsNamed() throws IOException {
-        assertThat(advise(new Fixture("patroni").files().subList(0, 2)))
-                .contains("Add the log of n2 to explain 2 elections.", "not counted");
+        assertThat(words(advise(new Fixture("patroni").files().subList(0, 2))))
+                .contains("in at least 9 periods", "To explain 2 periods, add the log of n2 for that time.").doesNotContain("observed");
     }
 
     @Test
     void aMissingLeaderOfSkippedTermsIsNamedByItsAddress() throws IOException {
-        assertThat(advise(new Fixture("consul").files().subList(0, 2))).contains("Add the log of 198.19.206.37:7002 ");
+        assertThat(words(advise(new Fixture("consul").files().subList(0, 2)))).contains("add the log of 198.19.206.37:7002 ");
     }
 
     @Test
@@ -116,13 +135,112 @@ class AdviseLogsTest {
     }
 
     @Test
+    void anOutageAtTheEndIsTheFirstLine() throws IOException {
+        assertThat(incident("leaderless"))
+                .startsWith("No leader for at least 25 s, in 1 period. The cluster still has none when the logs end.")
+                .doesNotContain("observed");
+        assertThat(json().get("leader_at_end").asText()).isEqualTo("false");
+        assertThat(column("outcome")).containsExactly("ongoing");
+        assertThat(column("length_ms")).containsExactly("null");
+    }
+
+    @Test
+    void anOldLeadersLogAloneShowsItsLossAndNamesTheOthers() throws IOException {
+        assertThat(words(advise(List.of(Fixture.directory("cases/leaderless/e1.log.gz")))))
+                .contains("do not show whether the cluster has one", "add the log of 1edc238bf90deef1 and 2cc3e309f166e25f")
+                .doesNotContain("observed");
+        assertThat(column("outcome")).containsExactly("unseen");
+    }
+
+    @Test
+    void failoversOnALockAreCountedWithoutAMultiplier() throws IOException {
+        assertThat(incident("lock-storage")).contains("in 3 periods").doesNotContain("performance_multiplier");
+        assertThat(column("cause")).containsOnly("unknown");
+    }
+
+    @Test
+    void stoppedFollowersAreNamed() throws IOException {
+        assertThat(incident("stopped-followers")).contains("quorum", ": bao-2 and bao-3", "Stop one node at a time")
+                .doesNotContain("network", "silence", "Warning");
+    }
+
+    @Test
+    void noTimeoutPreventsAFullDisk() throws IOException {
+        assertThat(incident("full-disk")).contains("free space").doesNotContain("prevent", "pause", "disk_stall", "log of");
+        assertThat(column("cause")).hasSize(5).containsOnly("disk");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"cut-site", "cut-site-pre-vote"})
+    void aNeighborOfTheOldLeaderEndsNoGap(String name) throws IOException {
+        assertThat(incident(name)).contains("No setting would certainly have prevented").doesNotContain("length:");
+        assertThat(column("gap_ms")).containsExactly("null");
+        assertThat(json().at("/elections/0/min_gap_ms").asLong()).isGreaterThan(29_000);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"systemd-stop", "removed-leader"})
+    void aDeliberateStopIsPlanned(String name) throws IOException {
+        assertThat(incident(name)).contains("observed: {elections: 0,").doesNotContain("log of");
+        assertThat(column("cause")).endsWith("planned");
+    }
+
+    @Test
+    void failsafeModeIsNotAdvisedIfItIsOn() throws IOException {
+        assertThat(incident("failsafe")).contains("look for packet loss", "failsafe_mode is on")
+                .doesNotContain("failsafe_mode: true");
+    }
+
+    @Test
+    void anInitializationIsNeitherTwoNodesNorAnElection() throws IOException {
+        assertThat(incident("initialized")).startsWith("No election in ").contains("logs of 1 node");
+    }
+
+    @Test
+    void aRateCoversOnlyTheTimeOfAllLogs() throws IOException {
+        Fixture fixture = new Fixture("openbao");
+        List<Path> files = new ArrayList<>(fixture.files().subList(0, 1));
+        for (Path file : fixture.files().subList(1, 3)) {
+            List<String> lines = Fixture.text(file);
+            files.add(Files.write(directory.resolve("n" + files.size() + ".log"), lines.subList(lines.size() * 2 / 3, lines.size())));
+        }
+
+        assertThat(words(advise(files))).contains("in at least ", "periods may be missing", "n1.log");
+        Instant from = Instant.parse(json().at("/observed/from").asText());
+        long spurious = Fixture.diagnose("openbao", fixture.files()).stream()
+                .filter(period -> period.cause().isSpurious() && Instant.EPOCH.plusNanos(period.time()).isAfter(from)).count();
+        assertThat(json().at("/observed/elections").asLong()).isPositive().isEqualTo(spurious);
+    }
+
+    @Test
+    void aCsvWithoutAHeaderIsReadAndAForeignFileIsSkipped() throws IOException {
+        Path csv = Files.write(directory.resolve("export.csv"), Fixture.text(Fixture.directory("cases/cut-site/m1.log.gz"))
+                .stream().map(line -> "2027-01-05 15:58:23.980,\"" + line.replace("\"", "\"\"") + "\"").toList());
+        Path foreign = Files.writeString(directory.resolve("nginx.log"), "2026/05/01 10:00:00 [error] no upstream\n");
+
+        assertThat(words(advise(List.of(csv, foreign)))).contains("Skipped " + foreign);
+        assertThat(column("term")).containsExactly("5");
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = ';', value = {"W | etcdserver: request took too long; no line of level info",
+            "I | raft: \"a1 became leader at term 7\"; cannot read"})
+    void logsThatCouldHideAnElectionGiveNoCount(String line, String reason) throws IOException {
+        Path log = Files.write(directory.resolve("a.log"),
+                List.of("2026-05-01 10:00:00.000000 " + line, "2026-05-08 10:00:00.000000 " + line));
+
+        assertThat(words(advise(List.of(log)))).startsWith("The logs do not show whether").contains(reason)
+                .doesNotContain("No election", "observed");
+    }
+
+    @Test
     void quietLogsGiveNoAdviceAndNoLineIsQuoted() throws IOException {
         Path log = Files.writeString(directory.resolve("<b>.log"), """
-                2026-05-01 10:00:00.000000 W | etcdserver: request "key: /secret/payroll" took too long
+                2026-05-01 10:00:00.000000 I | mvcc: finished scheduled compaction at 5
                 2026-05-08 10:00:00.000000 W | etcdserver: request "key: /secret/payroll" took too long
                 """);
 
-        assertThat(advise(List.of(log)).replaceAll("\\s+", " "))
+        assertThat(words(advise(List.of(log))))
                 .contains("No election in 7 d", "do not justify shorter timeouts")
                 .doesNotContain("payroll", "prevent");
         for (String name : List.of("advice.html", "advice.json", "elections.csv")) {

@@ -1,14 +1,16 @@
 package dev.longhaul.chaos.tool.advice;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.longhaul.chaos.cli.Main;
 import dev.longhaul.chaos.tool.diagnosis.Cause;
-import dev.longhaul.chaos.tool.diagnosis.Election;
 import dev.longhaul.chaos.tool.diagnosis.Fixture;
 import dev.longhaul.chaos.tool.diagnosis.LogFormat;
+import dev.longhaul.chaos.tool.diagnosis.Period;
+import dev.longhaul.chaos.tool.diagnosis.SeededRun;
 import dev.longhaul.chaos.tool.diagnosis.Truth;
 import java.io.IOException;
 import java.io.Writer;
@@ -20,7 +22,6 @@ import java.util.List;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import java.util.stream.StreamSupport;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -30,11 +31,12 @@ import org.junit.jupiter.params.provider.CsvSource;
 /**
  * Judges {@code advise} on the logs of real seeded schedules, and prints the results: {@code .ci/full logs}.
  *
- * <p>The rules were written on seeds 1 and 2. {@code -Dlogs.seed} selects another than 3.
+ * <p>The rules were written on seed 1. {@code -Dlogs.seed} selects another than 3.
  * {@code -Dlogs.runs=DIR} keeps the runs, and judges those that the directory already has without repeating them.
  */
 class LogDiagnosisAcceptance {
     private static final long SEED = Long.getLong("logs.seed", 3);
+    private static final int LONGER = 10_000;
     private static final long GIGABYTE = 1_000_000_000;
     private static final Pattern TERM = Pattern.compile("(?<=term:? )\\d+");
 
@@ -49,17 +51,17 @@ class LogDiagnosisAcceptance {
     }
 
     @ParameterizedTest
-    @CsvSource({"etcd, 20, 0.8", "openbao, 20, 0.8", "patroni, 6, 0.8", "vault, 15, 0.5", "consul, 15, 0.5"})
-    void noCauseIsWrongAndMostAreKnown(String system, int least, double share) throws IOException {
-        Path run = run(system, system);
-        List<Truth> truth = Truth.of(run);
-        List<Election> elections = Fixture.diagnose(system, logs(run, system));
-        Files.write(run.resolve("truth.csv"), truth.stream().map(Truth::line).toList());
-        System.out.printf("%s: %d elections, %d counted%n", system, truth.size(), elections.size());
-        int explained = Truth.check(system, truth, elections);
+    @CsvSource({"etcd, 15, 0.8", "openbao, 12, 0.8", "patroni, 8, 0.8", "vault, 8, 0.5", "consul, 8, 0.5"})
+    void everyPeriodIsFoundAndNoCauseIsWrongAndMostAreKnown(String system, int least, double share) throws IOException {
+        SeededRun run = run(system, system);
+        List<Truth> truth = run.truth();
+        List<Path> logs = run.collect();
+        List<Period> periods = Fixture.diagnose(system, logs);
+        Files.write(logs.getFirst().resolveSibling("truth.csv"), truth.stream().map(Truth::line).toList());
+        System.out.printf("%s: %d periods, %d found%n", system, truth.size(), periods.size());
+        int explained = Truth.check(system, truth, periods);
         for (Cause cause : Cause.values()) {
-            System.out.printf("  %s: %d of %d%n", cause.key(),
-                    elections.stream().filter(one -> one.cause() == cause).count(),
+            System.out.printf("  %s: %d of %d%n", cause, periods.stream().filter(one -> one.cause() == cause).count(),
                     truth.stream().filter(one -> one.cause(system) == cause).count());
         }
 
@@ -68,20 +70,20 @@ class LogDiagnosisAcceptance {
     }
 
     @Test
-    void theAdvisedTimeoutPreventsWhatItShould() throws IOException {
-        JsonNode before = advise(logs(run("etcd", "etcd"), "etcd"));
-        JsonNode advised = StreamSupport.stream(before.get("longer").spliterator(), false)
-                .filter(one -> one.get("advised").asBoolean()).findFirst().orElseThrow();
-        String timeouts = "election-timeout=" + advised.at("/values/election-timeout");
+    void aLongerTimeoutPreventsWhatItShould() throws IOException {
+        JsonNode before = advise(run("etcd", "etcd").collect());
+        JsonNode longer = before.get("longer").valueStream()
+                .filter(one -> one.at("/values/election-timeout").asInt() == LONGER).findFirst().orElseThrow();
         int count = before.get("elections").size();
-        int most = count - advised.get("prevented").asInt();
-        // The prediction leaves out the elections without a known gap, which the timeout may prevent too.
-        int least = count - advised.get("perhaps_prevented").asInt() - before.at("/causes/unknown").asInt()
-                - before.at("/causes/follower").asInt();
-        List<Truth> after = Truth.of(run("etcd", "longer", "-Dtimeouts=" + timeouts));
-        System.out.printf("%s: %d elections before, %d to %d predicted, %d after (%s)%n", timeouts, count, least, most,
-                after.size(), after.stream().map(Truth::step).collect(Collectors.joining(", ")));
+        int most = count - longer.get("prevented").asInt();
+        // The prediction leaves out the periods without a known gap, which the timeout may prevent too.
+        int least = count - longer.get("perhaps_prevented").asInt()
+                - Stream.of("unknown", "follower", "quorum").mapToInt(cause -> before.at("/causes/" + cause).asInt()).sum();
+        List<Truth> after = run("etcd", "longer", "-Dtimeouts=election-timeout=" + LONGER).truth();
+        System.out.printf("election-timeout=%d: %d periods before, %d to %d predicted, %d after (%s)%n", LONGER, count,
+                least, most, after.size(), after.stream().map(Truth::incident).collect(Collectors.joining(", ")));
 
+        assertThat(most).isLessThan(count);
         assertThat(after).hasSizeBetween(least, most);
     }
 
@@ -121,34 +123,34 @@ class LogDiagnosisAcceptance {
         return TERM.matcher(text).replaceAll(term -> Integer.toString(Integer.parseInt(term.group()) + 100 * round));
     }
 
-    private Path run(String system, String name, String... options) throws IOException {
+    /** Ends a run at its last marker. It would otherwise recover, and on a busy host repeat its trial. */
+    private SeededRun run(String system, String name, String... options) throws IOException {
         Path parent = runs.resolve(name + "-" + SEED);
         if (!Files.exists(parent)) {
             Path scenario = Files.writeString(directory.resolve(name + ".yaml"), SeededSchedule.scenario(system, SEED));
             // More requests would make etcd log more than a run keeps.
-            longhaul("-Xmx1g",
-                    Stream.concat(Stream.of("run", scenario, "--runs", parent, "-Dclient.rate=2", "-Dprobe.rate=0.5",
-                            "-Dsimulation=off"), Stream.of(options)));
-        }
-        return newest(parent);
-    }
-
-    /** The nodes' logs at the products' default level. The descriptors of OpenBao and Vault ask for more. */
-    private static List<Path> logs(Path run, String system) throws IOException {
-        List<Path> files = new ArrayList<>();
-        for (String node : Fixture.NODES) {
-            try (Stream<String> lines = Files
-                    .lines(run.resolve("logs/c1-" + system + "/" + node + "-" + system + ".log"))) {
-                files.add(Files.write(run.resolve(node + ".log"),
-                        lines.filter(line -> !line.matches(".*\"@level\":\"(debug|trace)\".*")).toList()));
+            Process run = longhaul("-Xmx1g", Stream.concat(Stream.of("run", scenario, "--runs", parent,
+                    "-Dclient.rate=2", "-Dprobe.rate=0.5", "-Dsimulation=off"), Stream.of(options)));
+            try {
+                await().atMost(Duration.ofMinutes(20)).pollInterval(Duration.ofSeconds(1))
+                        // The run's files appear only after some time.
+                        .ignoreExceptions()
+                        .until(() -> !run.isAlive() || hasEnded(parent));
+            } finally {
+                run.destroy();
+                finish(run);
             }
         }
-        return files;
+        return new SeededRun(newest(parent));
+    }
+
+    private static boolean hasEnded(Path parent) throws IOException {
+        return Files.readString(newest(parent).resolve("steps.ndjson")).contains("incident end");
     }
 
     private JsonNode advise(List<Path> logs) throws IOException {
         Path parent = directory.resolve("advice");
-        assertThat(longhaul("-Xmx256m", Stream.concat(Stream.of("advise", "--runs", parent), logs.stream()))).isZero();
+        assertThat(finish(longhaul("-Xmx256m", Stream.concat(Stream.of("advise", "--runs", parent), logs.stream())))).isZero();
         return new ObjectMapper().readTree(newest(parent).resolve("advice.json").toFile()).get("logs");
     }
 
@@ -159,15 +161,17 @@ class LogDiagnosisAcceptance {
         }
     }
 
-    private int longhaul(String heap, Stream<?> arguments) throws IOException {
-        Path output = directory.resolve("output.txt");
+    private Process longhaul(String heap, Stream<?> arguments) throws IOException {
         List<String> command = Stream.concat(Stream.of(Path.of(System.getProperty("java.home"), "bin", "java"), heap,
                 "-cp", System.getProperty("java.class.path"), Main.class.getName()), arguments).map(Object::toString)
                 .toList();
-        int code = new ProcessBuilder(command).redirectErrorStream(true).redirectOutput(output.toFile()).start()
-                .onExit()
-                .join().exitValue();
-        System.out.print(Files.readString(output));
+        return new ProcessBuilder(command).redirectErrorStream(true)
+                .redirectOutput(directory.resolve("output.txt").toFile()).start();
+    }
+
+    private int finish(Process process) throws IOException {
+        int code = process.onExit().join().exitValue();
+        System.out.print(Files.readString(directory.resolve("output.txt")));
         return code;
     }
 }

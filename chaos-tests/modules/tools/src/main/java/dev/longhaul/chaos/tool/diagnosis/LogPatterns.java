@@ -10,7 +10,7 @@ import java.util.Optional;
 import java.util.regex.Pattern;
 
 /** The content of logs.yaml. */
-record LogPatterns(List<Pattern> prefixes, JsonKeys json, List<String> info, List<Product> products,
+record LogPatterns(List<Pattern> prefixes, JsonKeys json, List<String> info, List<String> early, List<Product> products,
         Map<String, List<Rule>> rules) {
     static final LogPatterns SHIPPED = load();
 
@@ -31,6 +31,11 @@ record LogPatterns(List<Pattern> prefixes, JsonKeys json, List<String> info, Lis
         } catch (IOException broken) {
             throw new UncheckedIOException(broken);
         }
+    }
+
+    /** @param line in lower case */
+    boolean provesLevelInfo(String line) {
+        return info.stream().anyMatch(line::contains) && early.stream().noneMatch(line::contains);
     }
 
     /** @param line in lower case */

@@ -141,7 +141,7 @@ final class LogScanner {
             if (product == null || line.length() == start) {
                 return;
             }
-            showsRoles = showsRoles || PATTERNS.info().stream().anyMatch(lower::contains);
+            showsRoles = showsRoles || PATTERNS.provesLevelInfo(lower);
             List<Rule> mentioned = mentioned(lower);
             if (!mentioned.isEmpty() && mentioned.stream().allMatch(Rule::foreign)) {
                 readForeign(line, start);

@@ -51,7 +51,7 @@ final class RaftPeriods {
         cluster.nodes.forEach(this::findOtherTenures);
         unfinished.sort(Comparator.comparingLong(tenure -> tenure.loss().orElseThrow().time()));
 
-        long won = previous == null ? Long.MIN_VALUE : previous.time();
+        long won = previousWin();
         RaftEnd end = new RaftEnd(cluster, won);
         boolean lost = !unfinished.isEmpty() && unfinished.getLast().loss().orElseThrow().time() >= won;
         boolean leaderless = end.isLeaderless(lost);
@@ -74,6 +74,10 @@ final class RaftPeriods {
 
     private static Place lastPlace(Tenure tenure) {
         return new Place(tenure.node(), Math.min(tenure.end(), tenure.node().events.size() - 1));
+    }
+
+    private long previousWin() {
+        return previous == null ? Long.MIN_VALUE : previous.time();
     }
 
     private Optional<Tenure> previousTenure() {
@@ -156,7 +160,8 @@ final class RaftPeriods {
         Set<String> named = previous != null && previous.event().is(Kind.LEADER)
                 ? Set.of(previous.event().peer())
                 : lostLeaders(oldTerm, term);
-        String lastNamed = win.before(CAMPAIGN).filter(RaftPeriods::namesLeader).map(Event::peer).findFirst().orElse("");
+        String lastNamed = win.before(CAMPAIGN).takeWhile(event -> !event.is(Kind.WON) && event.time() > previousWin())
+.filter(RaftPeriods::namesLeader).map(Event::peer).findFirst().orElse("");
         String name = named.size() == 1 ? named.iterator().next() : lastNamed;
         // hashicorp/raft's followers do not log a new term, so a node without a log may have led in a skipped one.
         boolean certain = term == oldTerm + 1 || cluster.places(term, term, Kind.LEADER).findAny().isPresent()
@@ -170,8 +175,7 @@ final class RaftPeriods {
         tenure.ifPresentOrElse(this::markKnown, () -> unexplained.add(win.time()));
 
         Finding finding = tenure.map(own -> cause(own, oldTerm, Optional.of(win))).orElse(Finding.UNKNOWN);
-        long since = previous == null ? Long.MIN_VALUE : previous.time();
-        RaftLength length = new RaftLength(cluster, tenure, finding, Optional.of(win), win, since, win.time());
+        RaftLength length = new RaftLength(cluster, tenure, finding, Optional.of(win), win, previousWin(), win.time());
         End end = End.elected(win.time(), term);
         periods.add(new Period(length.start(), length.length(end.outcome()), end,
                 tenure.map(own -> own.node().name).orElse(name),
@@ -180,10 +184,9 @@ final class RaftPeriods {
 
     private Period withoutWin(Optional<Tenure> tenure, End end, Place near) {
         Finding finding = tenure.map(own -> cause(own, 0, Optional.empty())).orElse(Finding.UNKNOWN);
-        boolean ongoing = end == End.ONGOING;
-        long since = ongoing && previous != null ? previous.time() : near.time() - TRANSFER;
-        RaftLength length = new RaftLength(cluster, tenure, finding, Optional.empty(), near, since,
-                ongoing ? cluster.last : near.time());
+        // Without a known end, other nodes' timeouts may belong to another period.
+        long since = end == End.ONGOING ? previousWin() : Long.MAX_VALUE;
+        RaftLength length = new RaftLength(cluster, tenure, finding, Optional.empty(), near, since, cluster.last);
         String name = tenure.isPresent() ? "" : near.node().latest(cluster.last, Kind.LOST, Kind.TIMED_OUT)
                 .map(Event::peer).orElse("");
         String oldLeader = tenure.or(this::previousTenure).map(own -> own.node().name).orElse(name);

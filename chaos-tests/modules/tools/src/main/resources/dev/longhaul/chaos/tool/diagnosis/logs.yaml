@@ -3,6 +3,7 @@
 # prefixes  Start a line, and name its node with 'host'. 'program' separates the processes of one host.
 # json      The usual keys of the time and the message. The other fields follow the message as KEY=VALUE.
 # info      Marks a line of level info. Only a log that has one can show that nothing happened.
+# early     Marks the lines that etcd logs before it applies the log level.
 # products  A product's log begins at the first line with one of its 'marks'. Of several products, the first is used.
 # rules     A message that contains 'has' and matches 'fields' is an event of a 'kind' (see Event.java). The groups are
 #           'term', 'peer', 'length' (nanoseconds, unless it has a unit), and 'self' or 'alias' for the node itself.
@@ -17,6 +18,7 @@ json:
   message: [msg, '@message', message]
 
 info: ['"info"', "\tinfo\t", '[info]', ' info: ', ' i | ']
+early: [flags/flag.go, etcdmain/, '| pkg/flags', '| etcdmain']
 
 products:
   - system: patroni

@@ -26,7 +26,9 @@ public enum LogFormat {
     HASHICORP_JSON("openbao", "vault", "consul"),
     HASHICORP_1_0("consul"),
     PATRONI_TEXT("patroni"),
-    PATRONI_JSON("patroni");
+    PATRONI_JSON("patroni"),
+    /** The example in Patroni's manual. */
+    PATRONI_JSON_RENAMED("patroni");
 
     final List<String> systems;
 
@@ -63,7 +65,7 @@ public enum LogFormat {
                     .put("@module", line.module()).put("@timestamp", time.toString()).setAll(line.fields()).toString();
             case HASHICORP_1_0 -> stamp("uuuu/MM/dd HH:mm:ss [", time) + level + "] " + early(line);
             case PATRONI_TEXT -> stamp("uuuu-MM-dd HH:mm:ss,SSS ", time) + level + ": " + line.message();
-            case PATRONI_JSON -> json.put("asctime", stamp("uuuu-MM-dd HH:mm:ss,SSS", time)).put("levelname", level)
+            case PATRONI_JSON, PATRONI_JSON_RENAMED -> json.put(this == PATRONI_JSON ? "asctime" : "@timestamp", stamp("uuuu-MM-dd HH:mm:ss,SSS", time)).put("levelname", level)
                     .put("message", line.message()).toString();
         };
     }

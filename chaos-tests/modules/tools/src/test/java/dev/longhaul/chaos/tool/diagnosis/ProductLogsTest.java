@@ -47,7 +47,7 @@ class ProductLogsTest {
     @Test
     void oldVersionsOfEtcdAreRead() {
         assertThat(causes("etcd", new Fixture("etcd-3.4").files().toArray(Path[]::new))).containsExactly(Cause.PAUSE,
-                Cause.RESTART, Cause.PLANNED, Cause.UNKNOWN);
+                Cause.RESTART, Cause.PLANNED, Cause.QUORUM);
     }
 
     @Test
@@ -158,18 +158,36 @@ class ProductLogsTest {
         assertThat(logs.isYearless()).isTrue();
     }
 
-    @Test
-    void aLostQuorumIsNoNetworkFaultIfThePeersExited() throws IOException {
-        String[] lines = Stream.of("00.000Z [INFO]  storage.raft: election won: term=5 tally=2",
-                "20.000Z [ERROR] storage.raft: failed to heartbeat to: peer=b:8201 error=\"connection refused\"",
+    /** The followers' logs are quiet, because the silence was shorter than their timeout. */
+    @ParameterizedTest
+    @CsvSource({"i/o timeout, 3, NETWORK", "connection refused, 3, UNKNOWN", "i/o timeout, 2, UNKNOWN"})
+    void aShortSilenceIsTheNetworkOnlyIfAllNodesWereUp(String error, int logs, Cause cause) throws IOException {
+        Path leader = file("a", Stream.of("00.000Z [INFO]  storage.raft: election won: term=5 tally=2",
+                "20.000Z [ERROR] storage.raft: failed to heartbeat to: peer=b:8201 error=\"" + error + "\"",
+                "20.800Z [WARN]  storage.raft: failed to contact: server-id=c time=1.001s",
                 "20.900Z [WARN]  storage.raft: failed to contact: server-id=b time=1.001s",
                 "20.900Z [WARN]  storage.raft: failed to contact quorum of nodes, stepping down",
-                "40.000Z [INFO]  storage.raft: election won: term=6 tally=2").map(line -> "2026-05-01T10:00:" + line)
-                .toArray(String[]::new);
-        assertThat(causes("vault", file("a", lines))).endsWith(Cause.UNKNOWN);
+                "24.000Z [INFO]  storage.raft: election won: term=6 tally=2").map(line -> "2026-05-01T10:00:" + line)
+                .toArray(String[]::new));
+        String quiet = "2026-05-01T10:00:00.000Z [INFO]  core: vault is unsealed";
+        Path[] files = {leader, file("b", quiet), file("c", quiet)};
 
-        lines[1] = "";
-        assertThat(causes("vault", file("a", lines))).endsWith(Cause.NETWORK);
+        assertThat(causes("vault", Arrays.copyOf(files, logs))).endsWith(cause);
+    }
+
+    @Test
+    void systemdsStopCountsInAnyTimeZone() throws IOException {
+        String prefix = "2026-05-01T10:00:%s+0200 %s ";
+        String line = prefix + "patroni[9]: 2026-05-01 10:00:%1$s,000 INFO: %s";
+        Path journal = file("a", line.formatted("00", "a", "no action. I am (a), the leader with the lock"),
+                prefix.formatted("04", "a") + "systemd[1]: Stopping patroni.service - Runners to orchestrate",
+                line.formatted("01", "b", "no action. I am (b), a secondary, and following a leader (a)"),
+                line.formatted("07", "b", "promoted self to leader by acquiring session lock"));
+
+        assertThat(Fixture.diagnose("patroni", List.of(journal))).singleElement().satisfies(period -> {
+            assertThat(period.cause()).isEqualTo(Cause.PLANNED);
+            assertThat(period.length()).isEqualTo(new Bounds(3 * Event.SECOND, 3 * Event.SECOND));
+        });
     }
 
     /** From a partition on a saturated host. */

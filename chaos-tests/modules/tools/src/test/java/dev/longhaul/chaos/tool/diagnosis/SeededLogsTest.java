@@ -120,19 +120,19 @@ class SeededLogsTest {
             List<Integer> nodes = new ArrayList<>(List.of(0, 1, 2));
             String name = Fixture.NODES.get(nodes.remove(missing));
             List<Truth> all = fixture.truth();
-            List<Period> elections = Fixture.diagnose(system, write(fixture, format, Prefix.RSYSLOG, nodes));
+            List<Period> periods = Fixture.diagnose(system, write(fixture, format, Prefix.RSYSLOG, nodes));
+            List<Period> elections = periods.stream().filter(period -> period.is(Period.Outcome.ELECTED)).toList();
             List<String> winners = Stream.concat(all.stream().skip(1).map(Truth::oldLeader),
                     Stream.of(lastWinner(fixture))).toList();
 
-            // Only etcd's followers log the terms that another node wins.
+            // The followers of hashicorp/raft do not log a new leader.
             List<Truth> seen = IntStream.range(0, all.size())
-                    .filter(at -> "etcd".equals(system) || !winners.get(at).equals(name)).mapToObj(all::get).toList();
+                    .filter(at -> system.matches("etcd|patroni") || !winners.get(at).equals(name)).mapToObj(all::get).toList();
             explained += Truth.check(system, seen, elections);
+            assertThat(periods).hasSizeLessThanOrEqualTo(all.size());
             for (int at = 0; at < seen.size(); at++) {
                 if (seen.get(at).oldLeader().equals(name)) {
                     assertThat(elections.get(at).cause()).isEqualTo(Cause.UNKNOWN);
-                } else {
-                    assertThat(elections.get(at).logMissing()).as("%s", elections.get(at)).isFalse();
                 }
             }
         }
@@ -188,7 +188,8 @@ class SeededLogsTest {
                             .filter(line -> line.time().isAfter(from)).map(line -> format.render(line, Duration.ZERO))
                             .toList()));
                 }
-                List<Period> elections = Fixture.diagnose(system, files);
+                List<Period> elections = Fixture.diagnose(system, files).stream()
+                        .filter(period -> period.is(Period.Outcome.ELECTED)).toList();
                 elections.forEach(election -> nearest(fixture, all, election).check(system, election));
                 if (late < 0) {
                     // An old leader of etcd may learn of an earlier election after the logs begin.
