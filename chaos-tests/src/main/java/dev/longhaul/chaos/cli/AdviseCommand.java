@@ -41,7 +41,7 @@ import picocli.CommandLine.Parameters;
 /** {@code longhaul advise}: which failures a topology survives, what to change, and which timeouts to set. */
 @Command(name = "advise", mixinStandardHelpOptions = true, description = {
         "Shows which site and link losses a topology survives, and recommends a layout and timeouts.",
-        "With the logs of etcd, OpenBao, Vault, Consul or Patroni, it shows why the cluster held elections.",
+        "With the logs of etcd, OpenBao, Vault, Consul or Patroni, it shows why the cluster lost its leader.",
         "The command starts no container, and takes some seconds for each topology.",
         "It prints one screen, and writes the details to advice.html and advice.json."}, footer = {
                 "  longhaul advise --regions us-eu-ap",

@@ -137,7 +137,7 @@ class AdviseLogsTest {
     @Test
     void anOutageAtTheEndIsTheFirstLine() throws IOException {
         assertThat(incident("leaderless"))
-                .startsWith("No leader for at least 25 s, in 1 period. The cluster still has none when the logs end.")
+                .startsWith("No leader for at least 25 s of 41.2 s, in 1 period. The cluster still has none when the logs end.")
                 .doesNotContain("observed");
         assertThat(json().get("leader_at_end").asText()).isEqualTo("false");
         assertThat(column("outcome")).containsExactly("ongoing");
@@ -147,7 +147,7 @@ class AdviseLogsTest {
     @Test
     void anOldLeadersLogAloneShowsItsLossAndNamesTheOthers() throws IOException {
         assertThat(words(advise(List.of(Fixture.directory("cases/leaderless/e1.log.gz")))))
-                .contains("do not show whether the cluster has one", "add the log of 1edc238bf90deef1 and 2cc3e309f166e25f")
+                .contains("do not show whether there is one", "add the log of 1edc238bf90deef1 and 2cc3e309f166e25f")
                 .doesNotContain("observed");
         assertThat(column("outcome")).containsExactly("unseen");
     }

@@ -32,9 +32,9 @@ final class DiagnosisPage {
                 report.statements(Part.ASSUMED, Part.UNUSED, Part.WARNING, Part.CAVEAT).map(Statement::text))
                 .forEach(text -> top.warning(Prose.of(text)));
         if (!diagnosis.periods.isEmpty()) {
-            top.text(answers.get(1).text()).grid(causes(diagnosis)).chart(chart(diagnosis));
+            top.grid(causes(diagnosis)).chart(chart(diagnosis));
         }
-        answers.stream().skip(diagnosis.periods.isEmpty() ? 1 : 2).forEach(answer -> {
+        answers.stream().skip(1).forEach(answer -> {
             top.text(new Prose().strong(answer.text()));
             if (!answer.lines().isEmpty()) {
                 top.grid(settings(diagnosis));

@@ -18,6 +18,7 @@ import java.time.Instant;
 import java.time.ZoneOffset;
 import java.time.format.DateTimeFormatter;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.stream.Stream;
 
@@ -37,21 +38,22 @@ final class DiagnosisText {
         logs = diagnosis.logs;
     }
 
-    /** The result comes first, before the input. */
+    /** The answers come first, before the input. */
     static List<Statement> of(Diagnosis diagnosis, AdviceRequest request) {
         DiagnosisText text = new DiagnosisText(diagnosis);
         text.addInput(request);
+        text.addResult();
         text.addDoubts();
         if (!diagnosis.periods.isEmpty()) {
-            text.addCauses();
             text.addRemedy();
         }
         if (diagnosis.spurious() > 0 && !text.logs.usesLock()) {
             text.addSettings();
         }
         text.addTopology();
-        Statement result = Statement.of(Part.ANSWER, text.result());
-        return Stream.concat(Stream.of(result), text.statements.stream().sorted(Statement.ORDER)).toList();
+        return text.statements.stream()
+                .sorted(Comparator.comparing((Statement one) -> one.part() != Part.ANSWER).thenComparing(Statement.ORDER))
+                .toList();
     }
 
     private void add(Part part, Weight weight, String text, List<String> lines) {
@@ -147,43 +149,45 @@ final class DiagnosisText {
         return logs.nodes().size() == 1 ? "Only " + logs.nodes().getFirst() + " has a log." : "";
     }
 
-    private String result() {
+    private void addResult() {
         int count = diagnosis.periods.size();
         if (count == 0) {
-            return resultWithoutPeriods();
+            addResultWithoutPeriods();
+            return;
         }
         String length = range(diagnosis.total());
         String periods = (diagnosis.isComplete() ? "" : "at least ") + Words.count(count, "period", "periods");
-        return "No leader " + (length.isEmpty() ? "" : "for " + length + ", ") + "in " + periods + ". "
-                + switch (diagnosis.leaderAtEnd) {
-                    case PRESENT -> "The cluster has one when the logs end.";
-                    case ABSENT -> "The cluster still has none when the logs end.";
-                    case UNKNOWN -> "The logs do not show whether the cluster has one when they end.";
-                };
+        String end = switch (diagnosis.leaderAtEnd) {
+            case PRESENT -> "The cluster has one when the logs end.";
+            case ABSENT -> "The cluster still has none when the logs end.";
+            case UNKNOWN -> "The logs do not show whether there is one when they end.";
+        };
+        add(Part.ANSWER, Weight.ESSENTIAL, "No leader for " + (length.isEmpty() ? "part" : length) + " of "
+                + Numbers.duration(diagnosis.last() - diagnosis.first()) + ", in " + periods + ". " + end,
+                table(diagnosis.causes().stream().map(this::row)));
+        add(Part.READ, Weight.LOW, "The logs run from " + time(diagnosis.first()) + " to " + time(diagnosis.last()) + ".");
     }
 
-    private String resultWithoutPeriods() {
+    private void addResultWithoutPeriods() {
         if (diagnosis.coverage.isEmpty() || diagnosis.leaderAtEnd != History.Leader.PRESENT) {
-            return "The logs do not show whether the cluster lost its leader in "
-                    + span(diagnosis.first(), diagnosis.last()) + ".";
+            add(Part.ANSWER, Weight.ESSENTIAL, "The logs do not show whether the cluster lost its leader in "
+                    + span(diagnosis.first(), diagnosis.last()) + ".");
+            return;
         }
+        add(Part.ANSWER, Weight.ESSENTIAL, "No election in " + span(diagnosis.coverage.from(), diagnosis.coverage.to())
+                + ". The cluster had a leader throughout.");
         add(Part.CAVEAT, Weight.ESSENTIAL, "Quiet logs do not justify shorter timeouts.");
-        return "No election in " + span(diagnosis.coverage.from(), diagnosis.coverage.to())
-                + ". The cluster had a leader throughout.";
     }
 
     private static String span(long from, long to) {
         return Numbers.duration(to - from) + ", from " + time(from) + " to " + time(to);
     }
 
-    private void addCauses() {
-        add(Part.ANSWER, Weight.ESSENTIAL, "The logs cover " + span(diagnosis.first(), diagnosis.last()) + ".",
-                table(diagnosis.causes().stream().map(cause -> {
-                    List<Period> periods = diagnosis.periods(cause);
-                    String gaps = gaps(periods);
-                    return List.of(Numbers.count(periods.size()), cause.key(),
-                            cause.meaning() + (gaps.isEmpty() ? down(periods) : " for " + gaps));
-                })));
+    private List<String> row(Cause cause) {
+        List<Period> periods = diagnosis.periods(cause);
+        String gaps = gaps(periods);
+        return List.of(Numbers.count(periods.size()), cause.key(),
+                cause.meaning() + (gaps.isEmpty() ? down(periods) : " for " + gaps));
     }
 
     private static String down(List<Period> periods) {

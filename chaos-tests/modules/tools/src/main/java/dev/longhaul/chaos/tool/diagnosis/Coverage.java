@@ -45,10 +45,10 @@ public record Coverage(Limit limit, long from, long to) {
                 : Long.MAX_VALUE;
         long firstLeader = members.nodes.stream().flatMap(node -> node.earliest(Long.MIN_VALUE, leading()).stream())
                 .mapToLong(Event::time).min().orElse(Long.MAX_VALUE);
-        long from = lastHole == Long.MIN_VALUE ? Math.min(allLogs, firstLeader) : allLogs;
+        long from = lastHole == Long.MIN_VALUE ? Math.min(allLogs, firstLeader) : Math.max(allLogs, lastHole);
         long to = periods.stream().mapToLong(Period::time).reduce(end(members, periods, last), Math::max);
-        if (from < lastHole || from >= to) {
-            return none(from == Long.MAX_VALUE || from < lastHole ? Limit.MISSING : Limit.UNEVEN);
+        if (from >= to) {
+            return none(from == allLogs && members.haveLogs() ? Limit.UNEVEN : Limit.MISSING);
         }
         Coverage covered = new Coverage(Limit.UNEVEN, from, to);
         // A first leader whose win ends no period is that of the initialization.

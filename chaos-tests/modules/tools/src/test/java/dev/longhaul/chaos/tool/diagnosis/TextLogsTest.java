@@ -78,7 +78,7 @@ class TextLogsTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"etcd-text, 5, 0", "openbao-text, 12, 5", "patroni-text, 0, 0"})
+    @CsvSource({"etcd-text, 5, 0", "openbao-text, 12, 5", "patroni-text, 1, 1"})
     void levelWarnShowsLossesButNoCount(String system, int found, int explained) throws IOException {
         Fixture fixture = new Fixture(system);
         ProductLogs logs = ProductLogs.read(filter(fixture, line -> !line.matches("\\S+(\tinfo\t| \\[INFO]| \\S+ INFO: ).*")));
@@ -113,7 +113,8 @@ class TextLogsTest {
         int ongoing = 0;
         for (int at = 0; at < truths.size() - 1; at++) {
             Truth truth = truths.get(at);
-            History before = until(fixture, truth.won() - 100);
+            // PostgreSQL accepts writes only some time after the promotion.
+            History before = until(fixture, truth.won() - (system.startsWith("patroni") ? 2000 : 100));
             History after = until(fixture, Math.min(truth.won() + 2000, truths.get(at + 1).won() > 0
                     ? truths.get(at + 1).won() - 2500 : Long.MAX_VALUE));
 
