@@ -164,7 +164,10 @@ final class Diagnosis {
         List<Period> observed = periods.stream().filter(coverage::includes)
                 .filter(period -> period.is(Period.Outcome.ELECTED) && period.cause().isSpurious()).toList();
         // A cluster without a leader has no spurious elections, but that says nothing good about its timeouts.
-        if (coverage.isEmpty() || logs.usesLock() || observed.isEmpty() && leaderAtEnd != History.Leader.PRESENT) {
+        boolean leaderless = observed.isEmpty() && leaderAtEnd != History.Leader.PRESENT;
+        // Nor does a quiet rest of the time, after the periods that are known.
+        boolean missesAll = !periods.isEmpty() && periods.stream().noneMatch(coverage::includes);
+        if (coverage.isEmpty() || logs.usesLock() || leaderless || missesAll) {
             return Optional.empty();
         }
         return Optional.of(observed);

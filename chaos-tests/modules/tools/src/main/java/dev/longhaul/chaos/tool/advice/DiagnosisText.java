@@ -122,7 +122,7 @@ final class DiagnosisText {
             case UNEVEN -> "The logs do not show every node for the whole time, so periods may be missing.";
             case MISSING -> "The logs do not show every election, so periods may be missing.";
             case LEVEL -> "The logs have no line of level info, so they show some losses of a leader, but no win.";
-            case UNREAD -> "Some lines mention an election in a form that Longhaul cannot read. Pass them unchanged.";
+            case UNREAD -> "Some lines mention an election in a form that Longhaul cannot read. They were changed, or are of a very old version.";
         };
         String doubt = (incomplete + " " + request()).strip();
         if (!doubt.isEmpty()) {

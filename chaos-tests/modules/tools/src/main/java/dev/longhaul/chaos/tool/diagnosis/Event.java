@@ -19,6 +19,8 @@ record Event(Kind kind, long time, int error, long term, long length, String pee
         HEARTBEAT_SETTING,
         LEASE_SETTING,
         STOPPING,
+        /** The node is no longer a member. */
+        REMOVED,
         TRANSFER,
         /** The next election is the cluster's first. */
         BOOTSTRAP,

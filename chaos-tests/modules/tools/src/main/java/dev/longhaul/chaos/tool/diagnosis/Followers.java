@@ -23,7 +23,7 @@ final class Followers {
     Followers(RaftCluster cluster, Handover handover) {
         this.cluster = cluster;
         end = handover.end();
-        others = cluster.nodes.stream().filter(node -> node != end.node()).toList();
+        others = cluster.nodes.stream().filter(node -> node != end.node() && !Members.hasLeft(node, end.time())).toList();
         RaftCluster.Delays delays = cluster.delays(end);
         timeout = delays.timeout();
         silence = end.time() - end.event().error() - delays.leader().longest() - LATE;
@@ -39,8 +39,8 @@ final class Followers {
     /** Empty unless the nodes that were down explain the loss of the quorum. */
     Optional<Finding> lostQuorum() {
         List<NodeLog> down = others.stream().filter(this::isDown).toList();
-        // Nodes that had all stopped long before may have left the cluster.
-        if (down.size() < cluster.blocking() || down.stream().allMatch(node -> node.isStoppedAt(silence))) {
+        // Nodes that had all stopped long before may have been retired.
+        if (down.size() < cluster.blocking(end.time()) || down.stream().allMatch(node -> node.isStoppedAt(silence))) {
             return Optional.empty();
         }
         return Optional.of(new Finding(Cause.QUORUM, Bounds.NONE, down.stream().map(node -> node.name).sorted().toList()));
@@ -48,7 +48,7 @@ final class Followers {
 
     /** Whether every node has a log of that time, and none shows that its node was down. */
     boolean areAllUp() {
-        boolean logged = others.size() >= Math.max(2, cluster.members.count - 1)
+        boolean logged = others.size() >= Math.max(2, cluster.members.countAt(end.time()) - 1)
                 && others.stream().allMatch(node -> node.first <= deadline);
         return logged && others.stream().noneMatch(this::isDown) && !sawExit();
     }
@@ -58,7 +58,7 @@ final class Followers {
         long running = others.stream().filter(node -> node.showsRoles).flatMap(node -> reaction(node).stream())
                 .filter(event -> event.is(Kind.LOST, Kind.CAMPAIGN, Kind.CANDIDATE, Kind.TIMED_OUT))
                 .filter(event -> event.time() <= deadline && event.time() < until - 2 * timeout).count();
-        return running > 0 && running >= cluster.quorum() - 1;
+        return running > 0 && running >= cluster.quorum(end.time()) - 1;
     }
 
     /** Whether the leader logged errors that a process which has ended causes. */

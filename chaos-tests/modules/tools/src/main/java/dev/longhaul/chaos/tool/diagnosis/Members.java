@@ -37,6 +37,16 @@ final class Members {
                 .distinct().filter(this::hasNoLog).sorted().toList();
     }
 
+    static boolean hasLeft(NodeLog node, long time) {
+        return node.latest(time, Kind.REMOVED, Kind.START, Kind.WON, Kind.CAMPAIGN, Kind.TIMED_OUT)
+                .filter(event -> event.is(Kind.REMOVED)).isPresent();
+    }
+
+    /** The logs of replaced machines are of more nodes than the cluster ever had at once. */
+    int countAt(long time) {
+        return count - (int) nodes.stream().filter(node -> hasLeft(node, time)).count();
+    }
+
     boolean hasNoLog(String id) {
         return !id.isEmpty() && nodes.stream().allMatch(node -> node.isNot(id));
     }

@@ -129,8 +129,13 @@ final class PatroniPeriods {
 
     private Period elected(Change change) {
         long time = change.place.time();
-        Optional<PatroniTenure> tenure = nodes.stream().filter(node -> node.ids.contains(change.previous)).findFirst()
-                .flatMap(old -> tenureBefore(old, change));
+        // A log that begins with the promotion names no previous owner. It is then the node that renewed the lock last.
+        Optional<PatroniTenure> tenure = nodes.stream()
+                .filter(node -> change.previous.isEmpty() || node.ids.contains(change.previous))
+                .flatMap(old -> tenureBefore(old, change).stream())
+                .filter(own -> !change.previous.isEmpty() || !succeeded.contains(own))
+                .max(Comparator.comparingLong(own -> own.lastEvent().time()));
+        String oldLeader = tenure.map(own -> nameOf(own.node())).orElse(change.previous);
         tenure.ifPresent(succeeded::add);
         Finding finding = tenure.map(PatroniTenure::finding).orElse(Finding.UNKNOWN);
         // With one handover in the logs, the two clocks may differ by any amount.
@@ -141,7 +146,7 @@ final class PatroniPeriods {
         Bounds length = timed.flatMap(own -> own.ledAt(finding.cause())).map(led -> Bounds.between(shortest, time - led))
                 .orElse(Bounds.atLeast(shortest));
         End end = End.elected(time, 0);
-        return new Period(start, length, end, change.previous, members.missing(change.previous, start, end, finding),
+        return new Period(start, length, end, oldLeader, members.missing(change.previous, start, end, finding),
                 finding);
     }
 

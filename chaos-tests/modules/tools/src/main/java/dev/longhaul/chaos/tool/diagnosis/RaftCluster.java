@@ -77,13 +77,13 @@ final class RaftCluster {
                 Bounds.between(timeout / 2 - heartbeat, timeout / 2 + HashicorpCauses.ON_TIME));
     }
 
-    int quorum() {
-        return members.count / 2 + 1;
+    int quorum(long time) {
+        return members.countAt(time) / 2 + 1;
     }
 
     /** Without this many nodes, the others are no quorum. */
-    int blocking() {
-        return members.count - quorum() + 1;
+    int blocking(long time) {
+        return members.countAt(time) - quorum(time) + 1;
     }
 
     /** The latest event up to a time, if it shows that a node was looking for a leader. */

@@ -13,7 +13,7 @@ final class RaftEnd {
     /** @param won the time of the last known election. A node whose log ends before it may have left the cluster. */
     RaftEnd(RaftCluster cluster, long won) {
         this.cluster = cluster;
-        List<NodeLog> current = cluster.nodes.stream().filter(node -> node.last >= won).toList();
+        List<NodeLog> current = cluster.nodes.stream().filter(node -> node.last >= won && !Members.hasLeft(node, cluster.last)).toList();
         campaigning = current.stream().filter(node -> !node.isStoppedAt(Long.MAX_VALUE))
                 .filter(node -> cluster.campaign(node, Long.MAX_VALUE).isPresent()).toList();
         without = current.stream().filter(node -> campaigning.contains(node) || node.isStoppedAt(Long.MAX_VALUE)).toList();
@@ -24,7 +24,7 @@ final class RaftEnd {
         if (without.isEmpty() || isFollowed()) {
             return false;
         }
-        if (without.size() >= cluster.blocking() && cluster.members.count > 1) {
+        if (without.size() >= cluster.blocking(cluster.last) && cluster.members.count > 1) {
             return lost || !campaigning.isEmpty();
         }
         return lost && cluster.members.haveLogs() && !campaigning.isEmpty();

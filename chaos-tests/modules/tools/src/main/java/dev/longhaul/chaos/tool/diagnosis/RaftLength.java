@@ -72,7 +72,7 @@ final class RaftLength {
         if (timeouts.isEmpty()) {
             return Optional.empty();
         }
-        Event decisive = timeouts.get(Math.min(cluster.blocking(), timeouts.size()) - 1);
+        Event decisive = timeouts.get(Math.clamp(cluster.blocking(until), 1, timeouts.size()) - 1);
         // Followers also give up their leader when it hands over. They keep one that hears nothing until it steps down.
         long deaf = tenure.isPresent() && finding.cause() != Cause.UNKNOWN ? 0 : delays.leader().longest();
         Bounds delay = Bounds.between(hasTimedOut() ? delays.follower().shortest() : 0, delays.follower().longest() + deaf);

@@ -52,6 +52,8 @@ rules:
     - {kind: STOPPING, has: ' signal', fields: 'received (?:\w+ )?signal[;,] shutting down'}
     - {kind: STOPPING, has: server error, fields: permanently removed}
     - {kind: STOPPING, has: 'etcdserver: the member has been permanently removed'}
+    - {kind: REMOVED, has: server error, fields: permanently removed}
+    - {kind: REMOVED, has: 'etcdserver: the member has been permanently removed'}
     - {kind: WRITE_FAILED, has: failed to save raft hard state}
     - {kind: WRITE_FAILED, has: raft save state and entries error}
     - {kind: WRITE_FAILED, has: failed to commit tx}
@@ -90,6 +92,7 @@ rules:
     - {kind: STOPPING, has: server starting leave}
     - {kind: STOPPING, has: shutting down server}
     - {kind: STOPPING, has: removed ourself}
+    - {kind: REMOVED, has: removed ourself}
     - {kind: WRITE_FAILED, has: failed to commit logs}
     - {kind: UNSEALED, has: vault is unsealed}
     - {kind: ACTIVE, has: 'acquired lock, enabling active operation'}
@@ -119,8 +122,9 @@ rules:
     - {kind: RENEWED, has: the standby leader with the lock}
     - {kind: RENEWED, has: continue to run as a leader because failsafe}
     - {kind: FAILSAFE, has: because failsafe mode is enabled}
-    - {kind: FAILSAFE, has: request failed to, fields: 'POST \S+/failsafe'}
-    - {kind: PEER_DOWN, has: request failed to, fields: 'POST \S+/failsafe'}
+    # Only failsafe_mode posts to other members.
+    - {kind: FAILSAFE, has: request failed to, fields: ': POST '}
+    - {kind: PEER_DOWN, has: request failed to, fields: ': POST '}
     - {kind: STOPPING, has: stopping patroni, foreign: true}
     # The description of Patroni's own unit.
     - {kind: STOPPING, has: stopping runners to orchestrate, foreign: true}

@@ -176,6 +176,33 @@ class ProductLogsTest {
     }
 
     @Test
+    void aPromotionAtTheStartOfALogEndsTheOtherNodesPeriod() throws IOException {
+        Path old = file("a", "2026-05-01 10:00:00,000 INFO: no action. I am (a), the leader with the lock",
+                "2026-05-01 10:00:17,000 WARNING: Request failed to c: POST http://c:8008/patroni (timed out)",
+                "2026-05-01 10:00:18,000 INFO: demoting self because DCS is not accessible and I was a leader");
+        Path next = file("b", "2026-05-01 10:00:30,000 INFO: promoted self to leader by acquiring session lock");
+
+        assertThat(Fixture.diagnose("patroni", List.of(old, next))).singleElement().satisfies(period -> {
+            assertThat(period.cause()).isEqualTo(Cause.ISOLATED);
+            assertThat(period.length().shortest()).isEqualTo(12 * Event.SECOND);
+        });
+    }
+
+    @Test
+    void removedMembersAreNoPartOfALostQuorum() throws IOException {
+        String at = "2026-05-01 10:0%s.000000 I | ";
+        List<Path> files = new ArrayList<>(List.of(file("a", at.formatted("0:00") + "raft: a1 became leader at term 7",
+                at.formatted("5:02") + "raft: a1 stepped down to follower since quorum is not active")));
+        for (String name : List.of("b", "c")) {
+            files.add(file(name, at.formatted("5:00") + "pkg/osutil: received terminated signal, shutting down"));
+            files.add(file("old-" + name, at.formatted("1:00") + "etcdserver: the member has been permanently removed"));
+        }
+
+        assertThat(Fixture.diagnose("etcd", files).getLast().finding().down())
+                .containsExactly(directory.resolve("b").toString(), directory.resolve("c").toString());
+    }
+
+    @Test
     void systemdsStopCountsInAnyTimeZone() throws IOException {
         String prefix = "2026-05-01T10:00:%s+0200 %s ";
         String line = prefix + "patroni[9]: 2026-05-01 10:00:%1$s,000 INFO: %s";

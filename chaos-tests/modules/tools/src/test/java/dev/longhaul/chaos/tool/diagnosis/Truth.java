@@ -77,8 +77,9 @@ public record Truth(long term, String oldLeader, String incident, boolean first,
         Bounds gap = period.finding().gap();
         assertThat(period.cause()).as(what).isIn(cause(system), Cause.UNKNOWN);
         if (gap.isBounded()) {
-            // A stalled disk blocks only from the next fsync.
-            assertThat(gap.longest() / Event.MILLI).as(what).isGreaterThan(millis - SLACK);
+            // A stalled disk blocks only from the next write, and the client sends about one a second.
+            long slack = period.cause() == Cause.DISK ? 4 * SLACK : SLACK;
+            assertThat(gap.longest() / Event.MILLI).as(what).isGreaterThan(millis - slack);
         }
         if (period.cause() == Cause.PAUSE) {
             assertThat(gap.shortest() / Event.MILLI).as(what).isLessThan(millis + 2 * SLACK);
