@@ -77,13 +77,16 @@ class AdviseLogsTest {
     void etcdsLogsGiveCausesSettingsAndLinesForATopology() throws IOException {
         String screen = advise(new Fixture("etcd").files());
 
-        assertThat(screen).startsWith("No leader for ").contains("in 27 periods. The cluster has one when the logs end.",
-                "election-timeout=10000 would have prevented at least 15", "For the cause 'disk'",
-                "It omits 8 periods without a spurious election.").containsPattern("5000 +prevents 6 to 15 +adds up to 8 s");
+        assertThat(screen).startsWith("No leader for ")
+                .contains("in 27 periods. The cluster has one when the logs end.",
+                        "election-timeout=10000 would have prevented at least 15", "For the cause 'disk'",
+                        "It omits 8 periods without a spurious election.")
+                .containsPattern("5000 +prevents 6 to 15 +adds up to 8 s");
         assertThat(Files.readAllLines(written.resolve("elections.csv"))).hasSize(28)
                 .startsWith("time,term,old_leader,cause,gap_ms,min_gap_ms,start,outcome,length_ms,min_length_ms,down")
-                .anyMatch(row -> row.startsWith("2027-01-04T22:20:51.796Z,9," + Fixture.directory("etcd").resolve("n2.log")
-                        + ",disk,6760,6760,"));
+                .anyMatch(row -> row
+                        .startsWith("2027-01-04T22:20:51.796Z,9," + Fixture.directory("etcd").resolve("n2.log")
+                                + ",disk,6760,6760,"));
         assertThat(written.resolve("advice.html")).content().contains("Periods without a leader", "<svg");
         Schemas.check("scenario", written.resolve("replay.yaml"));
 
@@ -116,12 +119,14 @@ class AdviseLogsTest {
     @Test
     void aMissingLogIsNamed() throws IOException {
         assertThat(words(advise(new Fixture("patroni").files().subList(0, 2))))
-                .contains("in at least 9 periods", "To explain 2 periods, add the log of n2 for that time.").doesNotContain("observed");
+                .contains("in at least 9 periods", "To explain 2 periods, add the log of n2 for that time.")
+                .doesNotContain("observed");
     }
 
     @Test
     void aMissingLeaderOfSkippedTermsIsNamedByItsAddress() throws IOException {
-        assertThat(words(advise(new Fixture("consul").files().subList(0, 2)))).contains("add the log of 198.19.206.37:7002 ");
+        assertThat(words(advise(new Fixture("consul").files().subList(0, 2))))
+                .contains("add the log of 198.19.206.37:7002 ");
     }
 
     @Test
@@ -137,7 +142,9 @@ class AdviseLogsTest {
     @Test
     void anOutageAtTheEndIsTheFirstLine() throws IOException {
         assertThat(incident("leaderless"))
-                .startsWith("No leader for at least 25 s of 41.2 s, in 1 period. The cluster still has none when the logs end.")
+                .startsWith(
+                        "No leader for at least 25 s of 41.2 s, in 1 period."
+ + " The cluster still has none when the logs end.")
                 .doesNotContain("observed");
         assertThat(json().get("leader_at_end").asText()).isEqualTo("false");
         assertThat(column("outcome")).containsExactly("ongoing");
@@ -166,7 +173,8 @@ class AdviseLogsTest {
 
     @Test
     void noTimeoutPreventsAFullDisk() throws IOException {
-        assertThat(incident("full-disk")).contains("free space").doesNotContain("prevent", "pause", "disk_stall", "log of");
+        assertThat(incident("full-disk")).contains("free space").doesNotContain("prevent", "pause", "disk_stall",
+                "log of");
         assertThat(column("cause")).hasSize(5).containsOnly("disk");
     }
 
@@ -202,20 +210,24 @@ class AdviseLogsTest {
         List<Path> files = new ArrayList<>(fixture.files().subList(0, 1));
         for (Path file : fixture.files().subList(1, 3)) {
             List<String> lines = Fixture.text(file);
-            files.add(Files.write(directory.resolve("n" + files.size() + ".log"), lines.subList(lines.size() * 2 / 3, lines.size())));
+            files.add(Files.write(directory.resolve("n" + files.size() + ".log"),
+                    lines.subList(lines.size() * 2 / 3, lines.size())));
         }
 
         assertThat(words(advise(files))).contains("in at least ", "periods may be missing", "n1.log");
         Instant from = Instant.parse(json().at("/observed/from").asText());
         long spurious = Fixture.diagnose("openbao", fixture.files()).stream()
-                .filter(period -> period.cause().isSpurious() && Instant.EPOCH.plusNanos(period.time()).isAfter(from)).count();
+                .filter(period -> period.cause().isSpurious() && Instant.EPOCH.plusNanos(period.time()).isAfter(from))
+                .count();
         assertThat(json().at("/observed/elections").asLong()).isPositive().isEqualTo(spurious);
     }
 
     @Test
     void aCsvWithoutAHeaderIsReadAndAForeignFileIsSkipped() throws IOException {
-        Path csv = Files.write(directory.resolve("export.csv"), Fixture.text(Fixture.directory("cases/cut-site/m1.log.gz"))
-                .stream().map(line -> "2027-01-05 15:58:23.980,\"" + line.replace("\"", "\"\"") + "\"").toList());
+        Path csv = Files.write(directory.resolve("export.csv"),
+                Fixture.text(Fixture.directory("cases/cut-site/m1.log.gz"))
+                        .stream().map(line -> "2027-01-05 15:58:23.980,\"" + line.replace("\"", "\"\"") + "\"")
+                        .toList());
         Path foreign = Files.writeString(directory.resolve("nginx.log"), "2026/05/01 10:00:00 [error] no upstream\n");
 
         assertThat(words(advise(List.of(csv, foreign)))).contains("Skipped " + foreign);
@@ -224,7 +236,7 @@ class AdviseLogsTest {
 
     @ParameterizedTest
     @CsvSource(delimiter = ';', value = {"W | etcdserver: request took too long; no line of level info",
-            "I | raft: \"a1 became leader at term 7\"; cannot read"})
+            "I | raft: \"a1 became leader at term 7\"; cannot read", "[INFO] raft: Election won. Tally: 2; cannot read"})
     void logsThatCouldHideAnElectionGiveNoCount(String line, String reason) throws IOException {
         Path log = Files.write(directory.resolve("a.log"),
                 List.of("2026-05-01 10:00:00.000000 " + line, "2026-05-08 10:00:00.000000 " + line));

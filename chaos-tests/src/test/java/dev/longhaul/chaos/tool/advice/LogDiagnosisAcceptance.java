@@ -78,7 +78,8 @@ class LogDiagnosisAcceptance {
         int most = count - longer.get("prevented").asInt();
         // The prediction leaves out the periods without a known gap, which the timeout may prevent too.
         int least = count - longer.get("perhaps_prevented").asInt()
-                - Stream.of("unknown", "follower", "quorum").mapToInt(cause -> before.at("/causes/" + cause).asInt()).sum();
+                - Stream.of("unknown", "follower", "quorum").mapToInt(cause -> before.at("/causes/" + cause).asInt())
+                        .sum();
         List<Truth> after = run("etcd", "longer", "-Dtimeouts=election-timeout=" + LONGER).truth();
         System.out.printf("election-timeout=%d: %d periods before, %d to %d predicted, %d after (%s)%n", LONGER, count,
                 least, most, after.size(), after.stream().map(Truth::incident).collect(Collectors.joining(", ")));
@@ -150,7 +151,8 @@ class LogDiagnosisAcceptance {
 
     private JsonNode advise(List<Path> logs) throws IOException {
         Path parent = directory.resolve("advice");
-        assertThat(finish(longhaul("-Xmx256m", Stream.concat(Stream.of("advise", "--runs", parent), logs.stream())))).isZero();
+        assertThat(finish(longhaul("-Xmx256m", Stream.concat(Stream.of("advise", "--runs", parent), logs.stream()))))
+                .isZero();
         return new ObjectMapper().readTree(newest(parent).resolve("advice.json").toFile()).get("logs");
     }
 

@@ -19,7 +19,7 @@ import java.util.Optional;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
 
-/** The periods without a leader in a user's logs, and what longer timeouts would have done. Times are in nanoseconds. */
+/** The periods without a leader in a user's logs, and what longer timeouts would have done. Times are in ns. */
 final class Diagnosis {
     static final long MILLI = 1_000_000;
     static final long SECOND = 1000 * MILLI;

@@ -38,7 +38,8 @@ final class DiagnosisFiles {
         diagnosis.missing().forEach(root.putArray("missing")::add);
         diagnosis.logs.skipped().stream().map(Path::toString).forEach(root.putArray("skipped")::add);
         root.put("leader_at_end", diagnosis.leaderAtEnd == History.Leader.UNKNOWN
-                ? null : Boolean.valueOf(diagnosis.leaderAtEnd == History.Leader.PRESENT));
+                ? null
+                : Boolean.valueOf(diagnosis.leaderAtEnd == History.Leader.PRESENT));
         root.put("complete", diagnosis.isComplete()).put("without_leader_ms", longest(diagnosis.total().longest()))
                 .put("min_without_leader_ms", diagnosis.total().shortest() / MILLI);
         diagnosis.observed().ifPresent(observed -> root.putObject("observed").put("elections", observed.size())
@@ -46,7 +47,7 @@ final class DiagnosisFiles {
         diagnosis.current.forEach(root.putObject("settings")::put);
         ObjectNode causes = root.putObject("causes");
         diagnosis.causes().forEach(cause -> causes.put(cause.key(),
- causes.path(cause.key()).asInt() + diagnosis.periods(cause).size()));
+                causes.path(cause.key()).asInt() + diagnosis.periods(cause).size()));
         ArrayNode longer = root.putArray("longer");
         diagnosis.longer.forEach(one -> one.values().forEach(longer.addObject().put("prevented", one.prevented())
                 .put("perhaps_prevented", one.perhaps()).put("added_failover_ms", one.price() / MILLI)

@@ -52,7 +52,8 @@ final class DiagnosisText {
         }
         text.addTopology();
         return text.statements.stream()
-                .sorted(Comparator.comparing((Statement one) -> one.part() != Part.ANSWER).thenComparing(Statement.ORDER))
+                .sorted(Comparator.comparing((Statement one) -> one.part() != Part.ANSWER)
+                        .thenComparing(Statement.ORDER))
                 .toList();
     }
 
@@ -65,7 +66,8 @@ final class DiagnosisText {
     }
 
     private void addInput(AdviceRequest request) {
-        String read = "Read the logs of " + Words.count(logs.nodes().size(), "node", "nodes") + " (" + logs.title() + ")";
+        String read = "Read the logs of " + Words.count(logs.nodes().size(), "node", "nodes") + " (" + logs.title()
+                + ")";
         if (logs.usesLock()) {
             add(Part.READ, Weight.ESSENTIAL, read + ". They show a lock in the storage and no Raft, so no multiplier"
                     + " applies.");
@@ -99,7 +101,8 @@ final class DiagnosisText {
             add(Part.ASSUMED, Weight.HIGH, "If your timeouts differ, add the configuration file or --timeouts.");
         }
         if (diagnosis.logged.isEmpty()) {
-            diagnosis.given.flatMap(CurrentSettings::assumption).ifPresent(text -> add(Part.ASSUMED, Weight.HIGH, text));
+            diagnosis.given.flatMap(CurrentSettings::assumption)
+                    .ifPresent(text -> add(Part.ASSUMED, Weight.HIGH, text));
         }
         diagnosis.given.filter(own -> !own.usable().equals(diagnosis.current)).ifPresent(own -> add(Part.WARNING,
                 Weight.HIGH, origin + " has other timeouts than the logs: " + Terms.text(own.usable()) + "."));
@@ -122,7 +125,9 @@ final class DiagnosisText {
             case UNEVEN -> "The logs do not show every node for the whole time, so periods may be missing.";
             case MISSING -> "The logs do not show every election, so periods may be missing.";
             case LEVEL -> "The logs have no line of level info, so they show some losses of a leader, but no win.";
-            case UNREAD -> "Some lines mention an election in a form that Longhaul cannot read. They were changed, or are of a very old version.";
+            case UNREAD ->
+                "Some lines mention an election in a form that Longhaul cannot read. They were changed,"
+                    + " or are of a very old version.";
         };
         String doubt = (incomplete + " " + request()).strip();
         if (!doubt.isEmpty()) {
@@ -165,7 +170,8 @@ final class DiagnosisText {
         add(Part.ANSWER, Weight.ESSENTIAL, "No leader for " + (length.isEmpty() ? "part" : length) + " of "
                 + Numbers.duration(diagnosis.last() - diagnosis.first()) + ", in " + periods + ". " + end,
                 table(diagnosis.causes().stream().map(this::row)));
-        add(Part.READ, Weight.LOW, "The logs run from " + time(diagnosis.first()) + " to " + time(diagnosis.last()) + ".");
+        add(Part.READ, Weight.LOW,
+                "The logs run from " + time(diagnosis.first()) + " to " + time(diagnosis.last()) + ".");
     }
 
     private void addResultWithoutPeriods() {
@@ -254,9 +260,11 @@ final class DiagnosisText {
     private void addRemedy() {
         Period last = diagnosis.periods.getLast();
         if (last.is(Period.Outcome.ONGOING)) {
-            add(Part.NEXT, Weight.ESSENTIAL, "For the last period (" + last.cause().key() + "), " + remedy(last.cause()));
+            add(Part.NEXT, Weight.ESSENTIAL,
+                    "For the last period (" + last.cause().key() + "), " + remedy(last.cause()));
         } else {
-            Cause cause = diagnosis.causes().stream().filter(one -> one != Cause.UNKNOWN).findFirst().orElse(Cause.UNKNOWN);
+            Cause cause = diagnosis.causes().stream().filter(one -> one != Cause.UNKNOWN).findFirst()
+                    .orElse(Cause.UNKNOWN);
             add(Part.NEXT, Weight.ESSENTIAL, "For the cause '" + cause.key() + "', " + remedy(cause));
         }
         diagnosis.advised().ifPresent(advised -> diagnosis.given.filter(own -> own.file().isPresent())
@@ -271,7 +279,8 @@ final class DiagnosisText {
             case NETWORK -> "look for packet loss or saturated links at those times. 'longhaul record' measures them.";
             case DCS -> "check the DCS and the network to it." + (diagnosis.isFailsafe()
                     ? ""
-                    : " With failsafe_mode: true (Patroni 3.0 or later), a primary stays while it reaches all other nodes.");
+                    : " With failsafe_mode: true (Patroni 3.0 or later), a primary stays while it reaches all other"
+                            + " nodes.");
             case ISOLATED -> "look for packet loss or a node that was down at those times. failsafe_mode is on, but"
                     + " keeps a primary only while it reaches all other nodes.";
             case DISK_ERROR -> "free space on the old leaders' disks, and look for I/O errors in their kernel logs.";
@@ -291,7 +300,8 @@ final class DiagnosisText {
     }
 
     private void addTopology() {
-        diagnosis.observed().ifPresent(observed -> statements.add(new DiagnosisTopology(diagnosis, observed).statement()));
+        diagnosis.observed()
+                .ifPresent(observed -> statements.add(new DiagnosisTopology(diagnosis, observed).statement()));
         if (diagnosis.disturbances().anyMatch(finding -> finding.gap().isBounded())) {
             add(Part.NEXT, Weight.LOW,
                     "To replay the disturbances, run 'longhaul run replay.yaml' in the page's directory.");

@@ -15,6 +15,7 @@ public record Coverage(Limit limit, long from, long to) {
     /** Logs whose starts differ by less than one part in this many count as even. */
     private static final int EVEN = 20;
 
+    /** What keeps the logs from showing every election. */
     public enum Limit {
         NONE,
         /** The logs begin or end at different times. */
@@ -58,7 +59,7 @@ public record Coverage(Limit limit, long from, long to) {
     }
 
     private static Kind[] leading() {
-        return new Kind[] {Kind.WON, Kind.RENEWED, Kind.ACTIVE};
+        return new Kind[]{Kind.WON, Kind.RENEWED, Kind.ACTIVE};
     }
 
     private static boolean isHole(Period period) {

@@ -114,11 +114,13 @@ final class EtcdCauses {
 
     /** Only a running quorum can elect a leader. Followers that stood still ask the old leader too. */
     private boolean wasReplacedWhileAway(long away) {
-        if (handover.win().isEmpty() || handover.win().get().event().is(Kind.WON) && handover.win().get().node() == end.node()) {
+        if (handover.win().isEmpty()
+                || handover.win().get().event().is(Kind.WON) && handover.win().get().node() == end.node()) {
             return false;
         }
         // Without two elections in one log, the clocks can only be trusted.
-        Optional<Long> late = lateness().or(() -> notes().map(note -> time - note.time()).filter(offset -> Math.abs(offset) < CAMPAIGN).findFirst());
+        Optional<Long> late = lateness().or(() -> notes().map(note -> time - note.time())
+                .filter(offset -> Math.abs(offset) < CAMPAIGN).findFirst());
         return late.map(offset -> offset + away > MOMENT).orElseGet(() -> end.after(LONGEST)
                 .takeWhile(event -> !event.is(Kind.LEADER))
                 .noneMatch(event -> event.is(Kind.ASKED) && event.term() == handover.term()));

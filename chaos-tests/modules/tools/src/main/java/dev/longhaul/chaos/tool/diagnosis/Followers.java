@@ -23,7 +23,8 @@ final class Followers {
     Followers(RaftCluster cluster, Handover handover) {
         this.cluster = cluster;
         end = handover.end();
-        others = cluster.nodes.stream().filter(node -> node != end.node() && !Members.hasLeft(node, end.time())).toList();
+        others = cluster.nodes.stream().filter(node -> node != end.node() && !Members.hasLeft(node, end.time()))
+                .toList();
         RaftCluster.Delays delays = cluster.delays(end);
         timeout = delays.timeout();
         silence = end.time() - end.event().error() - delays.leader().longest() - LATE;
@@ -43,7 +44,8 @@ final class Followers {
         if (down.size() < cluster.blocking(end.time()) || down.stream().allMatch(node -> node.isStoppedAt(silence))) {
             return Optional.empty();
         }
-        return Optional.of(new Finding(Cause.QUORUM, Bounds.NONE, down.stream().map(node -> node.name).sorted().toList()));
+        return Optional
+                .of(new Finding(Cause.QUORUM, Bounds.NONE, down.stream().map(node -> node.name).sorted().toList()));
     }
 
     /** Whether every node has a log of that time, and none shows that its node was down. */
@@ -79,7 +81,8 @@ final class Followers {
             return false;
         }
         Optional<Event> reaction = reaction(node);
-        boolean stopped = reaction.filter(event -> event.is(Kind.STOPPING) && event.time() <= end.time() + Clocks.WINDOW)
+        boolean stopped = reaction
+                .filter(event -> event.is(Kind.STOPPING) && event.time() <= end.time() + Clocks.WINDOW)
                 .isPresent();
         boolean restarted = reaction.filter(event -> event.is(Kind.START) && event.time() <= until + Clocks.WINDOW)
                 .isPresent();

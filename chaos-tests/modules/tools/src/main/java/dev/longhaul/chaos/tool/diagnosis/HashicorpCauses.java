@@ -86,7 +86,7 @@ final class HashicorpCauses {
                 || followers.areAllUp() && lostAllAtOnce();
     }
 
-    /** In a short silence, no follower logs anything. All of them stand still at once far more rarely than a link fails. */
+    /** In a short silence, no follower logs anything. A link fails far more often than all of them stall at once. */
     private boolean lostAllAtOnce() {
         List<Event> silent = end.before(lease).filter(event -> event.is(Kind.NO_CONTACT)).toList();
         return silent.stream().map(Event::peer).distinct().count() >= cluster.members.count - 1
@@ -112,7 +112,8 @@ final class HashicorpCauses {
     /** The successor timed out at most six leases into the silence, and later reached the old leader. */
     private LongStream longest() {
         return absence().stream().mapToLong(
-                length -> length + successor.get().time() + successor.get().event().error() - timedOut.get().time() + 6 * lease);
+                length -> length + successor.get().time() + successor.get().event().error() - timedOut.get().time()
+                        + 6 * lease);
     }
 
     /** The time from the successor's win to its first contact with the old leader. */

@@ -4,6 +4,7 @@ import java.util.List;
 
 /** The periods without a leader in their order, and the state of the cluster when the logs end. */
 public record History(List<Period> periods, Leader leaderAtEnd) {
+    /** Whether the cluster has a leader. */
     public enum Leader {
         PRESENT,
         ABSENT,

@@ -57,7 +57,8 @@ final class LockPeriods {
         for (int at = 0; at < node.events.size(); at++) {
             Place place = new Place(node, at);
             boolean firstLine = place.event().is(Kind.STEPPED_DOWN, Kind.TRANSFER)
-                    && place.before(TEARDOWN).noneMatch(event -> event.is(Kind.STEPPED_DOWN, Kind.TRANSFER, Kind.STOPPING));
+                    && place.before(TEARDOWN)
+                            .noneMatch(event -> event.is(Kind.STEPPED_DOWN, Kind.TRANSFER, Kind.STOPPING));
             if (place.event().is(Kind.ACTIVE)) {
                 acquisitions.add(place);
             } else if (firstLine || since.isPresent() && !place.event().is(Kind.BREAK)) {

@@ -32,7 +32,8 @@ final class LogScanner {
     private static final long DISORDER = 2 * Event.SECOND;
     /** Every time zone is a multiple of this. */
     private static final long ZONE_STEP = 900 * Event.SECOND;
-    private static final Set<Kind> DECISIVE = Set.of(Kind.WON, Kind.LOST, Kind.QUORUM_LOST, Kind.TIMED_OUT, Kind.ACTIVE);
+    private static final Set<Kind> DECISIVE = Set.of(Kind.WON, Kind.LOST, Kind.QUORUM_LOST,
+            Kind.ACTIVE);
     private static final LogPatterns PATTERNS = LogPatterns.SHIPPED;
     /** What logrotate appends to a name. */
     private static final Pattern ROTATION = Pattern.compile("(?<=\\.log)[-.][\\d-]+(\\.gz)?$|\\.gz$");
@@ -150,7 +151,8 @@ final class LogScanner {
             if (piece == null || !mentioned.isEmpty()) {
                 Optional<Message> message = Message.of(line, start, saved);
                 message.ifPresent(one -> advance(one.stamp().nanos()));
-                boolean understood = message.isPresent() && add(message.get(), message.get().stamp().nanos(), mentioned);
+                boolean understood = message.isPresent()
+                        && add(message.get(), message.get().stamp().nanos(), mentioned);
                 if (!understood && mentioned.stream().anyMatch(rule -> DECISIVE.contains(rule.kind()))) {
                     unread.add(product);
                 }

@@ -27,7 +27,8 @@ final class Members {
         long most = 0;
         for (int at = node.next(-1, Kind.WON); at < node.events.size(); at = node.next(at, Kind.WON)) {
             List<Event> tenure = node.events.subList(at, Tenure.after(node, at).end());
-            most = Math.max(most, tenure.stream().filter(event -> event.is(Kind.PEER)).map(Event::peer).distinct().count());
+            most = Math.max(most,
+                    tenure.stream().filter(event -> event.is(Kind.PEER)).map(Event::peer).distinct().count());
         }
         return (int) most;
     }

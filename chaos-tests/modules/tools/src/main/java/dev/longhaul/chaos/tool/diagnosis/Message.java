@@ -66,7 +66,8 @@ record Message(LogStamp stamp, boolean yearless, String own, String text) {
     }
 
     /** Uses the last stamp near the start of the line, up to an index. */
-    private static Optional<Message> stamped(String line, int start, int end, LocalDate saved, String own, String text) {
+    private static Optional<Message> stamped(String line, int start, int end, LocalDate saved, String own,
+            String text) {
         Matcher stamps = STAMP.matcher(line).region(0, Math.min(end, start + HEAD + HEAD));
         MatchResult last = null;
         while (stamps.find() && stamps.start() <= start + HEAD) {

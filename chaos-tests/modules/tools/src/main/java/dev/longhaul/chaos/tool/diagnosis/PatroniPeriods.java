@@ -143,7 +143,8 @@ final class PatroniPeriods {
         long start = Math.min(time, timed.flatMap(own -> own.lostBy(finding)).orElse(time));
         // A node can note a new owner long after the promotion.
         long shortest = change.place.event().is(Kind.WON) ? time - start : 0;
-        Bounds length = timed.flatMap(own -> own.ledAt(finding.cause())).map(led -> Bounds.between(shortest, time - led))
+        Bounds length = timed.flatMap(own -> own.ledAt(finding.cause()))
+                .map(led -> Bounds.between(shortest, time - led))
                 .orElse(Bounds.atLeast(shortest));
         End end = End.elected(time, 0);
         return new Period(start, length, end, oldLeader, members.missing(change.previous, start, end, finding),

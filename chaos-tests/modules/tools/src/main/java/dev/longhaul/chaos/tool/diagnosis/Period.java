@@ -10,6 +10,7 @@ import java.util.List;
  * @param missing the nodes whose logs are needed for its cause or its end
  */
 public record Period(long start, Bounds length, End end, String oldLeader, List<String> missing, Finding finding) {
+    /** What the logs show of its end. */
     public enum Outcome {
         ELECTED,
         /** The cluster still has no leader when the logs end. */

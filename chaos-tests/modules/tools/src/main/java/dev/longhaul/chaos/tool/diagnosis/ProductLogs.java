@@ -43,7 +43,8 @@ public final class ProductLogs {
         LogScanner scanner = new LogScanner(limit);
         files.forEach(scanner::read);
         if (scanner.pieces.isEmpty()) {
-            throw new BadFile(files.getFirst() + ": no line of etcd, OpenBao, Vault, Consul or Patroni with a time stamp"
+            throw new BadFile(files.getFirst()
+                    + ": no line of etcd, OpenBao, Vault, Consul or Patroni with a time stamp"
                     + " was found. Pass their logs as text, JSON or CSV. Decompress any format other than gzip.");
         }
         skipped = scanner.foreign;
@@ -52,7 +53,6 @@ public final class ProductLogs {
         product = found.get(0);
         others = found.stream().skip(1).map(Product::title).toList();
         yearless = scanner.yearless;
-        unread = scanner.unread.contains(product);
         nodes = NodeLog.join(scanner.pieces.stream().filter(piece -> piece.product == product).toList());
         if (nodes.size() > MOST_NODES) {
             throw new BadFile("the logs are of over " + MOST_NODES + " nodes. Pass those of one cluster's servers.");
@@ -60,9 +60,12 @@ public final class ProductLogs {
         longest = nodes.stream().max(Comparator.comparingLong(node -> node.last - node.first)).orElseThrow();
         Clocks.align(nodes, longest);
         members = new Members(nodes, product);
+        // The earliest versions of hashicorp/raft log no term, without which a win cannot be placed.
+        unread = scanner.unread.contains(product) || "hashicorp".equals(product.rules())
+                && nodes.stream().flatMap(node -> node.all(Kind.WON)).anyMatch(win -> win.term() == 0);
     }
 
-    /** @throws BadFile if a file is unreadable or too large, if none is a known log, or if they are not of one cluster */
+    /** @throws BadFile if a file is unreadable or too large, or if they are no known logs of one cluster */
     public static ProductLogs read(List<Path> files) {
         return new ProductLogs(files, MOST_BYTES);
     }
@@ -138,7 +141,8 @@ public final class ProductLogs {
 
     /** Its end, or that of a log which continues it. */
     public long last() {
-        return nodes.stream().filter(node -> node.first <= longest.last).mapToLong(node -> node.last).max().orElseThrow();
+        return nodes.stream().filter(node -> node.first <= longest.last).mapToLong(node -> node.last).max()
+                .orElseThrow();
     }
 
     /** Whether Longhaul assumed the year of some times. */

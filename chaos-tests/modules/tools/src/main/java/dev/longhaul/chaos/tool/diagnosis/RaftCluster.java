@@ -91,6 +91,7 @@ final class RaftCluster {
         // A follower of hashicorp/raft does not log its leader. One of etcd also logs its role when it only votes.
         Kind following = etcd ? Kind.LEADER : Kind.FOLLOWER;
         return node.latest(time, following, Kind.WON, Kind.START, Kind.BREAK, Kind.LOST, Kind.TIMED_OUT, Kind.CAMPAIGN,
-                Kind.CANDIDATE).filter(event -> node.showsRoles && !event.is(following, Kind.WON, Kind.START, Kind.BREAK));
+                Kind.CANDIDATE)
+                .filter(event -> node.showsRoles && !event.is(following, Kind.WON, Kind.START, Kind.BREAK));
     }
 }

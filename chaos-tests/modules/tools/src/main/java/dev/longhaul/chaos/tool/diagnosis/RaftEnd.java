@@ -13,10 +13,12 @@ final class RaftEnd {
     /** @param won the time of the last known election. A node whose log ends before it may have left the cluster. */
     RaftEnd(RaftCluster cluster, long won) {
         this.cluster = cluster;
-        List<NodeLog> current = cluster.nodes.stream().filter(node -> node.last >= won && !Members.hasLeft(node, cluster.last)).toList();
+        List<NodeLog> current = cluster.nodes.stream()
+                .filter(node -> node.last >= won && !Members.hasLeft(node, cluster.last)).toList();
         campaigning = current.stream().filter(node -> !node.isStoppedAt(Long.MAX_VALUE))
                 .filter(node -> cluster.campaign(node, Long.MAX_VALUE).isPresent()).toList();
-        without = current.stream().filter(node -> campaigning.contains(node) || node.isStoppedAt(Long.MAX_VALUE)).toList();
+        without = current.stream().filter(node -> campaigning.contains(node) || node.isStoppedAt(Long.MAX_VALUE))
+                .toList();
     }
 
     /** @param lost whether the last known leader's own log shows that it no longer leads */
@@ -44,8 +46,9 @@ final class RaftEnd {
     /** Whether some node ran on without a timeout, long after the others had lost their leader. */
     private boolean isFollowed() {
         long since = without.stream()
-                .mapToLong(node -> node.latest(Long.MAX_VALUE, Kind.LOST, Kind.TIMED_OUT, Kind.STOPPING).map(Event::time)
-                        .orElse(node.first))
+                .mapToLong(
+                        node -> node.latest(Long.MAX_VALUE, Kind.LOST, Kind.TIMED_OUT, Kind.STOPPING).map(Event::time)
+                                .orElse(node.first))
                 .max().orElseThrow();
         long deadline = since + 2 * cluster.delays(place()).follower().longest();
         return cluster.nodes.stream().anyMatch(node -> !without.contains(node) && node.last > deadline);

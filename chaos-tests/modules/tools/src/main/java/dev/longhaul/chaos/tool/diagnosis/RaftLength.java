@@ -37,7 +37,8 @@ final class RaftLength {
      * @param since the previous election
      * @param until the next one, or the time up to which the followers' campaigns count
      */
-    RaftLength(RaftCluster cluster, Optional<Tenure> tenure, Finding finding, Optional<Place> win, Place near, long since,
+    RaftLength(RaftCluster cluster, Optional<Tenure> tenure, Finding finding, Optional<Place> win, Place near,
+            long since,
             long until) {
         this.cluster = cluster;
         this.finding = finding;
@@ -53,7 +54,8 @@ final class RaftLength {
             case PLANNED, DISK_ERROR, FOLLOWER -> Bounds.between(0, loss.time() - tenure
                     .last(Kind.STOPPING, Kind.TRANSFER, Kind.WRITE_FAILED)
                     .filter(order -> loss.time() - order.time() < RaftPeriods.TRANSFER).orElse(loss).time());
-            case PAUSE -> finding.gap().shortest() == finding.gap().longest() ? withHeartbeat(finding.gap()) : Bounds.NONE;
+            case PAUSE ->
+                finding.gap().shortest() == finding.gap().longest() ? withHeartbeat(finding.gap()) : Bounds.NONE;
             case NETWORK, QUORUM -> delays.leader();
             default -> loss.is(Kind.QUORUM_LOST) ? Bounds.atLeast(delays.leader().shortest()) : Bounds.NONE;
         }));
@@ -75,7 +77,8 @@ final class RaftLength {
         Event decisive = timeouts.get(Math.clamp(cluster.blocking(until), 1, timeouts.size()) - 1);
         // Followers also give up their leader when it hands over. They keep one that hears nothing until it steps down.
         long deaf = tenure.isPresent() && finding.cause() != Cause.UNKNOWN ? 0 : delays.leader().longest();
-        Bounds delay = Bounds.between(hasTimedOut() ? delays.follower().shortest() : 0, delays.follower().longest() + deaf);
+        Bounds delay = Bounds.between(hasTimedOut() ? delays.follower().shortest() : 0,
+                delays.follower().longest() + deaf);
         boolean ordered = finding.cause() == Cause.PLANNED || finding.cause() == Cause.FOLLOWER;
         return ordered ? Optional.empty() : Optional.of(new Sign(decisive, delay));
     }
@@ -114,7 +117,10 @@ final class RaftLength {
         if (!won.is(Kind.WON)) {
             shortest = Math.min(shortest, Math.min(least, delays.follower().shortest()));
         }
-        long[] earliest = signs.stream().filter(sign -> sign.delay.isBounded()).mapToLong(Sign::earliest).sorted().toArray();
-        return earliest.length == 0 ? Bounds.atLeast(shortest) : Bounds.between(shortest, won.time() + won.error() - earliest[0]);
+        long[] earliest = signs.stream().filter(sign -> sign.delay.isBounded()).mapToLong(Sign::earliest).sorted()
+                .toArray();
+        return earliest.length == 0
+                ? Bounds.atLeast(shortest)
+                : Bounds.between(shortest, won.time() + won.error() - earliest[0]);
     }
 }

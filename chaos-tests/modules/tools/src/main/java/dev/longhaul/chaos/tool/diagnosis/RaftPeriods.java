@@ -161,7 +161,7 @@ final class RaftPeriods {
                 ? Set.of(previous.event().peer())
                 : lostLeaders(oldTerm, term);
         String lastNamed = win.before(CAMPAIGN).takeWhile(event -> !event.is(Kind.WON) && event.time() > previousWin())
-.filter(RaftPeriods::namesLeader).map(Event::peer).findFirst().orElse("");
+                .filter(RaftPeriods::namesLeader).map(Event::peer).findFirst().orElse("");
         String name = named.size() == 1 ? named.iterator().next() : lastNamed;
         // hashicorp/raft's followers do not log a new term, so a node without a log may have led in a skipped one.
         boolean certain = term == oldTerm + 1 || cluster.places(term, term, Kind.LEADER).findAny().isPresent()
@@ -187,8 +187,10 @@ final class RaftPeriods {
         // Without a known end, other nodes' timeouts may belong to another period.
         long since = end == End.ONGOING ? previousWin() : Long.MAX_VALUE;
         RaftLength length = new RaftLength(cluster, tenure, finding, Optional.empty(), near, since, cluster.last);
-        String name = tenure.isPresent() ? "" : near.node().latest(cluster.last, Kind.LOST, Kind.TIMED_OUT)
-                .map(Event::peer).orElse("");
+        String name = tenure.isPresent()
+                ? ""
+                : near.node().latest(cluster.last, Kind.LOST, Kind.TIMED_OUT)
+                        .map(Event::peer).orElse("");
         String oldLeader = tenure.or(this::previousTenure).map(own -> own.node().name).orElse(name);
         return new Period(length.start(), length.length(end.outcome()), end, oldLeader,
                 cluster.members.missing(name, length.start(), end, finding), finding);
@@ -246,12 +248,14 @@ final class RaftPeriods {
         }
         Place end = tenure.ending().orElseThrow();
         Finding finding = steppedDown(new Handover(end, oldTerm, win));
-        boolean transferred = tenure.last(Kind.TRANSFER).filter(order -> end.time() - order.time() <= TRANSFER).isPresent();
+        boolean transferred = tenure.last(Kind.TRANSFER).filter(order -> end.time() - order.time() <= TRANSFER)
+                .isPresent();
         if (!stopped && !transferred || finding.cause() == Cause.QUORUM) {
             return finding;
         }
         // A leader that was already in trouble may have been stopped for that reason.
-        return Finding.of(tenure.endsWith(Kind.FOLLOWER) && !finding.cause().isDisturbance() ? Cause.PLANNED : Cause.UNKNOWN);
+        return Finding
+                .of(tenure.endsWith(Kind.FOLLOWER) && !finding.cause().isDisturbance() ? Cause.PLANNED : Cause.UNKNOWN);
     }
 
     private Finding steppedDown(Handover handover) {

@@ -20,7 +20,8 @@ final class Wrappers {
     private static final Pattern MESSAGE = Pattern.compile("(?i)@?(message|msg|line|log|content|_raw|textPayload)");
     private static final Pattern HOST = Pattern.compile("(?i)(.*[@._])?(host|pod|instance|logStream)([._]?name)?");
     /** A comma before three digits may be Python's decimal mark. */
-    private static final Pattern ROW = Pattern.compile("\"?\\d{4}-\\d\\d-\\d\\d[T ][\\d:.]{8,18}(Z|[+-][\\d:]{4,5})?\"?,(?!\\d{3}\\b)");
+    private static final Pattern ROW = Pattern
+            .compile("\"?\\d{4}-\\d\\d-\\d\\d[T ][\\d:.]{8,18}(Z|[+-][\\d:]{4,5})?\"?,(?!\\d{3}\\b)");
 
     /** Empty unless the file began with a header of CSV. */
     private List<String> columns = List.of();

@@ -17,7 +17,7 @@ import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 
 /**
- * The logs of a real run of {@code SeededSchedule} with seed 1, from initialization on, and the truth about its periods.
+ * The logs of a real run of {@code SeededSchedule} with seed 1, from initialization on, and its true periods.
  * Those named "-text" are of five nodes, in the product's text format. To renew one, copy the files from a directory
  * that {@code LogDiagnosisAcceptance} has written. The others are of three nodes and single faults, and are rendered in
  * the formats of older versions.

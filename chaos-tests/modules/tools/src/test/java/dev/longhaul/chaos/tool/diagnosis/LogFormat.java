@@ -65,8 +65,10 @@ public enum LogFormat {
                     .put("@module", line.module()).put("@timestamp", time.toString()).setAll(line.fields()).toString();
             case HASHICORP_1_0 -> stamp("uuuu/MM/dd HH:mm:ss [", time) + level + "] " + early(line);
             case PATRONI_TEXT -> stamp("uuuu-MM-dd HH:mm:ss,SSS ", time) + level + ": " + line.message();
-            case PATRONI_JSON, PATRONI_JSON_RENAMED -> json.put(this == PATRONI_JSON ? "asctime" : "@timestamp", stamp("uuuu-MM-dd HH:mm:ss,SSS", time)).put("levelname", level)
-                    .put("message", line.message()).toString();
+            case PATRONI_JSON, PATRONI_JSON_RENAMED ->
+                json.put(this == PATRONI_JSON ? "asctime" : "@timestamp", stamp("uuuu-MM-dd HH:mm:ss,SSS", time))
+                        .put("levelname", level)
+                        .put("message", line.message()).toString();
         };
     }
 

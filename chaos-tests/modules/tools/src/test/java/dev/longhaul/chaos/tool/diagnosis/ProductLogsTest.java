@@ -195,7 +195,8 @@ class ProductLogsTest {
                 at.formatted("5:02") + "raft: a1 stepped down to follower since quorum is not active")));
         for (String name : List.of("b", "c")) {
             files.add(file(name, at.formatted("5:00") + "pkg/osutil: received terminated signal, shutting down"));
-            files.add(file("old-" + name, at.formatted("1:00") + "etcdserver: the member has been permanently removed"));
+            files.add(
+                    file("old-" + name, at.formatted("1:00") + "etcdserver: the member has been permanently removed"));
         }
 
         assertThat(Fixture.diagnose("etcd", files).getLast().finding().down())

@@ -127,7 +127,8 @@ class SeededLogsTest {
 
             // The followers of hashicorp/raft do not log a new leader.
             List<Truth> seen = IntStream.range(0, all.size())
-                    .filter(at -> system.matches("etcd|patroni") || !winners.get(at).equals(name)).mapToObj(all::get).toList();
+                    .filter(at -> system.matches("etcd|patroni") || !winners.get(at).equals(name)).mapToObj(all::get)
+                    .toList();
             explained += Truth.check(system, seen, elections);
             assertThat(periods).hasSizeLessThanOrEqualTo(all.size());
             for (int at = 0; at < seen.size(); at++) {

@@ -30,7 +30,8 @@ public final class SeededRun {
 
     public SeededRun(Path run) throws IOException {
         this.run = run;
-        incidents = lines("steps.ndjson").stream().filter(step -> step.get("step").asText().startsWith(MARKER)).toList();
+        incidents = lines("steps.ndjson").stream().filter(step -> step.get("step").asText().startsWith(MARKER))
+                .toList();
         faults = lines("faults.ndjson").stream().filter(fault -> !fault.path("provisional").asBoolean()).toList();
         events = lines("events.ndjson");
         JsonNode won = events.stream().filter(SeededRun::isWin).findFirst().orElseThrow();
@@ -97,8 +98,11 @@ public final class SeededRun {
             boolean hit = hits.getFirst().get("nodes").valueStream().anyMatch(node -> node.asInt() == leader);
             kind = hit ? "partition" : "follower";
         }
-        long length = won == 0 ? 0 : hits.stream()
-                .mapToLong(fault -> fault.get("heal_begun").asLong() - fault.get("in_effect").asLong()).reduce(0, Math::max);
+        long length = won == 0
+                ? 0
+                : hits.stream()
+                        .mapToLong(fault -> fault.get("heal_begun").asLong() - fault.get("in_effect").asLong())
+                        .reduce(0, Math::max);
         long effect = hits.stream().mapToLong(SeededRun::time).reduce(began, Math::max);
         return new Truth(term, "n" + leader, kind, first, length / Event.MILLI, (epoch + effect) / Event.MILLI, won);
     }
@@ -135,7 +139,9 @@ public final class SeededRun {
 
     static Optional<Long> stamp(String line) {
         Matcher stamp = Message.STAMP.matcher(line);
-        boolean stamped = line.startsWith("{") ? stamp.find(Math.max(0, line.indexOf("\"@timestamp\""))) : stamp.lookingAt();
+        boolean stamped = line.startsWith("{")
+                ? stamp.find(Math.max(0, line.indexOf("\"@timestamp\"")))
+                : stamp.lookingAt();
         return stamped ? LogStamp.of(stamp.group()).map(LogStamp::nanos) : Optional.empty();
     }
 }

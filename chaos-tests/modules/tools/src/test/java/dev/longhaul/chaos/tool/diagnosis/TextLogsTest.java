@@ -55,7 +55,8 @@ class TextLogsTest {
     private static long checkCauses(Fixture fixture, List<Period> periods) {
         List<Truth> truths = fixture.truth();
         for (Period period : periods) {
-            List<Truth> begun = truths.stream().filter(one -> one.began() <= period.time() / Event.MILLI + 500).toList();
+            List<Truth> begun = truths.stream().filter(one -> one.began() <= period.time() / Event.MILLI + 500)
+                    .toList();
             Truth truth = begun.stream().filter(one -> one.term() > 0 && one.term() == period.end().term()).findFirst()
                     .orElse(begun.getLast());
             truth.checkCause(fixture.system(), period);
@@ -81,7 +82,8 @@ class TextLogsTest {
     @CsvSource({"etcd-text, 5, 0", "openbao-text, 12, 5", "patroni-text, 1, 1"})
     void levelWarnShowsLossesButNoCount(String system, int found, int explained) throws IOException {
         Fixture fixture = new Fixture(system);
-        ProductLogs logs = ProductLogs.read(filter(fixture, line -> !line.matches("\\S+(\tinfo\t| \\[INFO]| \\S+ INFO: ).*")));
+        ProductLogs logs = ProductLogs
+                .read(filter(fixture, line -> !line.matches("\\S+(\tinfo\t| \\[INFO]| \\S+ INFO: ).*")));
         History history = logs.history(Fixture.timers(system));
 
         assertThat(checkCauses(fixture, history.periods())).isEqualTo(explained);
@@ -116,7 +118,8 @@ class TextLogsTest {
             // PostgreSQL accepts writes only some time after the promotion.
             History before = until(fixture, truth.won() - (system.startsWith("patroni") ? 2000 : 100));
             History after = until(fixture, Math.min(truth.won() + 2000, truths.get(at + 1).won() > 0
-                    ? truths.get(at + 1).won() - 2500 : Long.MAX_VALUE));
+                    ? truths.get(at + 1).won() - 2500
+                    : Long.MAX_VALUE));
 
             checkCauses(fixture, before.periods());
             checkCauses(fixture, after.periods());
@@ -144,8 +147,10 @@ class TextLogsTest {
         List<Path> files = new ArrayList<>();
         for (Path file : fixture.files()) {
             String host = "n" + files.size();
-            List<String> lines = new ArrayList<>(wrapper == Wrapper.CSV ? List.of("@timestamp,host,@message") : List.of());
-            Fixture.text(file).forEach(line -> SeededRun.stamp(line).ifPresent(time -> lines.add(wrapper.wrap(host, time, line))));
+            List<String> lines = new ArrayList<>(
+                    wrapper == Wrapper.CSV ? List.of("@timestamp,host,@message") : List.of());
+            Fixture.text(file).forEach(
+                    line -> SeededRun.stamp(line).ifPresent(time -> lines.add(wrapper.wrap(host, time, line))));
             files.add(Files.write(directory.resolve(host + ".export"), lines));
         }
 

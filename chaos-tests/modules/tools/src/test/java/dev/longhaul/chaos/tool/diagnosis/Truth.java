@@ -31,7 +31,7 @@ public record Truth(long term, String oldLeader, String incident, boolean first,
 
     /** The one right cause. Patroni reaches the other nodes only through its DCS. */
     public Cause cause(String system) {
-        // A leader with a full disk can win again. Without pre-vote, a node that is still campaigning deposes the winner.
+        // A leader with a full disk can win again. Without pre-vote, a campaigning node deposes the first winner.
         return switch (first || "disk_full".equals(incident) ? incident : "follower") {
             case "kill" -> Cause.RESTART;
             case "pause" -> Cause.PAUSE;
@@ -60,7 +60,8 @@ public record Truth(long term, String oldLeader, String incident, boolean first,
 
     void check(String system, Period period) {
         String what = this + " as " + period;
-        assertThat(period.end().outcome()).as(what).isEqualTo(term == 0 ? Period.Outcome.ONGOING : Period.Outcome.ELECTED);
+        assertThat(period.end().outcome()).as(what)
+                .isEqualTo(term == 0 ? Period.Outcome.ONGOING : Period.Outcome.ELECTED);
         assertThat(period.end().term()).as(what).isEqualTo(system.startsWith("patroni") ? 0 : term);
         checkCause(system, period);
         if (won > 0) {
