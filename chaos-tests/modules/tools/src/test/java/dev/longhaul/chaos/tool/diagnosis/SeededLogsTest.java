@@ -137,7 +137,8 @@ class SeededLogsTest {
                 }
             }
         }
-        assertThat(explained).isGreaterThan(fixture.truth().size() / 3);
+        // Without pre-vote, Consul skips terms, in which the missing node may have led.
+        assertThat(explained).isGreaterThan(fixture.truth().size() / ("consul".equals(system) ? 5 : 3));
     }
 
     private static String lastWinner(Fixture fixture) {
