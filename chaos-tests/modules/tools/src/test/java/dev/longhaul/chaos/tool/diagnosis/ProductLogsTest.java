@@ -40,19 +40,19 @@ class ProductLogsTest {
     }
 
     private static List<Cause> causes(String system, Path... files) {
-        return Fixture.diagnose(system, List.of(files)).stream().map(Election::cause).toList();
+        return Fixture.diagnose(system, List.of(files)).stream().map(Period::cause).toList();
     }
 
     /** Real processes whose leader was paused, killed and stopped. Then both followers were paused. */
     @Test
     void oldVersionsOfEtcdAreRead() {
         assertThat(causes("etcd", new Fixture("etcd-3.4").files().toArray(Path[]::new))).containsExactly(Cause.PAUSE,
-                Cause.RESTART, Cause.PLANNED, Cause.UNKNOWN);
+                Cause.RESTART, Cause.PLANNED, Cause.QUORUM);
     }
 
     @Test
     void aTermThatEtcd31GivesAWrongLeaderIsNoElection() {
-        assertThat(Fixture.diagnose("etcd", new Fixture("etcd-3.1").files())).extracting(Election::term)
+        assertThat(Fixture.diagnose("etcd", new Fixture("etcd-3.1").files())).extracting(period -> period.end().term())
                 .containsExactly(3L, 5L, 6L, 7L, 9L);
     }
 
@@ -142,7 +142,7 @@ class ProductLogsTest {
             "2026-05-01 10:00:01.000000 I | raft: a1 became leader at term 99999999999999999999",
             "{\"ts\":\"2026-05-01T10:00:01Z\",\"msg\":\"b2 became leader at term 9"})
     void keyNamesAndDamagedLinesAreNoEvents(String line) throws IOException {
-        assertThat(Fixture.diagnose("etcd", List.of(file("a", WON, line)))).extracting(Election::term)
+        assertThat(Fixture.diagnose("etcd", List.of(file("a", WON, line)))).extracting(period -> period.end().term())
                 .containsExactly(7L);
     }
 
@@ -158,18 +158,64 @@ class ProductLogsTest {
         assertThat(logs.isYearless()).isTrue();
     }
 
-    @Test
-    void aLostQuorumIsNoNetworkFaultIfThePeersExited() throws IOException {
-        String[] lines = Stream.of("00.000Z [INFO]  storage.raft: election won: term=5 tally=2",
-                "20.000Z [ERROR] storage.raft: failed to heartbeat to: peer=b:8201 error=\"connection refused\"",
+    /** The followers' logs are quiet, because the silence was shorter than their timeout. */
+    @ParameterizedTest
+    @CsvSource({"i/o timeout, 3, NETWORK", "connection refused, 3, UNKNOWN", "i/o timeout, 2, UNKNOWN"})
+    void aShortSilenceIsTheNetworkOnlyIfAllNodesWereUp(String error, int logs, Cause cause) throws IOException {
+        Path leader = file("a", Stream.of("00.000Z [INFO]  storage.raft: election won: term=5 tally=2",
+                "20.000Z [ERROR] storage.raft: failed to heartbeat to: peer=b:8201 error=\"" + error + "\"",
+                "20.800Z [WARN]  storage.raft: failed to contact: server-id=c time=1.001s",
                 "20.900Z [WARN]  storage.raft: failed to contact: server-id=b time=1.001s",
                 "20.900Z [WARN]  storage.raft: failed to contact quorum of nodes, stepping down",
-                "40.000Z [INFO]  storage.raft: election won: term=6 tally=2").map(line -> "2026-05-01T10:00:" + line)
-                .toArray(String[]::new);
-        assertThat(causes("vault", file("a", lines))).endsWith(Cause.UNKNOWN);
+                "24.000Z [INFO]  storage.raft: election won: term=6 tally=2").map(line -> "2026-05-01T10:00:" + line)
+                .toArray(String[]::new));
+        String quiet = "2026-05-01T10:00:00.000Z [INFO]  core: vault is unsealed";
+        Path[] files = {leader, file("b", quiet), file("c", quiet)};
 
-        lines[1] = "";
-        assertThat(causes("vault", file("a", lines))).endsWith(Cause.NETWORK);
+        assertThat(causes("vault", Arrays.copyOf(files, logs))).endsWith(cause);
+    }
+
+    @Test
+    void aPromotionAtTheStartOfALogEndsTheOtherNodesPeriod() throws IOException {
+        Path old = file("a", "2026-05-01 10:00:00,000 INFO: no action. I am (a), the leader with the lock",
+                "2026-05-01 10:00:17,000 WARNING: Request failed to c: POST http://c:8008/patroni (timed out)",
+                "2026-05-01 10:00:18,000 INFO: demoting self because DCS is not accessible and I was a leader");
+        Path next = file("b", "2026-05-01 10:00:30,000 INFO: promoted self to leader by acquiring session lock");
+
+        assertThat(Fixture.diagnose("patroni", List.of(old, next))).singleElement().satisfies(period -> {
+            assertThat(period.cause()).isEqualTo(Cause.ISOLATED);
+            assertThat(period.length().shortest()).isEqualTo(12 * Event.SECOND);
+        });
+    }
+
+    @Test
+    void removedMembersAreNoPartOfALostQuorum() throws IOException {
+        String at = "2026-05-01 10:0%s.000000 I | ";
+        List<Path> files = new ArrayList<>(List.of(file("a", at.formatted("0:00") + "raft: a1 became leader at term 7",
+                at.formatted("5:02") + "raft: a1 stepped down to follower since quorum is not active")));
+        for (String name : List.of("b", "c")) {
+            files.add(file(name, at.formatted("5:00") + "pkg/osutil: received terminated signal, shutting down"));
+            files.add(
+                    file("old-" + name, at.formatted("1:00") + "etcdserver: the member has been permanently removed"));
+        }
+
+        assertThat(Fixture.diagnose("etcd", files).getLast().finding().down())
+                .containsExactly(directory.resolve("b").toString(), directory.resolve("c").toString());
+    }
+
+    @Test
+    void systemdsStopCountsInAnyTimeZone() throws IOException {
+        String prefix = "2026-05-01T10:00:%s+0200 %s ";
+        String line = prefix + "patroni[9]: 2026-05-01 10:00:%1$s,000 INFO: %s";
+        Path journal = file("a", line.formatted("00", "a", "no action. I am (a), the leader with the lock"),
+                prefix.formatted("04", "a") + "systemd[1]: Stopping patroni.service - Runners to orchestrate",
+                line.formatted("01", "b", "no action. I am (b), a secondary, and following a leader (a)"),
+                line.formatted("07", "b", "promoted self to leader by acquiring session lock"));
+
+        assertThat(Fixture.diagnose("patroni", List.of(journal))).singleElement().satisfies(period -> {
+            assertThat(period.cause()).isEqualTo(Cause.PLANNED);
+            assertThat(period.length()).isEqualTo(new Bounds(3 * Event.SECOND, 3 * Event.SECOND));
+        });
     }
 
     /** From a partition on a saturated host. */
