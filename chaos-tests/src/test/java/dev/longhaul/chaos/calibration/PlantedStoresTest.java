@@ -225,7 +225,7 @@ class PlantedStoresTest {
                 61 * SECOND);
         assertEveryOutputSays("Latency stayed degraded for 5");
         assertThat(console).contains("Degraded latency <= 30 s missed").doesNotContain("had moved");
-        assertThat(folder.resolve("decision.html")).content().contains("What keeps requests slow");
+        assertThat(folder.resolve("report.html")).content().contains("What keeps requests slow");
         assertThat(analysis.exitCode()).isEqualTo(3);
     }
 

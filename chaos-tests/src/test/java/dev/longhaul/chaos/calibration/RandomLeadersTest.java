@@ -68,9 +68,11 @@ class RandomLeadersTest {
     @Test
     void pagesTellAHarmlessLeaseFromSplitBrain() throws IOException {
         run(new LeaderProgram(Way.DESCRIPTOR, 3 * SECOND, 0, 0, false), 1);
-        assertThat(file("decision.html")).contains("Harmless role overlap").doesNotContain("The old leader served");
+        assertThat(file("report.html")).contains("Harmless role overlap").doesNotContain("The old leader served");
+        assertThat(file("decision.html")).doesNotContain("Split-brain:");
         run(new LeaderProgram(Way.DESCRIPTOR, 0, LeaderProgram.UNTIL_HEAL, 0, false), 1);
-        assertThat(file("decision.html")).contains("Until the heal (over", "The old leader served");
+        assertThat(file("report.html")).contains("Until the heal (over", "The old leader served");
+        assertThat(file("decision.html")).contains("an old leader served beside its successor for over");
     }
 
     @Test
@@ -81,7 +83,7 @@ class RandomLeadersTest {
                 .filter(probe -> probe.result() == Probe.Result.OK && !probe.kind().staysWithOldLeader()).toList()));
         FigureValue figure = analysis.evaluation().assessments().get(0).figures().get(Figures.SPLIT_BRAIN);
         assertThat(figure.measured()).isFalse();
-        assertThat(file("decision.html")).contains("Not tested").doesNotContain(">Nothing<");
+        assertThat(file("report.html")).contains("Not tested").doesNotContain(">Nothing<");
     }
 
     private String file(String name) throws IOException {

@@ -41,7 +41,6 @@ import java.util.OptionalInt;
 import java.util.TreeMap;
 import java.util.function.Consumer;
 import java.util.stream.IntStream;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -127,11 +126,10 @@ class RequiredFaultsTest {
                 .mapToLong(one -> one.phases().end() - one.phases().healed()).sum() / SECOND;
     }
 
-    private void assertPagesSay(Analysis analysis, String... texts) throws IOException {
+    private void assertReportSays(Analysis analysis, String... texts) throws IOException {
         Report.write(analysis, folder);
         Schemas.check("metrics", folder.resolve("metrics.json"));
-        Stream.of("report.html", "decision.html")
-                .forEach(page -> assertThat(folder.resolve(page)).content().contains(texts));
+        assertThat(folder.resolve("report.html")).content().contains(texts);
     }
 
     @Test
@@ -144,7 +142,7 @@ class RequiredFaultsTest {
         assertThat(watched(analysis, "KILL-1")).as("a server").isBetween(10L, 15L);
         assertThat(analysis.run().faults().get(2).nodes()).as("neither the old leader nor the new one")
                 .containsExactly(5);
-        assertPagesSay(analysis, "had all 12 faults", "These share a role: s0, s1 and s2; s3, s4 and s5.");
+        assertReportSays(analysis, "had all 12 faults", "These share a role: s0, s1 and s2; s3, s4 and s5.");
         assertThat(folder.resolve("report.html")).content().contains("same role");
     }
 
@@ -178,12 +176,12 @@ class RequiredFaultsTest {
 
         Analysis narrowed = unenforced(descriptor(failovers, roles));
         assertThat(status(narrowed)).isEqualTo(Status.UNKNOWN);
-        assertPagesSay(narrowed, "had 4 of the 10 faults", "kill and partition of a follower");
+        assertReportSays(narrowed, "had 4 of the 10 faults", "kill and partition of a follower");
 
         Analysis older = unenforced(descriptor(failovers, List.of()));
         assertThat(status(older)).isEqualTo(Status.PROVISIONAL);
         assertThat(narrowed.exitCode()).isEqualTo(older.exitCode()).isZero();
-        assertPagesSay(older, "had 4 of the 10 faults", "keeps its verdict");
+        assertReportSays(older, "had 4 of the 10 faults", "keeps its verdict");
 
         assertThat(descriptor(failovers, List.of()).exitCode()).as("an enforced RTO needs each site").isEqualTo(2);
 
@@ -195,7 +193,7 @@ class RequiredFaultsTest {
         Analysis covered = descriptor(whole, roles);
         assertThat(status(covered)).isEqualTo(Status.PROVISIONAL);
         assertThat(covered.cells().get(0).timeToLeader()).isEqualTo(narrowed.cells().get(0).timeToLeader());
-        assertPagesSay(covered, "had all 10 faults", "No trial cut the link us-east-1–eu-west-1 and the link");
+        assertReportSays(covered, "had all 10 faults", "No trial cut the link us-east-1–eu-west-1 and the link");
     }
 
     @ParameterizedTest
@@ -216,8 +214,8 @@ class RequiredFaultsTest {
                 forwards ? List.of(List.of(), List.of()) : List.of(List.of("eu-west-1"), List.of("ap-northeast-1")));
         assertThat(cuts).allMatch(cut -> cut.writes().longest() < 7 * SECOND == forwards);
         assertThat(status(analysis)).isEqualTo(forwards ? Status.PROVISIONAL : Status.MISSES_OBJECTIVE);
-        assertPagesSay(analysis, "had all 12 faults",
-                forwards ? "Clients must try every node" : "could not write until the heal");
+        assertReportSays(analysis, "had all 12 faults",
+                forwards ? "Clients must try every endpoint" : "could not write until the heal");
         assertThat(
                 Files.readString(folder.resolve("decision.html")).contains("after the partition of the link us-east"))
                 .isEqualTo(!forwards);
@@ -266,7 +264,7 @@ class RequiredFaultsTest {
 
         assertThat(status(analysis)).isEqualTo(Status.FAIL);
         assertThat(analysis.exitCode()).isEqualTo(3);
-        assertPagesSay(analysis, "point of failure: node 2");
+        assertReportSays(analysis, "point of failure: node 2");
     }
 
     private static Analysis unenforced(Analysis enforced) {

@@ -30,8 +30,8 @@ import org.junit.jupiter.params.provider.ValueSource;
 class PublishedExampleTest {
     private static final Path EXAMPLE = Path.of("example/openbao");
     private static final Pattern CLAIM = Pattern.compile("<title>Longhaul[^<]*|data-figure=\"[^<]*");
-    private static final List<String> COLUMNS = List.of("Write downtime", "Tolerance", "Write latency", "Lost writes",
-            "Verdict");
+    private static final List<String> COLUMNS = List.of("Worst outage", "Typical downtime", "Lost writes",
+            "Tested load", "Write latency", "Verdict");
 
     @Test
     void theReadmeHasTheFiguresOfTheDecisionPage() throws IOException {

@@ -40,7 +40,7 @@ class FirstToyTest {
         String report = report(finished);
         says(report, "# Longhaul: No tested setting works in us-eu-ap");
         says(report, "leader was elected in 0 of 1 trial (inbound partition)");
-        says(report, "| Until the heal (over ");
+        says(report, " (until the heal) |");
     }
 
     @Test

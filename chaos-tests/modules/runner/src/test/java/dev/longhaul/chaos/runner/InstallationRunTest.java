@@ -21,7 +21,6 @@ import dev.longhaul.chaos.product.descriptor.SystemFailure;
 import dev.longhaul.chaos.product.descriptor.UserCache;
 import dev.longhaul.chaos.random.Streams;
 import dev.longhaul.chaos.runner.Experiment.Finished;
-import dev.longhaul.results.verdict.ExitCode;
 import dev.longhaul.chaos.workload.Workload;
 import dev.longhaul.results.figure.FigureSet;
 import dev.longhaul.results.figure.run.RegionWait;
@@ -33,6 +32,7 @@ import dev.longhaul.results.record.Run;
 import dev.longhaul.results.record.RunReader;
 import dev.longhaul.results.record.TrialKind;
 import dev.longhaul.results.record.TrialRecord;
+import dev.longhaul.results.verdict.ExitCode;
 import java.io.BufferedReader;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -123,8 +123,8 @@ class InstallationRunTest {
         assertEquals(0, figures.clients().contradictions());
         assertTrue(figures.clients().lost().examined() > 0);
         String page = Files.readString(finished.directory().resolve("decision.html"));
-        assertTrue(page.contains("existing cluster") && page.contains("added no latency"),
-                "it says what the run was made on");
+        assertTrue(page.contains("existing cluster"), "it says what the run was made on");
+        assertTrue(Files.readString(finished.directory().resolve("report.html")).contains("added no latency"));
         assertFalse(page.matches("(?s).*RTT.\\d.*"), "nothing is known of distances");
         assertFalse(Files.exists(folder.resolve("n0")), "it is left as it was");
     }

@@ -7,7 +7,6 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.longhaul.chaos.input.RunProperties;
-import dev.longhaul.results.verdict.ExitCode;
 import dev.longhaul.results.measure.Analysis;
 import dev.longhaul.results.page.Report;
 import dev.longhaul.results.record.HistoryLine;
@@ -21,6 +20,7 @@ import dev.longhaul.results.record.TrialKind;
 import dev.longhaul.results.record.TrialRecord;
 import dev.longhaul.results.record.store.RunDirectories;
 import dev.longhaul.results.record.store.RunWriter;
+import dev.longhaul.results.verdict.ExitCode;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.OutputStream;
@@ -86,8 +86,8 @@ public class MergeTest {
         Path shard = run("shard=1/2", "systems=longhaul-paxos", "timeouts=default");
         Run merged = merge(shard, run("shard=2/2", "systems=longhaul-paxos", "timeouts=default"));
 
-        assertThat(shard.resolve("decision.html")).content().doesNotContain("To add trials");
-        assertThat(merged.directory().resolve("decision.html")).content().contains("To add trials", "merge that run");
+        assertThat(shard.resolve("report.html")).content().doesNotContain("To add trials");
+        assertThat(merged.directory().resolve("report.html")).content().contains("To add trials", "merge that run");
     }
 
     @Test

@@ -73,7 +73,8 @@ class RunOutputTest {
                         "suites", "Safety", "faults", "pause"));
         Finished run = new Experiment(chosen.run(1), new PrintStream(bytes)).run(runs);
 
-        assertThat(Summary.of(run.analysis())).contains("Fault schedules").doesNotContain("Verdict");
+        assertThat(Summary.of(run.analysis())).contains("Fault schedules", "Worst")
+                .doesNotContain("Fragile", "Time to leader");
     }
 
     @Test

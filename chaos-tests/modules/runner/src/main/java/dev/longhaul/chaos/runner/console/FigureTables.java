@@ -22,8 +22,7 @@ import dev.longhaul.results.record.Cell;
 import dev.longhaul.results.record.DisturbanceKind;
 import dev.longhaul.results.record.EarlierVariant;
 import dev.longhaul.results.record.TrialKind;
-import dev.longhaul.results.verdict.Criterion;
-import dev.longhaul.results.verdict.CriterionResult;
+import dev.longhaul.results.verdict.CriterionResult.Silence;
 import dev.longhaul.results.verdict.Status;
 import java.nio.charset.Charset;
 import java.util.ArrayList;
@@ -62,7 +61,10 @@ final class FigureTables {
             return "";
         }
         String table = encodable(summary.terminal().replace('–', '-'));
-        String legend = SummaryTable.legend(facts, summary) + (table.contains("*") ? " * Simulated or computed." : "")
+        boolean computed = all.stream().flatMap(row -> tolerated(row).stream())
+                .anyMatch(silence -> silence.source().equals(Silence.COMPUTED));
+        String notMeasured = computed ? " * Simulated, or computed from the timers." : " * Simulated.";
+        String legend = SummaryTable.legend(facts, summary) + (table.contains("*") ? notMeasured : "")
                 + (table.contains("^") ? " ^ Until the heal." : "");
         return table + Stream.concat(definitions(), Stream.of(legend.strip())).filter(note -> !note.isEmpty())
                 .map(note -> TerminalText.paragraph(note) + System.lineSeparator()).collect(Collectors.joining());
@@ -81,11 +83,8 @@ final class FigureTables {
                 Stream.of(simulatedRates ? Words.SIMULATED_RATES : ""));
     }
 
-    /** Returns whether the summary has the silence that a configuration tolerates. */
-    private boolean hasTolerance(FigureSet row) {
-        return brief() && row.get(Figures.SPURIOUS_ELECTIONS).measured()
-                && facts.evaluation(row.result()).result(Criterion.SPURIOUS_ELECTIONS)
-                        .flatMap(CriterionResult::tolerated).filter(silence -> silence.nanos() > 0).isPresent();
+    private Optional<Silence> tolerated(FigureSet row) {
+        return SummaryTable.toleratedSilence(facts, row);
     }
 
     /** One table for each Compose project. The other tables leave these out. */
@@ -147,7 +146,7 @@ final class FigureTables {
 
     /** The tolerances, the forecasts, and what they mean for the recommendation. */
     String tolerance() {
-        boolean inMainTable = all.stream().anyMatch(this::hasTolerance) && all.stream()
+        boolean inMainTable = brief() && all.stream().anyMatch(row -> tolerated(row).isPresent()) && all.stream()
                 .flatMap(row -> row.tolerances().reported().stream())
                 .allMatch(one -> one.kind() == DisturbanceKind.SILENCE)
                 && all.stream().allMatch(row -> row.forecast().isEmpty());

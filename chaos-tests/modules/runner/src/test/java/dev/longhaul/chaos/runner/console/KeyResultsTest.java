@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import dev.longhaul.results.verdict.ExitCode;
 import dev.longhaul.chaos.input.RunProperties;
 import dev.longhaul.chaos.runner.Experiment;
 import dev.longhaul.results.measure.Analysis;
@@ -16,6 +15,7 @@ import dev.longhaul.results.record.Run;
 import dev.longhaul.results.record.RunReader;
 import dev.longhaul.results.record.TrialKind;
 import dev.longhaul.results.record.TrialRecord;
+import dev.longhaul.results.verdict.ExitCode;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.io.PrintStream;
@@ -141,7 +141,7 @@ class KeyResultsTest {
     @Test
     void writesThatStopForOneRegionReplaceTheMedian() throws IOException {
         report(any -> true, 0);
-        assertThat(console).containsPattern("150-300 +writes stop ")
+        assertThat(console).containsPattern("150-300 ms +Writes stop ")
                 .containsOnlyOnce("writes stop while us-east-1 is down");
         assertThat(chart("time-to-leader")).containsOnlyOnce("writes stop while us-east-1 is down");
         assertThat(metrics("us-eu-ap", 150_000_000).at("/figures/time-to-leader/stalledLeaderRegions"))
@@ -171,6 +171,6 @@ class KeyResultsTest {
         assertThat(console).doesNotContain("Time to leader:", "write latency was not measured")
                 .containsPattern("800-1200 .* from 0.[678]\\d? s\\* .*Provisional pass");
         assertThat(Summary.ending(analysis, folder.resolve(PageFiles.REPORT), true)).contains("Time to leader: median",
-                "Read downtime", "Elections start at", "Probes measure downtime");
+                "Median read downtime", "Elections start at", "Probes measure downtime");
     }
 }

@@ -156,8 +156,9 @@ class GrowingComparisonTest {
         }
         assertThat(text(merged.resolve("decision.html")))
                 .contains("Not ranked: Three nodes on loopback (on another network)",
-                        "different faults, load settings and links", "leader or service kill", "Except with pair")
+                        "different faults, load settings and links")
                 .doesNotContain("Recommended", "2 topologies");
+        assertThat(text(merged.resolve("report.html"))).contains("leader or service kill", "Except with pair");
     }
 
     private static List<String> configurations(Path run) throws IOException {

@@ -126,7 +126,8 @@ public final class Value {
         if (missing && text.equals(NOT_MEASURED)) {
             return "-";
         }
-        return (text() + " " + terse).strip();
+        boolean isMark = terse.isEmpty() || !Character.isLetter(terse.charAt(0));
+        return text() + (isMark ? "" : " ") + terse;
     }
 
     double magnitude() {

@@ -39,7 +39,8 @@ final class DowntimeChart {
             rows.add(new DotChart.Row(product.name() + (product.assessment().needsOperator() ? " (+ operator)" : ""),
                     facts.color(product.cell()), dots));
         }
-        if (data.rows().size() < FEWEST_POINTS) {
+        boolean onlyZeros = rows.stream().flatMap(row -> row.dots().stream()).allMatch(dot -> dot.seconds() == 0);
+        if (data.rows().size() < FEWEST_POINTS || onlyZeros) {
             return Optional.empty();
         }
         long rto = Goals.of(facts.header().objectives()).service();

@@ -18,8 +18,6 @@ import dev.longhaul.results.page.text.FigureText;
 import dev.longhaul.results.page.text.ObjectiveText;
 import dev.longhaul.results.page.text.SplitBrainText;
 import dev.longhaul.results.record.TrialKind;
-import dev.longhaul.results.verdict.Criterion;
-import dev.longhaul.results.verdict.CriterionResult;
 import dev.longhaul.results.verdict.CriterionResult.Silence;
 import java.util.ArrayList;
 import java.util.List;
@@ -68,13 +66,8 @@ final class FigureColumns {
                 .link(row.figures().get(figure).measured() ? section(figure) : ""))).toList();
     }
 
-    /** Returns the silence that a configuration tolerates, if that says more than its count of zero elections. */
     private Optional<Silence> tolerated(Product row) {
-        if (!facts.comparesTimeouts() || !row.figures().get(Figures.SPURIOUS_ELECTIONS).measured()) {
-            return Optional.empty();
-        }
-        return row.assessment().evaluation().result(Criterion.SPURIOUS_ELECTIONS).flatMap(CriterionResult::tolerated)
-                .filter(silence -> silence.nanos() > 0);
+        return SummaryTable.toleratedSilence(facts, row.figures());
     }
 
     /** Explains the marks in a table's text. */

@@ -1,5 +1,7 @@
 package dev.longhaul.results.page.run;
 
+import dev.longhaul.results.figure.FigureSet;
+import dev.longhaul.results.figure.Figures;
 import dev.longhaul.results.figure.ScenarioFigures;
 import dev.longhaul.results.figure.downtime.Downtime;
 import dev.longhaul.results.page.document.Grid;
@@ -10,11 +12,15 @@ import dev.longhaul.results.page.text.RunNotes;
 import dev.longhaul.results.page.text.VerdictWords;
 import dev.longhaul.results.record.Cell;
 import dev.longhaul.results.verdict.Assessment;
+import dev.longhaul.results.verdict.Criterion;
+import dev.longhaul.results.verdict.CriterionResult;
+import dev.longhaul.results.verdict.CriterionResult.Silence;
 import dev.longhaul.results.verdict.Ranking;
 import dev.longhaul.results.verdict.Status;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.function.Function;
 import java.util.stream.Stream;
 
@@ -68,6 +74,15 @@ public final class SummaryTable {
         return "The worst outage covers all requests and faults."
                 + (ranked ? " The typical downtime covers writes after a candidate’s slowest kinds of failover." : "")
                 + (timed ? " Latency is that of the slowest route." : "");
+    }
+
+    /** Returns the silence that a setting tolerates, if the table shows that in place of a count of zero elections. */
+    public static Optional<Silence> toleratedSilence(Facts facts, FigureSet row) {
+        if (!facts.comparesTimeouts() || !row.get(Figures.SPURIOUS_ELECTIONS).measured()) {
+            return Optional.empty();
+        }
+        return facts.evaluation(row.result()).result(Criterion.SPURIOUS_ELECTIONS).flatMap(CriterionResult::tolerated)
+                .filter(silence -> silence.nanos() > 0);
     }
 
     private Product product(Cell cell) {
