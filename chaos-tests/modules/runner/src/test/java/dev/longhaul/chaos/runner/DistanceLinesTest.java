@@ -59,6 +59,15 @@ class DistanceLinesTest {
                 "150-300 ms breaks between " + holds / MILLI + " and " + breaks / MILLI + " ms (simulated).");
     }
 
+    /** A study can reach its deadline before a product's cluster has left its own topology. */
+    @Test
+    void aProductDoesNotHoldByItsSimulatedTimersAlone() throws IOException {
+        Facts facts = simulate(Map.of("systems", "etcd", "regions", "us-eu-ap", "distances", "300"));
+
+        assertThat(facts.distances().getFirst().points(true)).hasSize(2);
+        assertThat(DistanceSection.summary(facts)).endsWith(" was not measured farther.");
+    }
+
     @Test
     void aSingleSiteHasNoDistanceToChange() throws IOException {
         Facts facts = simulate(Map.of("regions", "single-zone"));

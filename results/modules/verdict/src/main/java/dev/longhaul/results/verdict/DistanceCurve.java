@@ -25,9 +25,10 @@ public record DistanceCurve(Cell cell, long ownRtt, List<Judged> points, List<Di
      * How far a candidate gets.
      *
      * @param holds the longest RTT at which it holds, below any at which it breaks or may break
+     * @param holdsInTrials whether trials show that, and not only the simulation
      * @param broken the first point at which it misses something
      */
-    public record Reach(OptionalLong holds, Optional<Judged> broken) {}
+    public record Reach(OptionalLong holds, boolean holdsInTrials, Optional<Judged> broken) {}
 
     public DistanceCurve {
         // A product's timers alone cannot overrule its trials. Only those are too short to show rare elections.
@@ -43,7 +44,7 @@ public record DistanceCurve(Cell cell, long ownRtt, List<Judged> points, List<Di
     }
 
     private static boolean isMeasuredProduct(Cell cell, List<Judged> points) {
-        return !cell.yardstick() && measuredRtts(points) > 1;
+        return !cell.yardstick() && measuredRtts(points) > 0;
     }
 
     /** Returns whether a simulated line stands for the candidate. Timers do not show how a product serves. */
@@ -70,9 +71,11 @@ public record DistanceCurve(Cell cell, long ownRtt, List<Judged> points, List<Di
         Optional<Judged> broken = points.stream().filter(breaks).findFirst();
         long limit = points.stream().filter(breaks.or(doubts)).mapToLong(one -> one.point().rtt()).min()
                 .orElse(Long.MAX_VALUE);
-        OptionalLong holds = points.stream().filter(one -> one.tested().contains(evidence))
-                .mapToLong(one -> one.point().rtt()).filter(rtt -> rtt < limit).max();
-        return new Reach(holds, broken);
+        List<DistancePoint> holding = points.stream().filter(one -> one.tested().contains(evidence)).map(Judged::point)
+                .filter(point -> point.rtt() < limit).toList();
+        OptionalLong holds = holding.stream().mapToLong(DistancePoint::rtt).max();
+        boolean inTrials = holding.stream().anyMatch(point -> !point.simulated() && point.rtt() == holds.getAsLong());
+        return new Reach(holds, inTrials, broken);
     }
 
     /** Returns the simulated points, or those of trials, by rising RTT. */

@@ -60,6 +60,11 @@ public final class DistanceRule {
         if (point.downtime().censoredCount() > 0) {
             tested.remove(Topic.FAILOVER);
         }
+        // A trial on a busy host gives no figure, but its upper bound can still meet the RTO.
+        if (evaluation.result(Criterion.RTO).stream().flatMap(result -> result.claims().stream())
+                .anyMatch(claim -> claim.trials() > claim.misses() + claim.undecided())) {
+            tested.add(Topic.FAILOVER);
+        }
         return new Judged(point, missed, tested, Set.of());
     }
 

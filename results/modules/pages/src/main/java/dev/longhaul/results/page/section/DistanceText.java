@@ -36,7 +36,9 @@ public final class DistanceText {
     private static String reach(DistanceCurve curve) {
         Reach reach = curve.reach();
         if (reach.broken().isEmpty()) {
-            return isTested(curve, reach) ? "holds up to " + rtt(reach.holds().getAsLong()) : UNTESTED;
+            return isTested(curve, reach)
+                    ? "holds up to " + rtt(reach.holds().getAsLong()) + (reach.holdsInTrials() ? "" : SIMULATED)
+                    : UNTESTED;
         }
         DistancePoint broken = reach.broken().get().point();
         if (reach.holds().isEmpty()) {
@@ -63,7 +65,7 @@ public final class DistanceText {
     /** Returns one sentence about the objectives of one chart; empty if the chart has none that breaks or holds. */
     String of(Topic topic) {
         List<String> clauses = new ArrayList<>();
-        List<Long> holding = new ArrayList<>();
+        List<Reach> holding = new ArrayList<>();
         List<String> untested = new ArrayList<>();
         for (Candidate one : candidates) {
             Reach reach = one.curve().reach(topic);
@@ -72,17 +74,20 @@ public final class DistanceText {
                 clauses.add(one.name() + " " + miss(broken.missed(topic).orElseThrow()) + " "
                         + at(broken.point()));
             } else if (isTested(one.curve(), reach)) {
-                holding.add(reach.holds().getAsLong());
-            } else {
+                holding.add(reach);
+            } else if (!reach(one.curve()).equals(UNTESTED)) {
+                // The summary has named those that were not measured farther at all.
                 untested.add(one.name());
             }
         }
         // Few runs limit the latency, so it would say nothing that no objective breaks.
         if (!holding.isEmpty() && topic != Topic.WRITE_LATENCY) {
+            List<Long> rtts = holding.stream().map(reach -> reach.holds().getAsLong()).distinct().toList();
             clauses.add((clauses.isEmpty() ? "No objective breaks " : "no other breaks ")
-                    + (Set.copyOf(holding).size() == 1 ? "up to " + rtt(holding.getFirst()) : "at the RTTs shown"));
+                    + (rtts.size() == 1 ? "up to " + rtt(rtts.getFirst()) : "at the RTTs shown")
+                    + (holding.stream().anyMatch(Reach::holdsInTrials) ? "" : SIMULATED));
         }
-        if (untested.size() == candidates.size()) {
+        if (clauses.isEmpty()) {
             return "";
         }
         untested.forEach(name -> clauses.add(name + " " + UNTESTED));
@@ -109,7 +114,7 @@ public final class DistanceText {
 
     private static String sentence(List<String> clauses) {
         if (clauses.size() > 1 && clauses.stream().allMatch(clause -> clause.endsWith(SIMULATED))) {
-            return "In the simulation, " + sentence(clauses.stream()
+            return "Simulated: " + sentence(clauses.stream()
                     .map(clause -> clause.substring(0, clause.length() - SIMULATED.length())).toList());
         }
         return clauses.isEmpty() ? "" : String.join("; ", clauses) + ".";
