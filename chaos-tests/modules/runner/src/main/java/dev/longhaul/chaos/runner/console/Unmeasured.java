@@ -2,6 +2,7 @@ package dev.longhaul.chaos.runner.console;
 
 import dev.longhaul.results.figure.trial.TrialResult;
 import dev.longhaul.results.measure.Analysis;
+import dev.longhaul.results.page.text.ChoiceNames;
 import dev.longhaul.results.page.text.UnfinishedRun;
 import dev.longhaul.results.record.SkipCause;
 import java.util.List;
@@ -23,7 +24,8 @@ public final class Unmeasured {
         if (worlds.isEmpty()) {
             return Optional.empty();
         }
-        String which = "Not measured: " + String.join(", ", worlds) + ". ";
+        List<String> names = worlds.stream().map(new ChoiceNames(analysis.run().header())::layout).toList();
+        String which = "Not measured: " + String.join(", ", names) + ". ";
         return Optional.of(which + (wasBusy(analysis)
                 ? "The host was too busy for real trials"
                         + (analysis.run().twins().isEmpty() ? "." : ", so the report shows simulated results instead.")

@@ -83,7 +83,7 @@ record EvidenceSide(Candidates candidates, RecordInputs inputs) {
         boolean substitutes = all.stream().anyMatch(ImageRecord::substitute);
         return Stream.concat(named.stream(), built ? Stream.of("images built from Dockerfiles") : Stream.empty())
                 .collect(Collectors.joining(", "))
-                + (substitutes ? ". * A local substitute for the official image." : "");
+                + (substitutes ? " (* a local substitute for the official image)" : "");
     }
 
     /** Returns "dc1 to dc2 6 ms" for each pair of sites, with its packet loss if it has any. */

@@ -169,7 +169,8 @@ record RecordScope(Facts facts, RecordInputs inputs) {
         String nodes = world.nodesWithRoles().stream()
                 .collect(Collectors.groupingBy(site -> site, LinkedHashMap::new, Collectors.counting())).entrySet()
                 .stream().map(site -> site.getValue() + " in " + site.getKey()).collect(Collectors.joining("\n"));
-        return List.of(Value.of(world.name()).note(world.title()), Value.of(nodes),
+        return List.of(Value.of(new ChoiceNames(facts.header()).layout(world.name())).note(world.title()),
+                Value.of(nodes),
                 Value.of(String.join("\n", world.clients())),
                 Value.of(pairs.isEmpty() ? "–" : String.join("\n", pairs)));
     }

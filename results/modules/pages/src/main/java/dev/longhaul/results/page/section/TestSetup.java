@@ -77,7 +77,7 @@ record TestSetup(Facts facts, boolean service) {
             section.chart(map(topology));
         }
         if (!topology.nonVoters().isEmpty() || !topology.witnesses().isEmpty()) {
-            section.text("A quorum in " + topology.name() + " is " + topology.quorum() + " of its "
+            section.text("A quorum in " + name(topology) + " is " + topology.quorum() + " of its "
                     + Words.count(topology.votingNodes().size(), "voting node", "voting nodes") + "."
                     + role(topology, topology.nonVoters(), "Non-voters store the data but count toward no quorum")
                     + role(topology, topology.witnesses(), "Witnesses vote but serve no clients"));
@@ -85,7 +85,7 @@ record TestSetup(Facts facts, boolean service) {
         PacketLossTable.addTo(section, topology);
         Table sources = new Table("Parameter", "Source");
         new TreeMap<>(topology.sources()).forEach(sources::row);
-        section.details("Data sources of " + topology.name(), sources);
+        section.details("Data sources of " + name(topology), sources);
     }
 
     private static String role(RunHeader.WorldRecord topology, List<Integer> nodes, String meaning) {
@@ -109,7 +109,7 @@ record TestSetup(Facts facts, boolean service) {
                         .mapToObj(Integer::toString).toList(),
                 topology.clients().contains(site))).toList();
         String id = "world-" + Facts.slug(topology.name());
-        String title = topology.name() + ": " + (topology.title().isEmpty() ? "" : topology.title() + ", ")
+        String title = name(topology) + ": " + (topology.title().isEmpty() ? "" : topology.title() + ", ")
                 + Words.count(topology.nodes().size(), "node", "nodes");
         String description = "Each circle is a node with its ID. Each line is labeled with the RTT between two sites.";
         return new Picture(id, title, description, WorldDrawing.draw(id, title, description, drawn, milliseconds),
@@ -174,7 +174,7 @@ record TestSetup(Facts facts, boolean service) {
         }
         if (!facts.backend().existingCluster()) {
             facts.header().worlds()
-                    .forEach(topology -> all.addAll(SourceNotes.of(topology.name(), topology.sources())));
+                    .forEach(topology -> all.addAll(SourceNotes.of(name(topology), topology.sources())));
         }
         return all;
     }
@@ -201,5 +201,9 @@ record TestSetup(Facts facts, boolean service) {
         all.putAll(RunNotes.hosts(run));
         new TreeMap<>(run.versions()).forEach((name, value) -> all.put(Words.sentence(name) + " version", value));
         return all;
+    }
+
+    private String name(RunHeader.WorldRecord topology) {
+        return new ChoiceNames(facts.header()).layout(topology.name());
     }
 }

@@ -61,6 +61,13 @@ public final class ChoiceNames {
         return several ? " in " + topology(cell) : "";
     }
 
+    /** Returns "sites", or "sites with etcd" for the layout of a deployment that places its own nodes. */
+    public String layout(String world) {
+        return run.cells().stream().map(RunHeader.PlannedCell::cell)
+                .filter(cell -> cell.world().equals(world) && world.contains("/")).findFirst()
+                .map(cell -> topology(cell) + " with " + system(cell)).orElse(world);
+    }
+
     /** Returns the topology's name, without that of a deployment that places its own nodes. */
     public static String topology(Cell cell) {
         return cell.world().replaceFirst("/.*", "");

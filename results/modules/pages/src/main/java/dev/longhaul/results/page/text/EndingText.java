@@ -34,6 +34,11 @@ public final class EndingText {
         return reason.isEmpty() ? Optional.empty() : Optional.of("Exit code " + ending.code() + ": " + reason + ".");
     }
 
+    private static String unmeasured(Facts facts) {
+        ChoiceNames names = new ChoiceNames(facts.header());
+        return Words.list(facts.evaluation().unmeasuredTopologies().stream().map(names::layout).toList());
+    }
+
     private static String inconclusive(String reason) {
         return reason + ", so the run is inconclusive";
     }
