@@ -72,7 +72,7 @@ record TestSetup(Facts facts, boolean service) {
                         .filter(remark -> !remark.isEmpty()).map(Prose::of).toList());
     }
 
-    private static void topology(Section section, RunHeader.WorldRecord topology) {
+    private void topology(Section section, RunHeader.WorldRecord topology) {
         if (!topology.links().isEmpty() || !topology.clientLinks().isEmpty()) {
             section.chart(map(topology));
         }
@@ -88,12 +88,12 @@ record TestSetup(Facts facts, boolean service) {
         section.details("Data sources of " + name(topology), sources);
     }
 
-    private static String role(RunHeader.WorldRecord topology, List<Integer> nodes, String meaning) {
+    private String role(RunHeader.WorldRecord topology, List<Integer> nodes, String meaning) {
         List<String> named = nodes.stream().map(node -> "node " + node + " in " + topology.nodes().get(node)).toList();
         return nodes.isEmpty() ? "" : " " + meaning + ": " + String.join(", ", named) + ".";
     }
 
-    private static Picture map(RunHeader.WorldRecord topology) {
+    private Picture map(RunHeader.WorldRecord topology) {
         SiteRtts rtts = new SiteRtts(topology);
         List<String> sites = rtts.sites();
         Table data = new Table("From", "To", "RTT");

@@ -22,8 +22,7 @@ public final class EndingText {
             case UNFINISHED -> inconclusive("not every trial finished");
             case MISSING_SHARD -> inconclusive("a part of the plan is missing");
 
-            case UNMEASURED_TOPOLOGY ->
-                inconclusive(Words.list(facts.evaluation().unmeasuredTopologies()) + " could not be measured");
+            case UNMEASURED_TOPOLOGY -> inconclusive(unmeasured(facts) + " could not be measured");
             case OPEN_CRITERION -> inconclusive(criterion(facts, ending.entry().orElseThrow()));
             case OPEN_SCHEDULE -> ending.entry().orElseThrow().result().missed()
                     ? "the cluster did not recover from a schedule"
