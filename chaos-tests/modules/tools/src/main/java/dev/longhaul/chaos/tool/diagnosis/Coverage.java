@@ -4,6 +4,7 @@ import dev.longhaul.chaos.tool.diagnosis.Event.Kind;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.IntStream;
 
 /**
  * The time in which the logs would have shown every election.
@@ -32,10 +33,12 @@ public record Coverage(Limit limit, long from, long to) {
         return new Coverage(limit, 0, 0);
     }
 
-    /** Every member of etcd logs each new leader, so one log is enough. */
+    /** Every member of etcd logs each new leader, so one log is enough, unless its node was away for whole terms. */
     static Coverage ofAnyLog(List<Period> periods, long first, long last) {
         boolean unseen = periods.stream().anyMatch(period -> period.is(Period.Outcome.UNSEEN));
-        return unseen ? none(Limit.MISSING) : new Coverage(Limit.NONE, first, last);
+        boolean skipped = IntStream.range(1, periods.size()).anyMatch(at -> !periods.get(at).missing().isEmpty()
+                && periods.get(at).end().term() > periods.get(at - 1).end().term() + 1);
+        return unseen || skipped ? none(Limit.MISSING) : new Coverage(Limit.NONE, first, last);
     }
 
     /** Only the winner logs an election. So either all nodes have logs, or each leader's log leads to the next one. */

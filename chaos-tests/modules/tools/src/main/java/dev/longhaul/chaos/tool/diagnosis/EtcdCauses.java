@@ -138,7 +138,8 @@ final class EtcdCauses {
 
     /** How long after the election the old leader stepped down. Each clock only measures the tenure's length. */
     private Optional<Long> lateness() {
-        return learned(end.node()).filter(any -> tenure() > 0).map(from -> time - from.event().time() - tenure());
+        long tenure = tenure();
+        return tenure > 0 ? learned(end.node()).map(from -> time - from.time() - tenure) : Optional.empty();
     }
 
     /** The longest time between the two elections in another node's log; 0 if none has both. */

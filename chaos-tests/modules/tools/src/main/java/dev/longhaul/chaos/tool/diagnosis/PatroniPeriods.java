@@ -153,11 +153,12 @@ final class PatroniPeriods {
 
     private Optional<PatroniTenure> tenureBefore(NodeLog old, Change change) {
         long time = change.place.time();
+        if (change.place.event().is(Kind.WON) && isOnlyHandover(old, change.place.node())) {
+            return Optional.of(tenures.get(old).firstEntry().getValue());
+        }
         return Optional.ofNullable(tenures.get(old).lowerEntry(time)).map(Map.Entry::getValue)
                 // The lock can stay free for any time after a loss.
-                .filter(tenure -> precedes(tenure, time) || !succeeded.contains(tenure) && isFreeSince(tenure, change))
-                .or(() -> tenures.get(old).values().stream().findFirst()
-                        .filter(_ -> isOnlyHandover(old, change.place.node())));
+                .filter(tenure -> precedes(tenure, time) || !succeeded.contains(tenure) && isFreeSince(tenure, change));
     }
 
     private static boolean isFreeSince(PatroniTenure tenure, Change change) {
@@ -173,7 +174,8 @@ final class PatroniPeriods {
 
     /** With one handover in the logs, the clocks cannot be aligned, but there is nothing to confuse it with. */
     private boolean isOnlyHandover(NodeLog old, NodeLog winner) {
-        return old != winner && tenures.get(old).size() == 1 && tenures.get(winner).size() == 1
+        return old != winner && old.all(Kind.WON).findAny().isEmpty() && tenures.get(old).size() == 1
+ && tenures.get(winner).size() == 1
                 && tenures.values().stream().mapToInt(Map::size).sum() == 2;
     }
 

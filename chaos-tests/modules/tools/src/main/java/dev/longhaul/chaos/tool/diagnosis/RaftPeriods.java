@@ -138,7 +138,9 @@ final class RaftPeriods {
 
     /** Neither a cluster's initialization counts, nor a term that had begun before the logs. */
     private boolean isElection(Place win) {
-        if (win.before(0).anyMatch(event -> event.is(Kind.BOOTSTRAP))) {
+        // A node also wins alone after a lost quorum. OpenBao and Vault initialize in terms 2 and 3.
+        boolean alone = win.before(0).anyMatch(event -> event.is(Kind.BOOTSTRAP));
+        if (alone && (previous == null || win.event().term() <= 3)) {
             return false;
         }
         if (previous != null || win.before(CAMPAIGN).anyMatch(RaftPeriods::namesLeader)) {

@@ -204,6 +204,28 @@ class ProductLogsTest {
     }
 
     @Test
+    void aRecoveryAsTheOnlyVoterEndsAPeriod() throws IOException {
+        Path log = file("a", Stream.of("00:00.000Z [INFO]  storage.raft: election won: term=5 tally=2",
+                "01:00.000Z [WARN]  storage.raft: failed to contact: server-id=b time=1.001s",
+                "01:00.000Z [WARN]  storage.raft: failed to contact quorum of nodes, stepping down",
+                "31:00.000Z [INFO]  storage.raft: election won: term=6 tally=1").map(line -> "2026-05-01T10:" + line)
+                .toArray(String[]::new));
+
+        assertThat(Fixture.diagnose("vault", List.of(log)).getLast().length().shortest())
+                .isBetween(1800 * Event.SECOND, 1801 * Event.SECOND);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"8, NONE", "11, MISSING"})
+    void oneEtcdLogGivesNoRateIfItSkipsTerms(int term, Coverage.Limit limit) throws IOException {
+        String note = "2026-05-01 10:0%d:00.000000 I | raft: raft.node: a1 changed leader from %s at term %d";
+        ProductLogs logs = ProductLogs
+                .read(List.of(file("a", note.formatted(0, "b2 to c3", 7), note.formatted(5, "c3 to b2", term))));
+
+        assertThat(logs.coverage(logs.history(Fixture.timers("etcd"))).limit()).isEqualTo(limit);
+    }
+
+    @Test
     void systemdsStopCountsInAnyTimeZone() throws IOException {
         String prefix = "2026-05-01T10:00:%s+0200 %s ";
         String line = prefix + "patroni[9]: 2026-05-01 10:00:%1$s,000 INFO: %s";
