@@ -144,7 +144,7 @@ class AdviseLogsTest {
         assertThat(incident("leaderless"))
                 .startsWith(
                         "No leader for at least 25 s of 41.2 s, in 1 period."
- + " The cluster still has none when the logs end.")
+                                + " The cluster still has none when the logs end.")
                 .doesNotContain("observed");
         assertThat(json().get("leader_at_end").asText()).isEqualTo("false");
         assertThat(column("outcome")).containsExactly("ongoing");
@@ -236,7 +236,8 @@ class AdviseLogsTest {
 
     @ParameterizedTest
     @CsvSource(delimiter = ';', value = {"W | etcdserver: request took too long; no line of level info",
-            "I | raft: \"a1 became leader at term 7\"; cannot read", "[INFO] raft: Election won. Tally: 2; cannot read"})
+            "I | raft: \"a1 became leader at term 7\"; cannot read",
+            "[INFO] raft: Election won. Tally: 2; cannot read"})
     void logsThatCouldHideAnElectionGiveNoCount(String line, String reason) throws IOException {
         Path log = Files.write(directory.resolve("a.log"),
                 List.of("2026-05-01 10:00:00.000000 " + line, "2026-05-08 10:00:00.000000 " + line));

@@ -127,7 +127,7 @@ final class DiagnosisText {
             case LEVEL -> "The logs have no line of level info, so they show some losses of a leader, but no win.";
             case UNREAD ->
                 "Some lines mention an election in a form that Longhaul cannot read. They were changed,"
-                    + " or are of a very old version.";
+                        + " or are of a very old version.";
         };
         String doubt = (incomplete + " " + request()).strip();
         if (!doubt.isEmpty()) {

@@ -175,7 +175,7 @@ final class PatroniPeriods {
     /** With one handover in the logs, the clocks cannot be aligned, but there is nothing to confuse it with. */
     private boolean isOnlyHandover(NodeLog old, NodeLog winner) {
         return old != winner && old.all(Kind.WON).findAny().isEmpty() && tenures.get(old).size() == 1
- && tenures.get(winner).size() == 1
+                && tenures.get(winner).size() == 1
                 && tenures.values().stream().mapToInt(Map::size).sum() == 2;
     }
 
