@@ -111,7 +111,8 @@ final class RaftPeriods {
     private boolean endsTenure(Place place) {
         Event event = place.event();
         if (event.is(Kind.FOLLOWER)) {
-            return place.before(TRANSFER).anyMatch(earlier -> earlier.is(Kind.TRANSFER));
+            return place.before(TRANSFER).takeWhile(earlier -> !earlier.is(Kind.FOLLOWER))
+                    .anyMatch(earlier -> earlier.is(Kind.TRANSFER));
         }
         // A follower of etcd logs a failed write in the same words.
         return event.is(Kind.QUORUM_LOST, Kind.STEPPED_DOWN) || event.is(Kind.WRITE_FAILED) && !cluster.etcd

@@ -226,6 +226,17 @@ class ProductLogsTest {
     }
 
     @Test
+    void aCampaignSoonAfterATransferIsNoSecondLoss() throws IOException {
+        Path log = file("a", Stream.of("00.000Z [WARN]  core: stepping down from active operation to standby",
+                "00.500Z [INFO]  storage.raft: entering follower state",
+                "08.000Z [WARN]  storage.raft: heartbeat timeout reached, starting election: last-leader-addr=b:8201",
+                "08.010Z [INFO]  storage.raft: entering follower state").map(line -> "2026-05-01T10:00:" + line)
+                .toArray(String[]::new));
+
+        assertThat(causes("vault", log)).containsExactly(Cause.PLANNED);
+    }
+
+    @Test
     void systemdsStopCountsInAnyTimeZone() throws IOException {
         String prefix = "2026-05-01T10:00:%s+0200 %s ";
         String line = prefix + "patroni[9]: 2026-05-01 10:00:%1$s,000 INFO: %s";
