@@ -139,7 +139,7 @@ public final class SeededRun {
 
     static Optional<Long> stamp(String line) {
         Matcher stamp = Message.STAMP.matcher(line);
-        boolean stamped = line.startsWith("{")
+        boolean stamped = line.strip().startsWith("{")
                 ? stamp.find(Math.max(0, line.indexOf("\"@timestamp\"")))
                 : stamp.lookingAt();
         return stamped ? LogStamp.of(stamp.group()).map(LogStamp::nanos) : Optional.empty();
