@@ -111,7 +111,8 @@ final class RaftPeriods {
     private boolean endsTenure(Place place) {
         Event event = place.event();
         if (event.is(Kind.FOLLOWER)) {
-            return place.before(TRANSFER).anyMatch(earlier -> earlier.is(Kind.TRANSFER));
+            return place.before(TRANSFER).takeWhile(earlier -> !earlier.is(Kind.FOLLOWER))
+                    .anyMatch(earlier -> earlier.is(Kind.TRANSFER));
         }
         // A follower of etcd logs a failed write in the same words.
         return event.is(Kind.QUORUM_LOST, Kind.STEPPED_DOWN) || event.is(Kind.WRITE_FAILED) && !cluster.etcd
@@ -138,7 +139,9 @@ final class RaftPeriods {
 
     /** Neither a cluster's initialization counts, nor a term that had begun before the logs. */
     private boolean isElection(Place win) {
-        if (win.before(0).anyMatch(event -> event.is(Kind.BOOTSTRAP))) {
+        // A node also wins alone after a lost quorum. OpenBao and Vault initialize in terms 2 and 3.
+        boolean alone = win.before(0).anyMatch(event -> event.is(Kind.BOOTSTRAP));
+        if (alone && (previous == null || win.event().term() <= 3)) {
             return false;
         }
         if (previous != null || win.before(CAMPAIGN).anyMatch(RaftPeriods::namesLeader)) {
