@@ -35,7 +35,6 @@ import org.junit.jupiter.api.io.TempDir;
 
 class DecisionPageTest {
     static final String KILL = "Write downtime, leader kill";
-    
 
     static Map<String, String> files(Drill drill) {
         return Report.files(Analysis.of(drill.run()));
@@ -145,7 +144,8 @@ class DecisionPageTest {
         List<String> cells = Pattern.compile("(?s)<td.*?</td>").matcher(grid).results().map(cell -> cell.group())
                 .toList();
         assertEquals(14, cells.size());
-        cells.forEach(cell -> assertTrue(cell.matches("(?s).*href=\"#(failures|downtime|safety|cost|candidates)\".*"), cell));
+        cells.forEach(
+                cell -> assertTrue(cell.matches("(?s).*href=\"#(failures|downtime|safety|cost|candidates)\".*"), cell));
     }
 
     @Test

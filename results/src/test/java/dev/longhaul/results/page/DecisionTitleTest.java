@@ -140,7 +140,8 @@ class DecisionTitleTest {
 
     @Test
     void theBuiltInNodeIsAReferenceAndComesLast() {
-        String page = DecisionPageTest.report(three().run(), new Documented("A cloud", "its manual", Map.of("dies", "unknown")));
+        String page = DecisionPageTest.report(three().run(),
+                new Documented("A cloud", "its manual", Map.of("dies", "unknown")));
         assertEquals(List.of("2.2 s", "8 s", "unknown", "500 ms"),
                 column(page, KILL).stream().map(cell -> cell.replaceFirst(" n = .*", "")).toList());
         assertHas(page, "Built-in Raft node", "not a product");

@@ -36,7 +36,8 @@ class FourSidesTest {
 
     /** A leader kill stops both client sites for 2 s. The loss of us stops eu for 9 s, and the RTO is 5 s. */
     private static Drill planted() {
-        return new Drill().objective(Goals.RTO, 5000 * Drill.MS).trial(TrialKind.KILL).write("eu", 1100, 3000, Outcome.OK)
+        return new Drill().objective(Goals.RTO, 5000 * Drill.MS).trial(TrialKind.KILL)
+                .write("eu", 1100, 3000, Outcome.OK)
                 .write("us", 1100, 2900, Outcome.OK).trial(TrialKind.REGION_LOSS).write("eu", 1100, 10_000, Outcome.OK)
                 .write("ap", 1100, 1150, Outcome.OK);
     }

@@ -65,9 +65,10 @@ class HeadlineFiguresTest {
         // ReadLatencyTest checks that figure against a known answer.
         files.forEach((file, text) -> FIGURE.matcher(text).results()
                 .filter(figure -> !figure.group(1).equals("read-latency")).forEach(figure -> {
-            checkPage(byLabel.get(figure.group(2)), figure.group(1), figure.group(3), file + ": " + figure.group());
-            checked.add(figure.group(1));
-        }));
+                    checkPage(byLabel.get(figure.group(2)), figure.group(1), figure.group(3),
+                            file + ": " + figure.group());
+                    checked.add(figure.group(1));
+                }));
         assertTrue(checked.containsAll(List.of(shown.split(" "))), checked.toString());
         checkMarkdown(files.get(PageFiles.REPORT), files.get("report.md"));
         assertEquals(name.equals("lost-writes"), byLabel.values().stream().anyMatch(raw -> raw.lostWrites() > 0));
@@ -85,7 +86,8 @@ class HeadlineFiguresTest {
             default ->
                 worstMedian(raw.downtimes(figure.replaceFirst("\\w+-downtime-", ""), figure.startsWith("write")));
         };
-        Matcher number = Pattern.compile("(?:\\S |over |Until the heal \\(over )?(?:None|([\\d,.]+)(?:\u00a0(ms|s))?)\\)?")
+        Matcher number = Pattern
+                .compile("(?:\\S |over |Until the heal \\(over )?(?:None|([\\d,.]+)(?:\u00a0(ms|s))?)\\)?")
                 .matcher(text);
         assertTrue(number.matches(), where);
         double unit = number.group(2) == null ? 1 : number.group(2).equals("s") ? 1000 * MILLISECOND : MILLISECOND;

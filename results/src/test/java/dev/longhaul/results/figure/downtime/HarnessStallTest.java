@@ -138,7 +138,8 @@ class HarnessStallTest {
     void aDowntimeThatAStallHidesIsChartedAsUnknown() {
         drill.leaderless();
         stall("harness", -8500, -7000);
-        String page = new RunReport(new Facts(Analysis.of(run(-9000, -7000))), Optional.empty(), List.of()).page().html();
+        String page = new RunReport(new Facts(Analysis.of(run(-9000, -7000))), Optional.empty(), List.of()).page()
+                .html();
         assertTrue(page.contains("write downtime is unknown"));
         assertFalse(page.contains("): no write downtime"));
     }

@@ -57,7 +57,9 @@ final class ScenarioTables {
                 "Failed\nreads", "Conflicts")));
         worst.forEach((cell, schedule) -> schedule.regions()
                 .forEach(region -> rows
-                        .add(List.of(new ChoiceNames(run.header()).label(cell) + ", trial " + schedule.trial().trial().trial(),
+                        .add(List.of(
+                                new ChoiceNames(run.header()).label(cell) + ", trial "
+                                        + schedule.trial().trial().trial(),
                                 region.name(), downtime(region.writes()), downtime(region.reads()),
                                 FigureTables.median(region.latency()), failed(region.writes()), failed(region.reads()),
                                 Numbers.count(region.conflicts())))));

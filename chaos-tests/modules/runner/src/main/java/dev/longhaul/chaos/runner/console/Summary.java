@@ -213,7 +213,8 @@ public final class Summary {
                     one -> one.trial().trial().valid() && one.trial().trial().cell().equals(played.cell())).toList();
             boolean hidden = header.has(played.cell(), SystemTrait.HIDDEN_ELECTIONS);
             long total = valid.stream().mapToLong(ScenarioFigures::totalDowntime).sum();
-            rows.add(List.of(new ChoiceNames(header).label(played.cell()), Long.toString(played.unsafe().n()), hits(played.unsafe()),
+            rows.add(List.of(new ChoiceNames(header).label(played.cell()), Long.toString(played.unsafe().n()),
+                    hits(played.unsafe()),
                     hits(played.invalid()), hits(played.unready()), hits(played.unrecovered()),
                     hidden ? "-" : Numbers.percent(played.leaderless()),
                     header.leaderless(played.cell()) || valid.isEmpty()

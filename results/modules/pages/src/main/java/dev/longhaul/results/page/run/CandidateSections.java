@@ -93,7 +93,8 @@ final class CandidateSections {
         candidates.references().forEach(reference -> grid.row(verdict(reference)));
         section.grid(grid).list(
                 facts.worlds().stream().flatMap(world -> ProductSettings.of(facts, world).stream()).toList());
-        candidates.all().forEach(product -> CoverageText.of(facts, product.figures().result()).ifPresent(section::note));
+        candidates.all()
+                .forEach(product -> CoverageText.of(facts, product.figures().result()).ifPresent(section::note));
     }
 
     private List<Value> verdict(Product product) {

@@ -38,8 +38,9 @@ final class FailureGrid {
         if (!SummaryTable.showsOutages(facts) || ScenarioFigures.onlySchedules(facts.analysis.figures())) {
             return;
         }
-        section.text("Each cell has the worst outage after a kill or a partition, and below it the sites whose clients could not work. "
-                + "Clients in a failed or isolated site wait until it returns; that is not counted.");
+        section.text(
+                "Each cell has the worst outage after a kill or a partition, and below it the sites whose clients could not work. "
+                        + "Clients in a failed or isolated site wait until it returns; that is not counted.");
         for (int from = 0; from < products.size(); from += MOST_CANDIDATES) {
             List<Product> some = products.subList(from, Math.min(products.size(), from + MOST_CANDIDATES));
             section.grid(new FailureGrid(facts, some).grid());

@@ -89,8 +89,10 @@ final class Risks {
         if (!product.assessment().passes()) {
             return splitBrain(product).stream().toList();
         }
-        return Stream.of(splitBrain(product), operator(product), leaderRegion(product), linkCut(product), silences(product),
-                loadBalancer(product)).flatMap(Optional::stream).toList();
+        return Stream
+                .of(splitBrain(product), operator(product), leaderRegion(product), linkCut(product), silences(product),
+                        loadBalancer(product))
+                .flatMap(Optional::stream).toList();
     }
 
     private static Optional<String> splitBrain(Product product) {

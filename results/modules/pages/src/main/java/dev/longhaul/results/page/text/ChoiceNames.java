@@ -47,7 +47,8 @@ public final class ChoiceNames {
     /** Returns the name with its topology if the run has several. Timeouts of the built-in node always have one. */
     public String label(Cell cell) {
         return Cell.OWN.equals(EarlierVariant.base(cell.system())) && onlyBuiltIn()
-                ? cell.world() + " " + cell.timeouts().label() + EarlierVariant.note(cell.system()) + Words.protection(cell)
+                ? cell.world() + " " + cell.timeouts().label() + EarlierVariant.note(cell.system())
+                        + Words.protection(cell)
                 : of(cell) + Words.protection(cell) + place(cell);
     }
 

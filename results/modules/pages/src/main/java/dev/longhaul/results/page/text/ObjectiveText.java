@@ -287,7 +287,8 @@ public final class ObjectiveText {
             cells.forEach(cell -> plan.obstacle(objective, cell)
                     .or(() -> Optional.of("the project's file has no 'leader' request")
                             .filter(any -> objective.sensor() == Sensor.LEADER && unpolled.contains(cell.system())))
-                    .ifPresent(why -> affected.computeIfAbsent(why, any -> new ArrayList<>()).add(new ChoiceNames(run).label(cell))));
+                    .ifPresent(why -> affected.computeIfAbsent(why, any -> new ArrayList<>())
+                            .add(new ChoiceNames(run).label(cell))));
             affected.forEach((why, names) -> warnings.add("Warning: this run cannot measure -Dobjective."
                     + objective.key() + (names.size() == cells.size() ? "" : " in " + Words.list(names)) + ": " + why
                     + ". The objective will not count as met."));
