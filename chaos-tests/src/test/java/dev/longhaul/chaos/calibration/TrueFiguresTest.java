@@ -99,7 +99,7 @@ class TrueFiguresTest {
         Analysis run = ProgramRun.of(kill(), program, 1, 10).analysis();
         String page = page(run, "decision.html");
         assertThat(page.substring(page.indexOf("<h1"), page.indexOf("</h1>"))).contains("logins failed for");
-        assertThat(page).contains(", logins, n", "Why do logins stay down").doesNotContain("reads down");
+        assertThat(page).contains("; logins; worst of", "Why do logins stay down").doesNotContain("reads down");
     }
 
     @Test

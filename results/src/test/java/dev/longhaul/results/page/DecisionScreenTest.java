@@ -128,7 +128,7 @@ class DecisionScreenTest {
         assertHas(page, "<h1>Run OpenBao on Raft in three regions, with default timeouts.",
                 "1 node, postgres in eu");
         assertHas(firstScreen(page), "Only stretched provisionally met the tested objectives without relying on short",
-                "tuned: Saves about 4 s in each failover, but its short timeouts are unproven",
+                "tuned: Saves about 4 s in each failover, but its short timeouts may cause spurious",
                 "Low confidence: 3 trials", "Not tested Region loss, leader partition,", "'longhaul record'");
         assertHas(report(run), "on &lt;PostgreSQL&gt;", "us: 1 node; eu: 1 node, postgres; ap: 1 node",
                 "<pre>longhaul decision -Ddeployments=all -Dadd=");
@@ -164,7 +164,7 @@ class DecisionScreenTest {
         String page = page(deployments().run());
 
         assertHas(new ReportParts(page).row("database"),
-                "database | ! 8.02 s leader down, n = 3 | 2.1 s leader kill, n = 3; no figure for leader");
+                "database | ! 8.02 s leader down; worst of 3 | 2.1 s leader kill, n = 3; no figure for leader");
         assertHas(firstScreen(page), "stretched: Write downtime is 4 s longer", "database: Clients waited 8.02 s after",
                 "far-replica: 1 acknowledged write was lost");
         assertHas(firstScreen(report(deployments().run())), "database: What is the longest downtime",
@@ -175,7 +175,7 @@ class DecisionScreenTest {
     void aMeasuredToleranceGivesARiskAndTheBreakEvenPoint() {
         Run run = searched(configured(List.of(), List.of()));
         String page = page(run);
-        assertHas(firstScreen(page), "Network interruptions of over 1.9 s can cause elections.");
+        assertHas(firstScreen(page), "A network silence of over 1.9 s can cause an election");
         assertHas(report(run), "but its short timeouts pay off only if you have fewer than",
                 "tuned is better than stretched if silences of");
         assertFalse(firstScreen(page).contains("network silences"), firstScreen(page));

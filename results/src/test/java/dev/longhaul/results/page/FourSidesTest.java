@@ -57,8 +57,8 @@ class FourSidesTest {
     void theGridNamesEachFailuresWorstOutageAndTheSitesThatItHit() {
         ReportParts grid = new ReportParts(page(planted().run())).part("failures");
 
-        assertEquals("Site us | ! 9 s eu", grid.row("Site us"));
-        assertEquals("Leader | 2 s eu, us", grid.row("Leader"));
+        assertEquals("Site us | ! 9 s clients in eu", grid.row("Site us"));
+        assertEquals("Leader | 2 s clients in eu, us", grid.row("Leader"));
         assertEquals("Site eu | Not tested", grid.row("Site eu"));
         assertEquals("Link eu to us | Not tested", grid.row("Link eu"));
     }
@@ -67,7 +67,7 @@ class FourSidesTest {
     void theTableShowsTheOutageThatTheRtoJudged() {
         String page = page(planted().run());
 
-        assertTrue(new ReportParts(page).row("store").startsWith("store | ! 9 s site us down, n = 2 |"));
+        assertTrue(new ReportParts(page).row("store").startsWith("store | ! 9 s site us down; worst of 2 |"));
         assertHas(firstScreen(page), "within the RTO after 1 of 2 failures");
     }
 
@@ -85,7 +85,7 @@ class FourSidesTest {
 
         drill.trial(TrialKind.WRITES, 2).leads(2).write("eu", 1100, 1220, Outcome.OK);
         assertHas(firstScreen(page(drill.run())),
-                "A leader in ap slows writes from 20 ms to 120 ms. After a failover, move it to us.");
+                "A leader in ap slows writes from 20 ms to 120 ms. If a failover leaves it there, move it to us.");
     }
 
     @Test

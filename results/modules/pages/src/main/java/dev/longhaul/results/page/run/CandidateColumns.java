@@ -38,7 +38,8 @@ record CandidateColumns(Facts facts, List<Product> products) {
         add(columns, Value.of("Typical downtime").note("writes; median"), "downtime", this::typicalDowntime);
         add(columns, Value.of("Lost writes"), "safety", Product::lostWrites);
         if (stated.isPresent()) {
-            add(columns, Value.of("Carries " + Numbers.count(stated.get()) + "/s"), "candidates", this::statedLoad);
+            add(columns, Value.of("Carries " + Numbers.count(stated.get()) + "/s").note("requests"), "candidates",
+                    this::statedLoad);
         } else {
             add(columns, Value.of("Tested load").note("requests"), "candidates", this::testedLoad);
         }
@@ -62,8 +63,8 @@ record CandidateColumns(Facts facts, List<Product> products) {
             return Answer.missing(Answer.NOT_MEASURED);
         }
         JudgedOutage worst = found.get();
-        String note = Stream.of(failures.name(worst), failures.qualifier(worst), "n = " + all.size())
-                .filter(part -> !part.isEmpty()).collect(Collectors.joining(", "));
+        String note = Stream.of(failures.name(worst), failures.qualifier(worst), "worst of " + all.size())
+                .filter(part -> !part.isEmpty()).collect(Collectors.joining("; "));
         return Answer.names(failures.time(worst)).flag(true, failures.status(worst)).brief(note);
     }
 
@@ -148,7 +149,7 @@ record CandidateColumns(Facts facts, List<Product> products) {
         List<String> missing = product.figures().coverage(Figures.WRITE_LATENCY).missing();
         if (!missing.isEmpty() && FailedWrites.of(product.figures().result()).isEmpty()) {
             // The route that is missing may be the slowest.
-            latency.brief("no leader in " + String.join(" or ", missing) + " tested");
+            latency.brief("not tested with the leader in " + String.join(" or ", missing));
         }
         return product.assessment().evaluation().result(Criterion.WRITE_FACTOR).filter(CriterionResult::missed)
                 .map(result -> latency.mark(Status.MISSES_OBJECTIVE, Numbers.times(result.value()) + " minimum; limit "

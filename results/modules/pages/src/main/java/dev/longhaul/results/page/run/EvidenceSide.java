@@ -35,7 +35,7 @@ record EvidenceSide(Candidates candidates, RecordInputs inputs) {
     void write(Section section) {
         Facts facts = candidates.facts();
         RunHeader run = facts.header();
-        Grid tested = Grid.plain("Candidate", "Layout", "Settings", "Trials").styled("tested");
+        Grid tested = Grid.plain("Candidate", "Layout", "Settings", "Trials of all kinds").styled("tested");
         candidates.all().forEach(product -> tested.row(row(product)));
         section.grid(tested);
 
@@ -56,9 +56,9 @@ record EvidenceSide(Candidates candidates, RecordInputs inputs) {
         identity.values().removeIf(String::isEmpty);
         section.facts(identity).code(Origin.all(run).stream().map(origin -> CommandText.shown(origin.run().command()))
                 .map(Shard::removeFrom).distinct().collect(Collectors.joining("\n")));
-        section.note(Prose.of("The ").link("test record", PageFiles.RECORD)
-                .text(" has each objective’s result, the findings and the limits of this evidence. The ")
-                .link("full report", PageFiles.REPORT).text(" has every figure."));
+        section.note(Prose.of("Beside this page, ").link(PageFiles.RECORD, PageFiles.RECORD)
+                .text(" has each objective’s result, the findings and the limits of this evidence, and ")
+                .link(PageFiles.REPORT, PageFiles.REPORT).text(" has every figure."));
         section.grid(RecordPage.signatures());
     }
 

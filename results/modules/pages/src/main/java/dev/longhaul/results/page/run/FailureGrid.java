@@ -22,7 +22,7 @@ final class FailureGrid {
     private static final List<Map.Entry<String, String>> MARKS = List.of(
             Map.entry("| ✕ ", "✕ A single point of failure."), Map.entry("| ! ", "! Missed the RTO."),
             Map.entry("| ? ", "? May have missed the RTO."),
-            Map.entry(" over ", "Over: still down when Longhaul ended the failure."),
+            Map.entry(" over ", "Over: still down when the trial ended."),
             Map.entry("| – ", "– The candidate has no such part."));
 
     private final List<Product> products;
@@ -39,7 +39,7 @@ final class FailureGrid {
             return;
         }
         section.text(
-                "Each cell has the worst outage after a kill or a partition, and below it the sites whose clients could not work. "
+                "Each cell has the worst outage after a kill or a partition, and the clients that could not work. "
                         + "Clients in a failed or isolated site wait until it returns; that is not counted.");
         for (int from = 0; from < products.size(); from += MOST_CANDIDATES) {
             List<Product> some = products.subList(from, Math.min(products.size(), from + MOST_CANDIDATES));
@@ -67,7 +67,7 @@ final class FailureGrid {
 
     private static Value label(FailedPart part) {
         String label = Failures.label(part);
-        return Value.of(part.kind() == FailedPart.Kind.ROLE ? label : Words.sentence(label));
+        return part.kind() == FailedPart.Kind.ROLE ? Value.of(label).note("one process") : Value.of(Words.sentence(label));
     }
 
     private static List<JudgedOutage> others(Failures failures) {

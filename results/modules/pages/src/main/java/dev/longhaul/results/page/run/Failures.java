@@ -82,10 +82,10 @@ final class Failures {
                 && outage.kind() != TrialKind.SCHEDULE;
     }
 
-    /** Returns "12.4 s", "over 64 s", "operator + 2 s" or "none". */
+    /** Returns "12.4 s", "over 64 s", "operator + 2 s" or "no outage". */
     String time(JudgedOutage outage) {
         if (outage.time().longest() == 0) {
-            return "none";
+            return "no outage";
         }
         return (needsOperator(outage) ? FigureText.OPERATOR : "") + Words.longest(outage.time());
     }
@@ -126,14 +126,14 @@ final class Failures {
                 .map(Downtime.Region::client).distinct().toList();
         List<String> spared = facts.world(assessment.cell().world()).orElseThrow().clients().stream().distinct()
                 .filter(site -> !waiting.contains(site)).toList();
-        if (waiting.size() < 2) {
-            return String.join("", waiting);
+        if (waiting.isEmpty()) {
+            return "";
         }
         if (spared.isEmpty()) {
-            return "all sites";
+            return "all clients";
         }
-        boolean onlyFailedSite = spared.size() == 1
+        boolean onlyFailedSite = waiting.size() > 1 && spared.size() == 1
                 && parts(outage).contains(new FailedPart(FailedPart.Kind.SITE, spared.getFirst()));
-        return onlyFailedSite ? "all other sites" : String.join(", ", waiting);
+        return onlyFailedSite ? "all other clients" : "clients in " + String.join(", ", waiting);
     }
 }

@@ -320,7 +320,7 @@ record Product(Facts facts, Assessment assessment, String name) {
             String fastest = Words.middle(pairs.get(0).latency());
             // Beside systems whose leader visited every region, this worst route may not be the worst.
             boolean unmoved = facts.byTarget().contains(figures().result()) && facts.soleByTarget().isEmpty();
-            answer.brief("fastest " + fastest + (unmoved ? "; one leader region only" : ""))
+            answer.brief(unmoved ? "one leader region only" : "")
                     .detail("Fastest: " + fastest + " " + route(pairs.get(0)))
                     .detail(unmoved ? "The leader was not moved between regions" : "");
         } else if (facts.header().onAnotherNetwork(cell())) {

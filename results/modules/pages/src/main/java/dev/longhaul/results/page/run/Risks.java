@@ -127,7 +127,8 @@ final class Risks {
             return Optional.empty();
         }
         return Optional.of("A leader in " + worst.getKey() + " slows writes from " + Numbers.duration(best.getValue())
-                + " to " + Numbers.duration(worst.getValue()) + ". After a failover, move it to " + best.getKey()
+                + " to " + Numbers.duration(worst.getValue()) + ". If a failover leaves it there, move it to "
+                + best.getKey()
                 + ".");
     }
 
@@ -149,8 +150,8 @@ final class Risks {
         }
         String length = figures.tolerances().get(DisturbanceKind.SILENCE).filter(found -> !found.estimate().beyond())
                 .map(found -> " of over " + Numbers.duration(found.low())).orElse("");
-        return Optional.of("Network interruptions" + length + " can cause elections. Measure how often your sites "
-                + "have them, with 'longhaul record'.");
+        return Optional.of("A network silence" + length + " can cause an election, and so an outage. Count the "
+                + "silences at your sites with the command 'longhaul record'.");
     }
 
     private Optional<String> loadBalancer(Product product) {

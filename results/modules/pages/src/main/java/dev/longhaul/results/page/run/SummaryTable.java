@@ -72,8 +72,8 @@ public final class SummaryTable {
         boolean timed = facts.featured().stream().anyMatch(one -> !one.writes().isEmpty());
         boolean ranked = facts.evaluation().assessments().stream().anyMatch(one -> !one.rankedDowntime().isEmpty());
         return "The worst outage covers all requests and faults."
-                + (ranked ? " The typical downtime covers writes after a candidate’s slowest kinds of failover." : "")
-                + (timed ? " Latency is that of the slowest route." : "");
+                + (ranked ? " Typical downtime is the median of a candidate’s slowest kind of failover." : "")
+                + (timed ? " Latency is for the slowest pair of client site and leader site." : "");
     }
 
     /** Returns the silence that a setting tolerates, if the table shows that in place of a count of zero elections. */

@@ -212,7 +212,7 @@ public final class ToleranceText {
                     ? " (95% CI " + rounded(range.low(), range) + " to " + rounded(range.high(), range)
                             + ")"
                     : "") + ", but its";
-        }).map(start -> start + " short timeouts are unproven at your sites.");
+        }).map(start -> start + " short timeouts may cause spurious elections at your sites.");
     }
 
     /** Returns the advice if the best setting is shorter than a baseline that was not tested. */

@@ -69,14 +69,17 @@ public record ProductTerms(Facts facts, Cell cell) {
         if (facts.header().existingCluster(cell)) {
             return Optional.empty();
         }
-        return facts.world(cell.world()).map(ProductTerms::place);
+        return facts.world(cell.world()).map(this::place);
     }
 
-    private static String place(RunHeader.WorldRecord topology) {
+    private String place(RunHeader.WorldRecord topology) {
         int sites = Set.copyOf(topology.nodes()).size();
         Sample rtts = RoundTrips.betweenNodes(topology);
         String number = sites <= NUMBERS.size() ? NUMBERS.get(sites - 1) : Integer.toString(sites);
-        return (rtts.isEmpty() || rtts.longest() >= REGION_RTT ? " in %s region" : " at %s site").formatted(number)
+        // A study speaks of sites, however far apart they are.
+        boolean regions = (rtts.isEmpty() || rtts.longest() >= REGION_RTT)
+                && facts.header().settings().getOrDefault("study", "").isEmpty();
+        return (regions ? " in %s region" : " at %s site").formatted(number)
                 + (sites == 1 ? "" : "s");
     }
 
