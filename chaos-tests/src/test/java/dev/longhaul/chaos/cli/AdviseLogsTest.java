@@ -79,9 +79,9 @@ class AdviseLogsTest {
 
         assertThat(screen).startsWith("No leader for ")
                 .contains("in 27 periods. The cluster has one when the logs end.",
-                        "election-timeout=10000 would have prevented at least 15", "For the cause 'disk'",
+                        "election-timeout=10000 would have prevented at least 12", "For the cause 'disk'",
                         "It omits 8 periods without a spurious election.")
-                .containsPattern("5000 +prevents 6 to 15 +adds up to 8 s");
+                .containsPattern("5000 +prevents 4 to 15 +adds up to 8 s");
         assertThat(Files.readAllLines(written.resolve("elections.csv"))).hasSize(28)
                 .startsWith("time,term,old_leader,cause,gap_ms,min_gap_ms,start,outcome,length_ms,min_length_ms,down")
                 .anyMatch(row -> row

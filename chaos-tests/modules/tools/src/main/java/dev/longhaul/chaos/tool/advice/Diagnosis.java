@@ -134,10 +134,15 @@ final class Diagnosis {
         changed.entrySet().removeAll(current.entrySet());
         // A gap that the current setting outlasts does not explain its election.
         long prevented = disturbances().filter(one -> one.gap().longest() >= harmless(current, one.cause())
-                && one.gap().longest() < harmless(values, one.cause())).count();
+                && withBackOff(one) < harmless(values, one.cause())).count();
         return new Longer(values, Terms.text(changed), prevented,
                 disturbances().filter(one -> one.gap().shortest() < fatal(values, one.cause())).count(),
                 (tuning.failoverSeconds(values) - tuning.failoverSeconds(current)) * SECOND);
+    }
+
+    /** TCP doubles its wait between retransmissions, so a heartbeat can take twice as long as the partition. */
+    private static long withBackOff(Finding finding) {
+        return finding.gap().longest() * (finding.cause() == Cause.NETWORK ? 2 : 1);
     }
 
     Stream<Finding> disturbances() {

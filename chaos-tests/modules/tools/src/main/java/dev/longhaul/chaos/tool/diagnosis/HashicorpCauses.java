@@ -100,7 +100,8 @@ final class HashicorpCauses {
         LongStream own = end.after(LONGEST).filter(event -> event.is(Kind.FOLLOWER, Kind.WON)).skip(1)
                 .filter(event -> alone || event.is(Kind.WON)).limit(1)
                 .mapToLong(event -> event.time() + event.error() - end.event().time() + lease);
-        return new Finding(Cause.NETWORK, lease, LongStream.concat(own, longest()).min().orElse(0));
+        // The followers of a leader that only hears nothing keep it for one more lease.
+        return new Finding(Cause.NETWORK, lease, LongStream.concat(own, longest().map(most -> most + lease)).min().orElse(0));
     }
 
     private Finding pause(long shortest) {
@@ -109,26 +110,27 @@ final class HashicorpCauses {
         return new Finding(Cause.PAUSE, least, longest().map(most -> Math.max(least, most)).findAny().orElse(0));
     }
 
-    /** The successor timed out at most six leases into the silence, and later reached the old leader. */
+    /** The successor first timed out at most six leases into the silence, and later reached the old leader. */
     private LongStream longest() {
-        return absence().stream().mapToLong(
-                length -> length + successor.get().time() + successor.get().event().error() - timedOut.get().time()
-                        + 6 * lease);
+        return absence().stream().mapToLong(length -> length + successor.get().time()
+                + successor.get().event().error() - firstTimeout().get().time() + 6 * lease);
+    }
+
+    /** A node that has voted in vain no longer names the old leader when it times out again. */
+    private Optional<Event> firstTimeout() {
+        if (timedOut.isEmpty()) {
+            return Optional.empty();
+        }
+        return successor.orElseThrow().before(CAMPAIGN).takeWhile(event -> !event.is(Kind.WON))
+                .filter(event -> event.is(Kind.TIMED_OUT) && !event.peer().isEmpty()).findFirst();
     }
 
     /** The time from the successor's win to its first contact with the old leader. */
     private Optional<Long> absence() {
-        if (timedOut.isEmpty()) {
-            return Optional.empty();
-        }
-        Place win = successor.orElseThrow();
-        // A node that has voted in vain no longer names the old leader when it times out again.
-        return win.before(CAMPAIGN).takeWhile(event -> !event.is(Kind.WON))
-                .filter(event -> event.is(Kind.TIMED_OUT) && !event.peer().isEmpty())
-                .findFirst()
-                .flatMap(first -> win.after(LONGEST).takeWhile(event -> !event.is(Kind.FOLLOWER))
+        return firstTimeout()
+                .flatMap(first -> successor.get().after(LONGEST).takeWhile(event -> !event.is(Kind.FOLLOWER))
                         .filter(event -> event.is(Kind.CONTACT) && event.peer().equals(first.peer())).findFirst())
-                .map(event -> event.time() - win.event().time());
+                .map(event -> event.time() - successor.get().time());
     }
 
     /** Whether the leader, while it still ran and had its quorum, missed a follower or refused one its vote. */

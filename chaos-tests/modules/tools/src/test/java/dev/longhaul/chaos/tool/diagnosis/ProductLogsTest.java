@@ -236,6 +236,22 @@ class ProductLogsTest {
         assertThat(causes("vault", log)).containsExactly(Cause.PLANNED);
     }
 
+    /** The leader heard nothing from 09 s to 20 s. */
+    @Test
+    void aGapCountsFromTheSuccessorsFirstTimeout() throws IOException {
+        String at = "2026-05-01T10:00:%s.000Z [INFO]  storage.raft: %s";
+        Path old = file("a", at.formatted("00", "election won: term=5 tally=2"),
+                at.formatted("10", "failed to contact: server-id=b time=1.001s"),
+                at.formatted("10", "failed to contact quorum of nodes, stepping down"));
+        Path next = file("b", at.formatted("13", "heartbeat timeout reached: last-leader=a:8201"),
+                at.formatted("14", "entering follower state"), at.formatted("19", "heartbeat timeout: last-leader="),
+                at.formatted("19", "election won: term=6 tally=2"),
+                at.formatted("20", "pipelining replication: peer={Voter a a:8201}"));
+
+        assertThat(Fixture.diagnose("vault", List.of(old, next)).getLast().finding().gap().longest())
+                .isGreaterThanOrEqualTo(11 * Event.SECOND);
+    }
+
     @Test
     void systemdsStopCountsInAnyTimeZone() throws IOException {
         String prefix = "2026-05-01T10:00:%s+0200 %s ";
