@@ -101,7 +101,8 @@ final class HashicorpCauses {
                 .filter(event -> alone || event.is(Kind.WON)).limit(1)
                 .mapToLong(event -> event.time() + event.error() - end.event().time() + lease);
         // The followers of a leader that only hears nothing keep it for one more lease.
-        return new Finding(Cause.NETWORK, lease, LongStream.concat(own, longest().map(most -> most + lease)).min().orElse(0));
+        return new Finding(Cause.NETWORK, lease,
+                LongStream.concat(own, longest().map(most -> most + lease)).min().orElse(0));
     }
 
     private Finding pause(long shortest) {
