@@ -41,7 +41,8 @@ class LeaderlessReportTest {
     @Test
     void theReportShowsDowntimeAndNothingAboutLeaders() {
         ReportParts page = new ReportParts(FILES.get("report.html"));
-        assertEquals(List.of("distance", "faults", "downtime", "safety", "method"), page.found("<section id=\"([^\"]*)\""));
+        assertEquals(List.of("distance", "faults", "downtime", "safety", "method"),
+                page.found("<section id=\"([^\"]*)\""));
         String downtime = page.part("downtime").visible().rows().get(0);
         assertTrue(downtime.endsWith("| 3 s n = 2 · node 1 in eu, worst of 3 · reads 2.9 s"), downtime);
         List<String> regions = page.part("downtime-by-region").rows();

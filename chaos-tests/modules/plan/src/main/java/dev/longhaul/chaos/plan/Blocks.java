@@ -50,8 +50,9 @@ final class Blocks {
     }
 
     private List<Step> afterFailovers() {
-        List<Step> steps = new ArrayList<>(steps(Stage.ROLE_FAULT, Stage.ASYMMETRIC, Stage.STEADY_STATE, Stage.OPERATION, Stage.SCHEDULE,
-                Stage.RECOVERY, Stage.TOLERANCE, Stage.BURST));
+        List<Step> steps = new ArrayList<>(
+                steps(Stage.ROLE_FAULT, Stage.ASYMMETRIC, Stage.STEADY_STATE, Stage.OPERATION, Stage.SCHEDULE,
+                        Stage.RECOVERY, Stage.TOLERANCE, Stage.BURST));
         if (!plan.distances().isEmpty()) {
             // The trials that follow need a new cluster.
             long estimate = DistanceTrials.TYPE.estimate(trials) + trials.opening();

@@ -26,12 +26,7 @@ import java.util.Optional;
  * there says nothing about the user's own topology, so it neither ends the configuration nor fails the run.
  */
 record DistanceRunner(Cluster cluster, Slot slot, DistanceTrials trials, Streams random, ClusterRecorder recorder,
-        TrialLog log, Judge host) {
-
-    /** Discards a result that an overload of the host may have distorted. */
-    interface Judge {
-        TrialResult judge(TrialType type, TrialResult result, boolean shared, boolean largeSample);
-    }
+        TrialLog log, HostOverloads host) {
 
     /** Runs the trials from the step's index on. If the cluster must close earlier, another one runs the rest. */
     void run(Step step) {
@@ -109,7 +104,7 @@ record DistanceRunner(Cluster cluster, Slot slot, DistanceTrials trials, Streams
             cluster.trial("");
         }
         HealWatch.pause(cluster);
-        result = host.judge(TrialTypes.of(point.kind()), result, shared, false);
+        result = host.judge(TrialTypes.of(point.kind()), result, stretched.cap(point.kind()), shared, false);
         TrialRecord trial = result.record(cluster, name, slot.block.plan().cell(), point.kind(), List.of(),
                 streams.seed(), stretched.cap(point.kind()));
         log.writeAtDistance(trial, point.rtt(), result.faults(cluster, name), recorder);

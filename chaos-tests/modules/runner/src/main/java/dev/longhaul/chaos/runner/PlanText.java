@@ -55,7 +55,8 @@ public record PlanText(RunConfig config) {
         cell.trials().forEach((kind, n) -> lines.add(String.format(Locale.ROOT, "%5d  %s", n, name(kind, cell))));
         if (!cell.distances().isEmpty()) {
             lines.add("       writes and a leader partition at RTTs of "
-                    + Words.list(cell.distances().stream().map(rtt -> Long.toString(rtt / 1_000_000)).toList()) + " ms");
+                    + Words.list(cell.distances().stream().map(rtt -> Long.toString(rtt / 1_000_000)).toList())
+                    + " ms");
         }
         cell.never().forEach(left -> lines.add("       no " + name(left.kind(), cell) + ": " + left.why()));
         return lines;

@@ -22,7 +22,6 @@ import dev.longhaul.chaos.trial.TrialResult;
 import dev.longhaul.chaos.trial.TrialType;
 import dev.longhaul.chaos.trial.TrialType.Stage;
 import dev.longhaul.chaos.trial.Trials;
-import dev.longhaul.results.figure.statistics.Span;
 import dev.longhaul.results.record.Cell;
 import dev.longhaul.results.record.Measurement;
 import dev.longhaul.results.record.Measurement.SustainedLoad;
@@ -57,11 +56,9 @@ final class TrialRunner {
     private final ClusterRecorder recorder;
     private final TrialLog log;
     private final long revocation;
-    private final StarvedTrials starved;
+    private final HostOverloads host;
     private int started;
     private boolean sawFailover;
-    /** Up to when the host's overloads are recorded. */
-    private long overloadsUntil;
     private Optional<Step> distances = Optional.empty();
 
     /**
@@ -84,16 +81,16 @@ final class TrialRunner {
         this.recorder = recorder;
         this.log = log;
         this.revocation = revocation;
-        this.starved = new StarvedTrials(instant -> cpu.apply(cluster.now() - instant), recorder.probeDelays(),
+        StarvedTrials starved = new StarvedTrials(instant -> cpu.apply(cluster.now() - instant), recorder.probeDelays(),
                 cell.timeouts(), cluster.now(), remote);
+        this.host = new HostOverloads(cluster, slot, recorder, starved);
     }
 
     /** Returns when the block is done, or when the cluster is unfit for another trial. */
     void run() {
-        overloadsUntil = cluster.now();
         slot.follow(cluster);
         // Without its overloads, an unfinished trial would blame the product for them.
-        Runnable last = () -> recordOverloads(slot.sharesHost());
+        Runnable last = () -> host.record(slot.sharesHost());
         log.atInterrupt.add(last);
         try {
             runTrials();
@@ -108,31 +105,7 @@ final class TrialRunner {
     /** Runs the trials at other distances, if they were next. Call it last: the cluster does not come back. */
     void runDistances() {
         distances.ifPresent(new DistanceRunner(cluster, slot, new DistanceTrials(trials), random.named("distances"),
-                recorder, log, this::judge)::run);
-    }
-
-    /** Built-in nodes report their own stalls, and the nodes of an existing cluster do not run on this host. */
-    private boolean dependsOnHost() {
-        return !cell.yardstick() && cluster.faultsAreCheap();
-    }
-
-    private synchronized void recordOverloads(boolean shared) {
-        Span period = new Span(overloadsUntil, cluster.now());
-        overloadsUntil = period.to();
-        if (dependsOnHost()) {
-            recordStalls(starved.overloads(period, shared), RunEvent.Stall.HOST);
-            recordStalls(starved.backlogs(period), RunEvent.Stall.BACKLOG);
-        }
-        if (cluster.faultsAreCheap()) {
-            List<Span> crowded = shared ? starved.saturations(period) : List.of();
-            recordStalls(crowded, RunEvent.Stall.CROWDING);
-            cluster.runningProbes().ifPresent(probes -> probes.history().crowded(crowded));
-        }
-    }
-
-    private void recordStalls(List<Span> spans, String where) {
-        spans.forEach(span -> recorder
-                .accept(new RunEvent.Stall(span.from(), cluster.id(), "", RunEvent.NO_NODE, span.length(), where)));
+                recorder, log, host)::run);
     }
 
     private void runTrials() {
@@ -253,24 +226,11 @@ final class TrialRunner {
             cluster.trial("");
             cluster.activity().awaits("the cluster to settle");
         }
-        result = judge(type, result, shared, isLargeSample(step));
+        result = host.judge(type, result, trials.cap(type.kind()), shared, isLargeSample(step));
         boolean restartedBefore = backlog.hasTimedFault(
                 kind -> kind == TrialKind.KILL || kind == TrialKind.REGION_LOSS);
         account(step, result, log.write(cluster, plan, type.kind(), schedule, name, streams.seed(), recorder, result));
         return isReusable(step, result, restartedBefore);
-    }
-
-    private TrialResult judge(TrialType type, TrialResult result, boolean shared, boolean largeSample) {
-        // Each step of a throughput trial records the load of the host itself.
-        if (type.kind() == TrialKind.THROUGHPUT) {
-            return result;
-        }
-        boolean crowded = shared || slot.sharesHost();
-        recordOverloads(crowded);
-        // A burst saturates the host by design, and judges the time after it itself.
-        return dependsOnHost() && type.kind() != TrialKind.BURST
-                ? starved.judge(type.stage(), result, trials.cap(type.kind()), crowded, largeSample)
-                : result;
     }
 
     private boolean isLargeSample(Step step) {

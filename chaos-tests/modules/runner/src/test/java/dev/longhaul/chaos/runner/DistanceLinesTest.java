@@ -83,7 +83,9 @@ class DistanceLinesTest {
         Facts facts = simulate(Map.of("distances", "none"));
 
         assertThat(facts.distances()).isEmpty();
-        assertThat(facts.analysis.cells().stream().map(CellResult::cell).map(cell -> facts.color(cell) + " " + facts.text(cell)).distinct())
-                .containsExactlyInAnyOrder("0 50-100 ms", "1 150-300 ms", "2 800-1200 ms", "3 150-300 ms, protection none");
+        assertThat(facts.analysis.cells().stream().map(CellResult::cell)
+                .map(cell -> facts.color(cell) + " " + facts.text(cell)).distinct())
+                .containsExactlyInAnyOrder("0 50-100 ms", "1 150-300 ms", "2 800-1200 ms",
+                        "3 150-300 ms, protection none");
     }
 }

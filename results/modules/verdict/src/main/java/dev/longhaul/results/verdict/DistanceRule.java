@@ -16,7 +16,10 @@ public final class DistanceRule {
 
     /** The four charts. Each criterion belongs to one of them. */
     public enum Topic {
-        ELECTIONS, FAILOVER, SPLIT_BRAIN, WRITE_LATENCY;
+        ELECTIONS,
+        FAILOVER,
+        SPLIT_BRAIN,
+        WRITE_LATENCY;
 
         public static Topic of(Criterion criterion) {
             return switch (criterion) {

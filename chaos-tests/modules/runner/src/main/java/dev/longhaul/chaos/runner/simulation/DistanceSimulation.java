@@ -77,7 +77,8 @@ public record DistanceSimulation(World own, SystemChoice system, Cell cell, List
     /** Returns the nodes that can keep the role of leader. */
     private List<Integer> rotation(World world, ElectionTimer timer) {
         return world.nodesWith(NodeRole.VOTER).stream()
-                .filter(node -> timeouts().adaptive() || world.commitBound(node) < timer.quorumTimeout(timeouts().min()))
+                .filter(node -> timeouts().adaptive()
+                        || world.commitBound(node) < timer.quorumTimeout(timeouts().min()))
                 .toList();
     }
 }

@@ -85,7 +85,8 @@ public record DistancePlan(List<Long> distances, List<Long> measured, List<Syste
             }
         });
         Map<String, String> chosen = new TreeMap<>(all);
-        chosen.keySet().removeIf(name -> !taken.contains(name) || name.equals(DISTANCES) || Settings.named(name).isEmpty());
+        chosen.keySet()
+                .removeIf(name -> !taken.contains(name) || name.equals(DISTANCES) || Settings.named(name).isEmpty());
         boolean simulated = chosen.getOrDefault(CLUSTER, "").strip().equals(Backend.SIMULATED);
         if (simulated) {
             chosen.remove(CLUSTER);
@@ -185,7 +186,8 @@ public record DistancePlan(List<Long> distances, List<Long> measured, List<Syste
     }
 
     private static String milliseconds(List<Long> trips) {
-        return trips.stream().map(trip -> Numbers.significant((double) trip / MILLISECOND)).collect(Collectors.joining(", ")) + " ms";
+        return trips.stream().map(trip -> Numbers.significant((double) trip / MILLISECOND))
+                .collect(Collectors.joining(", ")) + " ms";
     }
 
     /** The run that tests one of the systems on real nodes, by default in the topology that {@code folder} holds. */

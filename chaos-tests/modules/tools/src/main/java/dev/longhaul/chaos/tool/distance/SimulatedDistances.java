@@ -97,7 +97,8 @@ public final class SimulatedDistances {
         }
         SweepHeader header = new SweepHeader(SweepHeader.FORMAT, "Effect of inter-region RTT",
                 RoundTripPage.FILE,
-                command, version, plan.seed(), command, settings, worlds.values().stream().map(WorldRecords::of).toList(),
+                command, version, plan.seed(), command, settings,
+                worlds.values().stream().map(WorldRecords::of).toList(),
                 tasks.stream().map(Task::cell).toList());
         try (SweepDirectory kept = SweepDirectory.open(directory, header)) {
             measure(own, tasks, kept);

@@ -38,7 +38,8 @@ class DistancePlanTest {
     @CsvSource(delimiter = '|', value = {"distances|5,x|invalid RTT 'x'", "distances|0.5|milliseconds from 1 to 2000",
             "distances|8,8|is listed twice", "measured|3000|milliseconds from 1 to 2000",
             "faults|kill|sets its own faults", "regions|single-zone|at least two sites",
-            "regions|three-az,us-eu-ap|needs one topology", "distances|none|at least one RTT", "systems|galera|the election timeout is "
+            "regions|three-az,us-eu-ap|needs one topology", "distances|none|at least one RTT",
+            "systems|galera|the election timeout is "
                     + "configurable",
             "systems|openbao-far-copy|the election timeout is configurable", "systems|etdc|did you mean 'etcd'"})
     void whatCannotBeIsToldWithItsCure(String name, String value, String told) {

@@ -44,22 +44,28 @@ public record DistanceChart(String across, String up, List<Series> series, List<
 
     /** How the points of a series are drawn. */
     public enum Style {
-        LINE, DOTS, JOINED_DOTS
+        LINE,
+        DOTS,
+        JOINED_DOTS
     }
 
     /** @param secondary whether it has a dashed line and triangles, in place of a solid line and circles */
     public record Series(int color, Style style, boolean secondary, List<Point> points) {}
 
+    /** A labeled vertical line. */
     public record Mark(double x, String label) {}
 
+    /** A cross above the plot. */
     public record Break(double x, int color) {}
 
+    /** An entry of the legend. */
     public record Key(String label, int color) {}
 
     /** Returns the SVG. There must be at least one point. */
     public String draw(String id, String title, String alternative) {
         Svg keys = new Svg();
-        double top = legend(keys) + 2 * LINE + (breaks.isEmpty() ? 0 : DOT) + (marks.isEmpty() ? 0 : LINE * marks.size());
+        double top = legend(keys) + 2 * LINE + (breaks.isEmpty() ? 0 : DOT)
+                + (marks.isEmpty() ? 0 : LINE * marks.size());
         ChartFrame frame = new ChartFrame(WIDTH, top + PLOT + 38, LEFT, 12, top, 38);
         frame.front.raw(keys.toString());
         double[] places = DoubleStream.concat(points().mapToDouble(Point::x), breaks.stream().mapToDouble(Break::x))
@@ -121,7 +127,8 @@ public record DistanceChart(String across, String up, List<Series> series, List<
                 left = 0;
                 line += LINE;
             }
-            svg.rect(left, line - 12, 10, 10, Theme.series(key.color)).text(left + 14, line - 3, "start", "s", key.label);
+            svg.rect(left, line - 12, 10, 10, Theme.series(key.color)).text(left + 14, line - 3, "start", "s",
+                    key.label);
             left += width;
         }
         return line;
@@ -129,10 +136,12 @@ public record DistanceChart(String across, String up, List<Series> series, List<
 
     private static void mark(ChartFrame frame, Axis x, Mark mark, double labelAt) {
         double at = frame.x(x.at(mark.x));
-        frame.back.add("path", "d", "M" + Svg.number(at) + " " + Svg.number(labelAt + 3) + "V" + Svg.number(frame.bottom),
+        frame.back.add("path", "d",
+                "M" + Svg.number(at) + " " + Svg.number(labelAt + 3) + "V" + Svg.number(frame.bottom),
                 "class", "w", "stroke-dasharray", "2 3");
         double half = ChartFrame.textWidth(mark.label) / 2;
-        frame.front.text(Math.clamp(at, Math.min(half, WIDTH / 2), Math.max(WIDTH - half, WIDTH / 2)), labelAt, "middle",
+        frame.front.text(Math.clamp(at, Math.min(half, WIDTH / 2), Math.max(WIDTH - half, WIDTH / 2)), labelAt,
+                "middle",
                 "s halo", mark.label);
     }
 
@@ -176,7 +185,8 @@ public record DistanceChart(String across, String up, List<Series> series, List<
         return switch (series.style) {
             case LINE -> Theme.line(series.secondary ? 1 : 0);
             case DOTS -> SeriesLines.NONE;
-            case JOINED_DOTS -> new BasicStroke(1, BasicStroke.CAP_BUTT, BasicStroke.JOIN_ROUND, 10, new float[]{1, 2}, 0);
+            case JOINED_DOTS ->
+                new BasicStroke(1, BasicStroke.CAP_BUTT, BasicStroke.JOIN_ROUND, 10, new float[]{1, 2}, 0);
         };
     }
 
@@ -185,7 +195,8 @@ public record DistanceChart(String across, String up, List<Series> series, List<
         String style = "fill:none;stroke-width:1.3;stroke:" + Theme.series(series.color);
         String start = "M" + Svg.number(at) + " ";
         if (point.atLeast) {
-            frame.front.add("path", "d", start + Svg.number(frame.y(y.at(point.y))) + "v-13m-3 4l3 -4l3 4", "style", style);
+            frame.front.add("path", "d", start + Svg.number(frame.y(y.at(point.y))) + "v-13m-3 4l3 -4l3 4", "style",
+                    style);
         } else if (series.style != Style.LINE && Double.isFinite(point.low) && Double.isFinite(point.high)) {
             frame.front.add("path", "d",
                     start + Svg.number(frame.y(y.at(point.low))) + "V" + Svg.number(frame.y(y.at(point.high))), "style",

@@ -87,7 +87,8 @@ public final class DotChart {
         frame.baseline();
         List<Integer> used = rows.stream().flatMap(row -> row.dots.stream()).map(Dot::kind).distinct().sorted()
                 .toList();
-        legend(frame, kinds, used, rows.stream().allMatch(row -> row.color == BY_KIND), rows.stream().flatMap(row -> row.dots.stream()).anyMatch(Dot::over));
+        legend(frame, kinds, used, rows.stream().allMatch(row -> row.color == BY_KIND),
+                rows.stream().flatMap(row -> row.dots.stream()).anyMatch(Dot::over));
         limit.ifPresent(held -> limit(frame, x, held));
         for (int row = 0; row < rows.size(); row++) {
             double middle = frame.y(1 - (row + 0.5) / rows.size());
@@ -123,10 +124,12 @@ public final class DotChart {
         return 1 - (row + 0.5 + LANE * (kinds.indexOf(kind) - (kinds.size() - 1) / 2.0)) / rows.size();
     }
 
-    private static void legend(ChartFrame frame, List<String> kinds, List<Integer> used, boolean colored, boolean over) {
+    private static void legend(ChartFrame frame, List<String> kinds, List<Integer> used, boolean colored,
+            boolean over) {
         double at = 6;
         for (int kind : used) {
-            frame.front.add("path", "d", Markers.path(kind, at, 10, SIZE / 2.0), "fill", colored ? Theme.series(kind) : "var(--muted)");
+            frame.front.add("path", "d", Markers.path(kind, at, 10, SIZE / 2.0), "fill",
+                    colored ? Theme.series(kind) : "var(--muted)");
             frame.front.text(at + 10, 14, "start", "s", kinds.get(kind));
             at += 30 + ChartFrame.textWidth(kinds.get(kind));
         }
@@ -158,7 +161,8 @@ public final class DotChart {
                 Arrays.fill(ys, place(rows, row, kind, kinds));
                 if (xs.length > 0) {
                     chart.addSeries(row + " " + kind, xs, ys).setXYSeriesRenderStyle(XYSeriesRenderStyle.Scatter)
-                            .setMarker(SHAPES.get(kind)).setMarkerColor(Theme.seriesPaint(color == BY_KIND ? kind : color));
+                            .setMarker(SHAPES.get(kind))
+                            .setMarkerColor(Theme.seriesPaint(color == BY_KIND ? kind : color));
                 }
             }
         }

@@ -38,7 +38,8 @@ public record Picture(String id, String title, String alternative, String svg, b
     /** The same for a picture of bars, whose labels and notes make a shorter sentence than their data. */
     public Picture orSentence(List<BarChart.Bar> bars) {
         return orSentence(bars.stream().mapToDouble(BarChart.Bar::value),
-                () -> bars.stream().map(bar -> bar.label() + ": " + bar.note()).collect(Collectors.joining("; ", "", ".")));
+                () -> bars.stream().map(bar -> bar.label() + ": " + bar.note())
+                        .collect(Collectors.joining("; ", "", ".")));
     }
 
     private Picture orSentence(DoubleStream plotted, Supplier<String> sentence) {

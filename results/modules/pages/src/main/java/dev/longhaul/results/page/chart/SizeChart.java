@@ -126,7 +126,8 @@ public final class SizeChart {
                     joined.stream().map(point -> y.at(point.seconds)).toList()).setMarker(SeriesMarkers.NONE)
                     .setLineStyle(Theme.line(index)).setLineColor(Theme.seriesPaint(all.get(index).color));
         }
-        points.forEach(point -> mark(index, Theme.series(all.get(index).color), at.apply(point.size), panel.y(y.at(point.seconds)),
+        points.forEach(point -> mark(index, Theme.series(all.get(index).color), at.apply(point.size),
+                panel.y(y.at(point.seconds)),
                 point.lowerBound));
     }
 

@@ -33,7 +33,8 @@ public record Table(List<String> head, List<List<Cell>> rows) {
             List<String> cells = new ArrayList<>();
             for (int column = 1; column < head.size(); column++) {
                 String name = head.get(column);
-                cells.add(name.substring(0, 1).toLowerCase(Locale.ROOT) + name.substring(1) + " " + row.get(column).text);
+                cells.add(
+                        name.substring(0, 1).toLowerCase(Locale.ROOT) + name.substring(1) + " " + row.get(column).text);
             }
             cells.removeIf(cell -> cell.endsWith(" –"));
             clauses.add(row.getFirst().text + ": " + String.join(", ", cells));

@@ -47,7 +47,8 @@ public final class TradeChart {
         frame.baseline();
         double at = frame.left;
         for (int w = 0; w < worlds.size(); w++) {
-            frame.front.add("path", "d", Markers.path(w, at + 5, 16, 5), "style", "fill:var(--muted)").text(at + 16, 20, "start", "", worlds.get(w));
+            frame.front.add("path", "d", Markers.path(w, at + 5, 16, 5), "style", "fill:var(--muted)").text(at + 16, 20,
+                    "start", "", worlds.get(w));
             at += 34 + ChartFrame.textWidth(worlds.get(w));
             edge(frame, x, y, points, w);
         }

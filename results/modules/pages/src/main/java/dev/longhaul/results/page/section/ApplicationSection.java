@@ -123,7 +123,8 @@ public record ApplicationSection(ApplicationText text) {
             steps.forEach(step -> table.row(text.name(cell), count(step.rate()), time(step.requests().p50()),
                     time(step.requests().p99()), count(step.requests().succeeded()), count(step.requests().failed()),
                     step.hostCpu() < 0 ? "unknown" : Numbers.percent(step.hostCpu()), result(step)));
-            series.add(new LoadChart.Series(text.name(cell) + ": " + ApplicationText.rate(capacity), text.facts().color(cell),
+            series.add(new LoadChart.Series(text.name(cell) + ": " + ApplicationText.rate(capacity),
+                    text.facts().color(cell),
                     steps.stream().filter(step -> step.requests().p99() > 0)
                             .map(step -> new LoadChart.Point(step.rate(), step.requests().p99() / 1e6, step.passed()))
                             .toList()));

@@ -125,7 +125,9 @@ public final class DistanceCharts {
     private static Chart splitBrain() {
         return new Chart(Topic.SPLIT_BRAIN, "Split-brain", "longest time with two leaders, s",
                 "No old leader served beside its successor", List.of(new Measure("Longest", SECOND,
-                        (curve, point) -> point.splitBrain().measured() ? longest(point.splitBrain().times()) : Estimate.NONE)));
+                        (curve, point) -> point.splitBrain().measured()
+                                ? longest(point.splitBrain().times())
+                                : Estimate.NONE)));
     }
 
     private static Estimate longest(Sample times) {
@@ -136,7 +138,8 @@ public final class DistanceCharts {
     private static Chart writeLatency() {
         return new Chart(Topic.WRITE_LATENCY, "Write latency", "ms (● leader far, ▲ near)", "",
                 List.of(new Measure("Leader far", MILLISECOND, (curve, point) -> latency(curve, point, List::getLast)),
-                        new Measure("Leader near", MILLISECOND, (curve, point) -> latency(curve, point, List::getFirst))));
+                        new Measure("Leader near", MILLISECOND,
+                                (curve, point) -> latency(curve, point, List::getFirst))));
     }
 
     private static Estimate latency(DistanceCurve curve, DistancePoint point,
@@ -164,7 +167,8 @@ public final class DistanceCharts {
                 points.addAll(one.curve.points(true));
             }
             chart.measures.forEach(measure -> points
-                    .forEach(point -> values.add(new Value(one, measure, point, measure.reading.of(one.curve, point)))));
+                    .forEach(
+                            point -> values.add(new Value(one, measure, point, measure.reading.of(one.curve, point)))));
         }
         values.removeIf(value -> !value.estimate.measured());
         return values;
@@ -223,7 +227,8 @@ public final class DistanceCharts {
         List<Key> keys = new ArrayList<>();
         for (Candidate one : candidates) {
             List<Value> own = values.stream().filter(value -> value.candidate == one).toList();
-            boolean joined = own.stream().noneMatch(value -> value.point.simulated()) && one.curve.elsewhere().isEmpty();
+            boolean joined = own.stream().noneMatch(value -> value.point.simulated())
+                    && one.curve.elsewhere().isEmpty();
             for (Measure measure : own.stream().map(Value::measure).distinct().toList()) {
                 boolean secondary = measure != chart.measures.getFirst();
                 series.add(new Series(one.color, Style.LINE, secondary, points(own, measure, true)));

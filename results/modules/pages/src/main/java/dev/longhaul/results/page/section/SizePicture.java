@@ -72,9 +72,10 @@ final class SizePicture {
                 ? new SizeChart.Unit("Mounts, leases and other objects", Numbers::significant)
                 : new SizeChart.Unit("Data size", Numbers::bytes);
         return new Picture(ID, TITLE, DESCRIPTION, SizeChart.draw(ID, TITLE, DESCRIPTION, unit, series, limit()), true,
-                table()).orSentence(series.stream()
-                        .flatMap(one -> Stream.concat(one.failover().stream(), one.catchUp().stream()))
-                        .mapToDouble(SizeChart.Point::seconds));
+                table()).orSentence(
+                        series.stream()
+                                .flatMap(one -> Stream.concat(one.failover().stream(), one.catchUp().stream()))
+                                .mapToDouble(SizeChart.Point::seconds));
     }
 
     private List<SizeChart.Point> points(List<Cell> system, Function<Cell, Sample> times) {

@@ -175,8 +175,8 @@ public final class DistancePage {
     private static void method(Section section) {
         section.list(Stream.of(
                 "On real nodes, write downtime is the longest time that any client waited for a successful write after "
-                        + "the leader failure. In the simulation, it is the time from the failure to the first successful "
-                        + "write, in the slowest client region.",
+                        + "the leader failure. In the simulation, it is the time from the failure to the first "
+                        + "successful write, in the slowest client region.",
                 "A local client is in the leader’s region. A remote client is in a region without the "
                         + "leader.",
                 "The simulation runs the built-in Raft node with each product’s election timers. Simulated results "

@@ -79,7 +79,8 @@ final class RttCharts {
                     Table.Cell.of(Integer.toString(one.level().percent()), one.level().percent()), outOf(minutes));
         }
         List<Series> series = new ArrayList<>();
-        byRtt.values().forEach(points -> series.add(new Series(system.color(), Style.JOINED_DOTS, !series.isEmpty(), points)));
+        byRtt.values().forEach(
+                points -> series.add(new Series(system.color(), Style.JOINED_DOTS, !series.isEmpty(), points)));
         List<String> rtts = byRtt.keySet().stream().map(RttCharts::milliseconds).toList();
         String shapes = "● " + rtts.getFirst() + (rtts.size() > 1 ? ", ▲ " + rtts.getLast() : "") + " RTT";
         String title = system.name() + ": elections begin " + (kind == What.LOSS

@@ -186,7 +186,7 @@ public final class Facts {
 
     /**
      * Returns the color of a candidate, as an index of the charts' palette. A candidate is a system with one setting,
-     * in whichever topology and with whichever fill. Controls come last, so that they never take the color of a setting.
+     * in any topology and with any fill. Controls come last, so that they never take the color of a setting.
      */
     public int color(Cell cell) {
         List<List<Object>> candidates = analysis.cells().stream().map(CellResult::cell)
