@@ -22,6 +22,7 @@ import java.nio.file.Path;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -45,6 +46,7 @@ class DistanceLinesTest {
     }
 
     /** When us-east-1 is lost, the other two sites need the longest RTT, and CheckQuorum allows 150 ms for it. */
+    @Tag("long")
     @Test
     void aSettingBreaksWhereTheLongestRttReachesItsElectionTimeout() throws IOException {
         Facts facts = simulate(Map.of("regions", "three-az,us-eu-ap", "timeouts", "150-300", "suites", "TimeToLeader"));

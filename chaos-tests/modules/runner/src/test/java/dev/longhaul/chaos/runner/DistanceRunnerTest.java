@@ -33,6 +33,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -73,6 +74,7 @@ class DistanceRunnerTest {
         return sample.median().orElseThrow().value();
     }
 
+    @Tag("long")
     @Test
     void aClusterWhoseDelaysChangeAgreesWithANewClusterAtThatDistance() throws Exception {
         DistanceCurve curve = curve(run(1, "76,304", 15).run(runs));
@@ -126,6 +128,7 @@ class DistanceRunnerTest {
         assertThat(curve(run).points(false)).map(point -> point.timeToLeader(false).n()).containsExactly(1, 0, 1);
     }
 
+    @Tag("long")
     @Test
     void aSimulatedLinePassesThroughTheIntervalsOfTheTrials() throws Exception {
         RunConfig config = new RunProperties(Map.of("cluster", "simulated", "regions", topology(1), "distances",

@@ -118,8 +118,8 @@ class ToleranceRunTest {
         assertThat(fast.at("/forecast/missing")).isEmpty();
         assertThat(Files.readString(noisy.report())).contains("Expected write downtime a year in sites",
                 "False alarms");
-        assertThat(Files.readString(noisy.directory().resolve("pictures/expected-elections.svg")))
-                .contains("elections a month", ">20, simulated<", ">0, simulated<");
+        assertThat(Files.readString(noisy.report())).as("two bars are a sentence")
+                .containsPattern("id=.expected-elections.>.*\\s*<p>[^<]*: 20, simulated[^<]*: 0, simulated");
         assertThat(noisy.directory().resolve("pictures/election-frequency.svg")).doesNotExist();
     }
 

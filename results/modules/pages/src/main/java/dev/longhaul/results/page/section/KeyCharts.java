@@ -44,7 +44,7 @@ public final class KeyCharts {
         boolean failovers = all.stream().map(run::figures).anyMatch(set -> !set.timeToLeader().isEmpty()
                 || set.twoLeaders().tested() > 0 || set.twoLeaders().sameTerm() > 0);
         Section section = page.section("charts", "Key charts");
-        bars(Figures.EXPECTED_ELECTIONS, exposed, "Election frequency", "elections a month (whisker: range)",
+        bars(Figures.EXPECTED_ELECTIONS, exposed, "Elections a month", "elections a month (whisker: range)",
                 "Each bar is the number of spurious elections that the topology’s disturbances would cause.")
                 .ifPresent(section::chart);
         new ElectionCharts(run).of(settings.stream().filter(one -> !exposed.contains(one)).toList())
