@@ -64,8 +64,10 @@ public final class DistanceRule {
             tested.remove(Topic.FAILOVER);
         }
         // A trial on a busy host gives no figure, but its upper bound can still meet the RTO.
-        if (evaluation.result(Criterion.RTO).stream().flatMap(result -> result.claims().stream())
-                .anyMatch(claim -> claim.trials() > claim.misses() + claim.undecided())) {
+        List<Confidence.Claim> rto = evaluation.result(Criterion.RTO).map(CriterionResult::claims).orElse(List.of());
+        if (rto.stream().anyMatch(claim -> claim.undecided() > 0)) {
+            tested.remove(Topic.FAILOVER);
+        } else if (rto.stream().anyMatch(claim -> claim.trials() > 0)) {
             tested.add(Topic.FAILOVER);
         }
         return new Judged(point, missed, tested, Set.of());
