@@ -52,10 +52,13 @@ public record DistanceChart(String across, String up, List<Series> series, List<
     /** @param secondary whether it has a dashed line and triangles, in place of a solid line and circles */
     public record Series(int color, Style style, boolean secondary, List<Point> points) {}
 
+    /** A labeled vertical line. */
     public record Mark(double x, String label) {}
 
+    /** A cross above the plot. */
     public record Break(double x, int color) {}
 
+    /** An entry of the legend. */
     public record Key(String label, int color) {}
 
     /** Returns the SVG. There must be at least one point. */
