@@ -58,7 +58,7 @@ class RunSchemaTest {
     @Test
     void aNewRunAndItsComparisonMatch() throws IOException {
         RunProperties properties = new RunProperties(Map.of("cluster", "simulated", "regions", "us-eu-ap", "timeouts",
-                "adaptive", "trials", "1", "seed", "1", "author", "An SRE"));
+                "adaptive", "trials", "1", "distances", "300", "seed", "1", "author", "An SRE"));
         var run = new Experiment(properties.run(1),
                 new PrintStream(OutputStream.nullOutputStream(), true, StandardCharsets.UTF_8)).run(directory);
         Path page = ComparisonReport.write(Comparison.of(run.analysis(), run.analysis()), directory.resolve("c.html"));

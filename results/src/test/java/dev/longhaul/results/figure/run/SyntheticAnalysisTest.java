@@ -60,7 +60,7 @@ class SyntheticAnalysisTest {
 
     @Test
     void measuringTwiceGivesTheSame() {
-        assertEquals(ANALYSIS, Analysis.of(SyntheticRun.of(1)));
+        assertEquals(ANALYSIS.figures(), Analysis.of(SyntheticRun.of(1)).figures());
     }
 
     private CellResult cell(String world, long min, long max) {

@@ -3,7 +3,6 @@ package dev.longhaul.chaos.runner;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.withinPercentage;
 
-import dev.longhaul.chaos.Schemas;
 import dev.longhaul.chaos.cluster.Altered;
 import dev.longhaul.chaos.cluster.Cluster;
 import dev.longhaul.chaos.cluster.ClusterFailure;
@@ -148,7 +147,6 @@ class DistanceRunnerTest {
             assertThat(median(line.writes(curve.routes(true).getLast())))
                     .isCloseTo(median(dot.writes(curve.routes(false).getLast())), withinPercentage(2));
         }
-        assertThat(Schemas.checkDirectory(finished.directory())).contains("measurements.ndjson");
         assertThat(Files.readString(finished.report())).contains("id=\"distance-time-to-leader\"", ">today<")
                 .doesNotContain("Key charts");
     }

@@ -47,7 +47,7 @@ public final class Headline {
         if (!UnfinishedRun.hasFinishedTrial(facts) && violation.isEmpty()) {
             return failure.orElse(tooBusy(facts)
                     ? BUSY
-                    : UnfinishedRun.trials(facts.analysis.run()).isEmpty()
+                    : facts.analysis.run().trials().isEmpty() && UnfinishedRun.trials(facts.analysis.run()).isEmpty()
                             ? "The run recorded no trials"
                             : "The run stopped before its first trial finished");
         }

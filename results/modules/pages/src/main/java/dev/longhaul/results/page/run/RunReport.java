@@ -19,6 +19,7 @@ import dev.longhaul.results.page.text.HarnessNotes;
 import dev.longhaul.results.page.text.ProductTerms;
 import dev.longhaul.results.page.text.RunNotes;
 import dev.longhaul.results.page.text.SystemNotes;
+import dev.longhaul.results.page.text.UnfinishedRun;
 import dev.longhaul.results.record.Cell;
 import dev.longhaul.results.record.FailedTest;
 import dev.longhaul.results.record.RunEvent;
@@ -68,7 +69,7 @@ public final class RunReport {
         if (!measured || facts.products()) {
             new KeyCharts(facts).addTo(page);
         }
-        if (!measured && !ScenarioFigures.onlySchedules(facts.analysis.figures())) {
+        if (!measured && UnfinishedRun.hasFinishedTrial(facts) && !ScenarioFigures.onlySchedules(facts.analysis.figures())) {
             DistanceSection.write(page.section(DistanceSection.ID, DistanceSection.TITLE), facts);
         }
     }
