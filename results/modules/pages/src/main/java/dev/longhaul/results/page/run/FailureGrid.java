@@ -67,7 +67,9 @@ final class FailureGrid {
 
     private static Value label(FailedPart part) {
         String label = Failures.label(part);
-        return part.kind() == FailedPart.Kind.ROLE ? Value.of(label).note("one process") : Value.of(Words.sentence(label));
+        return part.kind() == FailedPart.Kind.ROLE
+                ? Value.of(label).note("one process")
+                : Value.of(Words.sentence(label));
     }
 
     private static List<JudgedOutage> others(Failures failures) {

@@ -69,7 +69,8 @@ public final class RunReport {
         if (!measured || facts.products()) {
             new KeyCharts(facts).addTo(page);
         }
-        if (!measured && UnfinishedRun.hasFinishedTrial(facts) && !ScenarioFigures.onlySchedules(facts.analysis.figures())) {
+        if (!measured && UnfinishedRun.hasFinishedTrial(facts)
+                && !ScenarioFigures.onlySchedules(facts.analysis.figures())) {
             DistanceSection.write(page.section(DistanceSection.ID, DistanceSection.TITLE), facts);
         }
     }

@@ -28,7 +28,7 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
-/** The context of the decision page, and the limits of a comparison. {@link RecordPage} has the record that can be filed. */
+/** The context of the decision page, and the limits of a comparison. {@link RecordPage} has the record. */
 final class TestRecord {
     private TestRecord() {
     }
