@@ -37,7 +37,7 @@ record DistanceRunner(Cluster cluster, Slot slot, DistanceTrials trials, Streams
         slot.backlog.started(step);
         try {
             while (usable && next < count && mayStart(step, next)) {
-                usable = measure(next++);
+                usable = measure(step, next++);
             }
         } finally {
             slot.backlog.stopped(step);
@@ -59,7 +59,7 @@ record DistanceRunner(Cluster cluster, Slot slot, DistanceTrials trials, Streams
     }
 
     /** Returns whether the cluster is fit for another trial. */
-    private boolean measure(int position) {
+    private boolean measure(Step step, int position) {
         DistanceTrials.Point point = trials.points().get(position);
         Cell cell = slot.block.plan().cell();
         long own = Distances.longest(trials.own().world());
@@ -68,7 +68,7 @@ record DistanceRunner(Cluster cluster, Slot slot, DistanceTrials trials, Streams
         try {
             cluster.stretch((double) point.rtt() / own);
             TrialResult result = run(position, name);
-            if (!result.valid() && result.reusable()) {
+            if (!result.valid() && result.reusable() && mayStart(step, position)) {
                 result = run(position, name + "r");
             }
             return result.reusable() && cluster.view().allUp();

@@ -67,7 +67,7 @@ class DistanceLinesTest {
         Facts facts = simulate(Map.of("systems", "etcd", "regions", "us-eu-ap", "distances", "300"));
 
         assertThat(facts.distances().getFirst().points(true)).hasSize(2);
-        assertThat(DistanceSection.summary(facts)).endsWith(" was not measured farther.");
+        assertThat(DistanceSection.summary(facts)).endsWith(" has no result at a longer RTT.");
     }
 
     @Test

@@ -16,7 +16,7 @@ import java.util.Set;
 public final class DistanceText {
 
     private static final String SIMULATED = " (simulated)";
-    private static final String UNTESTED = "was not measured farther";
+    private static final String UNTESTED = "has no result at a longer RTT";
 
     private final List<Candidate> candidates;
 
@@ -76,7 +76,7 @@ public final class DistanceText {
             } else if (isTested(one.curve(), reach)) {
                 holding.add(reach);
             } else if (!reach(one.curve()).equals(UNTESTED)) {
-                // The summary has named those that were not measured farther at all.
+                // The summary has named those without any result at a longer RTT.
                 untested.add(one.name());
             }
         }
