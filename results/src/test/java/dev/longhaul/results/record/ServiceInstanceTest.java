@@ -35,8 +35,8 @@ class ServiceInstanceTest {
 
     @Test
     void aLineHasServicesOnlyIfItHitSome() {
-        assertTrue(LineText.text(fault("kill", "service etcd-3", List.of(), "etcd-3"))
+        assertTrue(RunFormat.text(fault("kill", "service etcd-3", List.of(), "etcd-3"))
                 .contains("\"services\":[\"etcd-3\"]"));
-        assertFalse(LineText.text(fault("kill", "leader", List.of(0))).contains("services"));
+        assertFalse(RunFormat.text(fault("kill", "leader", List.of(0))).contains("services"));
     }
 }

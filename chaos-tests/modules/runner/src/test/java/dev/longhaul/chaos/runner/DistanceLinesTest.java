@@ -88,6 +88,6 @@ class DistanceLinesTest {
         assertThat(facts.analysis.cells().stream().map(CellResult::cell)
                 .map(cell -> facts.color(cell) + " " + facts.text(cell)).distinct())
                 .containsExactlyInAnyOrder("0 50-100 ms", "1 150-300 ms", "2 800-1200 ms",
-                        "3 150-300 ms, protection none");
+                        "3 150-300 ms, unprotected");
     }
 }

@@ -5,6 +5,7 @@ import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonSubTypes;
 import com.fasterxml.jackson.annotation.JsonTypeInfo;
 import com.fasterxml.jackson.core.JsonGenerator;
+import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.DeserializationFeature;
 import com.fasterxml.jackson.databind.JsonSerializer;
 import com.fasterxml.jackson.databind.PropertyNamingStrategies;
@@ -197,6 +198,15 @@ public final class RunFormat {
                         : constants[i].name().toLowerCase(Locale.ROOT);
             }
             return names;
+        }
+    }
+
+    /** Returns a line as its file spells it, without the line break. */
+    public static String text(RunLine line) {
+        try {
+            return MAPPER.writerFor(Lines.of(line).type).writeValueAsString(line);
+        } catch (JsonProcessingException e) {
+            throw new IllegalStateException("cannot serialize this line: " + line, e);
         }
     }
 }

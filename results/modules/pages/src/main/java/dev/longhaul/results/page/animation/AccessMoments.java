@@ -2,7 +2,7 @@ package dev.longhaul.results.page.animation;
 
 import dev.longhaul.results.record.Access;
 import dev.longhaul.results.record.Access.Answer;
-import dev.longhaul.results.record.LineText;
+import dev.longhaul.results.record.RunFormat;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -53,7 +53,7 @@ final class AccessMoments {
     }
 
     private static FilmMoment moment(Access access, String text) {
-        return new FilmMoment(access.end(), text, List.of(LineText.text(access)), true);
+        return new FilmMoment(access.end(), text, List.of(RunFormat.text(access)), true);
     }
 
     private static boolean isToken(Access access) {

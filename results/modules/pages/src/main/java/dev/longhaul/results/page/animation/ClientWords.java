@@ -1,9 +1,9 @@
 package dev.longhaul.results.page.animation;
 
 import dev.longhaul.results.record.FaultRecord;
-import dev.longhaul.results.record.LineText;
 import dev.longhaul.results.record.Operation;
 import dev.longhaul.results.record.Operation.Outcome;
+import dev.longhaul.results.record.RunFormat;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -44,7 +44,7 @@ final class ClientWords {
                 .toList();
         return new FilmMoment(all.get(all.size() - 1).end(),
                 "Writes resume after a downtime of " + Names.list(after) + ".",
-                all.stream().map(again -> LineText.text(again)).toList(), true);
+                all.stream().map(again -> RunFormat.text(again)).toList(), true);
     }
 
     /** The first write that was due after the fault and confirmed, where none had been for longer than anybody is used to. */

@@ -3,9 +3,9 @@ package dev.longhaul.results.page.animation;
 import dev.longhaul.results.record.DelayChange;
 import dev.longhaul.results.record.FaultNature;
 import dev.longhaul.results.record.FaultRecord;
-import dev.longhaul.results.record.LineText;
 import dev.longhaul.results.record.ManualStep;
 import dev.longhaul.results.record.RunEvent;
+import dev.longhaul.results.record.RunFormat;
 import dev.longhaul.results.record.TrialKind;
 import java.util.ArrayList;
 import java.util.List;
@@ -27,7 +27,7 @@ final class FaultMoments {
     List<FilmMoment> tell() {
         List<FilmMoment> told = new ArrayList<>();
         for (FaultRecord fault : scene.faults) {
-            String line = LineText.text(fault);
+            String line = RunFormat.text(fault);
             told.add(new FilmMoment(fault.inEffect(), words.begins(fault), List.of(line), true));
             long end = Ways.ends(fault, 0);
             String ends = words.ends(fault);
@@ -39,20 +39,20 @@ final class FaultMoments {
         boolean healedSchedule = scene.trial.kind() == TrialKind.SCHEDULE && scene.trial.phases().healed() > 0;
         scene.faults.stream().filter(fault -> healedSchedule && fault.activeAt(last))
                 .findFirst().ifPresent(fault -> told.add(0, new FilmMoment(last,
-                        "The schedule ends, and Longhaul heals the remaining faults.", List.of(LineText.text(fault)),
+                        "The schedule ends, and Longhaul heals the remaining faults.", List.of(RunFormat.text(fault)),
                         true)));
         for (RunEvent.Stall stall : scene.stalls) {
             if (stall.length() >= LONG_STALL && stall.delaysTimers() && !stall.where().equals(RunEvent.Stall.BACKLOG)) {
                 told.add(new FilmMoment(stall.t(), (stall.node() < 0
                         ? stall.where().equals(RunEvent.Stall.HOST) ? "The host" : "Longhaul itself"
                         : scene.names.first(stall.node())) + " stalled for " + TimeWords.text(stall.length())
-                        + ". The host caused this delay, not the protocol.", List.of(LineText.text(stall)),
+                        + ". The host caused this delay, not the protocol.", List.of(RunFormat.text(stall)),
                         false));
             }
         }
         for (ManualStep step : scene.steps) {
             told.add(new FilmMoment(step.t(), (step.by() == ManualStep.By.HAND ? "Manual step: " : "Scripted step: ")
-                    + step.step(), List.of(LineText.text(step)), true));
+                    + step.step(), List.of(RunFormat.text(step)), true));
         }
         told.addAll(links());
         return told;
@@ -78,7 +78,7 @@ final class FaultMoments {
                 default -> "";
             };
             if (!text.isEmpty()) {
-                told.add(new FilmMoment(change.t(), text, List.of(LineText.text(change)), false));
+                told.add(new FilmMoment(change.t(), text, List.of(RunFormat.text(change)), false));
             }
         }
         return told;

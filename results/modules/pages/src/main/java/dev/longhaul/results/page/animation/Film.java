@@ -1,9 +1,9 @@
 package dev.longhaul.results.page.animation;
 
 import dev.longhaul.results.figure.statistics.Span;
-import dev.longhaul.results.record.LineText;
 import dev.longhaul.results.record.Role;
 import dev.longhaul.results.record.Run;
+import dev.longhaul.results.record.RunFormat;
 import dev.longhaul.results.record.TrialKind;
 import dev.longhaul.results.record.TrialRecord;
 import java.util.ArrayList;
@@ -119,7 +119,7 @@ record Film(Scene scene, Span span, long zero, String since, List<FilmMoment> mo
                         .map(l -> clients.meanwhile(step.node(), elections.ledSince(l, step.t()), step.t())).orElse("");
             }
             boolean role = step.before().role() != step.after().role() && step.after().up();
-            FilmMoment moment = new FilmMoment(step.t(), text, step.events().stream().map(LineText::text).toList(),
+            FilmMoment moment = new FilmMoment(step.t(), text, step.events().stream().map(RunFormat::text).toList(),
                     role || step.after().role() == Role.Leader);
             if (atOnce) {
                 FilmMoment first = told.remove(told.size() - 1);

@@ -3,8 +3,8 @@ package dev.longhaul.results.page.animation;
 import dev.longhaul.results.figure.statistics.Span;
 import dev.longhaul.results.page.animation.SentMessage.Kind;
 import dev.longhaul.results.record.Cell;
-import dev.longhaul.results.record.LineText;
 import dev.longhaul.results.record.Run;
+import dev.longhaul.results.record.RunFormat;
 import dev.longhaul.results.record.TrialKind;
 import dev.longhaul.results.record.TrialRecord;
 import java.util.ArrayList;
@@ -170,7 +170,7 @@ final class SideBySide implements Reel {
     }
 
     private void say(long t, boolean key, String text, WrittenWay... of) {
-        moments.add(new FilmMoment(t, text, Stream.of(of).map(write -> LineText.text(write.write())).toList(), key));
+        moments.add(new FilmMoment(t, text, Stream.of(of).map(write -> RunFormat.text(write.write())).toList(), key));
     }
 
     private Drawing drawing() {

@@ -2,9 +2,9 @@ package dev.longhaul.results.page.animation;
 
 import dev.longhaul.results.figure.trial.ServedWindows;
 import dev.longhaul.results.page.animation.SentMessage.Kind;
-import dev.longhaul.results.record.LineText;
 import dev.longhaul.results.record.Operation;
 import dev.longhaul.results.record.Operation.Outcome;
+import dev.longhaul.results.record.RunFormat;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -71,7 +71,7 @@ final class WriteWords {
         int leader = pair.near().node();
         String at = scene.names.node(leader);
         String place = Names.place(pair.near().client());
-        String line = LineText.text(pair.near());
+        String line = RunFormat.text(pair.near());
         told.add(new FilmMoment(pair.near().sent(), "A client in " + place + " sends a write to " + at
                 + (scene.own ? ", the leader." : "."), List.of(line), true));
         told.add(new FilmMoment(pair.near().end(),
@@ -132,7 +132,7 @@ final class WriteWords {
 
     private List<FilmMoment> far(Operation write, int leader) {
         List<FilmMoment> told = new ArrayList<>();
-        List<String> line = List.of(LineText.text(write));
+        List<String> line = List.of(RunFormat.text(write));
         String place = Names.place(write.client());
         String at = scene.names.node(leader);
         List<Integer> stored = stored(write, leader);
