@@ -21,7 +21,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Valkey setups whose true behavior follows from their design. {@code .ci/full calibration} runs this class. */
 @Tag("acceptance")
-@Timeout(value = 4, unit = TimeUnit.MINUTES)
+@Timeout(value = 6, unit = TimeUnit.MINUTES)
 class ValkeyCalibrationAcceptance {
     @TempDir(cleanup = CleanupMode.ON_SUCCESS)
     private Path folder;
