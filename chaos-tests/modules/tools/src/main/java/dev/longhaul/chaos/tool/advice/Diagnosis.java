@@ -142,7 +142,7 @@ final class Diagnosis {
 
     /** TCP doubles its wait between retransmissions, so a heartbeat can take twice as long as the partition. */
     private static long withBackOff(Finding finding) {
-        return finding.gap().longest() * (finding.cause() == Cause.NETWORK ? 2 : 1);
+        return finding.gap().longest() * (finding.cause() == Cause.NETWORK || finding.cause() == Cause.SILENCE ? 2 : 1);
     }
 
     Stream<Finding> disturbances() {

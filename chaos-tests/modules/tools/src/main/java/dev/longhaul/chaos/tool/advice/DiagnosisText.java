@@ -277,6 +277,8 @@ final class DiagnosisText {
             case DISK -> "give the WAL a fast disk of its own, and look for backups or other writers at those times.";
             case PAUSE -> "look for CPU limits, swapping, VM snapshots or live migration on the old leaders' hosts.";
             case NETWORK -> "look for packet loss or saturated links at those times. 'longhaul record' measures them.";
+            case SILENCE -> "look for packet loss at those times, and for pauses of the hosts that nodes share.";
+            case ENDED -> "look at the lines of systemd or PostgreSQL for those times, which show a clean stop.";
             case DCS -> "check the DCS and the network to it." + (diagnosis.isFailsafe()
                     ? ""
                     : " With failsafe_mode: true (Patroni 3.0 or later), a primary stays while it reaches all other"
@@ -291,7 +293,7 @@ final class DiagnosisText {
                 default -> "upgrade to OpenBao 2.1 or Vault 1.18 or later, which have pre-vote.";
             };
             case RESTART ->
-                "look for out-of-memory kills, crashes and failed liveness probes. Hand over before a stop.";
+                "look for out-of-memory kills, full disks and failed liveness probes. Hand over before a stop.";
             case PLANNED -> "check what stops or moves the leader. In a rolling restart, take the leader last.";
             case UNKNOWN -> logs.usesLock()
                     ? "look at the storage's own logs, and at the network to it."

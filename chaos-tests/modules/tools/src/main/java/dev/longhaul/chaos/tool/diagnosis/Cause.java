@@ -5,6 +5,7 @@ public enum Cause {
     DISK("disk", "the leader's fsync blocked"),
     PAUSE("pause", "the leader's process stood still"),
     NETWORK("network", "the leader ran, but heard from no quorum"),
+    SILENCE("unknown", "links failed or nodes stood still"),
     DCS("dcs", "the primary could not renew its lock in the DCS"),
     ISOLATED("dcs", "the primary reached neither the DCS nor all nodes"),
     FOLLOWER("follower", "a follower without pre-vote deposed a healthy leader"),
@@ -12,6 +13,7 @@ public enum Cause {
     DISK_ERROR("disk", "the leader could not write to its disk"),
     QUORUM("quorum", "too many other nodes were down or stood still"),
     RESTART("restart", "the leader's process ended without a handover"),
+    ENDED("unknown", "the primary was stopped or crashed"),
     PLANNED("planned", "the leader was told to hand over, stop or leave");
 
     private final String key;
@@ -28,6 +30,10 @@ public enum Cause {
 
     public String key() {
         return key;
+    }
+
+    public boolean isKnown() {
+        return !key.equals(UNKNOWN.key);
     }
 
     /** Whether the leader was only out of reach for a while, so that a longer timeout may have kept it. */

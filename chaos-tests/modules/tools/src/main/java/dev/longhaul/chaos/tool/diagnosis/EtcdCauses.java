@@ -89,7 +89,7 @@ final class EtcdCauses {
         long away = reached.map(Event::time).orElse(end.node().last) - time;
         // A leader that hears the election was blocked by something else.
         boolean heard = end.before(2 * timeout).anyMatch(this::isFromWinner);
-        boolean othersRan = wasReplacedWhileAway(away) || !followers.sawExit() && followers.campaignedInVain();
+        boolean othersRan = wasReplacedWhileAway(away) || !followers.sawExit() && followers.campaignedWithoutWin();
         if (heard || away <= timeout || !othersRan) {
             return Finding.UNKNOWN;
         }

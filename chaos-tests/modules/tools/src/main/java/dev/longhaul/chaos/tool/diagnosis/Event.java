@@ -62,6 +62,8 @@ record Event(Kind kind, long time, int error, long term, long length, String pee
         RENEWED,
         DCS_ERROR,
         DCS_LOST,
+        /** Patroni recovers a primary that did not shut down cleanly. */
+        CRASHED,
         /** Patroni's failsafe_mode is on. */
         FAILSAFE,
         /** The next event does not continue the previous one, because the clock went back. */

@@ -56,7 +56,7 @@ final class Followers {
     }
 
     /** Whether enough nodes for a quorum ran, and yet found no leader for a long time. */
-    boolean campaignedInVain() {
+    boolean campaignedWithoutWin() {
         long running = others.stream().filter(node -> node.showsRoles).flatMap(node -> reaction(node).stream())
                 .filter(event -> event.is(Kind.LOST, Kind.CAMPAIGN, Kind.CANDIDATE, Kind.TIMED_OUT))
                 .filter(event -> event.time() <= deadline && event.time() < until - 2 * timeout).count();

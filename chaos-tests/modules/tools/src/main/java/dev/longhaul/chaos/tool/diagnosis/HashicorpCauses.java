@@ -71,7 +71,7 @@ final class HashicorpCauses {
     private Finding noticedAfter(long silence) {
         if (silence >= lease && silence <= lease + ON_TIME) {
             Followers followers = new Followers(cluster, handover);
-            return followers.lostQuorum().orElseGet(() -> othersRan(followers) ? network() : Finding.UNKNOWN);
+            return followers.lostQuorum().orElseGet(() -> whileOthersWereUp(followers));
         }
         // A check on time under another lease would end near a step.
         return silence > lease + LATE && (leaseStated || silence % LEASE_STEP > 2 * ON_TIME)
@@ -79,14 +79,20 @@ final class HashicorpCauses {
                 : Finding.UNKNOWN;
     }
 
+    private Finding whileOthersWereUp(Followers followers) {
+        if (othersRan(followers)) {
+            return silence(Cause.NETWORK);
+        }
+        return followers.areAllUp() && lostAllAtOnce() ? silence(Cause.SILENCE) : Finding.UNKNOWN;
+    }
+
     private boolean othersRan(Followers followers) {
         boolean replacedWhileAway = timedOut.isPresent() && absence().map(length -> length >= lease / 4)
                 .orElseGet(() -> successor.get().after(2 * lease).anyMatch(event -> event.is(Kind.NO_CONTACT)));
-        return replacedWhileAway || !followers.sawExit() && followers.campaignedInVain()
-                || followers.areAllUp() && lostAllAtOnce();
+        return replacedWhileAway || !followers.sawExit() && followers.campaignedWithoutWin();
     }
 
-    /** In a short silence, no follower logs anything. A link fails far more often than all of them stall at once. */
+    /** In a short silence, no follower logs anything, whether it ran or stood still. */
     private boolean lostAllAtOnce() {
         List<Event> silent = end.before(lease).filter(event -> event.is(Kind.NO_CONTACT)).toList();
         return silent.stream().map(Event::peer).distinct().count() >= cluster.members.count - 1
@@ -94,14 +100,14 @@ final class HashicorpCauses {
     }
 
     /** The silence is over when the old leader wins, or gives up its campaign for the quorum's side. */
-    private Finding network() {
+    private Finding silence(Cause cause) {
         // Without pre-vote, a neighbor that was cut off with it also ends its campaign.
         boolean alone = cluster.members.count <= 3;
         LongStream own = end.after(LONGEST).filter(event -> event.is(Kind.FOLLOWER, Kind.WON)).skip(1)
                 .filter(event -> alone || event.is(Kind.WON)).limit(1)
                 .mapToLong(event -> event.time() + event.error() - end.event().time() + lease);
         // The followers of a leader that only hears nothing keep it for one more lease.
-        return new Finding(Cause.NETWORK, lease,
+        return new Finding(cause, lease,
                 LongStream.concat(own, longest().map(most -> most + lease)).min().orElse(0));
     }
 
@@ -117,7 +123,7 @@ final class HashicorpCauses {
                 + successor.get().event().error() - firstTimeout().get().time() + 6 * lease);
     }
 
-    /** A node that has voted in vain no longer names the old leader when it times out again. */
+    /** A node that has voted for a loser no longer names the old leader when it times out again. */
     private Optional<Event> firstTimeout() {
         if (timedOut.isEmpty()) {
             return Optional.empty();

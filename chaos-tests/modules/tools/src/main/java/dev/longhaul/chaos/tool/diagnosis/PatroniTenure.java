@@ -1,8 +1,10 @@
 package dev.longhaul.chaos.tool.diagnosis;
 
 import dev.longhaul.chaos.tool.diagnosis.Event.Kind;
+import java.util.EnumSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 
 /**
  * The end of a Patroni node's time as the primary.
@@ -12,6 +14,8 @@ import java.util.Optional;
 record PatroniTenure(NodeLog node, int last, ProductLogs.Timers timers) {
     /** Patroni's least ttl. */
     private static final long LEAST_PAUSE = 20 * Event.SECOND;
+    /** These causes end the renewals without a line. */
+    private static final Set<Cause> ABRUPT = EnumSet.of(Cause.PAUSE, Cause.RESTART, Cause.ENDED);
 
     Event lastEvent() {
         return node.events.get(last);
@@ -39,7 +43,7 @@ record PatroniTenure(NodeLog node, int last, ProductLogs.Timers timers) {
     /** By when it had stopped leading; empty if its log does not show that. */
     Optional<Long> lostBy(Finding finding) {
         Optional<Long> logged = loss().map(Event::time);
-        if (finding.cause() != Cause.PAUSE && finding.cause() != Cause.RESTART || !logsEachLoop()) {
+        if (!ABRUPT.contains(finding.cause()) || !logsEachLoop()) {
             return logged;
         }
         long loop = lastEvent().time() - renewalBefore().orElseThrow().time();
@@ -54,7 +58,7 @@ record PatroniTenure(NodeLog node, int last, ProductLogs.Timers timers) {
         }
         return switch (cause) {
             case PLANNED -> loss().map(Event::time);
-            case PAUSE, RESTART -> Optional.of(lastEvent().time());
+            case PAUSE, RESTART, ENDED -> Optional.of(lastEvent().time());
             // A last renewal can be logged well into an outage of the DCS.
             default -> Optional.of(renewalBefore().orElse(lastEvent()).time());
         };
@@ -78,7 +82,7 @@ record PatroniTenure(NodeLog node, int last, ProductLogs.Timers timers) {
             Event event = node.events.get(at);
             long silence = at == last ? 0 : event.time() - node.events.get(at - 1).time();
             if (event.is(Kind.START)) {
-                return Finding.of(failedToWrite(at) ? Cause.DISK_ERROR : Cause.RESTART);
+                return startedAgain(at);
             }
             if (event.is(Kind.TRANSFER) || event.is(Kind.STOPPING) && !isDemotion(at)) {
                 return Finding.of(Cause.PLANNED);
@@ -94,6 +98,15 @@ record PatroniTenure(NodeLog node, int last, ProductLogs.Timers timers) {
             }
         }
         return Finding.UNKNOWN;
+    }
+
+    /** Patroni logs nothing when it is stopped, so a start alone does not show a crash. */
+    private Finding startedAgain(int start) {
+        if (failedToWrite(start)) {
+            return Finding.of(Cause.DISK_ERROR);
+        }
+        boolean crashed = node.after(start, slowestLoop()).anyMatch(event -> event.is(Kind.CRASHED));
+        return Finding.of(crashed ? Cause.RESTART : Cause.ENDED);
     }
 
     /** PostgreSQL can crash between two renewals, or just before the last. */
@@ -115,7 +128,7 @@ record PatroniTenure(NodeLog node, int last, ProductLogs.Timers timers) {
             return Finding.UNKNOWN;
         }
         return node.events.get(next).is(Kind.START)
-                ? Finding.of(Cause.RESTART)
+                ? startedAgain(next)
                 : new Finding(Cause.PAUSE, Math.max(0, silence - timers.heartbeat()), silence);
     }
 

@@ -133,6 +133,10 @@ rules:
     - {kind: LEADER, has: 'lock owner: ', fields: 'owner: (?:None|(?<peer>\S+)); I am (?<self>\S+)'}
     - {kind: LEADER, has: 'leader (', fields: 'I am \((?<self>[^\s)]+)\), a .*following a .*leader \((?<peer>[^\s)]+)\)'}
     - {kind: START, has: postgresql is not running}
+    - {kind: CRASHED, has: doing crash recovery}
+    # A clean stop releases the lock.
+    - {kind: CRASHED, has: because i had the session lock}
+    - {kind: CRASHED, has: ' after failure', fields: 'starting (?:primary|master) after'}
     - {kind: TRANSFER, has: demoting self (graceful)}
     - {kind: TRANSFER, has: ': demoting myself'}
     - {kind: STEPPED_DOWN, has: demoting self}

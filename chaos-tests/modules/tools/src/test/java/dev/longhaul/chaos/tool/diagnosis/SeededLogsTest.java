@@ -79,7 +79,7 @@ class SeededLogsTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"etcd, 25", "openbao, 22", "vault, 19", "consul, 21", "patroni, 9"})
+    @CsvSource({"etcd, 25", "openbao, 20", "vault, 18", "consul, 18", "patroni, 9"})
     void everyElectionIsCountedAndNoCauseIsWrong(String system, int explained) {
         Fixture fixture = new Fixture(system);
 

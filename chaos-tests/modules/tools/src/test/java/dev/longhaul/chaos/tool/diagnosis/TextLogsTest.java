@@ -12,6 +12,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Predicate;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -62,11 +63,11 @@ class TextLogsTest {
             truth.checkCause(fixture.system(), period);
         }
         assertThat(periods).hasSizeLessThanOrEqualTo(truths.size());
-        return periods.stream().filter(period -> period.cause() != Cause.UNKNOWN).count();
+        return periods.stream().filter(period -> period.cause().isKnown()).count();
     }
 
     @ParameterizedTest
-    @CsvSource({"etcd-text, 18", "openbao-text, 13", "patroni-text, 10"})
+    @CsvSource({"etcd-text, 18", "openbao-text, 12", "patroni-text, 10"})
     void everyPeriodIsFoundAndNoCauseIsWrong(String system, int explained) {
         Fixture fixture = new Fixture(system);
         ProductLogs logs = ProductLogs.read(fixture.files());
@@ -79,7 +80,7 @@ class TextLogsTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"etcd-text, 5, 0", "openbao-text, 12, 5", "patroni-text, 1, 1"})
+    @CsvSource({"etcd-text, 5, 0", "openbao-text, 12, 4", "patroni-text, 1, 1"})
     void levelWarnShowsLossesButNoCount(String system, int found, int explained) throws IOException {
         Fixture fixture = new Fixture(system);
         ProductLogs logs = ProductLogs
@@ -90,6 +91,15 @@ class TextLogsTest {
         assertThat(history.periods()).hasSize(found).allMatch(period -> period.is(Outcome.UNSEEN));
         assertThat(history.leaderAtEnd()).isEqualTo(History.Leader.UNKNOWN);
         assertThat(logs.coverage(history).limit()).isEqualTo(Coverage.Limit.LEVEL);
+    }
+
+    @Test
+    void withoutPostgresqlsLinesAStopOfPatroniIsNoCrash() throws IOException {
+        Fixture fixture = new Fixture("patroni-text");
+        List<Period> periods = Fixture.diagnose("patroni", filter(fixture, line -> !line.contains(" LOG: ")));
+
+        checkCauses(fixture, periods);
+        assertThat(periods).extracting(Period::cause).containsOnlyOnce(Cause.ENDED).contains(Cause.RESTART);
     }
 
     @Tag("long")
@@ -155,6 +165,6 @@ class TextLogsTest {
         }
 
         assertThat(files).allMatch(ProductLogs::isLog);
-        assertThat(Truth.check("openbao", fixture.truth(), Fixture.diagnose("openbao", files))).isEqualTo(13);
+        assertThat(Truth.check("openbao", fixture.truth(), Fixture.diagnose("openbao", files))).isEqualTo(12);
     }
 }

@@ -55,7 +55,7 @@ public record Truth(long term, String oldLeader, String incident, boolean first,
         for (int at = 0; at < truths.size(); at++) {
             truths.get(at).check(system, periods.get(at));
         }
-        return (int) periods.stream().filter(period -> period.cause() != Cause.UNKNOWN).count();
+        return (int) periods.stream().filter(period -> period.cause().isKnown()).count();
     }
 
     void check(String system, Period period) {
@@ -76,7 +76,13 @@ public record Truth(long term, String oldLeader, String incident, boolean first,
     void checkCause(String system, Period period) {
         String what = this + " as " + period;
         Bounds gap = period.finding().gap();
-        assertThat(period.cause()).as(what).isIn(cause(system), Cause.UNKNOWN);
+        List<Cause> possible = switch (period.cause()) {
+            case UNKNOWN -> List.of(Cause.values());
+            case SILENCE -> List.of(Cause.NETWORK, Cause.QUORUM, Cause.PAUSE);
+            case ENDED -> List.of(Cause.RESTART, Cause.PLANNED);
+            default -> List.of(period.cause());
+        };
+        assertThat(cause(system)).as(what).isIn(possible);
         if (gap.isBounded()) {
             // A stalled disk blocks only from the next write, and the client sends about one a second.
             long slack = period.cause() == Cause.DISK ? 4 * SLACK : SLACK;
