@@ -9,6 +9,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
@@ -24,11 +25,17 @@ public final class RawRun {
     /** Returns the configurations in the order of the plan, which is also that of the rows in summary.csv. */
     public static List<Configuration> read(Path run) throws IOException {
         Line header = new Line(JSON.readTree(run.resolve("run.json").toFile()));
-        Map<String, List<Line>> trials = byCluster(run, "trials");
-        Map<String, List<Line>> faults = byCluster(run, "faults");
-        Map<String, List<Line>> events = byCluster(run, "events");
-        Map<String, List<Line>> history = byCluster(run, "history");
-        Map<String, List<Line>> probes = byCluster(run, "probes");
+        Map<String, Long> stretched = new HashMap<>();
+        for (Line line : lines(run, "measurements")) {
+            if (line.is("type", "distance")) {
+                stretched.merge(line.text("cluster"), line.t(), Math::min);
+            }
+        }
+        Map<String, List<Line>> trials = byCluster(run, "trials", stretched);
+        Map<String, List<Line>> faults = byCluster(run, "faults", stretched);
+        Map<String, List<Line>> events = byCluster(run, "events", stretched);
+        Map<String, List<Line>> history = byCluster(run, "history", stretched);
+        Map<String, List<Line>> probes = byCluster(run, "probes", stretched);
         List<Configuration> configurations = new ArrayList<>();
         for (Line planned : header.objects("cells")) {
             Line cell = planned.object("cell");
@@ -57,10 +64,17 @@ public final class RawRun {
         return lines.getOrDefault(cluster, List.of()).stream().sorted(Comparator.comparingLong(Line::t)).toList();
     }
 
-    private static Map<String, List<Line>> byCluster(Path run, String name) throws IOException {
+    /** @param stretched when each cluster left its own topology, after which it counts for no figure of the summary */
+    private static Map<String, List<Line>> byCluster(Path run, String name, Map<String, Long> stretched)
+            throws IOException {
+        return lines(run, name).stream()
+                .filter(line -> line.t() < stretched.getOrDefault(line.text("cluster"), Long.MAX_VALUE))
+                .collect(Collectors.groupingBy(line -> line.text("cluster")));
+    }
+
+    private static List<Line> lines(Path run, String name) throws IOException {
         try (InputStream in = open(run, name + ".ndjson")) {
-            return JSON.readerFor(JsonNode.class).<JsonNode>readValues(in).readAll().stream().map(Line::new)
-                    .collect(Collectors.groupingBy(line -> line.text("cluster")));
+            return JSON.readerFor(JsonNode.class).<JsonNode>readValues(in).readAll().stream().map(Line::new).toList();
         }
     }
 

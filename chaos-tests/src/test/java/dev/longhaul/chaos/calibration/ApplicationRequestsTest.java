@@ -73,7 +73,7 @@ class ApplicationRequestsTest {
         assertThat(result(run, Criterion.RTO).missed()).isTrue();
         assertThat(20 * SECOND).isBetween(longest(run).lower(), longest(run).upper());
         assertThat(longest(run).lower()).isGreaterThan(13 * SECOND);
-        assertThat(text(run)).containsPattern("Longest outage: " + requests + " from .* \\(mostly " + reason + "\\)");
+        assertThat(text(run)).containsPattern("Longest outage: " + requests + " from .* \\(commonest error: (HTTP )?" + reason + "\\)");
         assertThat(run.assessment().figures().lostWrites().lost()).isZero();
     }
 
@@ -166,7 +166,7 @@ class ApplicationRequestsTest {
         ProgramRun run = ProgramRun.of(COMPOSE, Program.of(atFault(Effect.END_SESSIONS, 1)), 1, 10);
 
         assertThat(run.assessment().status()).isEqualTo(Status.UNKNOWN);
-        assertThat(text(run)).contains("(mostly 401)", "Add a login with 'every'");
+        assertThat(text(run)).contains("(commonest error: HTTP 401)", "Add a login with 'every'");
     }
 
     @Test

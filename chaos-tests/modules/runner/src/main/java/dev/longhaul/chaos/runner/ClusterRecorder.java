@@ -172,10 +172,10 @@ final class ClusterRecorder implements RunSink {
         String told = crowded
                 ? "more than " + MOST_EVENTS + " events; see the report for the result"
                 : latest.map(result -> wording.of(result, faults.size())).orElse("nothing measured");
-        brief = analysis.filter(any -> probes.size() < MOST_WRITES)
-                .flatMap(one -> wording.seenByClients(trial, one, findings.losses()))
+        Optional<Analysis> ofAllProbes = probes.size() < MOST_WRITES ? analysis : Optional.empty();
+        brief = ofAllProbes.flatMap(one -> wording.seenByClients(trial, one, findings.losses()))
                 .orElse(Words.kind(trial.kind(), header, trial.cell()) + ": " + told);
-        metDespiteHost = trial.cause().starved() && probes.size() < MOST_WRITES && analysis.filter(one -> Timelines
+        metDespiteHost = trial.cause().starved() && ofAllProbes.filter(one -> Timelines
                 .of(one.run()).of(trial).meetsDespiteHost(Goals.of(header.objectives()).service())).isPresent();
         writes.clear();
         accesses.clear();

@@ -64,7 +64,7 @@ final class FigureTables {
         boolean computed = all.stream().flatMap(row -> tolerated(row).stream())
                 .anyMatch(silence -> silence.source().equals(Silence.COMPUTED));
         String notMeasured = computed ? " * Simulated, or computed from the timers." : " * Simulated.";
-        String legend = SummaryTable.legend(facts, summary) + (table.contains("*") ? notMeasured : "")
+        String legend = SummaryTable.legend(facts) + (table.contains("*") ? notMeasured : "")
                 + (table.contains("^") ? " ^ Until the heal." : "");
         return table + Stream.concat(definitions(), Stream.of(legend.strip())).filter(note -> !note.isEmpty())
                 .map(note -> TerminalText.paragraph(note) + System.lineSeparator()).collect(Collectors.joining());

@@ -51,7 +51,7 @@ public record Picture(String id, String title, String alternative, String svg, b
                 data, trial);
     }
 
-    /** Returns whether {@link #alternative()} stands in place of a drawing. */
+    /** Returns whether {@link #alternative()} replaces the drawing. */
     public boolean isSentence() {
         return svg.isEmpty();
     }

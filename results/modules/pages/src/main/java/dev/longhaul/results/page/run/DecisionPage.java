@@ -1,6 +1,9 @@
 package dev.longhaul.results.page.run;
 
 import dev.longhaul.results.figure.Documented;
+import dev.longhaul.results.figure.Figures;
+import dev.longhaul.results.figure.statistics.Numbers;
+import dev.longhaul.results.figure.statistics.Sample;
 import dev.longhaul.results.page.document.Document;
 import dev.longhaul.results.page.document.Grid;
 import dev.longhaul.results.page.document.Prose;
@@ -21,6 +24,7 @@ import dev.longhaul.results.page.text.OriginNotes;
 import dev.longhaul.results.page.text.ProductTerms;
 import dev.longhaul.results.page.text.RunNotes;
 import dev.longhaul.results.page.text.TimelineText;
+import dev.longhaul.results.verdict.Criterion;
 import dev.longhaul.results.verdict.CriterionResult.Outcome;
 import dev.longhaul.results.verdict.JudgedOutage;
 import java.util.LinkedHashMap;
@@ -69,7 +73,7 @@ public final class DecisionPage {
         asked.addSettings(top);
         top.statements(asked.question());
         Grid table = SummaryTable.of(facts);
-        top.grid(table).note(SummaryTable.legend(facts, table));
+        top.grid(table).note(SummaryTable.legend(facts));
         if (!SummaryTable.showsOutages(facts) && FigureColumns.showsRecovery(facts)) {
             top.note(RecoveryText.caveat(facts));
         }
@@ -90,7 +94,7 @@ public final class DecisionPage {
         Caveats caveats = new Caveats(candidates);
         Map<String, Prose> statements = new LinkedHashMap<>();
         statements.put("Condition", Prose.of(caveats.categories()));
-        statements.put("Evidence", Prose.of(withinRto()).add(caveats.certainty()));
+        statements.put("Evidence", Prose.of(withinRto() + revocation()).add(caveats.certainty()));
         String quoted = documented.isEmpty()
                 ? ""
                 : " The report quotes the documentation of "
@@ -111,5 +115,21 @@ public final class DecisionPage {
                 ? ""
                 : favorites.getFirst().name() + " served within the RTO after " + met + " of "
                         + Words.count(all.size(), "failure", "failures") + ". ";
+    }
+
+    /** Returns the result of a single favorite that met this objective. A miss is among the reasons. */
+    private String revocation() {
+        if (candidates.favorites().size() != 1) {
+            return "";
+        }
+        Product favorite = candidates.favorites().getFirst();
+        Sample delay = favorite.figures().get(Figures.REVOCATION_DELAY).times();
+        boolean met = favorite.assessment().evaluation().result(Criterion.REVOCATION)
+                .filter(result -> result.outcome() == Outcome.MET || result.outcome() == Outcome.CONFIRMED).isPresent();
+        if (!met || delay.n() == 0) {
+            return "";
+        }
+        return "Revocation took effect "
+                + (delay.longest() == 0 ? "at once" : "within " + Numbers.duration(delay.longest())) + ". ";
     }
 }

@@ -70,9 +70,10 @@ final class FigureColumns {
         return SummaryTable.toleratedSilence(facts, row.figures());
     }
 
-    /** Explains the marks in a table's text. */
-    static String legend(String table) {
-        return table.matches("(?s).*\\b" + FROM + "\\d.*")
+    /** Explains the marks in these columns. */
+    static String legend(Facts facts) {
+        return facts.evaluation().figures().values().stream()
+                .anyMatch(row -> SummaryTable.toleratedSilence(facts, row).isPresent())
                 ? "from T: no election in steady state, but a leader silence of over T can cause one."
                 : "";
     }

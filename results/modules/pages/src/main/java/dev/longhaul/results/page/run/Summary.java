@@ -31,7 +31,7 @@ final class Summary {
     void addTo(Section top) {
         ObjectiveText.addTo(top, facts, facts.featured().stream().map(CellResult::cell).toList(), "objectives");
         Grid table = SummaryTable.of(facts);
-        top.grid(table).note((SummaryTable.legend(facts, table) + " " + gaps()).strip());
+        top.grid(table).note((SummaryTable.legend(facts) + " " + gaps()).strip());
         if (facts.products()) {
             products(top);
         }

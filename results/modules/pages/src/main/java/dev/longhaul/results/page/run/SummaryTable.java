@@ -65,9 +65,9 @@ public final class SummaryTable {
     }
 
     /** Returns what a reader must know to read the table, or nothing. */
-    public static String legend(Facts facts, Grid table) {
+    public static String legend(Facts facts) {
         if (!showsOutages(facts)) {
-            return FigureColumns.legend(table.terminal());
+            return FigureColumns.legend(facts);
         }
         boolean timed = facts.featured().stream().anyMatch(one -> !one.writes().isEmpty());
         boolean ranked = facts.evaluation().assessments().stream().anyMatch(one -> !one.rankedDowntime().isEmpty());

@@ -132,9 +132,11 @@ public record ApplicationSection(ApplicationText text) {
         series.removeIf(one -> one.points().isEmpty());
         String title = "Latency against rate: " + load;
         String description = "The p99 latency at each offered rate, with one line for each configuration.";
-        return Optional.of(series).filter(any -> !series.isEmpty()).map(
-                any -> new Picture(id, title, description, LoadChart.draw(id, title, description, series), false,
-                        table));
+        if (series.isEmpty()) {
+            return Optional.empty();
+        }
+        return Optional.of(new Picture(id, title, description, LoadChart.draw(id, title, description, series), false,
+                table).orSentence(table.rows().stream().mapToDouble(row -> row.get(1).key())));
     }
 
     private static String result(LoadStep step) {

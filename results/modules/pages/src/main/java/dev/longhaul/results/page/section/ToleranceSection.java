@@ -165,13 +165,15 @@ public final class ToleranceSection {
         String id = ID + "-" + kind.word() + "-" + Facts.slug(topology);
         String title = "Write downtime after each " + kind.label() + " in " + topology;
         String description = "Each mark is one disturbance, and is filled if it caused an election.";
+        List<ToleranceChart.Point> points = series.stream().flatMap(line -> line.points().stream()).toList();
         // A chart of zeros adds nothing to the table.
-        return Optional.of(series).filter(lines -> lines.stream().flatMap(line -> line.points().stream())
-                .anyMatch(point -> point.election() || point.downtime() > 0))
-                .map(any -> new Picture(id, title, description,
-                        ToleranceChart.draw(id, title, description, loss ? "Loss in each direction, %" : "Length, s",
-                                series),
-                        false, data));
+        if (points.stream().noneMatch(point -> point.election() || point.downtime() > 0)) {
+            return Optional.empty();
+        }
+        String svg = ToleranceChart.draw(id, title, description, loss ? "Loss in each direction, %" : "Length, s",
+                series);
+        return Optional.of(new Picture(id, title, description, svg, false, data)
+                .orSentence(data.rows().stream().mapToDouble(row -> row.get(1).key())));
     }
 
     private Optional<Picture> yearly(String topology, List<Assessment> all) {
@@ -194,9 +196,13 @@ public final class ToleranceSection {
         String title = "Expected write downtime a year in " + topology + ", by rising timeout";
         String description = "One bar for each configuration, split into real failures, spurious elections, and"
                 + " disturbances that cause no election.";
-        return Optional.of(groups).filter(any -> !any.isEmpty()).map(any -> new Picture(id, title, description,
-                StackChart.draw(id, title, description, (minutes ? "minutes" : "seconds") + " a year", parts, groups),
-                false, data));
+        if (groups.isEmpty()) {
+            return Optional.empty();
+        }
+        String svg = StackChart.draw(id, title, description, (minutes ? "minutes" : "seconds") + " a year", parts,
+                groups);
+        return Optional.of(new Picture(id, title, description, svg, false, data)
+                .orSentence(shown.stream().mapToDouble(Assessment::yearlyDowntime)));
     }
 
     private Table exposure() {

@@ -45,14 +45,17 @@ public final class ProbeText {
         };
     }
 
-    /** Returns " (mostly 503)", or nothing if the run has no reasons. */
+    /** Returns " (commonest error: HTTP 503)", or nothing if the run has no reasons. */
     public static String reason(Outage outage) {
         return reason(outage.reason());
     }
 
     /** Returns the same for a reason that may be empty. */
     public static String reason(String commonest) {
-        return commonest.isEmpty() ? "" : " (mostly " + commonest + ")";
+        if (commonest.isEmpty()) {
+            return "";
+        }
+        return " (commonest error: " + (commonest.matches("[1-5]\\d\\d") ? "HTTP " : "") + commonest + ")";
     }
 
     /** Returns "50% failed". */
