@@ -44,10 +44,9 @@
     <testWatchSeconds>1</testWatchSeconds>
     <!-- The test sources to compile. -->
     <testSources>**/*.java</testSources>
-    <!-- The profiles that measure skip the style checks, which take minutes in a new clone. -->
-    <skipStyleChecks>false</skipStyleChecks>
-    <checkstyle.skip>${skipStyleChecks}</checkstyle.skip>
-    <formatter.skip>${skipStyleChecks}</formatter.skip>
+    <!-- The style checks take minutes in a new clone, so only the profile "style" runs them. -->
+    <formatPhase>none</formatPhase>
+    <checkstylePhase>none</checkstylePhase>
     <!-- How many JVMs run unit tests at once: one where they measure time. -->
     <unitTestForks>1</unitTestForks>
     <!-- And integration tests: two where they only wait for processes of their own. -->
@@ -494,7 +493,7 @@
         <executions>
           <execution>
             <goals><goal>validate</goal></goals>
-            <phase>process-sources</phase>
+            <phase>${formatPhase}</phase>
           </execution>
         </executions>
       </plugin>
@@ -524,6 +523,7 @@
         <executions>
           <execution>
             <goals><goal>check</goal></goals>
+            <phase>${checkstylePhase}</phase>
           </execution>
         </executions>
       </plugin>
@@ -576,12 +576,18 @@
       </modules>
     </profile>
     <profile>
+      <id>style</id>
+      <properties>
+        <formatPhase>process-sources</formatPhase>
+        <checkstylePhase>verify</checkstylePhase>
+      </properties>
+    </profile>
+    <profile>
       <!-- The main job: real clusters over emulated regions; its report is in results/runs. -->
       <id>cross-region</id>
       <properties>
         <!-- Only the package "suite", without its unit tests. -->
         <testSources>%regex[.*/suite/(?!.*Test).*[.]java]</testSources>
-        <skipStyleChecks>true</skipStyleChecks>
         <skipUnitTests>true</skipUnitTests>
       </properties>
     </profile>
@@ -589,7 +595,6 @@
       <!-- Several systems over emulated regions; the page that helps to choose one is in results/runs. -->
       <id>decision</id>
       <properties>
-        <skipStyleChecks>true</skipStyleChecks>
         <skipUnitTests>true</skipUnitTests>
       </properties>
     </profile>
@@ -597,7 +602,6 @@
       <!-- Schedules of faults, one after the other, for as long as -Dfor says; its report is in results/runs. -->
       <id>chaos</id>
       <properties>
-        <skipStyleChecks>true</skipStyleChecks>
         <skipUnitTests>true</skipUnitTests>
       </properties>
     </profile>
@@ -605,7 +609,6 @@
       <!-- A grid of cells in virtual time: -Dsweep=FILE.yaml; its page is in results/sweeps. -->
       <id>sweep</id>
       <properties>
-        <skipStyleChecks>true</skipStyleChecks>
         <skipUnitTests>true</skipUnitTests>
       </properties>
     </profile>
@@ -613,7 +616,6 @@
       <!-- Round trips between regions, a picture for each system; its page is in results/distance. -->
       <id>distance</id>
       <properties>
-        <skipStyleChecks>true</skipStyleChecks>
         <skipUnitTests>true</skipUnitTests>
       </properties>
     </profile>

@@ -35,7 +35,8 @@ final class DiagnosisTopology {
         List<String> lines = new ArrayList<>(List.of("observed: {elections: " + observed.size() + ", in: " + time
                 + ", timeouts: " + Terms.text(diagnosis.current) + ", source: logs}"));
         List<String> disturbances = Stream.of(disturbance("disk_stall", Cause.DISK), disturbance("pause", Cause.PAUSE),
-                disturbance("silence", Cause.NETWORK, Cause.SILENCE, Cause.DCS, Cause.ISOLATED)).flatMap(List::stream).toList();
+                disturbance("silence", Cause.NETWORK, Cause.SILENCE, Cause.DCS, Cause.ISOLATED))
+                .flatMap(List::stream).toList();
         if (!disturbances.isEmpty()) {
             lines.add("disturbances:");
             lines.addAll(disturbances);

@@ -161,7 +161,7 @@ class ProductLogsTest {
     /** The followers' logs are quiet, because the silence was shorter than their timeout. */
     @ParameterizedTest
     @CsvSource({"i/o timeout, 3, SILENCE", "connection refused, 3, UNKNOWN", "i/o timeout, 2, UNKNOWN"})
-    void aShortSilenceIsNotBlamedOnTheNetworkAndHasAGapOnlyIfAllNodesWereUp(String error, int logs, Cause cause) throws IOException {
+    void aShortSilenceIsNeverBlamedOnTheNetwork(String error, int logs, Cause cause) throws IOException {
         Path leader = file("a", Stream.of("00.000Z [INFO]  storage.raft: election won: term=5 tally=2",
                 "20.000Z [ERROR] storage.raft: failed to heartbeat to: peer=b:8201 error=\"" + error + "\"",
                 "20.800Z [WARN]  storage.raft: failed to contact: server-id=c time=1.001s",
