@@ -40,7 +40,7 @@ jobs:
           docker pull --quiet ghcr.io/shopify/toxiproxy:2.12.0
           docker pull --quiet eclipse-temurin:25-jre-noble
           docker pull --quiet valkey/valkey:9.1.0
-      - run: mvn -B -ntp verify -Dcontainers=${{ matrix.containers }}
+      - run: mvn -B -ntp verify -Pstyle -Dcontainers=${{ matrix.containers }}
       - name: Upload the test reports
         if: failure()
         uses: actions/upload-artifact@v6

@@ -31,7 +31,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInfo;
 import org.junit.jupiter.api.Timeout;
 
-/** Measures the remedies of {@code docs/guides/without-enterprise.md}. Run it with {@code .ci/full remedies}. */
+/** Measures the remedies of {@code docs/guides/measure-applications.md}. Run it with {@code .ci/full remedies}. */
 @Tag("acceptance")
 @Timeout(600)
 class FreeRemediesAcceptance {

@@ -319,11 +319,11 @@ public final class Settings {
 
     public static final Setting<String> AUTHOR = add(POOLED, Setting.of(OUTPUT, "author", "TEXT", Parsers::line)
             .ignoredIn(CHAOS, SCENARIO).help("The name to print as the author of the run's [test "
-                    + "record](../guides/test-record.md)."));
+                    + "record](../guides/read-the-report.md#sign-and-file-it)."));
     public static final Setting<Baseline> BASELINE = add(POOLED, Setting
             .of(OUTPUT, "baseline", "DIR", BaselineRun::read)
             .ignoredIn(CHAOS, SCENARIO)
-            .help("An earlier run to compare with. This run's [test record](../guides/test-record.md) (`record.html`) "
+            .help("An earlier run to compare with. This run's [test record](../guides/read-the-report.md#sign-and-file-it) (`record.html`) "
                     + "marks each finding as new, unchanged or fixed."));
 
     /** Lets schedule files and scenario files accept the same timeouts and protection as the properties. */
