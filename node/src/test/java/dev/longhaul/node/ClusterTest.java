@@ -45,6 +45,7 @@ class ClusterTest {
         assertEquals(200, put.statusCode(), put.body());
     }
 
+    @Tag("long")
     @Test
     void aWriteAtOneNodeIsReadAtEveryOther() throws IOException {
         try (LocalNodes nodes = open()) {
@@ -124,6 +125,7 @@ class ClusterTest {
         }
     }
 
+    @Tag("long")
     @Test
     void aFollowerRedirectsWhenToldTo() throws IOException {
         try (LocalNodes nodes = open(STABLE, "--follower", "redirect")) {
@@ -139,6 +141,7 @@ class ClusterTest {
         }
     }
 
+    @Tag("long")
     @Test
     void aStoppedNodeComesBackWithWhatItHadAndCatchesUp() throws IOException {
         try (LocalNodes nodes = open(STABLE)) {
@@ -180,6 +183,7 @@ class ClusterTest {
         }
     }
 
+    @Tag("long")
     @Test
     void aLeaderThatIsNotHeardIsReplacedAndOneThatHearsNobodyStepsDown() throws IOException {
         try (LocalNodes nodes = open()) {
@@ -197,6 +201,7 @@ class ClusterTest {
         }
     }
 
+    @Tag("long")
     @Test
     void withoutAMajorityAWriteTimesOutAndSaysThatItsOutcomeIsUnknown() throws IOException {
         try (LocalNodes nodes = open(STABLE, "--protection", "none")) {
@@ -245,6 +250,7 @@ class ClusterTest {
         }
     }
 
+    @Tag("long")
     @Test
     void eventsArriveAsTheyHappenWithTheirOwnTime() throws IOException {
         try (LocalNodes nodes = open(STABLE)) {
@@ -264,6 +270,7 @@ class ClusterTest {
         }
     }
 
+    @Tag("long")
     @Test
     void theMonitorShowsWhoLeadsAndWhoCannotBeReached() throws IOException {
         try (LocalNodes nodes = open(STABLE)) {
@@ -300,6 +307,7 @@ class ClusterTest {
         }
     }
 
+    @Tag("long")
     @Test
     void leadershipIsHandedToWhoIsNamed() throws IOException {
         try (LocalNodes nodes = open(STABLE)) {

@@ -75,6 +75,7 @@ class CommandIT {
         }
     }
 
+    @Tag("long")
     @Test
     void aDamagedLogEndsItWithFour() throws IOException {
         NodeProcess node = start();
@@ -87,6 +88,7 @@ class CommandIT {
         assertRefused(start(), 4, log + " at byte 0: the segment header is corrupt");
     }
 
+    @Tag("long")
     @Test
     void theDataOfAnotherNodeEndsItWithTwo() throws IOException {
         NodeProcess node = start();

@@ -169,6 +169,7 @@ class MembersTest {
         assertTrue(answer.body().contains(reason), answer.body());
     }
 
+    @Tag("long")
     @Test
     void aWitnessVotesAndServesNoClients() throws IOException {
         try (LocalNodes nodes = new LocalNodes(temporary, 1, FLAGS)) {

@@ -14,10 +14,12 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** P28: where a lock is let go inside a handler another event slips in between check and act (sofa-jraft issue 882). Here is none to let go. */
 class OneThreadTest {
+    @Tag("long")
     @Test
     void theEventLoopAloneStepsTheCore() {
         JavaClasses classes = new ClassFileImporter().withImportOption(new ImportOption.DoNotIncludeTests())

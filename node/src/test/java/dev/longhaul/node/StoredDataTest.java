@@ -10,6 +10,7 @@ import java.nio.file.Path;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipInputStream;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -34,6 +35,7 @@ class StoredDataTest {
         }
     }
 
+    @Tag("long")
     @Test
     void aPaxosClusterKeepsItsValuesVersionsAndTombstones() throws IOException {
         try (LocalNodes nodes = new LocalNodes(directory.resolve("paxos"), 3, "--protocol", "paxos")) {

@@ -3,6 +3,7 @@ package dev.longhaul.paxos;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** {@code -Dlonghaul.paxos.seeds=100000} for a long run. */
@@ -10,6 +11,7 @@ class RandomRunTest {
     private static final int SEEDS = Integer.getInteger("longhaul.paxos.seeds",
             Boolean.getBoolean("long") ? 1000 : 200);
 
+    @Tag("long")
     @Test
     void everyInvariantHoldsUnderFaults() {
         for (long seed = 0; seed < SEEDS; seed++) {

@@ -17,6 +17,7 @@ import java.util.function.IntPredicate;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -82,6 +83,7 @@ class PingLogsTest {
         assertEquals(12 / 1800.0, pingLoss(world, 0, 1), 1e-9);
     }
 
+    @Tag("long")
     @ParameterizedTest
     @ValueSource(doubles = {0.001, 0.01, 0.1, 0.4})
     void randomLossIsNoOutage(double share) {
@@ -149,6 +151,7 @@ class PingLogsTest {
     }
 
     /** An eighth of a month in an eighth of 256 MB. */
+    @Tag("long")
     @Test
     void aLongLogLoadsInASmallHeap() throws IOException, InterruptedException {
         Measurements files = log(reply("", 1));

@@ -41,6 +41,7 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -111,6 +112,7 @@ class ApplicationCalibrationTest {
         return run(plant, TrialKind.KILL, "app.rate=60 " + properties).impacts();
     }
 
+    @Tag("long")
     @ParameterizedTest
     @CsvSource({"17, 1s", "141, 1s", "423, 500ms", "607, 10s", "2127, 1s"})
     void aPlantedCapacityIsFound(long planted, String p99) throws IOException {
@@ -284,6 +286,7 @@ class ApplicationCalibrationTest {
         assertThat(analysis.safety().violations()).anyMatch(one -> one.toString().contains("-app-"));
     }
 
+    @Tag("long")
     @ParameterizedTest
     @CsvSource({"3, 1", "0, 0"})
     void aRetryStormIsNamedOnlyIfRetriesKeepTheStoreOverloaded(int retries, long storms) throws IOException {

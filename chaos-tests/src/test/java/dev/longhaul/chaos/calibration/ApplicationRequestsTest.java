@@ -23,6 +23,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -63,6 +64,7 @@ class ApplicationRequestsTest {
         return Stream.concat(text.cautions(), text.notes()).collect(Collectors.joining(" "));
     }
 
+    @Tag("long")
     @ParameterizedTest
     @CsvSource({"OLD_READS_DOWN, reads of old secrets, error", "OLD_KEYS_ABSENT, reads of old secrets, not found",
             "NEW_READS_DOWN, reads, error", "CREATES_DOWN, writes, error", "UPDATES_DOWN, updates, error",
@@ -97,6 +99,7 @@ class ApplicationRequestsTest {
         assertThat(text(run)).contains("Longest outage: updates", "Logins failed for");
     }
 
+    @Tag("long")
     @Test
     void secretsThatStayUnreadableAreDamage() {
         ProgramRun run = afterFailover(Effect.SEAL, 3600);
@@ -226,6 +229,7 @@ class ApplicationRequestsTest {
     }
 
     /** The load search tests twice the rate of the writes, the reads and the workload. */
+    @Tag("long")
     @ParameterizedTest
     @EnumSource(VirtualCase.Style.class)
     void allRequestsTogetherStayWithinTheTestedLoadWhileProbesRun(VirtualCase.Style style) {

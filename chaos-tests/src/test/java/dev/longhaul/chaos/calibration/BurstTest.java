@@ -27,6 +27,7 @@ import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -68,6 +69,7 @@ class BurstTest {
         return analysis.evaluation().of(plan.cell());
     }
 
+    @Tag("long")
     @ParameterizedTest
     @CsvSource({"100, 40, 0, MET", "300, 15, 10, MET", "300, 40, 35, MISSED"})
     void theRecoveryIsMeasuredAndJudgedByTheRto(int clients, long stall, long recovery, Outcome outcome)
@@ -92,6 +94,7 @@ class BurstTest {
         assertThat((long) result.value()).isCloseTo(seconds * SECOND - BURST_LENGTH, within(2 * SECOND));
     }
 
+    @Tag("long")
     @Test
     void aStoreThatNoLongerFindsThoseSecretsIsUnsafe() throws IOException {
         behavior = Behavior.HEALTHY;

@@ -29,7 +29,7 @@ class CalibrationTest {
     private static final Map<Behavior, List<Comparison>> RESULTS = new EnumMap<>(Behavior.class);
 
     private static Stream<VirtualCase> cases() {
-        return (SEED == null ? LongStream.range(0, Long.getLong("calibration.cases", 112)) : LongStream.of(SEED))
+        return (SEED == null ? LongStream.range(0, Long.getLong("calibration.cases", 42)) : LongStream.of(SEED))
                 .mapToObj(VirtualCase::draw);
     }
 

@@ -36,6 +36,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -195,6 +196,7 @@ class LoadSearchTest {
     }
 
     /** The search itself sends up to 90 requests a second. */
+    @Tag("long")
     @ParameterizedTest
     @CsvSource({"200, 42, 0.1, CONFIRMED", "50, 42, 0.1, CONFIRMED", "30, 42, 0.1, MISSED", "200, 150, 0.1, CONFIRMED",
             "110, 150, 0.1, MISSED", "30, 42, 0.95, NOT_MEASURED", "200, 900, 0.1, NOT_MEASURED"})

@@ -22,6 +22,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.LongStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -43,6 +44,7 @@ class RandomLeadersTest {
         return LongStream.range(0, PROGRAMS);
     }
 
+    @Tag("long")
     @ParameterizedTest
     @MethodSource("seeds")
     void theTruthLiesWithinTheReportedBounds(long seed) throws IOException {

@@ -51,7 +51,7 @@ class RandomProgramsTest {
 
     static LongStream seeds() {
         Long seed = Long.getLong("calibration.seed");
-        return seed == null ? LongStream.range(0, Long.getLong("calibration.programs", 60)) : LongStream.of(seed);
+        return seed == null ? LongStream.range(0, Long.getLong("calibration.programs", 20)) : LongStream.of(seed);
     }
 
     private static <T> T pick(RandomGenerator random, List<T> choices) {

@@ -9,6 +9,7 @@ import dev.longhaul.results.record.TrialKind;
 import dev.longhaul.results.record.TrialRecord;
 import java.io.IOException;
 import java.nio.file.Path;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -33,6 +34,7 @@ class RecoveryCalibrationTest {
         assertThat(trial.recovery().orElseThrow().served() - trial.phases().from()).isBetween(23 * SECOND, 25 * SECOND);
     }
 
+    @Tag("long")
     @Test
     void anOutageThatOutlastsTheTrialGivesALowerBound() throws IOException {
         RecoveryRecord recovery = afterOutageOf(600 * SECOND).recovery().orElseThrow();

@@ -41,6 +41,7 @@ import java.util.OptionalInt;
 import java.util.TreeMap;
 import java.util.function.Consumer;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -146,6 +147,7 @@ class RequiredFaultsTest {
         assertThat(folder.resolve("report.html")).content().contains("same role");
     }
 
+    @Tag("long")
     @ParameterizedTest
     @ValueSource(ints = {1, 2})
     void anOutage25SecondsAfterTheHealOfAFailoverIsFound(int heal) {
@@ -159,6 +161,7 @@ class RequiredFaultsTest {
         assertThat(analysis.exitCode()).isEqualTo(3);
     }
 
+    @Tag("long")
     @ParameterizedTest
     @ValueSource(ints = {0, 1, 2})
     void aHiddenDependencyOnAnyOneServerIsFound(int vital) {
@@ -169,6 +172,7 @@ class RequiredFaultsTest {
                 point -> point.target().region().equals(analysis.run().header().worlds().get(0).nodes().get(vital)));
     }
 
+    @Tag("long")
     @Test
     void aDescriptorNeedsTheSameFaultsButANarrowedOrOlderRunKeepsItsExitCode() throws IOException {
         List<RoleRecord> roles = List.of(new RoleRecord(List.of(ServiceInstance.NODE), true));
@@ -196,6 +200,7 @@ class RequiredFaultsTest {
         assertReportSays(covered, "had all 10 faults", "No trial cut the link us-east-1–eu-west-1 and the link");
     }
 
+    @Tag("long")
     @ParameterizedTest
     @ValueSource(booleans = {true, false})
     void aCutLinkMissesTheRtoUnlessAThirdSiteForwards(boolean forwards) throws IOException {
@@ -221,6 +226,7 @@ class RequiredFaultsTest {
                 .isEqualTo(!forwards);
     }
 
+    @Tag("long")
     @ParameterizedTest
     @ValueSource(ints = {2, 14})
     void aTrialOnABusyHostCoversItsFaultOnlyIfItStillMeetsTheRto(long outage) {

@@ -32,6 +32,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -71,6 +72,7 @@ class TrueFiguresTest {
         assertThat(sole(byRto).evaluation().results()).noneMatch(CriterionResult::missed);
     }
 
+    @Tag("long")
     @Test
     void anEnforcedRtoCoversTheLossOfEachSite() throws IOException {
         String topology = "regions=" + Files.writeString(folder.resolve("two-sites.yaml"), TWO_SITES);

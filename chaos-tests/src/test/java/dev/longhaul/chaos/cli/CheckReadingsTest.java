@@ -9,6 +9,7 @@ import java.io.StringWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -28,6 +29,7 @@ class CheckReadingsTest {
                 .filter(line -> !line.isBlank() && !line.startsWith("#"));
     }
 
+    @Tag("long")
     @ParameterizedTest
     @MethodSource("histories")
     void aVerdictNeverRestsOnAGuess(String line) throws IOException {

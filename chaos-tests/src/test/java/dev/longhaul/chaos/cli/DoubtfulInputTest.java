@@ -11,6 +11,7 @@ import java.io.PrintStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Isolated;
@@ -75,6 +76,7 @@ class DoubtfulInputTest {
         assertThat(Console.run(folder, 2, command)).contains(error);
     }
 
+    @Tag("long")
     @Test
     void aStoredSweepOfAnAmbiguousTopologyStillOpens() throws Exception {
         writeTopology("matrix: loss.csv");

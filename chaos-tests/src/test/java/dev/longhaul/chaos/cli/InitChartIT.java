@@ -59,6 +59,7 @@ class InitChartIT {
         assertThat(init("--force", "--set=a=b", "--values=" + values)).contains("is part of the release");
     }
 
+    @Tag("long")
     @Test
     void badOptionsLeaveNoFile() {
         assertThat(init("--release=Safe")).contains("--release", "invalid name");

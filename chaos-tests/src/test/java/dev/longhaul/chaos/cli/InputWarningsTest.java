@@ -10,6 +10,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -60,6 +61,7 @@ class InputWarningsTest {
         assertThat(Files.readString(folder.resolve("merged/report.html"))).contains(warnings);
     }
 
+    @Tag("long")
     @Test
     void aMissingComposeIsNotTheFilesFault() throws Exception {
         Files.writeString(folder.resolve("compose.yaml"), "services: {db: {image: db}}");

@@ -14,6 +14,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Isolated;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -51,6 +52,7 @@ class ManualCommandsTest {
         return commands().stream().filter(command -> command.startsWith("topologies --sites"));
     }
 
+    @Tag("long")
     @ParameterizedTest
     @MethodSource("commands")
     void aCommandHasOnlyKnownOptionsAndProperties(String command) {

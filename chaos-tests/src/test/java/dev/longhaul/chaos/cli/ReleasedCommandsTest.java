@@ -12,6 +12,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Isolated;
@@ -31,6 +32,7 @@ class ReleasedCommandsTest {
                 .filter(line -> !line.isBlank() && !line.startsWith("#"));
     }
 
+    @Tag("long")
     @ParameterizedTest
     @MethodSource("commands")
     void aReleasedCommandStillWorks(String line) throws IOException {

@@ -100,6 +100,7 @@ class SweepCommandTest {
         return seen;
     }
 
+    @Tag("long")
     @Test
     void everyCombinationIsMeasuredAndAnyNumberOfThreadsWritesTheSameBytes() throws IOException {
         Path one = swept(GRID, "one", 1);

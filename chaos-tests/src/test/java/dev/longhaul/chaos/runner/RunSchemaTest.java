@@ -21,6 +21,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -40,6 +41,7 @@ class RunSchemaTest {
         }
     }
 
+    @Tag("long")
     @ParameterizedTest
     @MethodSource("storedRuns")
     void aStoredRunAndItsNewExportsMatch(Path run) throws IOException {
@@ -55,6 +57,7 @@ class RunSchemaTest {
         Schemas.check("twins", STORED.resolve("golden-twin/twins.ndjson"));
     }
 
+    @Tag("long")
     @Test
     void aNewRunAndItsComparisonMatch() throws IOException {
         RunProperties properties = new RunProperties(Map.of("cluster", "simulated", "regions", "us-eu-ap", "timeouts",

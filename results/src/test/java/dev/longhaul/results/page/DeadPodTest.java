@@ -18,6 +18,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** A chart whose Service keeps the pod of a killed leader. The services db1 to db3 stand for its workers. */
@@ -90,6 +91,7 @@ class DeadPodTest {
         assertFalse(files(3, "", NOT_READY).get("report.md").contains("clients' Service"));
     }
 
+    @Tag("long")
     @Test
     void theServiceIsNotBlamedForWhatItCannotExplain() {
         for (Map<String, String> files : List.of(files(1, SETS, BOTH, NOT_READY),

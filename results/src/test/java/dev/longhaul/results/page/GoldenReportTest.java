@@ -11,6 +11,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;
 import java.util.TreeMap;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -26,6 +27,7 @@ class GoldenReportTest {
         agrees("without-twin", GoldenRuns.directory());
     }
 
+    @Tag("long")
     @Test
     void withATwinTheReportSaysWhatIsSimulated(@TempDir Path base) throws IOException, URISyntaxException {
         agrees("with-twin", GoldenRuns.withTwin(base));

@@ -12,6 +12,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -31,6 +32,7 @@ class ReferenceFiguresTest {
         return Report.files(Analysis.of(RunReader.read(run))).get("summary.csv");
     }
 
+    @Tag("long")
     @ParameterizedTest
     @MethodSource("runs")
     void theSummaryHasTheFiguresOfTheRawFiles(Path run) throws IOException {

@@ -21,6 +21,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -36,6 +37,7 @@ class RegisteredFiguresTest {
         return Analysis.of(drill.run());
     }
 
+    @Tag("long")
     @Test
     void everyMeasuredFigureReachesTheReportTheExportsAndTheComparison() throws IOException {
         Analysis run = Analysis.of(RunReader.read(Path.of("src/test/resources/stored-runs/products")));

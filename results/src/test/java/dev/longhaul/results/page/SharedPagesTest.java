@@ -27,6 +27,7 @@ import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import java.util.zip.GZIPInputStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -118,6 +119,7 @@ class SharedPagesTest {
         assertThat(Pattern.compile(".{0,80}" + MARKER).matcher(pages()).results().map(MatchResult::group)).isEmpty();
     }
 
+    @Tag("long")
     @ParameterizedTest
     @MethodSource("dev.longhaul.results.page.ReleasedExportsTest#storedRuns")
     void noFreeTextOfAStoredRunReachesThePages(Path stored) throws IOException {
@@ -190,6 +192,7 @@ class SharedPagesTest {
         assertThat(pages()).containsPattern("Last error: see logs/c\\d-etcd/n0-etcd.log, line 2");
     }
 
+    @Tag("long")
     @ParameterizedTest
     @MethodSource("dev.longhaul.results.page.ReleasedExportsTest#storedRuns")
     void longhaulsOwnReasonsStayWhole(Path stored) throws IOException {

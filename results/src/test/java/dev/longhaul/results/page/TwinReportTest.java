@@ -141,6 +141,7 @@ class TwinReportTest {
                 text);
     }
 
+    @Tag("long")
     @Test
     void twoLeadersOfOneTermInATwinHeadThePage() {
         TwinRecord first = Runs.TWINS.twins().get(0);

@@ -125,6 +125,7 @@ class ComposeFileIT {
         assertThat(read(text, Map.of("privileged", "true")).others()).hasSize(1);
     }
 
+    @Tag("long")
     @ParameterizedTest
     @CsvSource(delimiter = '|', quoteCharacter = '`', value = {
             "without: [agent]|without: []|:2:1: regions: the service agent has no region",

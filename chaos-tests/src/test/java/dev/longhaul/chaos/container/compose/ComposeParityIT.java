@@ -77,6 +77,7 @@ class ComposeParityIT {
                 "services: {a: {image: a, pre_start: [{command: a}]}}").status() == 0, "pre_start needs Compose 5.3");
     }
 
+    @Tag("long")
     @Test
     void aFailedHookLeavesNothing() {
         requireHooks();
@@ -162,6 +163,7 @@ class ComposeParityIT {
                 "0".repeat(20_000) + " END\n");
     }
 
+    @Tag("long")
     @Test
     void everyContainerHasALimitOnOpenFilesAndAServiceKeepsItsOwn() throws IOException {
         Assumptions.assumeTrue(Containers.setup().engine().name().startsWith("Docker"), "Podman keeps its default");

@@ -32,6 +32,7 @@ class DoctorTest {
         return lines;
     }
 
+    @Tag("long")
     @Test
     void aMissingEngineIsAWarningThatSaysWhatStillWorks() throws Exception {
         List<String> lines = withoutEngine(runs.resolve("new"), 0);

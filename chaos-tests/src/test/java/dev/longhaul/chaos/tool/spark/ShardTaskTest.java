@@ -40,6 +40,7 @@ class ShardTaskTest {
         return task;
     }
 
+    @Tag("long")
     @Test
     void inputsAndResultsTravelWithTheTask() throws Exception {
         PackedFile.unpack(run(task("""

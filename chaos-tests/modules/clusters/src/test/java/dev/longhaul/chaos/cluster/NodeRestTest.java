@@ -83,6 +83,7 @@ class NodeRestTest {
         assertTrue(told.contains("not JSON: garbage") && told.length() < 400, told);
     }
 
+    @Tag("long")
     @Test
     void whatIsNoHttpAClosedSocketAndSilenceAreNoAnswer() throws IOException {
         InetSocketAddress noise = node(caller -> write(caller, "SSH-2.0-x\r\n\r\n"));

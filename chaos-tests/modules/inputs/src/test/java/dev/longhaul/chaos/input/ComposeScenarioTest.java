@@ -15,6 +15,7 @@ import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Assumptions;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -69,6 +70,7 @@ class ComposeScenarioTest {
         assertThat(target(config)).isEqualTo(Target.node(3));
     }
 
+    @Tag("long")
     @Test
     void aScheduleFileNamesServicesToo() throws IOException {
         String schedule = scenario("", "service b").toString();

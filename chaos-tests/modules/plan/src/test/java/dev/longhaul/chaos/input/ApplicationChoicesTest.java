@@ -14,6 +14,7 @@ import java.util.Map;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -84,6 +85,7 @@ class ApplicationChoicesTest {
         assertThatThrownBy(() -> config(system + " suites=Operations")).hasMessageContaining("${secret.token}");
     }
 
+    @Tag("long")
     @Test
     void noShippedSystemMeasuresCapacityWithTraceLogging() {
         Function<String, String> files = properties -> config(properties).systems().get(0).described().orElseThrow()

@@ -13,6 +13,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;
 import org.junit.jupiter.api.Assumptions;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -35,6 +36,7 @@ class EstimateTest {
         assertTakes(plan.upTo(Priorities.FIRST_RESULT), 2, 59);
     }
 
+    @Tag("long")
     @Test
     void theDecisionRunTakesAsLongAsExpected() {
         assertTakes(plan(Map.of("watch", "1s")), 14, 0);

@@ -21,6 +21,7 @@ import java.util.Map;
 import java.util.function.Predicate;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -80,6 +81,7 @@ class PhaseTest {
                 .map(cell -> cell.count(WRITES)).containsExactly(3, 3);
     }
 
+    @Tag("long")
     @Test
     void aDecisionFillsItsWorkersAndRunsItsReferenceLast() {
         Plan plan = Plan.of(properties().decision(1));
@@ -157,6 +159,7 @@ class PhaseTest {
                 .containsOnly("stretched 1", "two-region-database 3");
     }
 
+    @Tag("long")
     @ParameterizedTest
     @CsvSource({"systems=longhaul, 2, 3", "systems=longhaul, 1, 1", "systems=etcd, 2, 4", "systems=etcd, 64, 16",
             "systems=patroni, 2, 1", "systems=cassandra, 6, 4", "concurrency=5, 2, 5", "fill=1MB, 8, 1"})

@@ -74,6 +74,7 @@ class ClusterRecorderTest {
     }
 
     /** The cluster's first election is over when the quiet time begins. */
+    @Tag("long")
     @Test
     void aQuietTrialIsToldWithTheElectionsOfItsWindowAlone() throws IOException {
         ByteArrayOutputStream told = new ByteArrayOutputStream();

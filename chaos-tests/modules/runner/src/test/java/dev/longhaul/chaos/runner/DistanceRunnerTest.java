@@ -92,6 +92,7 @@ class DistanceRunnerTest {
         assertThat((double) median(curve.points(false).getFirst().timeToLeader(false))).isLessThan(expected.low());
     }
 
+    @Tag("long")
     @Test
     void aClusterThatBreaksFarAwayKeepsTheFiguresAndTheVerdictOfItsOwnTopology() throws Exception {
         Run alone = run(1, "none", 3).run(runs);
@@ -107,6 +108,7 @@ class DistanceRunnerTest {
         assertThat(reach.broken().orElseThrow().point().rtt()).isEqualTo(2000 * MILLI);
     }
 
+    @Tag("long")
     @Test
     void aClusterThatFailsAtOneDistanceIsReplacedAndEndsNothing() throws Exception {
         ScheduledRun scheduled = run(1, "76,152", 1).withFaults(new Altered() {

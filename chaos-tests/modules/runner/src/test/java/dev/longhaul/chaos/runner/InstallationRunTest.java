@@ -328,6 +328,7 @@ class InstallationRunTest {
                 new NodeOptions(system.described().usual().orElseThrow(), "all"), new Streams(1), line -> {});
     }
 
+    @Tag("long")
     @Test
     void aFaultThatLastsWhenTheRunIsBrokenOffIsTakenAway() throws IOException {
         InstalledSystem system = properties("kill: {begin: touch $LONGHAUL_NODE, end: rm $LONGHAUL_NODE}", "kill")

@@ -14,6 +14,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -67,6 +68,7 @@ class LeaderFirstTest implements Altered {
                 .run(directory);
     }
 
+    @Tag("long")
     @ParameterizedTest
     @ValueSource(ints = {1, 2, 3})
     void theOnlyTrialOfEachFaultHitsTheLeader(int seed) throws Exception {
@@ -75,6 +77,7 @@ class LeaderFirstTest implements Altered {
         assertThat(onLeader).containsExactly(true, true, true);
     }
 
+    @Tag("long")
     @ParameterizedTest
     @ValueSource(ints = {1, 2, 3})
     void theLeaderGoesFirstAndEveryServiceFailsOnce(int seed) throws Exception {
@@ -84,6 +87,7 @@ class LeaderFirstTest implements Altered {
         assertThat(targets).containsExactlyInAnyOrder(0, 1, 2);
     }
 
+    @Tag("long")
     @ParameterizedTest
     @ValueSource(ints = {1, 2, 3})
     void aDecisionRunThatCannotHitEveryServiceAlwaysHitsTheLeader(int seed) throws Exception {

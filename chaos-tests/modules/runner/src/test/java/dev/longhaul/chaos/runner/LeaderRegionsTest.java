@@ -21,6 +21,7 @@ import java.nio.file.Path;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -50,6 +51,7 @@ class LeaderRegionsTest {
         };
     }
 
+    @Tag("long")
     @ParameterizedTest
     @ValueSource(strings = {"processes", "simulated"})
     void eachRegionGetsAnEqualShareOfEachFault(String cluster) throws Exception {
@@ -102,6 +104,7 @@ class LeaderRegionsTest {
         assertThat(run.faults()).as("no move within a trial").isEmpty();
     }
 
+    @Tag("long")
     @Test
     void aProductsRegionThatCannotLeadStillGetsItsFaults() throws Exception {
         Run run = product("TimeToLeader", new Altered() {
@@ -127,6 +130,7 @@ class LeaderRegionsTest {
     }
 
     /** With these timeouts, Ireland and Tokyo are too far apart to keep a leader without Virginia. */
+    @Tag("long")
     @ParameterizedTest
     @ValueSource(strings = {"1", "2", "3"})
     void failedFailoversInOneRegionCostTheOthersNoTrial(String seed) throws Exception {

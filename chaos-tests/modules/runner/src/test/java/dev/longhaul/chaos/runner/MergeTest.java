@@ -35,6 +35,7 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -81,6 +82,7 @@ public class MergeTest {
         }
     }
 
+    @Tag("long")
     @Test
     void onlyTheMergedPageSuggestsAddingTrials() throws IOException {
         Path shard = run("shard=1/2", "systems=longhaul-paxos", "timeouts=default");
@@ -90,6 +92,7 @@ public class MergeTest {
         assertThat(merged.directory().resolve("report.html")).content().contains("To add trials", "merge that run");
     }
 
+    @Tag("long")
     @Test
     void unlikeHostsAreListedAndNoTrialCountsTwice() throws IOException {
         Path first = edit(run("shard=1/2", "author=Ada"), "/machine", "host", "alpha");
@@ -135,6 +138,7 @@ public class MergeTest {
         assertThat(merge(safe, unsafe).header().exitCode()).isEqualTo(1);
     }
 
+    @Tag("long")
     @ParameterizedTest
     @CsvSource({"client.rate=6, -Dclient.rate=6", "timeouts=300-600, list of configurations", "trials=5, -Dtrials",
             "shard=2/4, number of shards", "objective.rto=5s, objectives"})
@@ -143,6 +147,7 @@ public class MergeTest {
                 .isInstanceOf(RunFormatException.class).hasMessageContaining(message);
     }
 
+    @Tag("long")
     @ParameterizedTest
     @CsvSource({"/systems/0, version", "/systems/0, image", "/versions, digest etcd", "/versions, longhaul"})
     void unlikeVersionsAreRefused(String parent, String key) {
@@ -163,6 +168,7 @@ public class MergeTest {
                 .containsExactly(4);
     }
 
+    @Tag("long")
     @Test
     void shardsPlayTheSchedulesOfTheWholePlan() throws IOException {
         List<Path> runs = new ArrayList<>();
@@ -173,6 +179,7 @@ public class MergeTest {
                 .containsExactlyInAnyOrder(runs.get(0).resolve("schedules").toFile().list());
     }
 
+    @Tag("long")
     @ParameterizedTest
     @ValueSource(strings = {"products", "timeouts"})
     void splittingAStoredRunAndMergingItReproducesItsFigures(String name) throws IOException {

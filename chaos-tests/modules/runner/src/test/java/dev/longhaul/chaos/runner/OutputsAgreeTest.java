@@ -109,6 +109,7 @@ class OutputsAgreeTest {
         assertStatusesAgree(run.directory(), outputs(run.directory(), console));
     }
 
+    @Tag("long")
     @ParameterizedTest
     @CsvSource({"1000000, AS_WANTED, 319 ms", "1, UNKNOWN, 3.69"})
     void writeTrialsCanMeetALooseLimitOfSpuriousElections(String limit, ExitCode exit, String needed)

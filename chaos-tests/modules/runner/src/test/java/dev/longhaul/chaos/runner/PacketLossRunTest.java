@@ -24,6 +24,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;
 import java.util.Optional;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -64,6 +65,7 @@ class PacketLossRunTest {
                 .filter(one -> one.outcome() == Operation.Outcome.OK && one.end() - one.invoked() > STALLED).count();
     }
 
+    @Tag("long")
     @Test
     void aRateInPercentStallsWritesUntilItIsHealedAndIsRecordedInPercent() throws IOException {
         Finished finished = run(scenario("azure-eu-3", "fault: loss, target: leader, rate: 10%, for: 60s", SIMULATED));

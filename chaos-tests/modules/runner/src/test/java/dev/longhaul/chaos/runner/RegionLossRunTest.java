@@ -24,6 +24,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -75,6 +76,7 @@ class RegionLossRunTest {
         assertTrue(figures.clients().lost().examined() > 0);
     }
 
+    @Tag("long")
     @Test
     void otherSchedulesDoNotCountForIt() throws IOException {
         Run run = RunReader.read(run("slow").directory());

@@ -21,6 +21,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -58,6 +59,7 @@ class RunOutputTest {
         assertThat(lines.subList(0, lines.size() - 1)).allMatch(line -> line.length() <= 120);
     }
 
+    @Tag("long")
     @Test
     void verboseOutputHasOneLinePerTrial() throws IOException {
         run(Display.VERBOSE);

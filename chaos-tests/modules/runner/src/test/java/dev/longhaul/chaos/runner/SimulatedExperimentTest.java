@@ -65,6 +65,7 @@ class SimulatedExperimentTest {
     }
 
     /** One of two is no majority: that is a result, and the estimate of what is left must not fail over it. */
+    @Tag("long")
     @Test
     void twoNodesElectNobodyWhenOneIsLostAndTheReportSaysSo() throws IOException {
         Path world = Files.writeString(runs.resolve("pair.yaml"), """

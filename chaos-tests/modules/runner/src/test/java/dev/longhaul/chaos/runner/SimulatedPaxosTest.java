@@ -19,6 +19,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -40,6 +41,7 @@ class SimulatedPaxosTest {
         return told.toString(StandardCharsets.UTF_8);
     }
 
+    @Tag("long")
     @Test
     void theTrialsOfTheMainJobRunAndAreRepeatedByTheirSeed() throws IOException {
         Finished finished = run(Map.of("trials", "3"));

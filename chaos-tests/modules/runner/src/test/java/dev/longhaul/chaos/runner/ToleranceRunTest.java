@@ -68,6 +68,7 @@ class ToleranceRunTest {
         return "disturbances: [{kind: silence, length: 600ms-900ms, " + rate + "}]\n";
     }
 
+    @Tag("long")
     @Test
     void withoutExposureTheReportHasABreakEvenPointAndNoRate() throws IOException {
         Finished finished = run("");
@@ -98,6 +99,7 @@ class ToleranceRunTest {
                 .contains("Result: Keep your current timeouts", "Your cluster had 1 election in 90 d");
     }
 
+    @Tag("long")
     @Test
     void theBreakEvenPointNeverCallsAFragileSettingBetter() throws IOException {
         assertThat(ending(run("", "timeouts=150-300,1500-2000/100")))

@@ -35,6 +35,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -151,6 +152,7 @@ public class TrialRunnerTest {
         assertThat(idle.header().harnessFailures()).extracting(HarnessFailure::retried).containsExactly(true, false);
     }
 
+    @Tag("long")
     @Test
     void aClusterThatCannotElectALeaderSkipsAllButTheSteadyState() throws Exception {
         Run run = new ScheduledRun(Map.of("regions", "us-eu-ap", "timeouts", "50-100", "faults", "kill,cut-off"))
@@ -221,6 +223,7 @@ public class TrialRunnerTest {
         assertThat(failovers(2).starvedUntil(Long.MAX_VALUE).run(runs).trials()).allMatch(TrialRecord::valid);
     }
 
+    @Tag("long")
     @Test
     void aLongTrialDoesNotDiluteAnOverload() throws Exception {
         Map<String, String> slow = Map.of("suites", "Recovery", "partitions", "120s");

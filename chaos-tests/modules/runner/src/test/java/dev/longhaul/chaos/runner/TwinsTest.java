@@ -33,6 +33,7 @@ import java.nio.file.Path;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -76,6 +77,7 @@ class TwinsTest {
                 new DelayChange(8, "twin2", "", 1, 0, 3 * MILLI / 2, DelayChange.MEASURED)), run.links());
     }
 
+    @Tag("long")
     @Test
     void theSimulationSpreadsLeaderFailuresOverTheRegionsLikeTheRealTrials(@TempDir Path runs) throws IOException {
         RunConfig config = new RunProperties(

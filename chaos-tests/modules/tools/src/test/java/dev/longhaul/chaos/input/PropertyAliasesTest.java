@@ -12,6 +12,7 @@ import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -32,6 +33,7 @@ class PropertyAliasesTest {
                 chosen.get(Settings.LOAD));
     }
 
+    @Tag("long")
     @ParameterizedTest
     @CsvSource({"topology, us-eu-ap, regions, us-eu-ap", "simulation, off, twin, off", "proxy, none, links, none",
             "deployments, far-replica, options, far-copy", "faults, partition, faults, cut-off",

@@ -25,6 +25,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -91,6 +92,7 @@ class NodeRolesRunTest {
                 .allMatch(one -> one.outcome() != Operation.Outcome.UNKNOWN && one.end() - one.t() < 10 * MILLI);
     }
 
+    @Tag("long")
     @Test
     void aWitnessBreaksTheTieButServesNoClientAndEndsNoFailover() throws IOException {
         Finished finished = run(TIEBREAKER, "TimeToLeader", "region", 20);

@@ -16,6 +16,7 @@ import java.util.Map;
 import java.util.function.IntSupplier;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** What only a network of proxies must handle. */
@@ -46,6 +47,7 @@ class ToxiproxyNetworkTest {
         }
     }
 
+    @Tag("long")
     @Test
     void aRefusalIsDialedAndReadBack() throws IOException {
         try (LoopbackNetwork network = network(() -> 0)) {

@@ -35,6 +35,7 @@ class ProcedureCheckTest {
                 .toString();
     }
 
+    @Tag("long")
     @ParameterizedTest
     @CsvSource(delimiter = '|', quoteCharacter = '`', textBlock = """
             etcd    | {do: stop}                                            | 'stop' needs a target

@@ -25,6 +25,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -175,6 +176,7 @@ class EncryptionTest {
         assertThat(jdbcUrl(system)).contains("&sslmode=verify-full");
     }
 
+    @Tag("long")
     @Test
     void postgresTrustsTheCertificateOfTheFile() throws IOException {
         Files.writeString(folder.resolve("a&b.pem"),

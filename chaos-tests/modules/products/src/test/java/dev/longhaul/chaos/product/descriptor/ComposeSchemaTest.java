@@ -22,6 +22,7 @@ import java.nio.file.Path;
 import java.util.HashSet;
 import java.util.Set;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -64,6 +65,7 @@ class ComposeSchemaTest {
         }
     }
 
+    @Tag("long")
     @ParameterizedTest
     @MethodSource("dev.longhaul.chaos.product.draft.Drafts#names")
     void aDraftIsValidOrTheReaderNamesItsGap(String name) {

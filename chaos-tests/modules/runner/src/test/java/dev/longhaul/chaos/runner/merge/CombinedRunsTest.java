@@ -26,6 +26,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -94,6 +95,7 @@ class CombinedRunsTest {
         assertThat(Files.readString(run.resolve("report.md")).replace("\\", "")).contains(texts);
     }
 
+    @Tag("long")
     @ParameterizedTest
     @ValueSource(strings = {"merge", "add"})
     void differentBuildsAreAcceptedWithAWarning(String how) throws IOException {
@@ -133,6 +135,7 @@ class CombinedRunsTest {
                 .map(series -> series.kind() + " " + series.source()).distinct().count()).isEqualTo(sources);
     }
 
+    @Tag("long")
     @ParameterizedTest
     @ValueSource(strings = {"merge", "add"})
     void aViolationInAnySimulationSurvives(String how) throws IOException {

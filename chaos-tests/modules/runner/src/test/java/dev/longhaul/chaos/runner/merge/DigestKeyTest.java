@@ -17,6 +17,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -124,6 +125,7 @@ class DigestKeyTest {
     }
 
     /** If this fails after a change that shapes no trial, undo the change in {@code SystemInputs.asReleased}. */
+    @Tag("long")
     @Test
     void shippedSystemsMatchTheirReleasedDigestsOnAnyHost() throws IOException {
         for (String line : Files.readAllLines(Path.of("src/test/resources/released/4da79282-digests.txt"))) {

@@ -34,6 +34,7 @@ import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -250,6 +251,7 @@ class EarlierTrialsTest {
         return pools;
     }
 
+    @Tag("long")
     @ParameterizedTest
     @CsvSource({"client.rate, 20, 0.5", "client.keys, 4, own", "client.timeout, 2s, 1s", "load, on, off"})
     void trialsWithAnotherSettingAreReportedSeparately(String name, String before, String now) throws IOException {
@@ -307,6 +309,7 @@ class EarlierTrialsTest {
         assertEquals(Map.of("longhaul", 4), pools(both));
     }
 
+    @Tag("long")
     @Test
     void randomSchedulesThatDrewTheirWorkloadAreNotPooledWithTheExplicitDefault() throws IOException {
         Path drawn = run("suites", "Safety", "faults", "random", "trials", "1", "seed", "5");

@@ -26,6 +26,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -77,6 +78,7 @@ class GrowingComparisonTest {
         assertThatThrownBy(() -> run("openbao", "add=" + both)).hasMessageContaining("the same seed");
     }
 
+    @Tag("long")
     @Test
     void aMergedRunGrowsFurtherButNoTrialCountsTwice() throws IOException {
         Path first = run("openbao");
@@ -145,6 +147,7 @@ class GrowingComparisonTest {
         assertThat(both.cells()).extracting(one -> both.existingCluster(one.cell())).containsExactly(false, true);
     }
 
+    @Tag("long")
     @Test
     void storedRunsKeepTheirFiguresAndVerdicts() throws IOException {
         Path[] parts = Stream.of("lost-writes", "compose", "existing-cluster").map(STORED::resolve)

@@ -76,6 +76,7 @@ class ForecastCoverageTest {
 
     private record Result(long episodes, Estimate rate, Interval count, long replayed) {}
 
+    @Tag("long")
     @Test
     void intervalsContainAFurtherMonthAndAreNarrow() throws IOException {
         check(20, false);

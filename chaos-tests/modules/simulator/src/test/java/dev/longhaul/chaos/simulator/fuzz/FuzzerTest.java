@@ -22,6 +22,7 @@ import org.junit.jupiter.params.provider.CsvFileSource;
 
 class FuzzerTest {
     /** Trace digests recorded once: they hold in every JVM, on every JDK, on any number of threads. */
+    @Tag("long")
     @ParameterizedTest
     @CsvFileSource(resources = "/fuzz/corpus.csv", numLinesToSkip = 1)
     void everySeedOfTheCorpusIsCleanAndDoesTheSameAsWhenItWasRecorded(long seed, String hash, String why) {

@@ -82,6 +82,7 @@ class OutageAdviceTest {
         return Topologies.load(folder, SITES + "disturbances: [{kind: silence, length: " + length + ", perDay: 48}]");
     }
 
+    @Tag("long")
     @ParameterizedTest
     @CsvSource(delimiter = '|', value = {
             "14, timeouts: raft_multiplier=2 | Keep your setting (multiplier 2) | 4.73 a month (95% CI 2.59–7.94)",

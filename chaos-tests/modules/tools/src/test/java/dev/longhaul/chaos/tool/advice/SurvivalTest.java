@@ -16,6 +16,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CancellationException;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -47,6 +48,7 @@ class SurvivalTest {
         return report.topologies.get(0).simulation().orElseThrow().survival();
     }
 
+    @Tag("long")
     @Test
     void theAdviceStartsWithTheSiteWhoseLossStopsWrites() {
         AdviceReport report = report(Topologies.THREE_AND_TWO);
@@ -64,6 +66,7 @@ class SurvivalTest {
                 .hasSizeLessThan(350);
     }
 
+    @Tag("long")
     @Test
     void writesWaitForTheSatelliteWhileADataCenterIsDown() {
         Survival survival = survival(Topologies.SATELLITE);
@@ -99,6 +102,7 @@ class SurvivalTest {
                 .doesNotContain("closer", "--election-timeout");
     }
 
+    @Tag("long")
     @Test
     void nonVotersNeitherDelayWritesNorStopThem() {
         AdviceReport report = report(Topologies.DISTANT_NON_VOTERS + "clients: [main]\n");
@@ -111,6 +115,7 @@ class SurvivalTest {
         assertThat(Reports.text(report.page())).doesNotContain("leader in spare");
     }
 
+    @Tag("long")
     @ParameterizedTest
     @ValueSource(strings = {Topologies.THREE_AND_TWO, Topologies.TWO_TWO_ONE, Topologies.DISTANT_NON_VOTERS,
             "nodes: [a, a, b, b]\nclients: [a, b, office]\nroundTrips: {a: {b: 9, office: 5}, b: {office: 7}}\n",
@@ -146,6 +151,7 @@ class SurvivalTest {
         }
     }
 
+    @Tag("long")
     @Test
     void heavyPacketLossIsSimulatedAndCalledOut() {
         World clean = Topologies.load(directory,

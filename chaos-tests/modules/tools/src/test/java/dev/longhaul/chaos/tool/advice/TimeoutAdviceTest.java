@@ -57,6 +57,7 @@ class TimeoutAdviceTest {
         }
     }
 
+    @Tag("long")
     @Test
     void withoutEvidenceTheDefaultStays() {
         AdviceReport report = Reports.of(threeSites(TOWNS), false);

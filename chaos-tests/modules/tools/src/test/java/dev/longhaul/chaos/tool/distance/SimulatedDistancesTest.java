@@ -38,6 +38,7 @@ class SimulatedDistancesTest {
     }
 
     /** Raft's paper has 150-300 ms for a round trip far below: at 300 ms a vote comes back when its term is over. */
+    @Tag("long")
     @Test
     void aShortTimeoutHoldsLeadersNearByAndNoneFarAway() throws Exception {
         String told = run(Map.of("cluster", "simulated", "systems", "longhaul", "timeouts", "150-300", "distances",

@@ -24,6 +24,7 @@ class ReproductionTest {
         return PublishedRow.of(PublishedRow.table());
     }
 
+    @Tag("long")
     @ParameterizedTest
     @MethodSource("rows")
     void everyPublishedRowIsReproduced(PublishedRow row) throws InterruptedException {

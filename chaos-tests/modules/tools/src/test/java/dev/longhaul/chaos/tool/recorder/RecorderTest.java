@@ -32,6 +32,7 @@ import java.util.concurrent.Future;
 import java.util.concurrent.locks.LockSupport;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -135,6 +136,7 @@ class RecorderTest {
         assertThat(lines("a", Type.LINK)).isNotEmpty().allMatch(line -> line.start() >= nextYear);
     }
 
+    @Tag("long")
     @Test
     void aCurrentPeerGetsAPersistentConnectionAndAnOlderOneAWarning() throws Exception {
         try (ServerSocket peer = new ServerSocket(b.getPort(), 50, LOOPBACK)) {
