@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.longhaul.chaos.cli.Main;
+import dev.longhaul.chaos.input.RunProperties;
 import dev.longhaul.chaos.input.Settings;
 import dev.longhaul.chaos.input.schedule.ScheduleReader;
 import dev.longhaul.regions.World;
@@ -19,6 +20,7 @@ import java.nio.file.PathMatcher;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Predicate;
@@ -89,6 +91,19 @@ class PagesTest {
         Path logs = Files.writeString(directory.resolve("logs.yaml"),
                 "title: t\nnodes: [fra, ams, waw]\nclients: []\n" + block(worlds, "matrix"));
         assertEquals(8_000_000, World.load(logs.toString()).commitBound(0));
+    }
+
+    @Test
+    void theStudiesOfTheGuidesCanBeRead() throws IOException {
+        Path study = directory.resolve("study.yaml");
+        Map<String, String> properties = Map.of("study", study.toString());
+        Files.writeString(study, blocks(ROOT.resolve("docs/guides/study.md"), "yaml").getFirst());
+        assertEquals(2, new RunProperties(properties).decision(1).systems().size());
+
+        List<String> check = blocks(ROOT.resolve("docs/guides/ci.md"), "yaml");
+        Files.writeString(directory.resolve("older.yaml"), check.get(1));
+        Files.writeString(study, check.getFirst() + "  Older: older.yaml\n");
+        assertEquals(2, new RunProperties(properties).decision(1).systems().size());
     }
 
     private static String block(List<String> blocks, String key) {

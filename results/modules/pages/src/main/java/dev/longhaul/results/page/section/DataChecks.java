@@ -22,11 +22,16 @@ import java.util.stream.Stream;
 final class DataChecks {
     private final Subject subject;
     private final Map<String, TrialRecord> trials;
+    /** The valid trials of the configuration in which a delete was acknowledged. */
+    private final List<TrialRecord> withDeletes;
     private final List<Check> all = new ArrayList<>();
 
     private DataChecks(Subject subject, Map<String, TrialRecord> trials) {
         this.subject = subject;
         this.trials = trials;
+        withDeletes = subject.facts().analysis.run().probes().stream()
+                .filter(one -> one.kind() == Probe.Kind.DELETE && one.result() == Probe.Result.OK).map(Probe::trial)
+                .distinct().filter(trials::containsKey).map(trials::get).filter(TrialRecord::valid).toList();
     }
 
     /** @param trials those of the configuration, by name */
@@ -97,9 +102,7 @@ final class DataChecks {
     private void returnedDeletes(Safety safety, TrialKind kind) {
         List<TrialCheck> returned = checked(
                 safety.checks().stream().filter(one -> one.name().equals(Safety.DELETES_KEPT)).toList(), kind).toList();
-        long deleting = subject.facts().analysis.run().probes().stream()
-                .filter(one -> one.kind() == Probe.Kind.DELETE && one.result() == Probe.Result.OK).map(Probe::trial)
-                .distinct().map(trials::get).filter(one -> one != null && one.kind() == kind && one.valid()).count();
+        long deleting = withDeletes.stream().filter(one -> one.kind() == kind).count();
         Check check = Check.of(Checks.name("returned-deletes", kind), Math.max(deleting, returned.size()));
         all.add(returned.isEmpty()
                 ? check
