@@ -6,21 +6,40 @@ import dev.longhaul.results.figure.statistics.Span;
 import dev.longhaul.results.record.Probe;
 import java.util.List;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 /** Each character is a second: '.' is a success, 'x' a failure, 'F' a failure as a fault begins, and ' ' a pause. */
 class SeriesTest {
     private static final long SECOND = 1_000_000_000;
 
-    private static List<Long> outageStarts(String seconds) {
+    private static Series series(String seconds) {
         List<Probe> probes = IntStream.range(0, seconds.length()).filter(at -> seconds.charAt(at) != ' ')
                 .mapToObj(at -> new Probe(at * SECOND, "c1", "t1", "us", Probe.Kind.WRITE, "key" + at, false,
                         seconds.charAt(at) == '.' ? Probe.Result.OK : Probe.Result.FAILED, at * SECOND + 1, 0))
                 .toList();
+        return new Series(probes, SECOND);
+    }
+
+    private static List<Long> outageStarts(String seconds) {
         Periods faults = new Periods(IntStream.range(0, seconds.length()).filter(at -> seconds.charAt(at) == 'F')
                 .mapToObj(at -> new Span(at * SECOND - 2, at * SECOND - 1)));
-        return new OutageFinder(new Series(probes, SECOND), faults).find(0, Lateness.NONE).stream()
+        return new OutageFinder(series(seconds), faults).find(0, Lateness.NONE).stream()
                 .map(outage -> outage.span().from() / SECOND).toList();
+    }
+
+    private static boolean isPartial(String seconds) {
+        Series series = series("....." + seconds + ".".repeat(PartialOutage.MAX_GAP));
+        OutageFinder.Found found = new OutageFinder(series, Periods.NONE).find(0, Lateness.NONE).getFirst();
+        return new OutageProbes(series, found, 0).partial().isPresent();
+    }
+
+    @Test
+    void aFewSuccessesAtItsEdgesDoNotMakeAnOutagePartial() {
+        assertEquals(List.of(false, false, true, true), Stream
+                .of("x".repeat(60) + "..xx", "x." + "x".repeat(60), "x".repeat(30) + "." + "x".repeat(30),
+                        "x.".repeat(30))
+                .map(SeriesTest::isPartial).toList());
     }
 
     @Test

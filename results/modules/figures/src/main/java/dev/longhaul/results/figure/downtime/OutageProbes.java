@@ -66,8 +66,16 @@ final class OutageProbes {
         return rate == 0 ? 0 : (long) (Math.log(RISK) / Math.log(rate));
     }
 
-    /** Returns the share of the affected requests that failed or hung, unless all did. */
+    /**
+     * Returns the share of the affected requests that failed or hung, unless the outage was total. Around a fault and its
+     * heal, a few requests overtake others even then.
+     */
     Optional<Proportion> partial() {
+        boolean total = longestSilence().length() >= NEARLY_ALL * found.span().length();
+        return total ? Optional.empty() : failedShare();
+    }
+
+    private Optional<Proportion> failedShare() {
         if (kind != Probe.Kind.OLD_READ || found.partial().isEmpty()) {
             return found.partial();
         }
@@ -129,7 +137,7 @@ final class OutageProbes {
      */
     long upper(Span measured, long earliest) {
         long step = step(kind, series);
-        long luck = partial().filter(failed -> failed.share() < 1)
+        long luck = failedShare().filter(failed -> failed.share() < 1)
                 .map(failed -> (long) (step * Math.log(RISK) / Math.log(1 - failed.share()))).orElse(0L);
         long before = InOrder.between(series.sent, Probe::t, measured.from() - Series.pause(step), measured.from())
                 .stream().filter(this::isAffected).mapToLong(Probe::t).max().orElse(measured.from() - step);
