@@ -75,7 +75,8 @@ class ApplicationRequestsTest {
         assertThat(result(run, Criterion.RTO).missed()).isTrue();
         assertThat(20 * SECOND).isBetween(longest(run).lower(), longest(run).upper());
         assertThat(longest(run).lower()).isGreaterThan(13 * SECOND);
-        assertThat(text(run)).containsPattern("Longest outage: " + requests + " from .* \\(commonest error: (HTTP )?" + reason + "\\)");
+        assertThat(text(run)).containsPattern(
+                "Longest outage: " + requests + " from .* \\(commonest error: (HTTP )?" + reason + "\\)");
         assertThat(run.assessment().figures().lostWrites().lost()).isZero();
     }
 

@@ -71,7 +71,8 @@ class RefusedLoginTest {
         ProgramRun run = run(FAULT_TIME + 5 * SECOND, 1, FAILOVER, atFault(Effect.LOGINS_DOWN, 20));
 
         assertThat(rto(run).missed()).isTrue();
-        assertThat(cautions(run)).contains("Longest outage: logins", "(commonest error: HTTP 503)", "refused the credential");
+        assertThat(cautions(run)).contains("Longest outage: logins", "(commonest error: HTTP 503)",
+                "refused the credential");
     }
 
     @Test

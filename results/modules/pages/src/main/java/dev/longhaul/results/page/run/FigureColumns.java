@@ -74,8 +74,8 @@ final class FigureColumns {
     static String legend(Facts facts) {
         return facts.evaluation().figures().values().stream()
                 .anyMatch(row -> SummaryTable.toleratedSilence(facts, row).isPresent())
-                ? "from T: no election in steady state, but a leader silence of over T can cause one."
-                : "";
+                        ? "from T: no election in steady state, but a leader silence of over T can cause one."
+                        : "";
     }
 
     private static String section(Figure figure) {

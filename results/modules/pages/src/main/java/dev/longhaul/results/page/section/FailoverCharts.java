@@ -110,7 +110,7 @@ record FailoverCharts(Configurations run, String topology) {
                 + "arrow marks a trial that ended without a leader or without a write.";
         return new Picture(id, title, description, StackChart.draw(id, title, description, AXIS,
                 List.of("detection", "election", "recognition", "first write"), groups), false, data)
-.orSentence(data.rows().stream().mapToDouble(row -> row.get(3).key() + row.get(4).key()));
+                .orSentence(data.rows().stream().mapToDouble(row -> row.get(3).key() + row.get(4).key()));
     }
 
     /** The first chart keeps the id that it has in a run with few settings. */
