@@ -323,7 +323,8 @@ public final class Settings {
     public static final Setting<Baseline> BASELINE = add(POOLED, Setting
             .of(OUTPUT, "baseline", "DIR", BaselineRun::read)
             .ignoredIn(CHAOS, SCENARIO)
-            .help("An earlier run to compare with. This run's [test record](../guides/read-the-report.md#sign-and-file-it) (`record.html`) "
+            .help("An earlier run to compare with. This run's "
+                    + "[test record](../guides/read-the-report.md#sign-and-file-it) (`record.html`) "
                     + "marks each finding as new, unchanged or fixed."));
 
     /** Lets schedule files and scenario files accept the same timeouts and protection as the properties. */

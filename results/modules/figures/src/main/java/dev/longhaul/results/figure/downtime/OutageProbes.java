@@ -67,8 +67,8 @@ final class OutageProbes {
     }
 
     /**
-     * Returns the share of the affected requests that failed or hung, unless the outage was total. Around a fault and its
-     * heal, a few requests overtake others even then.
+     * Returns the share of the affected requests that failed or hung, unless the outage was total. Around a fault and
+     * its heal, a few requests overtake others even then.
      */
     Optional<Proportion> partial() {
         boolean total = longestSilence().length() >= NEARLY_ALL * found.span().length();

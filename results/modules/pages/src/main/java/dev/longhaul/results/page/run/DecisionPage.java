@@ -129,7 +129,8 @@ public final class DecisionPage {
         if (!met || delay.n() == 0) {
             return "";
         }
-        return "Revocation took effect "
-                + (delay.longest() == 0 ? "at once" : "within " + Numbers.duration(delay.longest())) + ". ";
+        return delay.longest() == 0
+                ? "It accepted no revoked credential. "
+                : "Revocation took effect within " + Numbers.duration(delay.longest()) + ". ";
     }
 }
