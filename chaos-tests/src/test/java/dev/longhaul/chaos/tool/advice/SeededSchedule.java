@@ -125,9 +125,10 @@ final class SeededSchedule {
         return Collections.nCopies(QUORUM, "fault: " + fault + ", target: follower" + length).toArray(String[]::new);
     }
 
+    /** Without pre-vote, a returning node can depose the leader late, so the cluster is checked twice. */
     private void incident(String kind, int millis, String... steps) {
         incidents.add(steps(kind, steps) + lines("do: wait, for: " + (millis + 1500) + "ms", "do: wait, target: all",
-                "do: wait, for: " + random.nextInt(2500, 3500) + "ms"));
+                "do: wait, for: " + random.nextInt(2500, 3500) + "ms", "do: wait, target: all"));
     }
 
     /** The logs are collected at the marker "end". */
