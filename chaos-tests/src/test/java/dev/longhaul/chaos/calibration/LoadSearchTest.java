@@ -52,6 +52,8 @@ class LoadSearchTest {
     private final Map<String, String> given = new HashMap<>(Map.of("systems", "etcd", "watch", "1s"));
     private double hostLoad = 0.1;
     private int clusters = 1;
+    /** The busy share of the host's CPUs in the first attempt; 0 if it is as in the others. */
+    private double coldLoad;
     private double errorShare;
     /** The capacity from the end of the first attempt on; 0 if it never changes. */
     private long warmCapacity;
@@ -65,7 +67,8 @@ class LoadSearchTest {
         if (++readings == 2 && warmCapacity > 0) {
             cluster.plant(warmCapacity, 3600, hostLoad);
         }
-        return new CpuTicks(cluster.now(), (long) (cluster.now() * (1 - hostLoad)), 0, 0);
+        double busy = readings <= 2 && coldLoad > 0 ? coldLoad : hostLoad;
+        return new CpuTicks(cluster.now(), (long) (cluster.now() * (1 - busy)), 0, 0);
     }
 
     private Plan.CellPlan plan() {
@@ -236,6 +239,14 @@ class LoadSearchTest {
         clusters = atOnce;
 
         assertThat(search(capacity).probeRate()).isEqualTo(probes);
+    }
+
+    @Test
+    void theWarmUpOfTheFirstAttemptLowersNoLoad() throws IOException {
+        coldLoad = 0.7;
+        clusters = 4;
+
+        assertThat(search(200).probeRate()).isEqualTo(5);
     }
 
     @Test

@@ -67,7 +67,7 @@ class DecisionDifferencesTest {
             drill.system("s" + leader, "S" + leader).trial(TrialKind.WRITES).leads(leader).write("us", 1100, 1300,
                     Outcome.OK);
         }
-        assertHas(text(drill), "Product Write latency not comparable: leader regions differ Manual steps");
+        assertHas(text(drill), "Product Write latency (not comparable: leader regions differ) Manual steps");
         assertHas(DecisionPageTest.files(drill).get("report.html"), "not comparable: leader regions differ");
     }
 }

@@ -193,7 +193,7 @@ class DecisionPageTest {
         assertFalse(firstScreen(page(products("wide", 2).run())).contains("leader regions differ"));
         Drill moved = products("wide", 1).system("other", "Other").trial(TrialKind.WRITES).leads(1).write("us", 1100,
                 1300, Outcome.OK);
-        assertHas(firstScreen(page(moved.run())), "Write latency not comparable: leader regions differ");
+        assertHas(firstScreen(page(moved.run())), "Write latency (not comparable: leader regions differ)");
     }
 
     @Test

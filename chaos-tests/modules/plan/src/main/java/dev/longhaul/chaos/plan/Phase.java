@@ -10,6 +10,7 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
+import java.util.LongSummaryStatistics;
 import java.util.Optional;
 import java.util.PriorityQueue;
 import java.util.stream.DoubleStream;
@@ -182,7 +183,8 @@ public record Phase(List<Block> blocks) {
                 .flatMap(block -> block.steps().stream())
                 .filter(step -> step.estimate() > 0 && step.restartsNode())
                 .count();
-        return divided(workers).sharedDuration(workers) + searches + restarts * WARM_UP * (workers - 1) / workers
+        Phase divided = divided(workers);
+        return Math.max(divided.sharedDuration(workers), divided.roundsDuration(workers)) + searches + restarts * WARM_UP * (workers - 1) / workers
                 + blocks.stream().mapToLong(block -> block.estimate(true)).sum();
     }
 
@@ -201,5 +203,28 @@ public record Phase(List<Block> blocks) {
             oneAtATime += weight > 1 && 2 * weight > workers ? length : 0;
         }
         return Math.max(Collections.max(ends), oneAtATime);
+    }
+
+    /** Returns the expected nanoseconds if each round waits for its slowest configuration. The repeats are one round. */
+    private long roundsDuration(int workers) {
+        long duration = blocks.stream().mapToLong(Block::opening).max().orElse(0);
+        for (int round = Priorities.FIRST_RESULT; round <= Priorities.DETAIL + 1; round++) {
+            long slowest = 0;
+            long work = 0;
+            for (Block first : blocks.stream().filter(block -> block.round() == 0).toList()) {
+                List<Block> own = blocks.stream().filter(block -> block.plan() == first.plan()).toList();
+                LongSummaryStatistics steps = sharedSteps(own, round);
+                slowest = Math.max(slowest, Math.max(steps.getMax(), steps.getSum() / own.size()));
+                work += steps.getSum() * weight(first, workers);
+            }
+            duration += Math.max(slowest, work / workers);
+        }
+        return duration;
+    }
+
+    private static LongSummaryStatistics sharedSteps(List<Block> blocks, int round) {
+        return blocks.stream().flatMap(block -> block.steps().stream())
+                .filter(step -> !step.runsAlone() && Math.min(step.priority(), Priorities.DETAIL + 1) == round)
+                .mapToLong(Step::estimate).summaryStatistics();
     }
 }

@@ -30,16 +30,16 @@ class EstimateTest {
     @Test
     void theExampleStudyReachesItsMilestonesAsExpected(@TempDir Path folder) throws IOException {
         Path study = Files.writeString(folder.resolve("study.yaml"), Study.example());
-        Plan plan = plan(Map.of("study", study.toString(), "watch", "1s"));
+        Plan plan = plan(Map.of("study", study.toString()));
 
-        assertTakes(plan.upTo(Priorities.VERDICT), 28, 10);
-        assertTakes(plan.upTo(Priorities.FIRST_RESULT), 2, 59);
+        assertTakes(plan.upTo(Priorities.VERDICT), 40, 11);
+        assertTakes(plan.upTo(Priorities.FIRST_RESULT), 4, 11);
     }
 
     @Tag("long")
     @Test
     void theDecisionRunTakesAsLongAsExpected() {
-        assertTakes(plan(Map.of("watch", "1s")), 14, 0);
+        assertTakes(plan(Map.of()), 23, 23);
     }
 
     @Test

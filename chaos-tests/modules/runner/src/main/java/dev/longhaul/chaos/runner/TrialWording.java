@@ -143,14 +143,20 @@ record TrialWording(RunHeader header, boolean leaderless, List<Operation> own, L
                 .filter(one -> one.name().equals(result.trial().cell().world())).findFirst().orElseThrow();
         return Withdrawn.of(world, accesses, Map.of(result.trial().trial(), result)).stream()
                 .max(Comparator.comparingLong(TrialWording::honoured))
-                .map(longest -> staleAccess(longest.thing()) + " for "
+                .map(TrialWording::acceptance).orElse("no node responded");
+    }
+
+    private static String acceptance(Withdrawn longest) {
+        if (honoured(longest) == 0 && longest.honoured().censoredCount() == 0) {
+            return "no revoked credential was accepted";
+        }
+        return staleAccess(longest.thing()) + " for "
                         + (longest.honoured().censoredCount() > 0 ? "over " : "") + Console.time(honoured(longest))
                         + " in " + longest.client() + switch (longest.meanwhile()) {
                             case NOTHING -> "";
                             case CUT_OFF -> ", which is partitioned";
                             case REGION_LOST -> ", after the loss of the leader's region";
-                        })
-                .orElse("no node responded");
+                        };
     }
 
     private static long honoured(Withdrawn withdrawn) {

@@ -58,6 +58,7 @@ public final class LoadSearch {
     /** The highest rate that the cluster has sustained, and the busy share of the host's CPUs at that rate. */
     private double sustainedRate;
     private double hostLoad;
+    private Runnable lastAttempt = () -> {};
 
     public LoadSearch(Cluster cluster, Trials trials, Supplier<CpuTicks> cpu) {
         this.cluster = cluster;
@@ -135,6 +136,10 @@ public final class LoadSearch {
         LoadLevel carried = limit.isPresent() ? passed : levels.getLast();
         boolean keepsWorkload = stated.filter(Attempt::sustained).isPresent()
                 && limit.filter(Attempt::hostBusy).isEmpty();
+        if (limit.isEmpty() && clusters * hostLoad(carried) > LoadStep.SATURATED) {
+            // Longhaul's own code is still being compiled during the first attempts of a run.
+            lastAttempt.run();
+        }
         LoadLevel chosen = withRoomFor(clusters, carried, levels, keepsWorkload);
         return new SustainedLoad(begun, cluster.id(), "", cell,
                 leader.isPresent() ? cluster.world().nodes().get(leader.getAsInt()) : "", chosen.probeRate(),
@@ -275,6 +280,7 @@ public final class LoadSearch {
      * @param writeRate of each region, like {@code readRate}
      */
     private Attempt attempt(double total, double writeRate, double readRate, long window) {
+        lastAttempt = () -> attempt(total, writeRate, readRate, window);
         try (Load writes = cluster.start(requests(writeRate, true, KEYS, "load" + attempts.size() + "-"));
                 Load reads = cluster.start(requests(readRate, false, 1, READ_PREFIX))) {
             cluster.await(cluster.now() + window, view -> writes.everyClientAcknowledgedSince(0));
@@ -287,7 +293,7 @@ public final class LoadSearch {
             // Without /proc, there are no ticks.
             double busy = spent.total() > 0 ? spent.busy() : 0;
             Attempt attempt = attempt(total, before, after, busy > LoadStep.SATURATED);
-            if (attempt.sustained() && total > sustainedRate) {
+            if (attempt.sustained() && total >= sustainedRate) {
                 sustainedRate = total;
                 hostLoad = busy;
             }

@@ -22,7 +22,7 @@ public final class Words {
     public static final String NO_LEADER = "leaderless";
 
     /** Precedes write latencies that were measured with leaders in different regions. */
-    public static final String LEADERS_DIFFER = "not comparable: leader regions differ";
+    public static final String LEADERS_DIFFER = "(not comparable: leader regions differ)";
 
     /** Shown with every simulated election rate, because the simulation omits some causes of elections. */
     public static final String SIMULATED_RATES = "Simulated election rates cover independent link spikes and packet "

@@ -102,7 +102,7 @@ public final class DistanceCharts {
                     List.of(new Measure("Elections a month", 1, (curve, point) -> point.forecast())));
         }
         if (points().anyMatch(point -> point.silence().measured())) {
-            return new Chart(Topic.ELECTIONS, "Election frequency", "silence that causes an election, s", "",
+            return new Chart(Topic.ELECTIONS, "Election frequency", "tolerated silence, s (more is better)", "",
                     List.of(new Measure("Silence that causes an election", SECOND, (curve, point) -> point.silence())));
         }
         return new Chart(Topic.ELECTIONS, "Election frequency", "elections a month in steady state",
@@ -111,7 +111,7 @@ public final class DistanceCharts {
     }
 
     private Chart timeToLeader() {
-        return new Chart(Topic.FAILOVER, "Time to leader", "seconds (● median, ▲ worst)", "", List.of(
+        return new Chart(Topic.FAILOVER, "Time to leader", "s (● median; ▲ or dashed: worst)", "", List.of(
                 new Measure("Median", SECOND, (curve, point) -> Estimate.of(failover(point).median())),
                 new Measure("Worst", SECOND,
                         (curve, point) -> failover(point).n() > 1 ? longest(failover(point)) : Estimate.NONE)));
@@ -136,7 +136,7 @@ public final class DistanceCharts {
     }
 
     private static Chart writeLatency() {
-        return new Chart(Topic.WRITE_LATENCY, "Write latency", "ms (● leader far, ▲ near)", "",
+        return new Chart(Topic.WRITE_LATENCY, "Write latency", "ms (● leader far; ▲ or dashed: near)", "",
                 List.of(new Measure("Leader far", MILLISECOND, (curve, point) -> latency(curve, point, List::getLast)),
                         new Measure("Leader near", MILLISECOND,
                                 (curve, point) -> latency(curve, point, List::getFirst))));

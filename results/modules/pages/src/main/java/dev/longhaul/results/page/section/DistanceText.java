@@ -42,7 +42,7 @@ public final class DistanceText {
         }
         DistancePoint broken = reach.broken().get().point();
         if (reach.holds().isEmpty()) {
-            return "breaks " + (broken.rtt() == curve.ownRtt() ? "already " : "") + at(broken);
+            return (broken.rtt() == curve.ownRtt() ? "breaks without any added distance, " : "breaks ") + at(broken);
         }
         return "breaks between " + Numbers.significant(reach.holds().getAsLong() / 1e6) + " and " + rtt(broken.rtt())
                 + source(broken);
@@ -83,7 +83,7 @@ public final class DistanceText {
         // Few runs limit the latency, so it would say nothing that no objective breaks.
         if (!holding.isEmpty() && topic != Topic.WRITE_LATENCY) {
             List<Long> rtts = holding.stream().map(reach -> reach.holds().getAsLong()).distinct().toList();
-            clauses.add((clauses.isEmpty() ? "No objective breaks " : "no other breaks ")
+            clauses.add((clauses.isEmpty() ? "This figure breaks no objective " : "no other breaks ")
                     + (rtts.size() == 1 ? "up to " + rtt(rtts.getFirst()) : "at the RTTs shown")
                     + (holding.stream().anyMatch(Reach::holdsInTrials) ? "" : SIMULATED));
         }
