@@ -184,7 +184,8 @@ public record Phase(List<Block> blocks) {
                 .filter(step -> step.estimate() > 0 && step.restartsNode())
                 .count();
         Phase divided = divided(workers);
-        return Math.max(divided.sharedDuration(workers), divided.roundsDuration(workers)) + searches + restarts * WARM_UP * (workers - 1) / workers
+        return Math.max(divided.sharedDuration(workers), divided.roundsDuration(workers)) + searches
+                + restarts * WARM_UP * (workers - 1) / workers
                 + blocks.stream().mapToLong(block -> block.estimate(true)).sum();
     }
 
@@ -205,7 +206,7 @@ public record Phase(List<Block> blocks) {
         return Math.max(Collections.max(ends), oneAtATime);
     }
 
-    /** Returns the expected nanoseconds if each round waits for its slowest configuration. The repeats are one round. */
+    /** Returns the expected nanoseconds if each round waits for its slowest configuration. Repeats are one round. */
     private long roundsDuration(int workers) {
         long duration = blocks.stream().mapToLong(Block::opening).max().orElse(0);
         for (int round = Priorities.FIRST_RESULT; round <= Priorities.DETAIL + 1; round++) {

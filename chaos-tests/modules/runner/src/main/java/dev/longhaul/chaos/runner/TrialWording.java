@@ -151,12 +151,12 @@ record TrialWording(RunHeader header, boolean leaderless, List<Operation> own, L
             return "no revoked credential was accepted";
         }
         return staleAccess(longest.thing()) + " for "
-                        + (longest.honoured().censoredCount() > 0 ? "over " : "") + Console.time(honoured(longest))
-                        + " in " + longest.client() + switch (longest.meanwhile()) {
-                            case NOTHING -> "";
-                            case CUT_OFF -> ", which is partitioned";
-                            case REGION_LOST -> ", after the loss of the leader's region";
-                        };
+                + (longest.honoured().censoredCount() > 0 ? "over " : "") + Console.time(honoured(longest))
+                + " in " + longest.client() + switch (longest.meanwhile()) {
+                    case NOTHING -> "";
+                    case CUT_OFF -> ", which is partitioned";
+                    case REGION_LOST -> ", after the loss of the leader's region";
+                };
     }
 
     private static long honoured(Withdrawn withdrawn) {
