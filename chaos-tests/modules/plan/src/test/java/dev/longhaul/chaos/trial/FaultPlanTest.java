@@ -25,7 +25,6 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** The faults that plans give to Compose projects and descriptors. No container starts. */
 class FaultPlanTest {
     private static final String BARBICAN = "systems=compose/barbican/longhaul.yaml";
-    private static final long MINUTE = 60 * Trials.SECOND;
 
     private static RunProperties properties(String... assignments) {
         Map<String, String> all = new HashMap<>(Map.of("regions", "us-eu-ap"));
@@ -86,7 +85,7 @@ class FaultPlanTest {
 
         assertThat(phase.divided(phase.workers(2)).blocks()).hasSize(4)
                 .allMatch(block -> block.steps().stream().anyMatch(Step::isFault));
-        assertThat(four.length()).isLessThan(15 * MINUTE);
+        assertThat(four.length()).isLessThan(decision(BARBICAN).length() * 4 / 5);
         assertThat(Phase.real(decision(BARBICAN)).get(0).workers(2)).isEqualTo(2);
     }
 

@@ -37,6 +37,8 @@ public final class DistanceCharts {
     private static final double SECOND = 1e9;
     /** A logarithmic axis has no zero. In milliseconds. */
     private static final double SHORTEST = 0.1;
+    /** A smaller ratio of two medians can be noise. */
+    private static final double MUCH_SLOWER = 1.25;
 
     /** @param control whether it only shows what the protections prevent */
     public record Candidate(String name, int color, boolean control, DistanceCurve curve) {}
@@ -191,7 +193,30 @@ public final class DistanceCharts {
         } else {
             panel.chart(new Picture(id, chart.title, description, svg, false, table(chart, values)));
         }
-        panel.text(breaks.isEmpty() ? farthest(chart, values) : breaks);
+        String omitted = chart.topic == Topic.WRITE_LATENCY
+                ? candidates.stream().map(DistanceCharts::omittedLeader).collect(Collectors.joining())
+                : "";
+        panel.text((breaks.isEmpty() ? farthest(chart, values) : breaks) + omitted);
+    }
+
+    /** A curve without the slowest placement would make its candidate look faster than the others. */
+    private static String omittedLeader(Candidate one) {
+        List<WriteLatency> plotted = one.curve.routes(false);
+        List<WriteLatency> today = one.curve.points(false).stream().filter(point -> point.rtt() == one.curve.ownRtt())
+                .flatMap(point -> point.figures().writeLatencies().stream()).toList();
+        if (plotted.isEmpty() || today.isEmpty()) {
+            return "";
+        }
+        WriteLatency slowest = today.getLast();
+        double time = Estimate.of(slowest.latency().median()).value();
+        double shown = today.stream().filter(route -> route.leader().equals(plotted.getLast().leader()))
+                .mapToDouble(route -> Estimate.of(route.latency().median()).value()).max().orElse(time);
+        if (Double.isNaN(time) || time <= MUCH_SLOWER * shown) {
+            return "";
+        }
+        return " The curve of " + one.name + " lacks its slowest case: with the leader in " + slowest.leader()
+                + ", writes already take " + Numbers.duration(time) + " at " + DistanceText.rtt(one.curve.ownRtt())
+                + ".";
     }
 
     /** Gives the range of the first measure at the longest RTT that has it. */
