@@ -10,6 +10,7 @@ import dev.longhaul.results.figure.statistics.Rate;
 import dev.longhaul.results.figure.statistics.Sample;
 import dev.longhaul.results.figure.trial.Quiet;
 import dev.longhaul.results.record.SimulatedCell;
+import dev.longhaul.results.record.TrialKind;
 import java.util.List;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -48,8 +49,11 @@ public record RttFigures(double rtt, boolean real, Rate elections, double leader
 
     private static RttFigures of(DistancePoint point, Proportion paused, SortedMap<LinkTrouble, Proportion> degraded) {
         CellResult result = point.figures().result();
+        // A simulated partition ends with the first write of any client, so it only bounds the others' downtime.
+        Sample afterKills = point.figures().writeDowntime(TrialKind.KILL);
+        Sample downtime = point.simulated() && !afterKills.isEmpty() ? afterKills : point.downtime();
         return new RttFigures(point.rtt() / MILLISECOND, !point.simulated(), result.quiet().elections(),
-                result.quiet().leaderlessShare(), writes(result, true), writes(result, false), point.downtime(), paused,
+                result.quiet().leaderlessShare(), writes(result, true), writes(result, false), downtime, paused,
                 degraded);
     }
 

@@ -14,6 +14,7 @@ import dev.longhaul.chaos.runner.simulation.NamedSchedule;
 import dev.longhaul.chaos.runner.simulation.Workers;
 import dev.longhaul.regions.Distances;
 import dev.longhaul.regions.World;
+import dev.longhaul.results.figure.FigureSet;
 import dev.longhaul.results.figure.run.Pauses;
 import dev.longhaul.results.figure.statistics.Numbers;
 import dev.longhaul.results.page.RoundTripPage;
@@ -25,7 +26,6 @@ import dev.longhaul.results.record.SimulatedCell;
 import dev.longhaul.results.record.SimulatedCell.DisturbanceTotals;
 import dev.longhaul.results.record.SweepHeader;
 import dev.longhaul.results.record.Timeouts;
-import dev.longhaul.results.record.TrialKind;
 import dev.longhaul.results.record.store.SweepDirectory;
 import java.io.IOException;
 import java.io.PrintStream;
@@ -129,7 +129,7 @@ public final class SimulatedDistances {
                 Step.at(SECOND, new Fault.Pause(Target.LEADER), Pauses.USUAL)));
         DistanceSimulation simulation = new DistanceSimulation(own, task.system, task.cell, List.of(),
                 ClientChoices.USUAL, DisturbanceChoices.usual(own), plan.seed());
-        SimulatedCell cell = simulation.at(task.rtt, new DistanceSimulation.Effort(List.of(TrialKind.CUT_OFF),
+        SimulatedCell cell = simulation.at(task.rtt, new DistanceSimulation.Effort(FigureSet.LEADER_FAILURES,
                 List.of(pause), effort.losses, effort.heartbeats, MOST_ELECTIONS, effort.writes, false));
         List<DisturbanceTotals> disturbed = new ArrayList<>(cell.disturbances());
         if (plan.withBadLinks().contains(task.rtt)) {

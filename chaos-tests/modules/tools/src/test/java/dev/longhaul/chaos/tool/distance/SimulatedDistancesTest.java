@@ -64,7 +64,10 @@ class SimulatedDistancesTest {
         assertEquals(List.of(20_000_000L, Distances.longest(own), 400_000_000L),
                 worlds.stream().map(DistancePoint::longestRtt).toList());
         assertEquals(own.nodes(), worlds.getFirst().nodes());
-        assertTrue(Files.readString(RoundTripPage.write(directory)).contains(">today<"));
+        String page = Files.readString(RoundTripPage.write(directory));
+        assertTrue(page.contains(">today<"));
+        String downtime = page.split("after a leader failure \\(simulated\\)")[1].split("<td[^>]*><b>")[1];
+        assertTrue(Character.isDigit(downtime.charAt(0)), downtime);
     }
 
     /** Its followers wait for 5 to 15 s, and the limit is that of another product. */
