@@ -74,6 +74,7 @@
         <include>chaos-tests/scenarios/**</include>
         <include>chaos-tests/schedules/**</include>
         <include>chaos-tests/src/test/java/dev/longhaul/chaos/example/Store.java</include>
+        <include>chaos-tests/studies/**</include>
         <include>chaos-tests/sweeps/**</include>
         <include>chaos-tests/systems/**</include>
       </includes>

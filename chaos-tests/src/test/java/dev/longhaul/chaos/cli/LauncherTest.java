@@ -1,6 +1,7 @@
 package dev.longhaul.chaos.cli;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -10,6 +11,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.FileTime;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
@@ -50,7 +52,11 @@ class LauncherTest {
     }
 
     private String told(int exit, Path called, String history) throws IOException, InterruptedException {
-        ProcessBuilder builder = new ProcessBuilder(called.toString(), "check", history).redirectErrorStream(true);
+        return output(exit, called.toString(), "check", history);
+    }
+
+    private String output(int exit, String... line) throws IOException, InterruptedException {
+        ProcessBuilder builder = new ProcessBuilder(line).redirectErrorStream(true);
         builder.environment().put("JAVA_HOME", java.toString());
         builder.environment().put("PATH", temporary.resolve("tools") + ":" + System.getenv("PATH"));
         Process process = builder.start();
@@ -106,6 +112,33 @@ class LauncherTest {
         FileTime made = Files.getLastModifiedTime(archives(release).get(0));
         assertEquals(first, told(0, command));
         assertEquals(made, Files.getLastModifiedTime(archives(release).get(0)));
+    }
+
+    @Test
+    void helpAndInitDoNotWaitForTheArchive() throws Exception {
+        Files.createFile(release.resolve("longhaul.jar"));
+        Files.createFile(release.resolve("longhaul.classes"));
+
+        output(0, command.toString());
+        output(0, command.toString(), "--version");
+        output(0, command.toString(), "run", "--help");
+        output(0, command.toString(), "init", "--study");
+
+        assertEquals(List.of(), archives(release));
+    }
+
+    @Test
+    void theJvmAcceptsEachCommandsOptionsWithoutAWarning() throws Exception {
+        Files.createFile(release.resolve("longhaul.jar"));
+        for (String name : List.of("advise", "record", "report")) {
+            String options = output(0, command.toString(), name).replaceFirst("<-cp>.*", "<-version>");
+            List<String> line = new ArrayList<>(List.of(System.getProperty("java.home") + "/bin/java"));
+            line.addAll(List.of(options.substring(1, options.length() - 1).split("><")));
+
+            String printed = output(0, line.toArray(String[]::new));
+
+            assertFalse(printed.contains("warning"), printed);
+        }
     }
 
     @Test

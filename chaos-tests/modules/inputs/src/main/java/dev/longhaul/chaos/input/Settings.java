@@ -348,8 +348,9 @@ public final class Settings {
 
     /** The setting with this stored name or alias. Case, {@code -} and {@code _} do not matter in an alias. */
     public static Optional<Setting<?>> named(String spelling) {
-        return all().stream().filter(setting -> setting.name().equals(spelling) || setting.hasAlias(spelling))
-                .findFirst();
+        // Each simulated trial looks up exact names, which are much quicker to compare than aliases.
+        return all().stream().filter(setting -> setting.name().equals(spelling)).findFirst()
+                .or(() -> all().stream().filter(setting -> setting.hasAlias(spelling)).findFirst());
     }
 
     /** The released name for an alias. Any other name stays as it is. */

@@ -201,9 +201,17 @@ public record Phase(List<Block> blocks) {
             int weight = weight(block, workers);
             long start = LongStream.generate(ends::remove).limit(weight).max().orElseThrow();
             ends.addAll(Collections.nCopies(weight, start + length));
-            oneAtATime += weight > 1 && 2 * weight > workers ? length : 0;
+            oneAtATime += takesTurns(block, workers) ? length : 0;
         }
         return Math.max(Collections.max(ends), oneAtATime);
+    }
+
+    /** Returns whether a cluster is one of the heaviest, of which no two can work at once. */
+    private boolean takesTurns(Block block, int workers) {
+        int own = weight(block, workers);
+        int neighbor = blocks.stream().filter(other -> other != block).mapToInt(other -> weight(other, workers))
+                .filter(other -> other >= own).min().orElse(own);
+        return own > 1 && own + neighbor > workers;
     }
 
     /** Returns the expected nanoseconds if each round waits for its slowest configuration. Repeats are one round. */
@@ -212,13 +220,15 @@ public record Phase(List<Block> blocks) {
         for (int round = Priorities.FIRST_RESULT; round <= Priorities.DETAIL + 1; round++) {
             long slowest = 0;
             long work = 0;
+            long oneAtATime = 0;
             for (Block first : blocks.stream().filter(block -> block.round() == 0).toList()) {
                 List<Block> own = blocks.stream().filter(block -> block.plan() == first.plan()).toList();
                 LongSummaryStatistics steps = sharedSteps(own, round);
                 slowest = Math.max(slowest, Math.max(steps.getMax(), steps.getSum() / own.size()));
                 work += steps.getSum() * weight(first, workers);
+                oneAtATime += takesTurns(first, workers) ? steps.getSum() : 0;
             }
-            duration += Math.max(slowest, work / workers);
+            duration += Math.max(Math.max(slowest, oneAtATime), work / workers);
         }
         return duration;
     }

@@ -44,11 +44,25 @@ class EstimateTest {
 
     @Test
     void barbicanTakesAsLongAsExpected() {
+        assumeCompose();
+        assertTakes(plan(Map.of("systems", "compose/barbican/longhaul.yaml", "regions", "us-eu-ap")), 28, 41);
+    }
+
+    @Tag("long")
+    @Test
+    void candidatesThatCannotShareTheHostTakeAsLongAsBothTogether() {
+        assumeCompose();
+
+        // Their separate runs reached the verdicts after 40:11 and 28:41.
+        assertTakes(plan(Map.of("deployments", "stretched,two-region-database", "systems",
+                "compose/barbican/longhaul.yaml", "regions", "us-eu-ap")).upTo(Priorities.VERDICT), 68, 52);
+    }
+
+    private static void assumeCompose() {
         try {
             ComposeCli.find();
         } catch (EngineException missing) {
             Assumptions.abort(missing.getMessage());
         }
-        assertTakes(plan(Map.of("systems", "compose/barbican/longhaul.yaml", "regions", "us-eu-ap")), 28, 41);
     }
 }

@@ -39,9 +39,11 @@ public final class Unmeasured {
     }
 
     private static boolean wasBusy(Analysis analysis) {
+        // A discarded trial is repeated, unless the run stops first.
+        boolean interrupted = analysis.run().header().status().equals("interrupted");
         return analysis.run().header().cells().stream().flatMap(cell -> cell.leftOut().stream())
                 .anyMatch(left -> left.cause() == SkipCause.HOST_BUSY)
-                || analysis.trials().stream().filter(trial -> !trial.exact()).map(TrialResult::trial)
+                || !interrupted && analysis.trials().stream().filter(trial -> !trial.exact()).map(TrialResult::trial)
                         .anyMatch(NotCounted::isOfTheMachine);
     }
 }

@@ -3,6 +3,7 @@ package dev.longhaul.chaos.runner.console;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.longhaul.results.verdict.ExitCode;
 import dev.longhaul.chaos.cluster.Backend;
 import dev.longhaul.chaos.cluster.open.BackendFactory;
@@ -18,18 +19,23 @@ import dev.longhaul.results.page.export.JunitXml;
 import dev.longhaul.results.page.text.Facts;
 import dev.longhaul.results.record.Cell;
 import dev.longhaul.results.record.Run;
+import dev.longhaul.results.record.RunFormat;
+import dev.longhaul.results.record.RunReader;
 import dev.longhaul.results.record.TrialKind;
 import dev.longhaul.results.record.TrialRecord;
 import dev.longhaul.results.record.TrialRecord.Outcome;
 import dev.longhaul.results.record.TrialRecord.PairProbe;
 import dev.longhaul.results.record.TrialRecord.Phases;
 import dev.longhaul.results.verdict.UnmeasuredTopologies;
+import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 
 class UnmeasuredTest {
     private static final int COUNTS = 1;
@@ -85,6 +91,17 @@ class UnmeasuredTest {
         String told = Unmeasured.told(analysis()).orElseThrow();
         assertTrue(told.startsWith("Not measured: single-zone, us-eu-ap. The host was too busy for real trials.")
                 && told.contains("Close other programs"), told);
+    }
+
+    @Test
+    void anInterruptedRunDoesNotBlameTheHostForTheTrialsThatItNeverRan(@TempDir Path folder) throws IOException {
+        trial(0, TrialKind.KILL, DOES_NOT, Outcome.OK);
+        ObjectNode header = RunFormat.MAPPER.valueToTree(analysis().run().header());
+        Files.writeString(folder.resolve("run.json"), header.put("status", "interrupted").toString());
+        Run run = Run.of(folder, RunReader.header(folder));
+
+        assertEquals("Not measured: single-zone, us-eu-ap. Required trials did not finish.",
+                Unmeasured.told(Analysis.of(run.withTrials(trials))).orElseThrow());
     }
 
     @Test

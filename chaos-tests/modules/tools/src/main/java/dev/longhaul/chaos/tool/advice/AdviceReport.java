@@ -41,8 +41,9 @@ public final class AdviceReport {
 
     /** Simulates what the request needs, which takes some seconds for each topology. */
     public static AdviceReport of(AdviceRequest request) {
-        return new AdviceReport(request,
-                new TopologyAdvice.Effort(world -> new Screening(world, request.seed()), Survival.MOST_TRIALS));
+        return new AdviceReport(request, new TopologyAdvice.Effort(world -> request.options().isEmpty()
+                ? Screening.ofExample(world, request.seed())
+                : new Screening(world, request.seed()), Survival.MOST_TRIALS));
     }
 
     /** Returns one screen, with room for a last line that names the page. */

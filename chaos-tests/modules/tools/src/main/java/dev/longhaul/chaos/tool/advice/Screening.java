@@ -36,6 +36,7 @@ public final class Screening {
     private static final long SECOND = 1_000_000_000L;
     /** Long enough to show a rate below one election a day. */
     private static final long MOST_WATCHED = 4 * 24 * 3600 * SECOND;
+    private static final long SEARCH_HEARTBEATS = 100_000;
     private static final int PAUSED = 100;
     private static final int WRITTEN = 60;
     /** Enough for a mean downtime within a few percent. */
@@ -65,7 +66,12 @@ public final class Screening {
     /** @param seed of the search; what comes after it has another */
     public Screening(World world, long seed) {
         // The simulator skips over uneventful heartbeats. With packet loss it rarely can, so it gets fewer.
-        this(world, seed, effort(world, 100_000), effort(world, lossy(world) ? 500_000 : 3_500_000));
+        this(world, seed, effort(world, SEARCH_HEARTBEATS), effort(world, lossy(world) ? 500_000 : 3_500_000));
+    }
+
+    /** The long watch for spurious elections takes most of the time, and an example's network is not the user's. */
+    static Screening ofExample(World world, long seed) {
+        return new Screening(world, seed, effort(world, SEARCH_HEARTBEATS), effort(world, SEARCH_HEARTBEATS));
     }
 
     /** The links grow with the square of the nodes, so a cluster of more than five gets a shorter simulation. */

@@ -24,16 +24,21 @@ import dev.longhaul.results.verdict.RunEvaluation;
 import dev.longhaul.results.verdict.Status;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalDouble;
 import java.util.Set;
 import java.util.stream.Stream;
 
 /** A view of an analysis for pages. It orders topologies and settings, and gives each its color and marker. */
 public final class Facts {
     public final Analysis analysis;
+    /** Several pages show these rates, and each takes a pass over all requests. */
+    final Map<Cell, OptionalDouble> requestRates = new HashMap<>();
     private final List<String> worlds;
     private final List<Setting> settings;
     private final List<String> systems;

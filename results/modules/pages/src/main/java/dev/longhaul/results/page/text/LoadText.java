@@ -51,6 +51,10 @@ public record LoadText(Facts facts, Cell cell) {
 
     /** Counts the requests during the faults, because a run can lower its load. An application's are not recorded. */
     public OptionalDouble requestRate() {
+        return facts.requestRates.computeIfAbsent(cell, _ -> countedRate());
+    }
+
+    private OptionalDouble countedRate() {
         Run run = facts.analysis.run();
         Map<String, Span> faults = Failovers.FAULTS.stream()
                 .flatMap(kind -> facts.trials(cell, kind).stream()).map(TrialResult::trial)
