@@ -4,6 +4,7 @@ import dev.longhaul.chaos.input.Settings;
 import dev.longhaul.chaos.plan.Plan.CellPlan;
 import dev.longhaul.chaos.trial.TrialType;
 import dev.longhaul.chaos.trial.TrialType.Stage;
+import dev.longhaul.chaos.trial.Trials;
 import dev.longhaul.regions.World;
 import dev.longhaul.results.record.FaultNature;
 import java.util.List;
@@ -61,12 +62,14 @@ public final class Block {
 
     private final CellPlan plan;
     private final World topology;
+    private final Trials trials;
     private final int round;
     private final List<Step> steps;
 
     Block(CellPlan plan, World topology, int round, List<Step> steps) {
         this.plan = plan;
         this.topology = topology;
+        this.trials = plan.in(topology);
         this.round = round;
         this.steps = List.copyOf(steps);
     }
@@ -77,6 +80,10 @@ public final class Block {
 
     public World topology() {
         return topology;
+    }
+
+    Trials trials() {
+        return trials;
     }
 
     /** Returns the position among its configuration's blocks, from 0. */
@@ -101,6 +108,6 @@ public final class Block {
 
     /** Returns the expected nanoseconds to open and close the cluster. */
     public long opening() {
-        return plan.in(topology).opening();
+        return trials.opening();
     }
 }

@@ -101,14 +101,13 @@ public record Phase(List<Block> blocks) {
     /** Returns how many such clusters a core carries. Some products need much CPU time, or suffer without it. */
     private static double clustersPerCore(Block block) {
         CellPlan cell = block.plan();
-        Trials trials = cell.in(block.topology());
         if (cell.cell().yardstick()) {
             return BUILT_IN_PER_CORE;
         }
         if (isSensitive(block)) {
             return 1 / CORES_PER_DEMANDING_CLUSTER;
         }
-        if (trials.traits().faultsServices()) {
+        if (block.trials().traits().faultsServices()) {
             return 1;
         }
         return cell.system().running().map(system -> system.descriptor())
@@ -118,8 +117,7 @@ public record Phase(List<Block> blocks) {
     }
 
     private static boolean isSensitive(Block block) {
-        CellPlan cell = block.plan();
-        return cell.in(block.topology()).hasMaintenance() || cell.cell().timeouts().least() < MIN_SHARED_TIMEOUT;
+        return block.trials().hasMaintenance() || block.plan().cell().timeouts().least() < MIN_SHARED_TIMEOUT;
     }
 
     /** A worker has the CPU time of the lightest cluster. If a cluster suffers from neighbors, all get its share. */
@@ -152,7 +150,7 @@ public record Phase(List<Block> blocks) {
     /** Returns the weight of the open clusters, given the workers. A cluster that moves its leader needs no worker. */
     public int clusters(int workers) {
         boolean oftenIdle = !hasChosenWorkers()
-                && blocks.stream().anyMatch(block -> block.plan().in(block.topology()).move() >= SLOW_MOVE);
+                && blocks.stream().anyMatch(block -> block.trials().move() >= SLOW_MOVE);
         int room = oftenIdle ? Math.max(workers, Math.min(MAX_CLUSTERS, workers + workers / 2)) : workers;
         // Beside a heavy cluster, the start of a further one would cost more trials than it gains.
         boolean hasHeavy = weight(workers) > blocks.size();
@@ -175,7 +173,7 @@ public record Phase(List<Block> blocks) {
     /** Returns the expected nanoseconds of the phase. */
     public long duration(int workers) {
         List<Trials> configurations = blocks.stream().filter(block -> block.round() == 0)
-                .map(block -> block.plan().in(block.topology())).toList();
+                .map(Block::trials).toList();
         // The leaders move at the same time, and then the searches take turns.
         long searches = configurations.stream().mapToLong(LoadSearch::estimateMove).max().orElse(0)
                 + configurations.stream().mapToLong(LoadSearch::estimate).sum();
@@ -209,9 +207,8 @@ public record Phase(List<Block> blocks) {
     /** Returns whether a cluster is one of the heaviest, of which no two can work at once. */
     private boolean takesTurns(Block block, int workers) {
         int own = weight(block, workers);
-        int neighbor = blocks.stream().filter(other -> other != block).mapToInt(other -> weight(other, workers))
-                .filter(other -> other >= own).min().orElse(own);
-        return own > 1 && own + neighbor > workers;
+        return own > 1 && own + blocks.stream().filter(other -> other != block)
+                .mapToInt(other -> weight(other, workers)).filter(other -> other >= own).min().orElse(own) > workers;
     }
 
     /** Returns the expected nanoseconds if each round waits for its slowest configuration. Repeats are one round. */
