@@ -7,16 +7,24 @@ import dev.longhaul.chaos.cluster.open.BackendFactory;
 import dev.longhaul.chaos.container.ImageNames;
 import dev.longhaul.chaos.input.RunConfig;
 import dev.longhaul.chaos.input.RunProperties;
+import dev.longhaul.chaos.input.WorldRecords;
 import dev.longhaul.chaos.plan.Plan;
 import dev.longhaul.chaos.runner.console.Console;
+import dev.longhaul.chaos.runner.simulation.DistanceSimulation;
+import dev.longhaul.regions.World;
+import dev.longhaul.results.figure.DistancePoint;
+import dev.longhaul.results.figure.FigureSet;
 import dev.longhaul.results.figure.run.CellResult;
 import dev.longhaul.results.measure.Analysis;
 import dev.longhaul.results.page.document.Document;
 import dev.longhaul.results.page.section.DistanceSection;
 import dev.longhaul.results.page.text.Facts;
 import dev.longhaul.results.record.RunReader;
+import dev.longhaul.results.record.SimulatedCell;
 import dev.longhaul.results.record.store.RunWriter;
 import dev.longhaul.results.verdict.DistanceCurve;
+import dev.longhaul.results.verdict.DistanceRule;
+import dev.longhaul.results.verdict.DistanceRule.Judged;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Instant;
@@ -59,6 +67,22 @@ class DistanceLinesTest {
         assertThat(breaks).isBetween(holds + 1, holds * 5 / 4);
         assertThat(DistanceSection.summary(facts)).isEqualTo(
                 "150-300 ms breaks between " + holds / MILLI + " and " + breaks / MILLI + " ms (simulated).");
+    }
+
+    @Test
+    void aSlowDiskDoesNotBreakASettingAtAShortDistance() {
+        RunConfig config = new RunProperties(Map.of("regions", "us-eu-ap", "timeouts", "800-1200")).run(1);
+        Plan.CellPlan cell = Plan.of(config).cells().getFirst();
+        World world = config.worlds().getFirst();
+        DistanceSimulation simulation = new DistanceSimulation(world, cell.system(), cell.cell(), List.of(10 * MILLI),
+                cell.workload(), List.of(), 1);
+
+        SimulatedCell near = simulation.at(MILLI,
+                new DistanceSimulation.Effort(FigureSet.LEADER_FAILURES, List.of(), 6, 100, 1, 1, true));
+
+        Judged judged = DistanceRule.simulated(DistancePoint.simulated(near, WorldRecords.of(world)), Map.of());
+        assertThat(judged.missed()).isEmpty();
+        assertThat(judged.doubted()).doesNotContain(DistanceRule.Topic.WRITE_LATENCY);
     }
 
     /** A study can reach its deadline before a product's cluster has left its own topology. */
