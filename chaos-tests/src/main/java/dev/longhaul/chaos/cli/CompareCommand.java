@@ -40,8 +40,7 @@ final class CompareCommand implements Callable<Integer> {
         Run after = RunReader.read(second);
         Path file = out == null ? second.resolve("comparison.html") : out;
         Writable.file("--out", file);
-        List<Analysis> both = Stream.of(before, after).parallel().map(Analysis::of).toList();
-        Comparison comparison = Comparison.of(both.getFirst(), both.getLast());
+        Comparison comparison = Comparison.of(Analysis.of(before), Analysis.of(after));
         Path page = ComparisonReport.write(comparison, file);
         ComparisonPage figures = new ComparisonPage(comparison);
         System.out.print(figures.text());
