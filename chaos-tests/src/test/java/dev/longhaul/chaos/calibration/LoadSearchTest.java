@@ -50,6 +50,7 @@ class LoadSearchTest {
     @TempDir
     private Path folder;
     private final Map<String, String> given = new HashMap<>(Map.of("systems", "etcd", "watch", "1s"));
+    private String topology = "us-eu-ap";
     private double hostLoad = 0.1;
     private int clusters = 1;
     /** The busy share of the host's CPUs in the first attempt; 0 if it is as in the others. */
@@ -82,7 +83,7 @@ class LoadSearchTest {
     private SustainedLoad search(long capacity, long capacityInTrial) throws IOException {
         RunConfig config = new RunProperties(given).decision(1);
         VirtualCase spec = new VirtualCase(1, new Plant(Behavior.DOWN, Plant.Symptom.ERROR, OUTAGE, 0, 0),
-                VirtualCase.Style.LEADER, "us-eu-ap", TrialKind.KILL, false, Workload.Kind.MIXED, 1);
+                VirtualCase.Style.LEADER, topology, TrialKind.KILL, false, Workload.Kind.MIXED, 1);
         Plan.CellPlan plan = plan();
         Trials planned = plan.in(spec.world());
         SustainedLoad found;
@@ -228,6 +229,18 @@ class LoadSearchTest {
 
         assertThat(new LoadLevel(found.probeRate(), found.clientRate())).isEqualTo(new LoadLevel(probes, 5));
         assertThat(findings()).isEmpty();
+    }
+
+    /** After the failover, the store still carries the stated 15 requests a second, but not 12 probes besides. */
+    @Test
+    void probesDoNotOverloadAStoreThatWasNotCheckedWithItsWorstLeader() throws IOException {
+        given.put("objective.load", "15");
+        topology = "three-az";
+        given.put("regions", topology);
+        SustainedLoad found = search(45, 20);
+
+        assertThat(facts.figures(found.cell()).writeDowntime(TrialKind.KILL).longest()).isLessThan(2 * OUTAGE);
+        assertThat(new LoadLevel(found.probeRate(), found.clientRate())).isEqualTo(new LoadLevel(0.5, 5));
     }
 
     /** The check sends twice the load, so one cluster's trials need half of {@code busy}. */

@@ -36,7 +36,7 @@ record DistanceRunner(Cluster cluster, Slot slot, DistanceTrials trials, Streams
         boolean usable = true;
         slot.backlog.started(step);
         try {
-            while (usable && next < count && mayStart(step, next)) {
+            while (usable && next < count && mayStart(step, next, false)) {
                 usable = measure(step, next++);
             }
         } finally {
@@ -53,8 +53,8 @@ record DistanceRunner(Cluster cluster, Slot slot, DistanceTrials trials, Streams
         return new Step(step.type(), from, "", trials.estimate(from, to)).withPriority(step.priority());
     }
 
-    private boolean mayStart(Step step, int position) {
-        slot.await(step.priority(), false, () -> {});
+    private boolean mayStart(Step step, int position, boolean alone) {
+        slot.await(step.priority(), alone, () -> {});
         return slot.terms.mayStart().test(part(step, position, position + 1));
     }
 
@@ -68,7 +68,8 @@ record DistanceRunner(Cluster cluster, Slot slot, DistanceTrials trials, Streams
         try {
             cluster.stretch((double) point.rtt() / own);
             TrialResult result = run(position, name);
-            if (!result.valid() && result.reusable() && mayStart(step, position)) {
+            // The repeat runs alone, because other clusters are the most likely cause.
+            if (!result.valid() && result.reusable() && mayStart(step, position, true)) {
                 result = run(position, name + "r");
             }
             return result.reusable() && cluster.view().allUp();

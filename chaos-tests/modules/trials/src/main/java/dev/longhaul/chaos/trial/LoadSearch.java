@@ -174,6 +174,10 @@ public final class LoadSearch {
         return levels.get(Math.max(0, levels.size() - 2));
     }
 
+    private static LoadLevel sparse(List<LoadLevel> levels) {
+        return levels.get(Math.min(1, levels.size() - 1));
+    }
+
     /** Tries the default load. Only if that fails does it work upward from the lowest level. */
     private LoadLevel fromDefault(List<LoadLevel> levels) {
         LoadLevel usual = levels.get(levels.size() - 1);
@@ -217,7 +221,11 @@ public final class LoadSearch {
             }
             passed = new LoadLevel(probeRate, usual.clientRate());
         }
-        return passed;
+        // Unless the leader was in its worst region, a failover can use up the probes' headroom.
+        boolean nearLimit = !attempts.getLast().sustained() && passed.clientRate() == usual.clientRate();
+        return nearLimit && !trials.rotatesLeader()
+                ? new LoadLevel(Math.min(passed.probeRate(), sparse(levels).probeRate()), passed.clientRate())
+                : passed;
     }
 
     /** One stall can fail a brief attempt, so a longer one must confirm a miss. */
