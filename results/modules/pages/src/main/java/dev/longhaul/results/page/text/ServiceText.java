@@ -17,6 +17,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** The words for the figures of {@link Targets}, shared by all pages and the console. */
 public final class ServiceText {
@@ -33,8 +34,10 @@ public final class ServiceText {
 
     /** Returns the answer in one line: every single point of failure, and the worst case. */
     public static String headline(Targets project) {
-        return project.worst().map(worst -> Words.sentence(singlePoints(project)) + ". Worst case: " + worstCase(worst)
-                + readOutage(project) + unrecovered(project))
+        List<FaultRow> all = Stream.concat(project.faults().stream(), project.covered().linkCuts().stream()).toList();
+        return project.worst().flatMap(_ -> Targets.worst(all))
+                .map(worst -> Words.sentence(singlePoints(project)) + ". Worst case: " + worstCase(worst)
+                        + readOutage(project) + unrecovered(project))
                 .orElse("No valid trial measured a fault, so single points of failure are unknown");
     }
 
