@@ -5,10 +5,12 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.longhaul.reference.SummaryCheck;
+import dev.longhaul.results.figure.run.CellResult;
 import dev.longhaul.results.measure.Analysis;
 import dev.longhaul.results.page.document.PageFiles;
 import dev.longhaul.results.page.export.SummaryCsv;
 import dev.longhaul.results.page.text.Facts;
+import dev.longhaul.results.page.text.ServiceText;
 import dev.longhaul.results.record.Cell;
 import dev.longhaul.results.record.RunReader;
 import java.io.IOException;
@@ -28,28 +30,35 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** The README's table follows from the example's decision page, and that page from the stored run. */
 class PublishedExampleTest {
-    private static final Path EXAMPLE = Path.of("example/openbao");
+    private static final Path EXAMPLE = Path.of("example/secrets-managers");
     private static final Pattern CLAIM = Pattern.compile("<title>Longhaul[^<]*|data-figure=\"[^<]*");
     private static final List<String> COLUMNS = List.of("Worst outage", "Typical downtime", "Lost writes",
-            "Tested load", "Write latency", "Verdict");
+            "Carries 22/s", "Write latency", "Verdict");
 
     @Test
     void theReadmeHasTheFiguresOfTheDecisionPage() throws IOException {
         String page = Files.readString(EXAMPLE.resolve(PageFiles.DECISION));
-        String table = "| Deployment | " + String.join(" | ", COLUMNS) + " |\n"
+        String table = "| Candidate | " + String.join(" | ", COLUMNS) + " |\n"
                 + "| --- ".repeat(COLUMNS.size() + 1) + "|\n"
-                + row(page, "stretched", "OpenBao on Raft (`stretched`)")
-                + row(page, "stretched-tuned", "OpenBao on Raft, short timeouts (`stretched-tuned`)")
-                + row(page, "two-region-database", "OpenBao on PostgreSQL (`two-region-database`)")
-                + row(page, "barbican", "OpenStack Barbican on PostgreSQL")
-                + row(page, "far-replica", "OpenBao in one region, manual failover (`far-replica`)");
+                + row(page, "OpenBao on Raft")
+                + row(page, "OpenBao on Raft, short timeouts")
+                + row(page, "Barbican on PostgreSQL")
+                + row(page, "OpenBao on PostgreSQL")
+                + row(page, "OpenBao with manual failover");
 
         assertTrue(Files.readString(Path.of("../README.md")).contains(table + "\n"),
                 "README.md should have this table:\n" + table);
     }
 
+    @Test
+    void theReadmeShowsTheShippedStudy() throws IOException {
+        String study = Files.readString(Path.of("../chaos-tests/studies/secrets-managers.yaml"));
+
+        assertTrue(Files.readString(Path.of("../README.md")).contains("```yaml\n" + study + "```"));
+    }
+
     @ParameterizedTest
-    @ValueSource(strings = {"example/openbao", "example/barbican"})
+    @ValueSource(strings = {"example/secrets-managers", "example/barbican"})
     @Tag("extended")
     void theDecisionPageHasTheRecommendationAndFiguresOfTheStoredRun(Path example, @TempDir Path run)
             throws IOException, InterruptedException {
@@ -71,11 +80,22 @@ class PublishedExampleTest {
 
         String summary = SummaryCsv.of(new Facts(analysis));
 
-        assertEquals(List.of("stretched"), analysis.recommendations().stream()
+        assertEquals(List.of("openbao-on-raft"), analysis.recommendations().stream()
                 .flatMap(recommendation -> recommendation.cell().stream()).map(Cell::system).toList());
         assertFalse(List.of(summary.lines().findFirst().orElseThrow().split(",")).contains("verdict"));
-        String row = summary.lines().filter(line -> line.contains(",stretched,")).findFirst().orElseThrow();
+        String row = summary.lines().filter(line -> line.contains(",openbao-on-raft,")).findFirst().orElseThrow();
         assertTrue(row.contains(",all,true,no objective missed,") && row.contains(",provisional,"), row);
+    }
+
+    @Test
+    @Tag("long")
+    void theWorstCaseOfAComposeProjectCanBeACutLink(@TempDir Path run) throws IOException, InterruptedException {
+        unpack(EXAMPLE, run);
+        CellResult barbican = new Facts(Analysis.of(RunReader.read(run))).byTarget().getFirst();
+
+        String headline = ServiceText.headline(barbican.targets());
+
+        assertTrue(headline.matches(".*Worst case: no [^.]* for over .* the partition of the link .*"), headline);
     }
 
     private static void unpack(Path example, Path run) throws IOException, InterruptedException {
@@ -89,9 +109,9 @@ class PublishedExampleTest {
         return CLAIM.matcher(page).results().map(MatchResult::group).toList();
     }
 
-    private static String row(String page, String system, String label) {
+    private static String row(String page, String system) {
         return COLUMNS.stream().map(key -> figure(page, system, key))
-                .collect(Collectors.joining(" | ", "| " + label + " | ", " |\n"));
+                .collect(Collectors.joining(" | ", "| " + system + " | ", " |\n"));
     }
 
     private static String figure(String page, String system, String key) {
