@@ -56,7 +56,7 @@ record ClusterWorker(Backend backend, RunSystems systems, RunWriter writer, RunH
         }
         if (!cell.yardstick()) {
             recorder.watch(new MissedRto(Goals.of(header.objectives()).service(), backlog.topology().nodes(),
-                    finding -> log.print(cell, List.of(finding))));
+                    this::overload, finding -> log.print(cell, List.of(finding))));
         }
         try (Cluster cluster = systems.open(cell, backlog.topology(), random.named("cluster"), recorder,
                 (fill, loading) -> log.loading(cell, fill, loading))) {
@@ -83,6 +83,12 @@ record ClusterWorker(Backend backend, RunSystems systems, RunWriter writer, RunH
             recorder.failed(backend.now(), TrialLog.oneLine(String.valueOf(failure.getMessage())));
             throw failure;
         }
+    }
+
+    /** The trial may yet be discarded for any of these, whichever cluster has caused it. */
+    private long overload() {
+        CpuStarvation.Totals host = cpu.apply("").apply(0);
+        return host.starved() + host.backlogged() + host.overloaded();
     }
 
     private void report(Violation violation, Backlog backlog, ClusterRecorder recorder, String cluster) {

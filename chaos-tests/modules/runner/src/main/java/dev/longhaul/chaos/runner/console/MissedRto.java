@@ -12,6 +12,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
+import java.util.function.LongSupplier;
 
 /**
  * Reports a missed RTO while its trial still runs. It sees only the plain case, in which every probe of one kind from
@@ -21,6 +22,7 @@ public final class MissedRto {
 
     private final long rto;
     private final List<String> nodes;
+    private final LongSupplier overload;
     private final Consumer<LiveFindings.Finding> report;
     private final Map<List<Object>, Series> series = new HashMap<>();
     private final List<FaultRecord> faults = new ArrayList<>();
@@ -32,12 +34,18 @@ public final class MissedRto {
         private long lastSuccess;
         private long firstFailure;
         private long lastFailure;
+        /** The host's total at the last failure. */
+        private long overload;
     }
 
-    /** @param nodes the region of each node */
-    public MissedRto(long rto, List<String> nodes, Consumer<LiveFindings.Finding> report) {
+    /**
+     * @param nodes the region of each node
+     * @param overload the nanoseconds for which the host has been overloaded so far
+     */
+    public MissedRto(long rto, List<String> nodes, LongSupplier overload, Consumer<LiveFindings.Finding> report) {
         this.rto = rto;
         this.nodes = nodes;
+        this.overload = overload;
         this.report = report;
     }
 
@@ -59,10 +67,13 @@ public final class MissedRto {
     }
 
     private void failed(Series own, Probe probe) {
-        // The service may have been up during a long gap between two probes.
-        if (own.firstFailure < own.lastSuccess || probe.t() - own.lastFailure > rto / 2) {
+        long overloadSoFar = overload.getAsLong();
+        // The service may have been up during a long gap between two probes, or down only for lack of CPU time.
+        if (own.firstFailure < own.lastSuccess || probe.t() - own.lastFailure > rto / 2
+                || overloadSoFar > own.overload) {
             own.firstFailure = probe.t();
         }
+        own.overload = overloadSoFar;
         own.lastFailure = Math.max(own.lastFailure, probe.t());
         boolean connected = faults.stream().noneMatch(fault -> fault.cutsOff(probe.client(), nodes));
         if (trial.isEmpty() || faults.isEmpty() || !connected) {

@@ -19,7 +19,9 @@ class MissedRtoTest {
     private static final long SECOND = 1_000_000_000L;
 
     private final List<String> found = new ArrayList<>();
-    private final MissedRto rto = new MissedRto(10 * SECOND, List.of("a", "b", "c"), one -> found.add(one.text()));
+    private long overload;
+    private final MissedRto rto = new MissedRto(10 * SECOND, List.of("a", "b", "c"), () -> overload,
+            one -> found.add(one.text()));
 
     private void begin(TrialKind kind, String fault) {
         rto.accept(new Measurement.TrialStart(0, "c1", "t1", new Cell("w", new Timeouts(2, 3, 1), "all"), kind,
@@ -56,6 +58,18 @@ class MissedRtoTest {
         fail("b", 28, 35);
 
         assertThat(found).isEmpty();
+    }
+
+    @Test
+    void onlyTheFailuresSinceTheLastOverloadOfTheHostCount() {
+        begin(TrialKind.KILL, "kill");
+        fail("b", 3, 11);
+        overload += SECOND;
+        fail("b", 12, 22);
+        assertThat(found).isEmpty();
+
+        fail("b", 23, 23);
+        assertThat(found).hasSize(1);
     }
 
     @Test
