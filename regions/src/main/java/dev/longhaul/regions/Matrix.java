@@ -2,7 +2,10 @@ package dev.longhaul.regions;
 
 import dev.longhaul.text.yaml.ProfileException;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.Collection;
+import java.util.Collections;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
@@ -161,8 +164,14 @@ final class Matrix {
         }
         List<Samples> both = Stream.concat(samples(a, b).stream(), samples(b, a).stream()).toList();
         int best = both.stream().mapToInt(Matrix::rank).max().orElse(0);
-        return both.stream().filter(samples -> rank(samples) == best)
-                .flatMapToDouble(samples -> samples.median().stream())
-                .average();
+        List<Samples> used = both.stream().filter(samples -> rank(samples) == best && samples.answered()).toList();
+        double[] medians = used.stream().flatMapToDouble(samples -> samples.median().stream()).toArray();
+        if (medians.length == 2) {
+            Samples later = Collections.max(used, Comparator.comparingInt(Samples::line));
+            RttDoubts.disagreement(new RegionPair(a, b), medians[0], medians[1])
+                    .ifPresent(text -> doubt(later.file(), later.line(), "directions", text + " Correct one of them,"
+                            + " or give the pair's RTT under 'roundTrips' in the topology file."));
+        }
+        return Arrays.stream(medians).average();
     }
 }

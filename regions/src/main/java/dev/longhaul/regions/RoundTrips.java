@@ -2,6 +2,7 @@ package dev.longhaul.regions;
 
 import dev.longhaul.text.Doubts;
 import dev.longhaul.text.Nearest;
+import dev.longhaul.text.NumberText;
 import dev.longhaul.text.Warnings;
 import dev.longhaul.text.yaml.Fields;
 import dev.longhaul.text.yaml.ProfileException;
@@ -56,6 +57,8 @@ final class RoundTrips {
         this.oneWay = inline("oneWay");
         this.roundTrips = inline("roundTrips");
         dropFailedPings();
+        doubtDisagreements();
+        doubtUnit();
         if (fields.has("source")) {
             sources.put("profile", fields.text("source"));
         } else if (!oneWay.isEmpty() || !roundTrips.isEmpty()) {
@@ -93,9 +96,48 @@ final class RoundTrips {
             } else if (!oneWay.containsKey(pair)) {
                 doubts.add(row.error(pair.to(), "an RTT of 0 is ambiguous: the ping can have failed, or " + pair.from()
                         + " and " + pair.to() + " can be in the same place. Write the measured RTT, or a small one"
-                        + " such as 0.1."));
+                        + " such as 0.1ms."));
             }
         }
+    }
+
+    /** Compares each RTT with an earlier one of the opposite direction, and with the pair's one-way delays. */
+    private void doubtDisagreements() {
+        Map<RegionPair, Double> earlier = new LinkedHashMap<>();
+        roundTrips.forEach((pair, millis) -> {
+            RegionPair back = new RegionPair(pair.to(), pair.from());
+            Double other = earlier.get(back);
+            if (oneWay.containsKey(pair) && oneWay.containsKey(back)) {
+                other = oneWay.get(pair) + oneWay.get(back);
+            }
+            if (other != null && millis > 0) {
+                RttDoubts.disagreement(pair, other, millis).ifPresent(text -> doubts.add(fields.fields("roundTrips")
+                        .fields(pair.from()).error(pair.to(), text + " Keep only the right one.")));
+            }
+            earlier.put(pair, millis);
+        });
+    }
+
+    /** Beside measurements in a file, a small RTT is the way to put two sites in one place. */
+    private void doubtUnit() {
+        if (matrix != null || fields.has(Recordings.KEY) || namesUnit("roundTrips", roundTrips)
+                || namesUnit("oneWay", oneWay)) {
+            return;
+        }
+        double longest = Math.max(longest(roundTrips), longest(oneWay));
+        RttDoubts.unit(longest).ifPresent(text -> doubts.add(fields.error(
+                roundTrips.isEmpty() ? "oneWay" : "roundTrips",
+                text + " Write each with its unit, as in " + (float) longest + "ms or " + (float) longest + "s.")));
+    }
+
+    private boolean namesUnit(String key, Map<RegionPair, Double> given) {
+        return given.keySet().stream().map(pair -> fields.fields(key).fields(pair.from()).text(pair.to()))
+                .anyMatch(text -> NumberText.decimal(text).isEmpty());
+    }
+
+    private static double longest(Map<RegionPair, Double> given) {
+        return given.keySet().stream().filter(pair -> !pair.from().equals(pair.to())).mapToDouble(given::get).max()
+                .orElse(0);
     }
 
     /** What the files say about the links, apart from their RTTs. */

@@ -131,10 +131,9 @@ final class RttValues {
             throw doubt.get();
         }
         String rename = " Rename the RTT column (or the top-left cell of a matrix) to rtt_s, rtt_ms or rtt_us.";
-        if (!unitNamed && longest > 0 && longest < 1) {
-            matrix.doubt(table.file().label(), table.header().line(), "unit", "the RTTs are ambiguous: the largest is"
-                    + " only " + (float) longest + ", so they can be in milliseconds or in seconds." + rename
-                    + " Or, with s or ms as the UNIT, " + table.file().fix("unit: UNIT"));
+        if (!unitNamed) {
+            RttDoubts.unit(longest).ifPresent(text -> matrix.doubt(table.file().label(), table.header().line(), "unit",
+                    text + rename + " Or, with s or ms as the UNIT, " + table.file().fix("unit: UNIT")));
         }
         if (!unitNamed && longest > 0 && afterOtherUnit) {
             throw unknownUnit("this table names no unit, and the table before it is not in milliseconds." + rename);

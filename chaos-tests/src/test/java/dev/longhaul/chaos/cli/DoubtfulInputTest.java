@@ -49,6 +49,8 @@ class DoubtfulInputTest {
             matrix: s.csv | s.csv:1: | in milliseconds or in seconds
             matrix: loss.csv | loss.csv:2: | a percentage, a fraction or a number of packets
             roundTrips: {fra: {iad: 92, sin: 0}, iad: {sin: 0}} | roundTrips.fra.sin: | the ping can have failed
+            roundTrips: {fra: {iad: 6, sin: 161}, iad: {sin: 228, fra: 160}} | roundTrips.iad.fra: | 6 ms
+            roundTrips: {fra: {iad: 0.092, sin: 0.161}, iad: {sin: 0.228}} | roundTrips: | in milliseconds or in seconds
             matrix: ms.csv, observed: {elections: 6, in: 6m, timeouts: default, source: logs} | observed.in: | months
             matrix: ms.csv, disturbances: [{kind: pause, length: 1.500 ms, perDay: 1}] | length: | 1.5 or 1500
             """)
@@ -74,6 +76,25 @@ class DoubtfulInputTest {
     void anUnclearOptionIsRefused(String command, String error) throws IOException {
         write("thousands.yaml", SWEEP.formatted("three-az", "1.000-2.000"));
         assertThat(Console.run(folder, 2, command)).contains(error);
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            {a: {b: 6, c: 9}, b: {a: 160, c: 9}} | as 6 ms and as 160 ms
+            {a: {b: 0.006, c: 0.009}, b: {c: 0.009}} | in milliseconds or in seconds
+            """)
+    void aStudysRttsFollowTheRulesOfATable(String rtts, String text) throws IOException {
+        write("study.yaml",
+                "title: s\ncandidates: {OpenBao: stretched}\ntopology: {nodes: [a, b, c], roundTrips: " + rtts + "}");
+
+        assertThat(Console.run(folder, 2, "run @/study.yaml --plan")).contains("study.yaml:3:", text);
+    }
+
+    @Test
+    void aUnitSettlesSmallRtts() throws IOException {
+        writeTopology("roundTrips: {fra: {iad: 0.4ms, sin: 0.6ms}, iad: {fra: 0.5ms, sin: 0.6ms}}");
+
+        assertThat(Console.run(folder, 0, "topologies @/t.yaml")).contains("0.45").doesNotContain("ambiguous");
     }
 
     @Tag("long")
