@@ -250,13 +250,20 @@ class DecisionScreenTest {
     }
 
     @Test
-    void rareSilencesDecideForShortTimeouts() {
-        Run calm = configured(List.of(new ExposureRecord.Series(ExposureRecord.Kind.SILENCE, List.of("us"), List.of(),
-                86_400_000 * MS, false, "assumed")),
-                List.of(new ExposureRecord.FailureRate(TrialKind.KILL, 2, false, "assumed")));
-
-        assertHas(page(searched(calm)),
+    void rareSilencesDecideForShortTimeoutsOnlyIfEachSiteWasMeasured() {
+        assertHas(page(calm("us", "eu", "ap")),
                 "<h1>Run OpenBao on Raft in three regions, with <code>performance_multiplier = 1</code>.");
+        for (Run guessed : List.of(calm(), calm("us", "eu"))) {
+            assertHas(firstScreen(page(guessed)), "Run OpenBao on Raft in three regions, with default timeouts.",
+                    "at the assumed rates");
+        }
+    }
+
+    private Run calm(String... measured) {
+        return searched(configured(Stream.of("us", "eu", "ap")
+                .map(site -> new ExposureRecord.Series(ExposureRecord.Kind.SILENCE, List.of(site), List.of(),
+                        3000 * 86_400_000L * MS, List.of(measured).contains(site), ""))
+                .toList(), List.of(new ExposureRecord.FailureRate(TrialKind.KILL, 2, false, "assumed"))));
     }
 
     @Test

@@ -110,7 +110,8 @@ class ToleranceRunTest {
     @Tag("long")
     @Test
     void theExposureDecidesTheRecommendation() throws IOException {
-        assertThat(ending(run(silences("perYear: 1") + FAILURES))).contains("Result: Use 400-600/50 ms");
+        assertThat(ending(run(silences("count: 8, in: 3000d, source: probes") + FAILURES)))
+                .contains("Result: Use 400-600/50 ms");
 
         Finished noisy = run(silences("perMonth: 20") + FAILURES);
 
@@ -123,6 +124,14 @@ class ToleranceRunTest {
         assertThat(Files.readString(noisy.report())).as("two bars are a sentence")
                 .containsPattern("id=.expected-elections.>.*\\s*<p>[^<]*: 20, simulated[^<]*: 0, simulated");
         assertThat(noisy.directory().resolve("pictures/election-frequency.svg")).doesNotExist();
+    }
+
+    @Tag("long")
+    @Test
+    void assumedRatesOnlySayWhatShorterTimeoutsWouldSave() throws IOException {
+        assertThat(ending(run(silences("perYear: 1") + FAILURES))).contains("Result: Use 1500-2000/100 ms",
+                "400-600/50 ms would save", "a year at the assumed rates", "measure your sites")
+                .doesNotContain("more trials");
     }
 
     @Tag("long")

@@ -99,8 +99,17 @@ public record Assessment(FigureSet figures, Goals goals, Confidence confidence, 
 
     /** Returns the setting with longer timeouts that is recommended before this one, for lack of deciding evidence. */
     Optional<Assessment> yieldsTo(List<Assessment> all) {
-        return baseline.safeChoice(all).filter(safe -> timeout() < safe.timeout()
-                && figures.forecast().flatMap(own -> safe.figures.forecast().filter(own::beats)).isEmpty());
+        return baseline.safeChoice(all).filter(safe -> timeout() < safe.timeout() && !replaces(safe));
+    }
+
+    /** Assumed rates may choose among settings from the baseline upward. A shorter one needs measurements. */
+    private boolean replaces(Assessment longer) {
+        if (figures.forecast().isEmpty() || longer.figures.forecast().isEmpty()) {
+            return false;
+        }
+        Forecast own = figures.forecast().get();
+        Forecast rival = longer.figures.forecast().get();
+        return timeout() < baseline.timeout() ? own.justifiesReplacing(rival) : own.beats(rival);
     }
 
     /** Returns whether all passing settings lie below a baseline without a verdict. Nobody runs the built-in one. */

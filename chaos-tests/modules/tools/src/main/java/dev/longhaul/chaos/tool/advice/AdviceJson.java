@@ -69,6 +69,7 @@ final class AdviceJson {
                 .put("nodes", layout.nodes().size()).put("votes", layout.votes()).put("quorum", layout.quorum())
                 .put("longest_rtt_ms", rounded(TimeoutAdvice.rtt(topology.world()) / MILLISECOND));
         texts(node, "critical_sites", topology.criticalSites());
+        texts(node, "assumed_rates", topology.assumedRates());
         texts(node, "layout_fixes",
                 topology.example() ? List.of() : Proposal.of(layout).stream().map(Proposal::text).toList());
         ArrayNode products = node.putArray("products");

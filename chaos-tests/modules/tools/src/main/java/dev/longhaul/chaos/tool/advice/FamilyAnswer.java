@@ -53,6 +53,7 @@ final class FamilyAnswer {
         FamilyText text = new FamilyText(advice);
         text.warnings().forEach(warning -> details.add(Statement.of(Part.CAVEAT, warning).weighing(Weight.HIGH)));
         text.vendorLimit().ifPresent(limit -> details.add(Statement.of(Part.CAVEAT, limit).weighing(Weight.LOW)));
+        outlooks.assumedSaving().ifPresent(saving -> details.add(Statement.of(Part.REASON, saving)));
         outlooks.nextStep().filter(any -> !advice.hasUnknownCause())
                 .ifPresent(step -> details.add(Statement.of(Part.NEXT, step).weighing(Weight.HIGH)));
         return new Recommendation(family.name(), answer(changes.isEmpty(), text.until()), current, recommended, changes,
@@ -122,7 +123,8 @@ final class FamilyAnswer {
                             Kind.DOWNTIME_PER_KILL_MS)
                     + " (simulated median).";
         } else if (advice.byDowntime()) {
-            reason = "It has the least write downtime: " + change(Kind.DOWNTIME_PER_YEAR_MS, " a year") + ".";
+            reason = "It has " + (advice.shorter().isPresent() ? "less" : "the least") + " write downtime: "
+                    + change(Kind.DOWNTIME_PER_YEAR_MS, " a year") + ".";
         } else if (advice.evidence().byFloor()) {
             reason = "The listed disturbances already favor longer timeouts, and your count shows even more elections.";
         } else if (isLonger()) {

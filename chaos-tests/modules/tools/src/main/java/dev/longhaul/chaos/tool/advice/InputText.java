@@ -35,6 +35,7 @@ final class InputText {
         request.settings().ifPresent(text::addSettings);
         text.addTopologies();
         topologies.forEach(text::addRoles);
+        topologies.forEach(text::addAssumedRates);
         topologies.forEach(text::addUnused);
         request.settings().flatMap(CurrentSettings::file).ifPresent(text::addFile);
         return text.statements.stream().distinct().toList();
@@ -105,6 +106,13 @@ final class InputText {
                 add(Part.ASSUMED, Weight.ESSENTIAL, products + " no witness role, so this advice has a full voter in "
                         + sites + ". It holds data, and can become the leader.");
             }
+        }
+    }
+
+    private void addAssumedRates(TopologyAdvice topology) {
+        if (!topology.assumedRates().isEmpty()) {
+            add(Part.ASSUMED, Weight.ESSENTIAL, "Rates of " + Words.list(topology.assumedRates()) + " in "
+                    + topology.world().name() + " are assumed, not measured. The forecasts take them as exact.");
         }
     }
 

@@ -18,13 +18,15 @@ import java.util.stream.Stream;
 /** The wording of one product family's tolerances and forecasts. */
 record OutlookText(FamilyAdvice advice) {
     private static final String NONE = "-";
+    private static final String RECORD = "Shorter timeouts need evidence. To get it, run 'longhaul record' at your"
+            + " sites.";
 
     /** Explains the table once, for all families. */
     static String legend(boolean exposed) {
         return "Tolerance is the length of a silence on all of the leader's links at which elections start."
                 + " Downtime is the median time to leader after a kill, plus one write of the farthest client. "
                 + (exposed
-                        ? "Forecasts are long-run rates, with 95% intervals."
+                        ? "Forecasts are long-run rates, with 95% intervals that take assumed rates as exact."
                         : "The topology lists no disturbances, so the advice cannot say how often they occur. Run"
                                 + " 'longhaul record' at your sites to find out.");
     }
@@ -141,6 +143,28 @@ record OutlookText(FamilyAdvice advice) {
         return advice.shorter().filter(result -> !advice.outlook(result).downtime().isEmpty());
     }
 
+    /** What the shorter setting would save, if only guesses speak for it. */
+    Optional<String> assumedSaving() {
+        return faster().filter(Screening.Result::passes).map(advice::outlook).flatMap(this::assumedSaving);
+    }
+
+    private Optional<String> assumedSaving(Outlook fast) {
+        Outlook safe = recommended().orElseThrow();
+        if (!fast.canRank() || !safe.canRank() || fast.forecast().orElseThrow().isMeasured()) {
+            return Optional.empty();
+        }
+        double saved = saved(fast, safe);
+        if (saved <= 0) {
+            return Optional.empty();
+        }
+        return Optional.of("At the assumed rates, " + advice.name(fast.choice()) + " would save "
+                + Numbers.duration(saved) + " a year, but only measurements justify shorter timeouts.");
+    }
+
+    private static double saved(Outlook fast, Outlook safe) {
+        return safe.forecast().orElseThrow().downtime().value() - fast.forecast().orElseThrow().downtime().value();
+    }
+
     /** How to find out whether the shorter setting is better. */
     Optional<String> nextStep() {
         return faster().filter(Screening.Result::passes).map(result -> nextStep(
@@ -151,7 +175,10 @@ record OutlookText(FamilyAdvice advice) {
         if (fast.canRank() && safe.canRank()) {
             Forecast own = fast.forecast().orElseThrow();
             Forecast rival = safe.forecast().orElseThrow();
-            double saved = rival.downtime().value() - own.downtime().value();
+            double saved = saved(fast, safe);
+            if (saved > 0 && !own.isMeasured()) {
+                return RECORD;
+            }
             return saved <= 0
                     ? name + " would add " + Numbers.duration(-saved) + " of downtime a year."
                     : name + " may save " + Numbers.duration(saved) + " a year. " + ToleranceText
@@ -160,9 +187,10 @@ record OutlookText(FamilyAdvice advice) {
         if (fast.forecast().filter(one -> !one.missingTolerances().isEmpty()).isPresent()) {
             return name + " needs a test on real nodes, because disk stalls are not simulated.";
         }
-        return fast.forecast().filter(one -> !one.isLowerBound() && !one.hasFailureRates()).isPresent()
-                ? "Add 'failures' to the topology to choose by total downtime."
-                : "Shorter timeouts need evidence. To get it, run 'longhaul record' at your sites.";
+        return fast.forecast().filter(one -> one.isMeasured() && !one.isLowerBound() && !one.hasFailureRates())
+                .isPresent()
+                        ? "Add 'failures' to the topology to choose by total downtime."
+                        : RECORD;
     }
 
     /** The break-even point against a rival, and how long to record. */

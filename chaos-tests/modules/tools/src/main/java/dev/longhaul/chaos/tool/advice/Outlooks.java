@@ -63,8 +63,8 @@ final class Outlooks {
             return forecast.filter(Forecast::canRank).isPresent();
         }
 
-        boolean beats(Outlook rival) {
-            return forecast.flatMap(own -> rival.forecast.filter(own::beats)).isPresent();
+        boolean justifiesReplacing(Outlook rival) {
+            return forecast.flatMap(own -> rival.forecast.filter(own::justifiesReplacing)).isPresent();
         }
     }
 

@@ -88,7 +88,8 @@ record TimeoutAdvice(World world, List<FamilyAdvice> families) {
             texts.add("The observed count rules out its own and shorter timeouts if it exceeds one election a day."
                     + " Otherwise, shorter ones need a forecast.");
         }
-        texts.add("Timeouts below yours or the default need a forecast that shows less downtime, or --aggressive.");
+        texts.add("Timeouts below yours or the default need a forecast from measured silences that shows less"
+                + " downtime, or --aggressive.");
         texts.add(Words.SIMULATED_RATES);
         texts.add(OutlookText.legend(exposed));
         List<String> missing = Stream.of(world.jitterShare() == 0 ? "jitter" : "",

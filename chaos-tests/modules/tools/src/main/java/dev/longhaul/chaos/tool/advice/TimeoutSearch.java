@@ -13,7 +13,7 @@ import java.util.stream.Stream;
 
 /**
  * Chooses one product family's setting. Failovers alone always favor short timeouts, whose price depends on the user's
- * sites. So a setting below the current one or the default needs a forecast that beats them.
+ * sites. So a setting below the current one or the default needs a forecast from measurements that beats them.
  */
 final class TimeoutSearch {
     /** A forecast is expensive, so the settings above the default that get one are this far apart. */
@@ -136,7 +136,8 @@ final class TimeoutSearch {
                         .filter(baseline -> isShorter(choice, baseline))
                         .allMatch(baseline -> aggressive
                                 ? outlooks.stallsPerDay(choice) <= outlooks.stallsPerDay(baseline)
-                                : outlooks.hasDisturbances() && outlooks.of(choice).beats(outlooks.of(baseline)));
+                                : outlooks.hasDisturbances()
+                                        && outlooks.of(choice).justifiesReplacing(outlooks.of(baseline)));
     }
 
     /** For a shorter setting, a count is only a lower bound, which confirms nothing. */

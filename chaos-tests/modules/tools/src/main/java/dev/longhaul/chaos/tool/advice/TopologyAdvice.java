@@ -2,8 +2,10 @@ package dev.longhaul.chaos.tool.advice;
 
 import dev.longhaul.chaos.product.cluster.DescribedSystem;
 import dev.longhaul.chaos.tool.advice.TunedProduct.Choice;
+import dev.longhaul.regions.Exposure;
 import dev.longhaul.regions.NodeRole;
 import dev.longhaul.regions.World;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
@@ -63,6 +65,22 @@ record TopologyAdvice(World given, World world, boolean example, List<NodeRole> 
                 : timeouts.families().stream().map(advice -> new Survival.Timers(advice.family(),
                         advice.recommended().orElseGet(advice::current).choice())).toList();
         return new Simulation(timeouts, Survival.of(world, request.seed(), timers, effort.failovers()));
+    }
+
+    /** Returns the topology's keys with rates that the advice uses, although nobody measured them. */
+    List<String> assumedRates() {
+        Exposure exposure = world.exposure();
+        List<String> keys = new ArrayList<>();
+        if (recommendations.isEmpty() || exposure.disturbances().isEmpty()) {
+            return keys;
+        }
+        if (!exposure.disturbances().stream().allMatch(Exposure.Series::measured)) {
+            keys.add("disturbances");
+        }
+        if (simulation.isPresent() && !exposure.failures().stream().allMatch(Exposure.FailureRate::measured)) {
+            keys.add("failures");
+        }
+        return keys;
     }
 
     Layout layout() {

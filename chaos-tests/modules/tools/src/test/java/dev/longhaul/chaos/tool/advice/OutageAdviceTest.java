@@ -62,9 +62,11 @@ class OutageAdviceTest {
     @Tag("extended")
     @Test
     void theExposureDecidesTheRecommendation() {
-        assertThat(text(silent("perMonth: 6"), new HashicorpRules())).contains("Use multiplier 2.",
+        assertThat(text(silent("count: 600, in: 3000d, source: ours"), new HashicorpRules())).contains(
+                "Use multiplier 2.",
                 "Elections a month", "With the default (multiplier 5), it is");
-        assertThat(advice(silent("perYear: 0.1"), new HashicorpRules()).recommended().orElseThrow().choice().words())
+        assertThat(advice(silent("count: 1, in: 3000d, source: ours"), new HashicorpRules()).recommended().orElseThrow()
+                .choice().words())
                 .isEqualTo("performance_multiplier = 1");
     }
 
@@ -97,7 +99,7 @@ class OutageAdviceTest {
     @Test
     void aForecastThatTheUsersCountRefutesJustifiesNothing() {
         World world = Topologies.load(folder, SITES + FAILURES + """
-                disturbances: [{kind: silence, length: 800ms, perYear: 0.1}]
+                disturbances: [{kind: silence, length: 800ms, count: 1, in: 3000d, source: ours}]
                 observed: {elections: 14, in: 90d, timeouts: default, system: openbao, source: logs}
                 """);
 

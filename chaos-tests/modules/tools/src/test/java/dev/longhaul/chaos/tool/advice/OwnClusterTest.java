@@ -19,6 +19,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** The advice is about the cluster that the user described. A tilde is a line break. */
 @Tag("long")
@@ -175,5 +176,24 @@ class OwnClusterTest {
         assertThat(Reports.console(report)).containsSubsequence("ttl has no effect", "Writes stop", "retry_timeout: 30",
                 "Why: ", "Price: ", "longhaul run", "more remarks");
         assertThat(Reports.text(report.page())).contains("own:61: ttl has no effect");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"", "~- {kind: pause, length: 1s, count: 0, in: 3000d, source: our hosts}"})
+    void assumedRatesNeverShortenTheTimeouts(String measured) throws IOException {
+        AdviceReport report = report("storage \"raft\" {}",
+                THREE + "failures: {leaderKill: 4, partition: 2, source: assumed}~"
+                        + "disturbances:~- {kind: silence, sites: [c], length: 1s-10s, perMonth: 4}" + measured);
+        JsonNode json = Reports.json(report);
+        String page = Reports.text(report.page());
+
+        assertThat(json.at("/topologies/0/products/0/action").asText()).isEqualTo("keep");
+        assertThat(json.at("/topologies/0/assumed_rates")).map(JsonNode::asText).containsExactly("disturbances",
+                "failures");
+        assertThat(List.of(Reports.console(report), page.substring(0, page.indexOf("Lost site")),
+                json.get("statements").toString())).allSatisfy(
+                        view -> assertThat(view)
+                                .contains("keep your setting", "are assumed, not measured")
+                                .containsPattern("At the assumed rates, multiplier \\d would save [\\d.]+.s a year"));
     }
 }

@@ -63,6 +63,12 @@ record BlindSpots(Effects effects, List<Tolerance> tolerances) {
                 : Stream.of("no source counts the silences of " + String.join(", ", sites));
     }
 
+    /** Returns whether a measurement counts the silences of every site that can have the leader. */
+    boolean hasMeasuredSilences() {
+        return effects.leaderSites().stream().allMatch(site -> series()
+                .anyMatch(one -> one.measured() && one.kind() == Kind.SILENCE && one.sites().contains(site)));
+    }
+
     private long longest(DisturbanceKind kind) {
         return series().filter(one -> kinds(one).anyMatch(kind::equals)).flatMap(one -> one.bins().stream())
                 .mapToLong(Bin::longest).max().orElse(0);

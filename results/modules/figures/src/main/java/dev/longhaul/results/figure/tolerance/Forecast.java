@@ -224,6 +224,16 @@ public final class Forecast {
         return !censored && comparable(List.of(Optional.of(this), Optional.of(rival))) && winShare(rival) >= DECISIVE;
     }
 
+    /** Returns whether the silences of every leader's site were measured. Otherwise the forecast rests on guesses. */
+    public boolean isMeasured() {
+        return evidence.hasMeasuredSilences();
+    }
+
+    /** Returns whether this configuration may replace a rival with longer timeouts. A guess omits short silences. */
+    public boolean justifiesReplacing(Forecast rival) {
+        return isMeasured() && beats(rival);
+    }
+
     /** Returns the share of the draws in which this configuration has less downtime than a rival. */
     public double winShare(Forecast rival) {
         return wins.computeIfAbsent(rival, any -> winShare(rival, 1));

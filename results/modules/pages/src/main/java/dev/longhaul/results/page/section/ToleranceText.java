@@ -190,7 +190,12 @@ public final class ToleranceText {
     private static String saving(Contest contest, Assessment rival) {
         return "about " + (contest.hasForecasts(rival)
                 ? rounded(contest.saving(rival), Interval.UNKNOWN) + " a year"
+                        + (isMeasured(rival) ? "" : " at the assumed rates")
                 : rounded(contest.saving(rival), interval(contest, rival)) + " in each failover");
+    }
+
+    private static boolean isMeasured(Assessment one) {
+        return one.figures().forecast().filter(Forecast::isMeasured).isPresent();
     }
 
     private static String rounded(double nanos, Interval interval) {
@@ -251,7 +256,7 @@ public final class ToleranceText {
                     .map(rival -> place(contest, odds(best(contest), rival)));
         }
         Assessment shorter = unproven.get();
-        if (shorter.figures().forecast().isEmpty()) {
+        if (!isMeasured(shorter)) {
             return Optional.of("To decide on short timeouts, measure your sites with 'longhaul record'.");
         }
         return Optional.of(best(contest)).filter(any -> contest.hasForecasts(shorter))
