@@ -58,7 +58,7 @@ class ReleasedExportsTest {
         }
         Report.write(Analysis.of(run), today);
 
-        compare("summary.csv", summary(stored), summary(today));
+        compare("summary.csv", summary(stored), withReleasedNames(summary(today), summary(stored)));
         try (InputStream released = new GZIPInputStream(Files.newInputStream(stored.resolve("metrics.json.gz")))) {
             compare("metrics.json", JSON.readTree(released), JSON.readTree(today.resolve("metrics.json").toFile()));
         }
@@ -86,6 +86,16 @@ class ReleasedExportsTest {
                 && Math.abs(now.doubleValue() / released.doubleValue() - 1) < ROUNDING)) {
             differences.add(path + " was " + released + ", and is " + (now.isMissingNode() ? "missing" : now));
         }
+    }
+
+    /** Until 64ea3c46, two columns counted only what happened during a split-brain. */
+    private static JsonNode withReleasedNames(JsonNode rows, JsonNode released) {
+        for (String column : List.of("stale_reads", "lost_writes")) {
+            if (!released.path(0).has("split_brain_" + column)) {
+                rows.forEach(row -> ((ObjectNode) row).set(column, row.get("split_brain_" + column)));
+            }
+        }
+        return rows;
     }
 
     /** Returns one object for each row, with the columns as keys. */

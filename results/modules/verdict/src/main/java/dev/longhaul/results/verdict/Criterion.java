@@ -37,6 +37,8 @@ public enum Criterion {
     WRITES_CHECKED("writesChecked", Role.REQUIREMENT, null),
     /** Each site was lost, as an enforced RTO requires. Only a doubt is listed. */
     SITES_TESTED("sitesTested", Role.REQUIREMENT, null),
+    /** The topology has the valid failover trials that the run planned. Only a doubt is listed. */
+    TOPOLOGY_MEASURED("topologyMeasured", Role.REQUIREMENT, null),
     RTO("rto", Role.SERVICE_OBJECTIVE, null, Needs.FAULTS),
     RPO("rpo", Role.SERVICE_OBJECTIVE, null, Needs.FAULTS),
     REVOCATION("revocation", Role.SERVICE_OBJECTIVE, null,

@@ -9,6 +9,7 @@ import dev.longhaul.results.record.RunHeader;
 import dev.longhaul.results.record.TrialKind;
 import dev.longhaul.results.record.TrialRecord;
 import dev.longhaul.results.safety.answer.CheckResult;
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -21,6 +22,7 @@ import java.util.stream.Stream;
 public final class RunEvaluation {
     private final RunFigures analysis;
     private final Map<Cell, Assessment> assessments = new LinkedHashMap<>();
+    private final List<String> unmeasuredTopologies;
     private List<Contest> contests;
 
     /** One criterion in one configuration. */
@@ -47,6 +49,22 @@ public final class RunEvaluation {
                     new Assessment(figures, goals, confidence, criteria.evaluate(figures, confidence),
                             Baseline.of(run, cell)));
         }
+        unmeasuredTopologies = UnmeasuredTopologies.of(analysis, this::isRuledOut);
+        assessments.replaceAll((cell, assessment) -> unmeasuredTopologies.contains(cell.world())
+                ? withoutPass(assessment)
+                : assessment);
+    }
+
+    /** An unmeasured topology makes the run inconclusive, so none of its configurations may pass. */
+    private static Assessment withoutPass(Assessment assessment) {
+        Evaluation found = assessment.evaluation();
+        if (!found.works()) {
+            return assessment;
+        }
+        List<CriterionResult> results = new ArrayList<>(found.results());
+        results.add(CriterionResult.of(Criterion.TOPOLOGY_MEASURED, CriterionResult.Outcome.UNDECIDED));
+        return new Assessment(assessment.figures(), assessment.goals(), assessment.confidence(),
+                new Evaluation(found.configuration(), results, found.thorough()), assessment.baseline());
     }
 
     public Evaluation of(Cell cell) {
@@ -161,7 +179,7 @@ public final class RunEvaluation {
 
     /** Returns the topologies that lack required real trials, unless all their configurations are ruled out. */
     public List<String> unmeasuredTopologies() {
-        return UnmeasuredTopologies.of(analysis, this::isRuledOut);
+        return unmeasuredTopologies;
     }
 
     /** Returns whether real trials have missed a service objective, or one that the user has set. */

@@ -1,8 +1,11 @@
 package dev.longhaul.results.page.export;
 
 import dev.longhaul.results.figure.FigureSet;
+import dev.longhaul.results.figure.FigureValue;
+import dev.longhaul.results.figure.Figures;
 import dev.longhaul.results.figure.run.CellResult;
 import dev.longhaul.results.figure.run.WriteLatency;
+import dev.longhaul.results.figure.statistics.Proportion;
 import dev.longhaul.results.figure.statistics.Quantile;
 import dev.longhaul.results.figure.statistics.Rate;
 import dev.longhaul.results.figure.statistics.Sample;
@@ -35,7 +38,9 @@ public final class SummaryCsv {
             .of(REAL.stream(), SummaryTwin.HEAD.stream(), SummaryClients.HEAD.stream(), Stream.of("system"),
                     SummaryDowntime.HEAD.stream(), RecoveryExport.HEAD.stream(), DataSizeExport.HEAD.stream(),
                     EvaluationExport.head(), EvaluationExport.boundsHead(),
-                    Stream.of("stale_leader_longest_over_ms", "split_brain_occurrences"))
+                    Stream.of("stale_leader_longest_over_ms", "split_brain_occurrences", "split_brain_stale_reads",
+                            "split_brain_lost_writes"),
+                    Stream.of("typical_downtime_ms", "typical_downtime_over_ms", "typical_downtime_n"))
             .flatMap(names -> names).toList();
 
     private SummaryCsv() {
@@ -62,9 +67,8 @@ public final class SummaryCsv {
             row.addAll(DataSizeExport.row(facts, cell.cell()));
             row.addAll(EvaluationExport.row(facts, cell));
             row.addAll(EvaluationExport.bounds(facts, cell));
-            FigureSet.TwoLeaders two = facts.figures(cell.cell()).twoLeaders();
-            row.add(two.stale().censoredCount() > 0 ? milliseconds(two.stale().longest()) : "");
-            row.add(two.tested() > 0 ? Integer.toString(two.served().n()) : "");
+            splitBrain(row, facts.figures(cell.cell()));
+            typicalDowntime(row, facts.evaluation().assessment(cell.cell()).rankedDowntime());
             out.append(Csv.row(row));
         }
         return out.toString();
@@ -120,8 +124,27 @@ public final class SummaryCsv {
                 ? ""
                 : twoLeaders.stale().max().map(SummaryCsv::milliseconds).orElse(""));
         row.add(measured ? Long.toString(twoLeaders.sameTerm()) : "");
+        Proportion stale = figures.staleReads();
+        row.add(stale.n() > 0 ? Long.toString(stale.hits()) : "");
+        FigureValue lost = figures.get(Figures.LOST_WRITES);
+        row.add(lost.measured() ? Long.toString(lost.count()) : "");
+    }
+
+    private static void splitBrain(List<String> row, FigureSet figures) {
+        FigureSet.TwoLeaders two = figures.twoLeaders();
+        row.add(two.stale().censoredCount() > 0 ? milliseconds(two.stale().longest()) : "");
+        row.add(two.tested() > 0 ? Integer.toString(two.served().n()) : "");
+        boolean measured = !figures.result().splitBrain().isEmpty();
         row.add(measured ? Long.toString(figures.duringSplitBrain().staleReads()) : "");
         row.add(measured ? Long.toString(figures.duringSplitBrain().lost()) : "");
+    }
+
+    /** The title and the first table give this figure. Unlike the others, it can include discarded trials. */
+    private static void typicalDowntime(List<String> row, Sample downtime) {
+        Optional<Quantile> median = downtime.median();
+        row.add(median.filter(q -> !q.beyond()).map(q -> milliseconds(q.value())).orElse(""));
+        row.add(median.filter(Quantile::beyond).map(q -> milliseconds(q.value())).orElse(""));
+        row.add(Integer.toString(downtime.n()));
     }
 
     /** Returns the highest median, or nothing if a median is only a lower bound, and so may be higher still. */

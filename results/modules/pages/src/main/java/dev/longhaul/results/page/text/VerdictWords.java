@@ -220,6 +220,7 @@ public final class VerdictWords {
             case SERVES -> Numbers.percent(deciding.value()) + " of requests failed while no fault was active";
             case DOWNTIME_OBSERVED -> "too little downtime data to judge the RTO";
             case SITES_TESTED -> "an enforced RTO needs the loss of each site, but " + deciding.obstacle();
+            case TOPOLOGY_MEASURED -> "required trials were skipped or discarded";
             case WRITES_CHECKED -> "some acknowledged writes could not be read back";
             default -> ObjectiveText.result(deciding);
         };
