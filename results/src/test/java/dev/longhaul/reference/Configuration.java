@@ -40,6 +40,10 @@ public final class Configuration {
         return targets.values().stream().map(Values::new).toList();
     }
 
+    long longestPossibleOutage() {
+        return clusters.stream().mapToLong(Outages::upperBound).max().orElse(0);
+    }
+
     /** Returns the write latencies of each route. A figure is the median of the slowest one. */
     public List<Values> writeLatencies() {
         return Latencies.of(clusters);

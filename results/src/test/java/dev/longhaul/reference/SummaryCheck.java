@@ -69,7 +69,10 @@ public final class SummaryCheck {
                 : raw.timeToLeader("kill", "cut_off")));
         for (String kind : List.of("kill", "cut_off", "region_loss")) {
             median("figure_write_downtime_" + kind, raw.downtimes(kind, true));
+            median("figure_read_downtime_" + kind, raw.downtimes(kind, false));
         }
+        atMost("figure_partial_outage_ms", raw.longestPossibleOutage());
+        atMost("figure_partial_outage_over_ms", raw.longestPossibleOutage());
         median("figure_write_latency", raw.writeLatencies());
         number("figure_lost_writes", Value.exactly(raw.lostWrites()), 1);
         number("quiet_s", raw.steadyState(), Cluster.SECOND);
@@ -95,13 +98,25 @@ public final class SummaryCheck {
                 .map(group -> group.median(n)).filter(median -> median.high() >= floor || groups.size() == 1).toList();
         if (candidates.isEmpty()) {
             differences.add(describe(column) + " with n = " + n + ", but the raw files give " + groups);
-        } else if (row.get(column).isEmpty() && candidates.stream().anyMatch(Value::censored)) {
+            return;
+        }
+        atMost(figure + "_over_ms", candidates.stream().mapToLong(Value::high).max().orElseThrow());
+        if (row.get(column).isEmpty() && candidates.stream().anyMatch(Value::censored)) {
             exact++;
         } else if (row.get(column).isEmpty() && candidates.stream().anyMatch(Value::mayBeCensored)) {
             ranges.add(describe(column) + ", and an outage may have been open when the probes stopped");
         } else {
             number(column, candidates.stream().filter(median -> matches(column, median, MILLISECOND)).findFirst()
                     .orElse(candidates.get(0)), MILLISECOND);
+        }
+    }
+
+    /** A lower bound must not exceed the most that the raw files allow. */
+    private void atMost(String column, long high) {
+        String field = row.getOrDefault(column, "");
+        if (!field.isEmpty() && Double.parseDouble(field) * MILLISECOND > high * (1 + ROUNDING)) {
+            differences.add(String.format("%s, but the raw files allow at most %.3f", describe(column),
+                    high / MILLISECOND));
         }
     }
 

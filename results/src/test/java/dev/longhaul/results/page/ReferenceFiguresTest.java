@@ -60,6 +60,19 @@ class ReferenceFiguresTest {
         assertTrue(differences.get(0).contains(column), differences.get(0));
     }
 
+    /** The release joined the failovers of successive trials into one outage. */
+    @ParameterizedTest
+    @CsvSource({"rate-1, figure_read_downtime_kill_over_ms", "rate-1, figure_partial_outage_over_ms",
+            "rate-0.25, figure_partial_outage_ms"})
+    void theReferenceNoticesALowerBoundAboveTheTrueValue(String name, String column) throws IOException {
+        Path run = RESOURCES.resolve("slow-probes").resolve(name);
+
+        List<String> released = new SummaryCheck(run, Files.readString(run.resolve("summary.csv"))).differences();
+
+        assertTrue(released.stream().anyMatch(line -> line.contains(column)), released.toString());
+        assertEquals(List.of(), new SummaryCheck(run, summary(run)).differences());
+    }
+
     @Test
     void theReferenceSharesNoCodeWithTheProduct() throws IOException {
         try (Stream<Path> files = Files.list(Path.of("src/test/java/dev/longhaul/reference"))) {

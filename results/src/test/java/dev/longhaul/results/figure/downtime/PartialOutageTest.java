@@ -86,6 +86,13 @@ class PartialOutageTest {
     }
 
     @Test
+    void oneSuccessSeparatesTwoTrialsUnlessTheOutageGoesOnBeforeTheFault() {
+        assertEquals(List.of(), find("Txx".repeat(4) + HEALTHY, 1, 4, 7, 10));
+        assertEquals(List.of(11L), find("Tx.xTx.x.x.x" + HEALTHY, 1, 9).stream()
+                .map(outage -> outage.failed().n()).toList());
+    }
+
+    @Test
     void failuresAmongTheWaitingProbesOfOneStallAreNoSignOfALastingOutage() {
         assertEquals(List.of(), find("xxxxxxxxwwwx" + ".".repeat(30) + "x" + HEALTHY));
         assertEquals(List.of(81L), find("xwww".repeat(20) + "x" + HEALTHY).stream()

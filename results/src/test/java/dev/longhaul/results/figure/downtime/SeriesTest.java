@@ -1,6 +1,7 @@
 package dev.longhaul.results.figure.downtime;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 
 import dev.longhaul.results.figure.statistics.Span;
 import dev.longhaul.results.record.Probe;
@@ -9,28 +10,37 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
-/** Each character is a second: '.' is a success, 'x' a failure, 'F' a failure as a fault begins, and ' ' a pause. */
+/**
+ * Each character is a second: '.' is a success, 'x' a failure, 'F' a failure as a fault begins, and ' ' a pause. 'T'
+ * is like 'F' and 't' like 'x', but they begin a trial.
+ */
 class SeriesTest {
     private static final long SECOND = 1_000_000_000;
 
     private static Series series(String seconds) {
         List<Probe> probes = IntStream.range(0, seconds.length()).filter(at -> seconds.charAt(at) != ' ')
-                .mapToObj(at -> new Probe(at * SECOND, "c1", "t1", "us", Probe.Kind.WRITE, "key" + at, false,
+                .mapToObj(at -> new Probe(at * SECOND, "c1", "t" + seconds.toLowerCase().lastIndexOf('t', at), "us",
+                        Probe.Kind.WRITE, "key" + at, false,
                         seconds.charAt(at) == '.' ? Probe.Result.OK : Probe.Result.FAILED, at * SECOND + 1, 0))
                 .toList();
         return new Series(probes, SECOND);
     }
 
     private static List<Long> outageStarts(String seconds) {
-        Periods faults = new Periods(IntStream.range(0, seconds.length()).filter(at -> seconds.charAt(at) == 'F')
+        return outages(seconds).stream().map(outage -> outage.span().from() / SECOND).toList();
+    }
+
+    private static List<OutageFinder.Found> outages(String seconds) {
+        Periods faults = new Periods(IntStream.range(0, seconds.length())
+                .filter(at -> "FT".indexOf(seconds.charAt(at)) >= 0)
                 .mapToObj(at -> new Span(at * SECOND - 2, at * SECOND - 1)));
-        return new OutageFinder(series(seconds), faults).find(0, Lateness.NONE).stream()
-                .map(outage -> outage.span().from() / SECOND).toList();
+        return new OutageFinder(series(seconds), faults, faults).find(0, Lateness.NONE);
     }
 
     private static boolean isPartial(String seconds) {
         Series series = series("....." + seconds + ".".repeat(PartialOutage.MAX_GAP));
-        OutageFinder.Found found = new OutageFinder(series, Periods.NONE).find(0, Lateness.NONE).getFirst();
+        OutageFinder.Found found = new OutageFinder(series, Periods.NONE, Periods.NONE).find(0, Lateness.NONE)
+                .getFirst();
         return new OutageProbes(series, found, 0).partial().isPresent();
     }
 
@@ -53,6 +63,24 @@ class SeriesTest {
         assertEquals(List.of(3L, 30L), outageStarts("...x.x.x.x.         ..........Fxxx......"));
     }
 
+    @Test
+    void anOutageGoesOnIntoTheNextTrialOnlyIfAProbeFailsBeforeItsFault() {
+        assertEquals(List.of(3L, 6L), outageStarts("...FxxTxx..."));
+        assertEquals(List.of(3L, 12L), outageStarts("...Fxx      Txx..."));
+        assertEquals(List.of(3L), outageStarts("...FxxtFxx..."));
+    }
+
+    @Test
+    void anOutageWithoutAnEndLastsUntilItsLastFailure() {
+        for (String seconds : List.of("...Fxx", "...FxxTxx...")) {
+            OutageFinder.Found first = outages(seconds).getFirst();
+
+            assertFalse(first.over(), seconds);
+            assertEquals(new Span(3 * SECOND, 5 * SECOND),
+                    first.measured(Series.during(series(seconds).probes, first.span())), seconds);
+        }
+    }
+
     /** Every third probe of a failover goes to a lost region, and is answered when that returns after 9 s. */
     @Test
     void anOutageEndsWhenLaterProbesSucceedAlthoughEarlierOnesStillWait() {
@@ -66,7 +94,8 @@ class SeriesTest {
         }).toList();
 
         assertEquals(List.of(new Span(2 * SECOND, 5 * SECOND + 1)),
-                new OutageFinder(new Series(probes, interval), Periods.NONE).find(0, Lateness.NONE).stream()
+                new OutageFinder(new Series(probes, interval), Periods.NONE, Periods.NONE).find(0, Lateness.NONE)
+                        .stream()
                         .map(OutageFinder.Found::span).toList());
     }
 
@@ -76,7 +105,8 @@ class SeriesTest {
                 .mapToObj(at -> new Probe(at * SECOND / 2, "c1", "t1", "ap", Probe.Kind.WRITE, "key" + at, false,
                         Probe.Result.OK, at * SECOND / 2 + (at < 20 ? 3 : 25) * SECOND / 10, at < 20 ? 0 : laterNode))
                 .toList();
-        return new OutageFinder(new Series(probes, SECOND / 2), Periods.NONE).find(0, Lateness.NONE).size();
+        return new OutageFinder(new Series(probes, SECOND / 2), Periods.NONE, Periods.NONE).find(0, Lateness.NONE)
+                .size();
     }
 
     @Test

@@ -22,6 +22,7 @@ import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** The timelines of runs that a release recorded. */
@@ -58,6 +59,18 @@ class StoredTimelinesTest {
     /** The deletes of runs that recorded no reasons have no downtime. */
     private static boolean counts(Probe probe) {
         return probe.measuresService() || probe.kind().occasional() && !probe.reason().isEmpty();
+    }
+
+    /** A region had one or two successes between two failovers, and at the lowest rate sometimes none. */
+    @ParameterizedTest
+    @CsvSource({"rate-1, 2.79", "rate-0.25, 7.33"})
+    void eachFailoverHasItsOwnOutageAtALowProbeRate(String name, double longestSeconds) throws IOException {
+        Run run = read("slow-probes/" + name);
+        List<Wait> downtimes = run.trials().stream().filter(trial -> trial.kind().awaitsWrites())
+                .map(trial -> Timelines.of(run).of(trial).longest().orElseThrow()).toList();
+
+        assertTrue(downtimes.stream().allMatch(Wait::over));
+        assertEquals(longestSeconds, downtimes.stream().mapToLong(Wait::most).max().orElseThrow() / SECOND, 0.01);
     }
 
     @Test

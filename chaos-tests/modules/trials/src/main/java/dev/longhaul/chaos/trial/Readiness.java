@@ -1,13 +1,20 @@
 package dev.longhaul.chaos.trial;
 
 import dev.longhaul.chaos.client.Load;
+import dev.longhaul.chaos.client.probe.Probes;
 import dev.longhaul.chaos.cluster.Cluster;
 import dev.longhaul.chaos.cluster.ClusterView;
 import dev.longhaul.chaos.cluster.Service;
+import dev.longhaul.results.figure.downtime.LiveProbes;
+import dev.longhaul.results.figure.downtime.PartialOutage;
+import dev.longhaul.results.record.Probe;
 import dev.longhaul.results.record.TrialCause;
 import dev.longhaul.results.record.TrialRecord.Outcome;
+import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** Waits until a cluster and a trial's clients are ready for a fault, and fails the trial if they are not. */
 final class Readiness {
@@ -53,10 +60,34 @@ final class Readiness {
         boolean ready = servesBy(deadline)
                 && cluster.await(deadline, view -> load.everyClientAcknowledgedSince(servedFrom));
         warm = cluster.now();
-        if (!ready) {
+        if (ready) {
+            cluster.runningProbes().ifPresent(this::awaitSuccesses);
+        } else {
             fail(Outcome.FAILED_TO_START, service.wanting() + " or no acknowledged write");
         }
         return ready;
+    }
+
+    /** Waits for the successful probes that separate the last trial's outage from that of the next fault. */
+    private void awaitSuccesses(Probes probes) {
+        long patience = (PartialOutage.MIN_GAP + 1) * probes.plan().interval() + probes.plan().timeout();
+        long deadline = cluster.now() + patience;
+        long since = cluster.now() - patience;
+        List<Probe> earlier = probes.history().earlier().stream()
+                .filter(probe -> probe.periodic() && probe.t() >= since).toList();
+        if (earlier.isEmpty()) {
+            return;
+        }
+        while (cluster.now() < deadline
+                && !endWithSuccesses(Stream.concat(earlier.stream(), probes.since(since).stream()))) {
+            cluster.advanceTo(cluster.now() + probes.plan().interval() / 2);
+        }
+    }
+
+    private static boolean endWithSuccesses(Stream<Probe> probes) {
+        Collection<List<Probe>> writesAndReads = probes.collect(Collectors.groupingBy(Probe::writes)).values();
+        return writesAndReads.stream()
+                .allMatch(series -> new LiveProbes(series.stream(), List.of(), Optional.empty()).endsWithSuccesses());
     }
 
     /** Returns the clients that {@link #warm(Load)} has waited for. */

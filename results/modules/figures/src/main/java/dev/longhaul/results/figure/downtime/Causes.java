@@ -24,6 +24,8 @@ final class Causes {
 
     /** The periods in which a fault was being injected or healed, or an operator acted. */
     final Periods changes;
+    /** The periods in which a fault was being injected. */
+    final Periods injections;
     /** When a fault was active, or a procedure ran. */
     final Periods disturbed;
     private final List<String> nodes;
@@ -43,6 +45,7 @@ final class Causes {
                 .sorted(Comparator.comparingLong(ManualStep::t)).toList();
         changes = new Periods(
                 Stream.concat(changes(faults), steps.stream().map(step -> new Span(step.t(), step.end()))));
+        injections = new Periods(faults.stream().map(fault -> between(fault.t(), fault.inEffect())));
         disturbed = new Periods(Stream.concat(faults.stream().map(this::active), ran.stream()
                 .filter(TrialRecord::ranProcedure).map(trial -> between(trial.phases().from(), trial.phases().to()))));
         host = new Interference(stalled, probes);

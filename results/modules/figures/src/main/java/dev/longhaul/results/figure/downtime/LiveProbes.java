@@ -88,6 +88,12 @@ public final class LiveProbes {
                 .skip(Math.max(0, region.answered.size() - PartialOutage.MIN_GAP)).noneMatch(Operation::failed));
     }
 
+    /** Returns whether every region has had enough probes to separate two outages, and the latest ones succeeded. */
+    public boolean endsWithSuccesses() {
+        return regions.stream().allMatch(region -> region.answered.reversed().stream()
+                .takeWhile(probe -> !probe.failed()).count() >= PartialOutage.MIN_GAP);
+    }
+
     /** Returns whether some region is certainly in an outage. */
     public boolean isDown() {
         return regions.stream().anyMatch(region -> open(region).findAny().isPresent() || region.answered.stream()

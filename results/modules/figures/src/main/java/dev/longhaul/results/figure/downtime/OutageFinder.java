@@ -13,12 +13,15 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Stream;
 
 /** Finds the outages in a series of probes, but not their causes. */
 final class OutageFinder {
     private final Series series;
     /** The instants at which a fault began or was healed. */
     private final Periods changes;
+    /** Those at which a fault began. */
+    private final Periods injections;
 
     /**
      * An outage before its attribution.
@@ -31,6 +34,17 @@ final class OutageFinder {
             this(span, span, over, Optional.empty());
         }
 
+        /** Returns the period of its length. If its end is unknown, it has lasted until the last failure was due. */
+        Span measured(List<Operation> probes) {
+            Span whole = partial.isPresent() ? span : longest;
+            if (over) {
+                return whole;
+            }
+            long lastFailure = probes.stream().filter(Operation::failed).mapToLong(Operation::t).max()
+                    .orElse(whole.to());
+            return new Span(whole.from(), Math.min(whole.to(), lastFailure));
+        }
+
         Found plus(Found later) {
             Span both = new Span(span.from(), Math.max(span.to(), later.span.to()));
             Found worse = later.longest.length() > longest.length() ? later : this;
@@ -38,16 +52,17 @@ final class OutageFinder {
         }
     }
 
-    OutageFinder(Series series, Periods changes) {
+    OutageFinder(Series series, Periods changes, Periods injections) {
         this.series = series;
         this.changes = changes;
+        this.injections = injections;
     }
 
     /** Returns the outages in order. They never overlap. */
     List<Found> find(double backgroundRate, Lateness lateness) {
         List<Operation> unusual = withoutBackground(backgroundRate);
         Deque<Found> all = new ArrayDeque<>();
-        for (Span part : series.running.spans().toList()) {
+        for (Span part : series.running.spans().flatMap(this::splitAtNewFaults).toList()) {
             List<Operation> sent = Series.during(unusual, part);
             List<Found> pieces = waits(sent, part.to());
             List<Operation> punctual = sent.stream().filter(probe -> !lateness.excuses(probe)).toList();
@@ -59,6 +74,27 @@ final class OutageFinder {
             pieces.forEach(next -> add(all, next, part));
         }
         return List.copyOf(all);
+    }
+
+    /** Splits a period wherever an outage ran into the next trial's fault unseen. */
+    private Stream<Span> splitAtNewFaults(Span period) {
+        List<Operation> probes = Series.during(series.probes, period);
+        List<Span> parts = new ArrayList<>();
+        long from = period.from();
+        for (int next = 1; next < probes.size(); next++) {
+            Operation last = probes.get(next - 1);
+            if (last.failed() && isHitByNewFault(last, probes.get(next))) {
+                parts.add(new Span(from, last.t() + 1));
+                from = probes.get(next).t();
+            }
+        }
+        parts.add(new Span(from, period.to()));
+        return parts.stream();
+    }
+
+    /** Returns whether the later probe is of another trial, and can tell nothing about the time before its fault. */
+    private boolean isHitByNewFault(Operation earlier, Operation later) {
+        return !later.trial().equals(earlier.trial()) && injections.touches(earlier.end(), later.end());
     }
 
     /** Reads of old secrets that fail in a row are no chance, although other reads succeed between them. */
@@ -87,6 +123,11 @@ final class OutageFinder {
 
     /** An outage that is seen on both sides of a pause is one outage, unless a new fault has stopped the service. */
     private boolean continues(Found before, Found after) {
+        Operation lastBefore = Series.during(series.probes, new Span(before.span.from(), before.span.to() + 1))
+                .getLast();
+        if (isHitByNewFault(lastBefore, Series.during(series.probes, after.span).getFirst())) {
+            return false;
+        }
         boolean provoked = changes.touches(after.span.from() - series.interval, after.span.from() + Wait.IN_FLIGHT);
         int allowedSuccesses = before.partial.isPresent() && !provoked ? PartialOutage.MAX_GAP : 0;
         return Series.during(series.probes, new Span(before.span.to(), after.span.from())).size() <= allowedSuccesses;

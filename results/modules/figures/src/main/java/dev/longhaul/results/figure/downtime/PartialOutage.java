@@ -25,7 +25,7 @@ public record PartialOutage(long from, long to, Proportion failed, boolean over)
     /** An outage of a tenth of the keys is found in 95% of the cases if it lasts for this many probes. */
     public static final int PROBES_TO_DETECT = 80;
     /** Fewer successes never end an outage. */
-    static final int MIN_GAP = 3;
+    public static final int MIN_GAP = 3;
     /** Rarer failures are separate events. */
     private static final int MAX_MEAN_GAP = 33;
     /** The rarer the failures, the more of them it takes. */
@@ -112,9 +112,8 @@ public record PartialOutage(long from, long to, Proportion failed, boolean over)
         List<Burst> bursts = bursts(probes, changes);
         Deque<List<Burst>> chains = new ArrayDeque<>();
         for (int burst = 0; burst < bursts.size(); burst++) {
-            if (burst == 0
-                    || gapBefore(bursts, burst) >= recoveryGap(probes, bursts.get(burst - 1), bursts.get(burst),
-                            changes)) {
+            if (burst == 0 || gapBefore(bursts, burst) >= recoveryGap(bursts.get(burst - 1), bursts.get(burst))
+                    || followsNewFault(probes, bursts.get(burst - 1), bursts.get(burst), changes)) {
                 chains.add(new ArrayList<>());
             }
             chains.getLast().add(bursts.get(burst));
@@ -124,14 +123,24 @@ public record PartialOutage(long from, long to, Proportion failed, boolean over)
 
     /**
      * Returns how many successes between two bursts show a recovery. Few are enough between long bursts, in which
-     * nearly every probe fails, and before the fault of a new trial, which waits for a healthy cluster.
+     * nearly every probe fails.
      */
-    private static int recoveryGap(List<Operation> probes, Burst before, Burst after, Periods changes) {
-        // If only old secrets fail, the first reads after the fault may succeed.
-        long since = probes.get(Math.max(0, after.first - OutageProbes.OLD_READ_STEP)).t();
-        boolean newTrial = changes.touches(since, probes.get(after.first).end())
-                && !probes.get(before.last).trial().equals(probes.get(after.last).trial());
-        return newTrial ? MIN_GAP : Math.max(MIN_GAP, MAX_GAP / Math.min(before.length(), after.length()));
+    private static int recoveryGap(Burst before, Burst after) {
+        return Math.max(MIN_GAP, MAX_GAP / Math.min(before.length(), after.length()));
+    }
+
+    /**
+     * Returns whether a later trial began and injected its fault between two bursts. A trial waits for a healthy
+     * cluster, so even one success shows a recovery then.
+     */
+    private static boolean followsNewFault(List<Operation> probes, Burst before, Burst after, Periods changes) {
+        String earlier = probes.get(before.last).trial();
+        for (int at = before.last + 1; at <= after.first; at++) {
+            if (!probes.get(at).trial().equals(earlier)) {
+                return changes.touches(probes.get(at - 1).t(), probes.get(after.first).end());
+            }
+        }
+        return false;
     }
 
     /** A gap whose successes were all still waiting at the next failure is part of one stall, and does not count. */

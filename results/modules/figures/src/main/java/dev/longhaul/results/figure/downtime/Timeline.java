@@ -96,7 +96,7 @@ public final class Timeline {
         do {
             outages.clear();
             absorbed.clear();
-            all.forEach(series -> new OutageFinder(series, causes.changes)
+            all.forEach(series -> new OutageFinder(series, causes.changes, causes.injections)
                     .find(rate(series.client, series.kind), lateness)
                     .stream().flatMap(this::splitAtFault).forEach(found -> attribute(series, found)));
         } while (++estimates < MAX_ESTIMATES && estimate(this::undisturbed, 1));
@@ -269,14 +269,7 @@ public final class Timeline {
 
     private Outage outage(Series series, OutageFinder.Found found, Cause cause) {
         List<Operation> probes = Series.during(series.probes, found.span());
-        // A partial outage whose end is unknown has lasted at least until its last failure.
-        Span measured = found.partial().isEmpty()
-                ? found.longest()
-                : found.over()
-                        ? found.span()
-                        : new Span(found.span().from(),
-                                probes.stream().filter(Operation::failed).mapToLong(Operation::t).max()
-                                        .orElse(found.span().to()));
+        Span measured = found.measured(probes);
         // A response can arrive after the probes have stopped, and its wait is known all the same.
         long lastDue = Math.max(measured.from(), Math.min(measured.to(), Math.max(
                 probes.isEmpty() ? 0 : probes.get(probes.size() - 1).t(),
