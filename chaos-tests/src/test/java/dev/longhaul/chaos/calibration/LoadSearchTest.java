@@ -14,6 +14,7 @@ import dev.longhaul.chaos.trial.TrialResult;
 import dev.longhaul.chaos.trial.Trials;
 import dev.longhaul.chaos.workload.Workload;
 import dev.longhaul.regions.World;
+import dev.longhaul.results.figure.statistics.Numbers;
 import dev.longhaul.results.measure.Analysis;
 import dev.longhaul.results.page.Report;
 import dev.longhaul.results.page.section.FindingList;
@@ -102,7 +103,7 @@ class LoadSearchTest {
             cluster.store().limits.plantErrors(0);
             cluster.plant(capacityInTrial, 3600, hostLoad);
             cluster.advanceTo(cluster.now() + 10 * SECOND);
-            Trials trials = new LoadLevel(found.probeRate(), found.clientRate()).applyTo(planned);
+            Trials trials = LoadLevel.of(found).applyTo(planned);
             cluster.trial("t1");
             TrialResult result = trials.fault(TrialKind.KILL, "t1").run(cluster, new Streams(1));
             result.faults(cluster, "t1").forEach(writer::accept);
@@ -203,7 +204,8 @@ class LoadSearchTest {
     @Tag("long")
     @ParameterizedTest
     @CsvSource({"200, 42, 0.1, CONFIRMED", "50, 42, 0.1, CONFIRMED", "30, 42, 0.1, MISSED", "200, 150, 0.1, CONFIRMED",
-            "110, 150, 0.1, MISSED", "30, 42, 0.95, NOT_MEASURED", "200, 900, 0.1, NOT_MEASURED"})
+            "110, 150, 0.1, MISSED", "30, 42, 0.95, UNDECIDED", "200, 900, 0.1, MISSED",
+            "200, 9000, 0.1, NOT_MEASURED"})
     void onlyTheStatedLoadOnAnIdleHostCanMissThatObjective(long capacity, String stated, double busy, Outcome outcome)
             throws IOException {
         given.put("objective.load", stated);
@@ -215,7 +217,8 @@ class LoadSearchTest {
         assertThat(evaluation.result(Criterion.LOAD)).get().extracting(CriterionResult::outcome).isEqualTo(outcome);
         assertThat(evaluation.status() == Status.MISSES_OBJECTIVE).isEqualTo(outcome == Outcome.MISSED);
         assertThat(facts.analysis.exitCode()).as("not enforced").isNotEqualTo(3);
-        assertThat(Report.write(facts.analysis, folder)).content().contains("oad served ≥ " + stated + "/s");
+        assertThat(Report.write(facts.analysis, folder)).content()
+                .contains("oad served ≥ " + Numbers.count(Long.parseLong(stated)) + "/s");
     }
 
     @ParameterizedTest
@@ -240,7 +243,7 @@ class LoadSearchTest {
         SustainedLoad found = search(45, 20);
 
         assertThat(facts.figures(found.cell()).writeDowntime(TrialKind.KILL).longest()).isLessThan(2 * OUTAGE);
-        assertThat(new LoadLevel(found.probeRate(), found.clientRate())).isEqualTo(new LoadLevel(0.5, 5));
+        assertThat(LoadLevel.of(found)).isEqualTo(new LoadLevel(1, 5, true));
     }
 
     /** The check sends twice the load, so one cluster's trials need half of {@code busy}. */

@@ -14,6 +14,8 @@ final class PlantedLimits {
     private final LongSupplier clock;
     private final Map<String, long[]> leases = new HashMap<>();
     private long cost;
+    private long costWhileDown;
+    private long deadline = DEADLINE;
     private long maxTtl = Long.MAX_VALUE;
     private long busyUntil = Long.MIN_VALUE;
     private long maxBacklog = 2 * DEADLINE;
@@ -36,6 +38,21 @@ final class PlantedLimits {
     synchronized void plant(long capacity, long ttl) {
         cost = capacity == 0 ? 0 : Plant.SECOND / capacity;
         maxTtl = ttl;
+    }
+
+    /** Sets the requests per second while a node is down. */
+    synchronized void plantWhileDown(long capacity) {
+        costWhileDown = Plant.SECOND / capacity;
+    }
+
+    /** From now on, the queue has no limit, and every request is served in its turn. */
+    synchronized void plantPatience() {
+        deadline = Long.MAX_VALUE;
+        maxBacklog = 3600 * Plant.SECOND;
+    }
+
+    synchronized long deadline() {
+        return deadline;
     }
 
     /** Sets the nanoseconds of work that can queue up. */
@@ -91,9 +108,10 @@ final class PlantedLimits {
     }
 
     /** Queues a request, and returns the nanoseconds until its answer. */
-    synchronized long enqueue() {
+    synchronized long enqueue(boolean nodeDown) {
         long now = clock.getAsLong();
-        busyUntil = Math.min(Math.max(busyUntil, now) + cost, now + maxBacklog);
+        long work = nodeDown ? Math.max(cost, costWhileDown) : cost;
+        busyUntil = Math.min(Math.max(busyUntil, now) + work, now + maxBacklog);
         return busyUntil - now;
     }
 

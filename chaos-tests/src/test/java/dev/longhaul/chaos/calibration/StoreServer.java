@@ -150,7 +150,7 @@ final class StoreServer {
 
     private boolean request(OutputStream out, String[] path, boolean fresh) throws IOException, InterruptedException {
         boolean writes = path.length > 2;
-        TimeUnit.NANOSECONDS.sleep(plant.latency() + store.limits.enqueue());
+        TimeUnit.NANOSECONDS.sleep(plant.latency() + store.limits.enqueue(false));
         while (store.fails(path[1], writes, fresh)) {
             if (plant.symptom() != Plant.Symptom.STALL) {
                 if (plant.symptom() != Plant.Symptom.SILENCE) {

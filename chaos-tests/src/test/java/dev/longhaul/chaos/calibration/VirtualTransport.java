@@ -135,7 +135,7 @@ final class VirtualTransport implements Transport {
         private void enqueue() {
             boolean miss = call instanceof Call.Get get && store.latest(get.key()).version() == 0;
             long wait = call instanceof Call.Status || miss && store.limits.hasFreeMisses()
-                    || !store.limits.isLimited(client) ? 0 : store.limits.enqueue();
+                    || !store.limits.isLimited(client) ? 0 : store.limits.enqueue(!cluster.view().allUp());
             if (!(call instanceof Call.Status) && !cluster.isolates(client) && !store.accepts(token)) {
                 reject(401);
             } else if (call instanceof Call.Put put && store.has(Program.Feature.COSTLY_KEYS)) {
@@ -154,7 +154,7 @@ final class VirtualTransport implements Transport {
                 next = schedule(Program.SLOW_LATENCY, this::arrive);
             } else if (wait == 0) {
                 arrive();
-            } else if (wait > PlantedLimits.DEADLINE) {
+            } else if (wait > store.limits.deadline()) {
                 next = schedule(PlantedLimits.DEADLINE, () -> respond(Answer.Kind.UNKNOWN, store.latest("")));
             } else {
                 next = schedule(wait, this::arrive);

@@ -77,6 +77,22 @@ class DowntimeTest {
         assertEquals(1, downtime.censoredCount());
     }
 
+    @Test
+    void requestsThatOnlyTheHealAnsweredMakeTheDowntimeALowerBound() {
+        Run run = new Drill().trial(TrialKind.KILL).run();
+        long heal = (run.trials().getFirst().phases().to() - run.faults().getFirst().inEffect()) / MS;
+        String writes = LongStream.iterate(-950, due -> due < heal + 3000, due -> due + 100).mapToObj(due -> {
+            boolean queued = due > heal - 2000 && due < heal + 300;
+            return due + ":" + (queued ? heal + 310 : due + 10);
+        }).collect(Collectors.joining(" "));
+
+        Wait longest = Timelines.of(run.withProbes(probes(run, "eu", writes))).of(run.trials().getFirst()).longest()
+                .orElseThrow();
+
+        assertEquals(false, longest.over());
+        assertEquals(2260 * MS, longest.most(), 100 * MS);
+    }
+
     /** Returns writes every 100 ms until 7 s, which fail between two instants. */
     private static String failing(long from, long to) {
         return LongStream.iterate(-950, due -> due < 7000, due -> due + 100)

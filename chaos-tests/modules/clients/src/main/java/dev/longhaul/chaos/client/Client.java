@@ -33,6 +33,8 @@ public final class Client {
     /** Netty rounds timers up to whole milliseconds. That slack is ours, so it must not count as latency. */
     private static final long TIMER_SLACK = 2_000_000;
     private static final int THROTTLE = 10;
+    /** Up to this rate, the usual connections carry the requests of a product that takes 2 s to answer. */
+    private static final double MAX_POOLED_RATE = ConnectionPool.MOST / 2.0;
     private static final long MAX_SEARCH_PAUSE = 100_000_000;
 
     private final LoadSite site;
@@ -79,6 +81,9 @@ public final class Client {
         processes = new Processes(number, site.clients().size());
         // A load balancer closes idle connections, which is no reason to leave it.
         transport = transports.of(number, mine.fixed() ? node -> {} : this::lost);
+        if (site.patient() && workload.rate() > MAX_POOLED_RATE) {
+            transport.prepareForLoad(Long.MAX_VALUE);
+        }
         aim = NodeChooser.of(site, number, transport,
                 new NodeChooser.Search(searchPause(), LeaderAim.AVOID, transport::full, interval),
                 this::dispatchWaiting);
@@ -201,6 +206,9 @@ public final class Client {
     private void dispatch(ClientOperation op) {
         if (!sendable(op)) {
             op.queued = node(op) != Belief.NOBODY;
+            if (op.queued) {
+                tally.queued();
+            }
             waiting.addLast(op);
             return;
         }
@@ -279,7 +287,7 @@ public final class Client {
             compare(op, outcome, answer);
         }
         boolean shows = op.writes() || op.type == ClientOperation.Type.GET && !workload.mix().writesAtWill();
-        tally.ended(op, outcome, shows && answer.ofTheKey());
+        tally.ended(op, outcome, shows && answer.ofTheKey(), transport.now());
         String read = answer.done() && outcome == Outcome.OK ? answer.body() : "";
         site.history()
                 .accept(new Operation(op.start, site.cluster(), op.trial, mine.region(), op.process, name(op),

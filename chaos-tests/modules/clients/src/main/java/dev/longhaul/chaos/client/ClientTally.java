@@ -12,6 +12,8 @@ final class ClientTally {
     private long refused;
     private long unknown;
     private long unsent;
+    private long waited;
+    private long queued;
     private long lastAcknowledged = -1;
     private long lastAcknowledgedWrite = -1;
     private long lastServed = -1;
@@ -30,17 +32,18 @@ final class ClientTally {
     }
 
     /** @param served whether that shows that the cluster serves, as {@link #servedSince} counts it */
-    synchronized void ended(ClientOperation op, Outcome outcome, boolean served) {
+    synchronized void ended(ClientOperation op, Outcome outcome, boolean served, long now) {
         lastServed = served ? Math.max(lastServed, op.start) : lastServed;
         switch (outcome) {
-            case OK -> acknowledged(op);
+            case OK -> acknowledged(op, now);
             case REFUSED -> refused++;
             case UNKNOWN -> unknown++;
         }
     }
 
-    private void acknowledged(ClientOperation op) {
+    private void acknowledged(ClientOperation op, long now) {
         acknowledged++;
+        waited += now - op.start;
         lastAcknowledged = Math.max(lastAcknowledged, op.start);
         if (op.writes()) {
             lastAcknowledgedWrite = Math.max(lastAcknowledgedWrite, op.start);
@@ -53,7 +56,11 @@ final class ClientTally {
 
     synchronized ClientReport report() {
         return new ClientReport(client, region, started, acknowledged, refused, unknown, lastAcknowledged,
-                lastAcknowledgedWrite);
+                lastAcknowledgedWrite, waited, queued);
+    }
+
+    synchronized void queued() {
+        queued++;
     }
 
     synchronized void droppedFromQueue() {

@@ -15,9 +15,11 @@ public record LoadReport(List<ClientReport> clients) {
      * @param unknown may have taken effect
      * @param lastAcknowledged intended start of the latest acknowledged operation, ns since the run's origin; -1 if none was
      * @param lastAcknowledgedWrite the same of writes alone
+     * @param waited the sum of the acknowledged operations' latencies, in nanoseconds
+     * @param queued the operations that had to wait for a free connection
      */
     public record ClientReport(int client, String region, long started, long acknowledged, long refused, long unknown,
-            long lastAcknowledged, long lastAcknowledgedWrite) {}
+            long lastAcknowledged, long lastAcknowledgedWrite, long waited, long queued) {}
 
     public LoadReport {
         clients = List.copyOf(clients);

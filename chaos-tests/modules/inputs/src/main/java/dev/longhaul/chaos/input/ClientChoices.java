@@ -20,8 +20,12 @@ import java.util.stream.Stream;
 public final class ClientChoices {
     private static final String OWN_KEYS = "own";
     private static final int MAX_KEYS = 1000;
+    private static final int KEYS_PER_WRITE_RATE = 2;
+    /** More concurrent requests on one key would keep the linearizability check busy. */
+    private static final int MAX_RATE_PER_KEY = 10;
     private static final double MIN_RATE = 0.1;
-    static final double MAX_RATE = 1000;
+    /** The most requests a second that one site sends. */
+    public static final double MAX_RATE = 1000;
     private static final long MAX_TIMEOUT = TimeUnit.SECONDS.toNanos(60);
     /** The workload of a run without properties. */
     public static final Workload USUAL = of(new SettingValues(Map.of()), List.of(), List.of());
@@ -39,26 +43,42 @@ public final class ClientChoices {
             throw new BadChoice(Settings.WORKLOAD.name(), kind.text(),
                     lack + ". Workloads that all selected systems support: " + supported(systems));
         });
-        Optional<Mix> stated = values.find(Settings.STUDY).map(Study::read).flatMap(Study::load)
-                .map(load -> useAsDefault(load, values, topologies));
+        int sites = topologies.isEmpty() ? 1 : Math.max(1, topologies.get(0).clients().size());
+        Optional<StatedLoad> study = values.find(Settings.STUDY).map(Study::read).flatMap(Study::load);
+        Optional<Double> statedRate = statedRate(values, study, sites);
+        statedRate.ifPresent(rate -> useAsDefault(rate, values));
         setDefaults(values, systems);
+        Optional<Mix> stated = study.map(load -> load.mix(sites));
         OptionalInt keys = values.get(Settings.CLIENT_KEYS);
+        int ownKeys = statedRate.map(rate -> keysFor(rate, stated.orElse(kind.mix()))).orElse(0);
         Workload shared = Workload.of(kind, values.get(Settings.CLIENT_RATE), "")
-                .onKeys(keys.orElseGet(() -> USUAL.keys())).withOpTimeout(values.get(Settings.CLIENT_TIMEOUT));
+                .onKeys(keys.orElseGet(() -> Math.max(ownKeys, USUAL.keys())))
+                .withOpTimeout(values.get(Settings.CLIENT_TIMEOUT));
         if (stated.isPresent() && !values.has(Settings.WORKLOAD)) {
             shared = shared.withMix(stated.get());
         }
         return keys.isPresent() ? shared : shared.spread(new KeyDistribution.Own());
     }
 
-    /** Divides a study's load among the sites with clients, and returns its share of writes. */
-    private static Mix useAsDefault(StatedLoad load, SettingValues values, List<World> topologies) {
-        int sites = Math.max(1, topologies.get(0).clients().size());
-        double rate = load.rate(sites);
+    /** Returns each site's share of the study's load, or of an objective that replaces it. */
+    private static Optional<Double> statedRate(SettingValues values, Optional<StatedLoad> study, int sites) {
+        Optional<Long> objective = comparesProducts(values) ? values.find(ObjectiveSettings.LOAD) : Optional.empty();
+        if (objective.isEmpty() || objective.equals(study.map(StatedLoad::objective))) {
+            return study.map(load -> load.rate(sites));
+        }
+        return Optional.of(Math.clamp((double) objective.get() / sites, MIN_RATE, MAX_RATE));
+    }
+
+    private static void useAsDefault(double rate, SettingValues values) {
         values.defaultTo(Settings.CLIENT_RATE, String.format(Locale.ROOT, "%.2f", rate));
         // The write latency trials send nothing but writes.
         values.defaultTo(Settings.LATENCY_RATE, String.format(Locale.ROOT, "%.2f", Math.min(5, rate)));
-        return load.mix(sites);
+    }
+
+    /** Some products take one write of a key at a time, so too few keys would overload them. */
+    private static int keysFor(double rate, Mix mix) {
+        double writes = rate * mix.writeShare();
+        return (int) Math.min(MAX_KEYS, Math.max(KEYS_PER_WRITE_RATE * writes, rate / MAX_RATE_PER_KEY));
     }
 
     private static void setDefaults(SettingValues values, List<SystemChoice> systems) {

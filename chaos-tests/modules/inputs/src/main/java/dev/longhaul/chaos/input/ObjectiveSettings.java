@@ -18,7 +18,7 @@ public final class ObjectiveSettings {
             .help("Maximum p99 latency of each operation from each region, in the Operations or Throughput suite.");
     public static final Setting<Long> LOAD = objective("load", "N", Parsers.whole(1, MAX_OBJECTIVE))
             .help("Requests per second, from all sites together, that a product must "
-                    + "[carry](../explanation/probes.md#sustained-load). A study's `load` sets it.");
+                    + "[carry](../explanation/probes.md#stated-load). A study's `load` sets it.");
 
     /** A site can open 2,048 connections to one node. */
     static final int MAX_BURST = 2000;

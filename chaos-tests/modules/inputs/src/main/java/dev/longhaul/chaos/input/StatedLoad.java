@@ -44,6 +44,11 @@ record StatedLoad(double reads, double writes, Fields file, String key) {
         return rate;
     }
 
+    /** Returns the load objective that follows from it. */
+    long objective() {
+        return Math.min((long) Math.ceil(reads + writes), ObjectiveSettings.MAX_OBJECTIVE);
+    }
+
     Mix mix(int sites) {
         return Mix.ofPuts(writesOfEach(sites) / rate(sites), 0);
     }

@@ -93,9 +93,9 @@ public final class Study {
         if (fields.has("load")) {
             fill(values, ObjectiveSettings.BURST, StatedLoad.fields(fields, "load"), "burst");
         }
-        long requests = load().map(load -> (long) Math.ceil(load.reads() + load.writes())).orElse(0L);
+        long requests = load().map(StatedLoad::objective).orElse(0L);
         if (requests > 0 && !values.has(ObjectiveSettings.LOAD)) {
-            values.set(ObjectiveSettings.LOAD, Long.toString(Math.min(requests, ObjectiveSettings.MAX_OBJECTIVE)));
+            values.set(ObjectiveSettings.LOAD, Long.toString(requests));
         }
     }
 

@@ -256,7 +256,7 @@ final class Backlog {
     /** @param found empty for the default load */
     synchronized void settleLoad(Optional<SustainedLoad> found) {
         Trials planned = plan.in(topology);
-        load = found.map(one -> new LoadLevel(one.probeRate(), one.clientRate()).applyTo(planned))
+        load = found.map(one -> LoadLevel.of(one).applyTo(planned))
                 .or(() -> Optional.of(planned));
         plan.trials().keySet().stream().map(TrialTypes::of).forEach(
                 type -> slowdown.put(type.kind(), type.estimate(load.get()) - type.estimate(planned)));

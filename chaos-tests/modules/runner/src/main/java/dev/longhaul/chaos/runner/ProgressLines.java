@@ -95,9 +95,12 @@ final class ProgressLines {
     }
 
     /** Slower probes need longer to show that an outage is over, so the plan's estimate no longer holds. */
-    synchronized void loweredLoad(Measurement.SustainedLoad load) {
-        console.line(name(load.cell()) + ": lowered the load to -Dprobe.rate="
-                + Numbers.significant(load.probeRate()) + " -Dclient.rate=" + Numbers.significant(load.clientRate())
+    synchronized void loweredLoad(Measurement.SustainedLoad load, boolean workloadToo) {
+        String probes = "-Dprobe.rate=" + Numbers.significant(load.probeRate());
+        String change = workloadToo
+                ? "lowered the load to " + probes + " -Dclient.rate=" + Numbers.significant(load.clientRate())
+                : "keeps its load, with fewer probes (" + probes + ")";
+        console.line(name(load.cell()) + ": " + change
                 + ". New estimate: about " + Progress.roughly(progress.get().left()) + " from now.");
     }
 

@@ -184,8 +184,8 @@ final class TrialLog {
         lines.trial(block, line, repeats);
     }
 
-    void loweredLoad(Measurement.SustainedLoad load) {
-        lines.loweredLoad(load);
+    void loweredLoad(Measurement.SustainedLoad load, boolean workloadToo) {
+        lines.loweredLoad(load, workloadToo);
     }
 
     /** Prints what a cluster has shown since its last findings. */

@@ -145,7 +145,12 @@ final class TrialRunner {
         if (LoadSearch.isNeeded(trials) && backlog.load().isEmpty() && !searchLoad(step.priority())) {
             return false;
         }
-        trials = backlog.load().orElse(trials);
+        Trials settled = backlog.load().orElse(trials);
+        // A cluster's probes have one rate.
+        if (started > 0 && settled.probeRate() != trials.probeRate()) {
+            return false;
+        }
+        trials = settled;
         if (cell.yardstick()) {
             slot.await(step.priority(), step.runsAlone(), () -> HealWatch.pause(cluster));
         }
@@ -185,12 +190,16 @@ final class TrialRunner {
             return placeCompanions();
         }
         SustainedLoad found = search.run(cell, slot.workers());
-        recorder.accept(found);
-        backlog.settleLoad(Optional.of(found));
-        if (!LoadLevel.of(trials).equals(new LoadLevel(found.probeRate(), found.clientRate()))) {
-            log.loweredLoad(found);
-        }
+        settle(found);
         return found.limit().isEmpty() && found.stated().stream().allMatch(Attempt::sustained) && placeCompanions();
+    }
+
+    private void settle(SustainedLoad load) {
+        recorder.accept(load);
+        backlog.settleLoad(Optional.of(load));
+        if (!LoadLevel.of(trials).equals(LoadLevel.of(load))) {
+            log.loweredLoad(load, load.clientRate() < trials.workload().rate());
+        }
     }
 
     /** Runs one trial, and returns whether the cluster is fit for another. */
@@ -280,7 +289,11 @@ final class TrialRunner {
     private void account(Step step, TrialResult result, TrialLog.Line line) {
         boolean precise = result.valid() && !result.late(cell.timeouts()) && !line.imprecise();
         backlog.finish(step, precise);
-        boolean repeats = !step.repeat() && needsRepeat(step, result, precise);
+        Optional<LoadLevel> lighter = result.cause() == TrialCause.OWN_LOAD
+                ? LoadLevel.lighter(trials)
+                : Optional.empty();
+        lighter.ifPresent(level -> settle(level.record(cluster, cell)));
+        boolean repeats = lighter.isPresent() || !step.repeat() && needsRepeat(step, result, precise);
         if (repeats) {
             repeat(step, result);
         }

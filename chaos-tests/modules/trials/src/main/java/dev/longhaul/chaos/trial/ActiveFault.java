@@ -17,6 +17,7 @@ final class ActiveFault {
     private final OldLeaderWatch oldLeader;
     private final ApplicationWatch application;
     private final Service service;
+    private final QueueWatch queue;
     private final Effect effect;
     /** The nodes when the fault was aimed at them. */
     private final ClusterView before;
@@ -31,6 +32,7 @@ final class ActiveFault {
         oldLeader = steps.oldLeader();
         application = steps.application();
         service = Service.of(cluster);
+        queue = new QueueWatch(cluster, trials, effect);
         before = cluster.aimedAt();
     }
 
@@ -86,11 +88,20 @@ final class ActiveFault {
     boolean probesResume(long deadline) {
         // The built-in node has a single log and no load balancer.
         boolean resumed = probes.awaitResumed(effect, !trials.isBuiltIn(), deadline, trials.rtoWait());
+        if (resumed && queue.awaitLevel()) {
+            // Requests may have begun to time out meanwhile.
+            resumed = probes.awaitResumed(effect, true, deadline, trials.rtoWait());
+        }
         if (resumed) {
             application.awaitCalm();
             oldLeader.awaitSilence();
         }
         return resumed;
+    }
+
+    /** Records whether the waits kept growing. Call it just before the heal. */
+    void end() {
+        queue.judge(outcome);
     }
 
     /** See {@link ProbeWatch#extend}. */

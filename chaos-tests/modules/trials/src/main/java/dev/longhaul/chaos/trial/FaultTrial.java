@@ -129,6 +129,7 @@ record FaultTrial(TrialKind kind, Function<Target, Fault> fault, Trials trials, 
         } else if (active.isPresent()) {
             course.faults().attend(ManualStep.Purpose.RECOVERY);
             awaitService(cluster, course, active.get());
+            active.get().end();
         }
         course.end();
         if (heal(cluster, course)) {

@@ -1,13 +1,10 @@
 package dev.longhaul.chaos.trial;
 
 import dev.longhaul.chaos.client.CpuTicks;
-import dev.longhaul.chaos.client.Load;
 import dev.longhaul.chaos.cluster.Cluster;
 import dev.longhaul.chaos.input.ClientChoices;
 import dev.longhaul.chaos.input.ObjectiveSettings;
-import dev.longhaul.chaos.workload.LoadReport;
-import dev.longhaul.chaos.workload.LoadReport.ClientReport;
-import dev.longhaul.chaos.workload.Workload;
+import dev.longhaul.chaos.trial.LoadAttempt.Rates;
 import dev.longhaul.regions.LinkId;
 import dev.longhaul.regions.NodeRole;
 import dev.longhaul.regions.World;
@@ -22,7 +19,6 @@ import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
-import java.util.function.ToLongFunction;
 import java.util.stream.DoubleStream;
 
 /**
@@ -42,17 +38,14 @@ public final class LoadSearch {
     private static final long MAX_DRAIN = 300 * Trials.SECOND;
     private static final double DRAIN_RATE = 0.1;
     private static final long MAX_MOVE = 120 * Trials.SECOND;
-    /** Like those of the probes, the writes rarely meet on one key. */
-    private static final int KEYS = 1000;
-    /** Of each region. At a higher rate, a distant client's 64 connections could be the limit. */
-    private static final double MAX_STATED_RATE = 100;
-    /** A light load, the stated one, and that with two rates of probes. */
-    private static final int RAMP_ATTEMPTS = 4;
-    private static final String READ_PREFIX = "load-read-";
+    /** The stated load runs for this long, so that a queue has time to grow. */
+    private static final long STATED_WINDOW = 12 * Trials.SECOND;
+    /** A light load, and the stated one with two rates of probes. */
+    private static final int BRIEF_RAMP_ATTEMPTS = 3;
 
     private final Cluster cluster;
     private final Trials trials;
-    private final Supplier<CpuTicks> cpu;
+    private final LoadAttempt sender;
     private final List<Attempt> attempts = new ArrayList<>();
     private Optional<Attempt> stated = Optional.empty();
     /** The highest rate that the cluster has sustained, and the busy share of the host's CPUs at that rate. */
@@ -63,7 +56,7 @@ public final class LoadSearch {
     public LoadSearch(Cluster cluster, Trials trials, Supplier<CpuTicks> cpu) {
         this.cluster = cluster;
         this.trials = trials;
-        this.cpu = cpu;
+        sender = new LoadAttempt(cluster, trials, cpu);
     }
 
     /**
@@ -74,13 +67,15 @@ public final class LoadSearch {
         if (!isNeeded(trials)) {
             return 0;
         }
-        int briefAttempts = trials.settings().has(ObjectiveSettings.LOAD) ? RAMP_ATTEMPTS : 1;
-        long windows = briefAttempts * FIRST_WINDOW;
+        long brief = LoadAttempt.estimate(FIRST_WINDOW, false);
+        long attempts = trials.settings().has(ObjectiveSettings.LOAD)
+                ? BRIEF_RAMP_ATTEMPTS * brief + LoadAttempt.estimate(STATED_WINDOW, true)
+                : brief;
         if (trials.traits().faultsServices()) {
-            windows += LoadLevel.choices(trials).stream().mapToLong(LoadSearch::window).sum();
+            attempts += LoadLevel.choices(trials).stream()
+                    .mapToLong(level -> LoadAttempt.estimate(window(level), false)).sum();
         }
-        // Each window follows a warm-up of half its length.
-        return Trials.SECOND + windows * 3 / 2;
+        return Trials.SECOND + attempts;
     }
 
     /** Returns the nanoseconds to move the leader before a search. Other clusters can work meanwhile. */
@@ -126,36 +121,34 @@ public final class LoadSearch {
         cluster.activity().awaits("the check of the load");
         new TrialSteps(cluster, trials, begun).readiness().warm();
         // The probes read keys that exist, which can cost far more than reading an absent one.
-        writeKeyToRead(1, trials.leaderWait());
+        sender.writeKeyToRead(1, trials.leaderWait());
         OptionalInt leader = cluster.view().recognisedLeader();
         List<LoadLevel> levels = LoadLevel.choices(trials);
         Optional<Long> objective = trials.settings().find(ObjectiveSettings.LOAD)
-                .filter(rate -> rate <= MAX_STATED_RATE * cluster.world().clients().size());
+                .filter(rate -> rate <= ClientChoices.MAX_RATE * cluster.world().clients().size());
         LoadLevel passed = objective.map(rate -> rampUp(rate, levels)).orElseGet(() -> fromDefault(levels));
         Optional<Attempt> limit = SustainedLoad.limit(attempts);
         LoadLevel carried = limit.isPresent() ? passed : levels.getLast();
-        boolean keepsWorkload = stated.filter(Attempt::sustained).isPresent()
-                && limit.filter(Attempt::hostBusy).isEmpty();
         if (limit.isEmpty() && clusters * hostLoad(carried) > LoadStep.SATURATED) {
             // Longhaul's own code is still being compiled during the first attempts of a run.
             lastAttempt.run();
         }
-        LoadLevel chosen = withRoomFor(clusters, carried, levels, keepsWorkload);
+        LoadLevel chosen = withRoomFor(clusters, carried, levels);
         return new SustainedLoad(begun, cluster.id(), "", cell,
                 leader.isPresent() ? cluster.world().nodes().get(leader.getAsInt()) : "", chosen.probeRate(),
-                chosen.clientRate(), List.copyOf(attempts), stated.stream().toList());
+                chosen.clientRate(), List.copyOf(attempts), stated.stream().toList(), chosen.probesStandIn());
     }
 
     /**
      * The search runs alone, so it must leave room for the other clusters. Returns the highest level up to
      * {@code carried} at which all of them together do not saturate the host, or else the lowest.
-     *
-     * @param keepsWorkload whether only the probes may yield
+     * Only the probes yield if the product carries the stated load.
      */
-    private LoadLevel withRoomFor(int clusters, LoadLevel carried, List<LoadLevel> levels, boolean keepsWorkload) {
-        List<LoadLevel> choices = new ArrayList<>(keepsWorkload ? List.of() : levels);
+    private LoadLevel withRoomFor(int clusters, LoadLevel carried, List<LoadLevel> levels) {
+        List<LoadLevel> choices = new ArrayList<>(levels);
         if (stated.filter(Attempt::sustained).isPresent()) {
-            choices.add(new LoadLevel(light(levels).probeRate(), carried.clientRate()));
+            choices = new ArrayList<>(List.of(LoadLevel.standingIn(trials),
+                    new LoadLevel(light(levels).probeRate(), carried.clientRate())));
         }
         choices.add(carried);
         choices.removeIf(level -> level.requestRate() > carried.requestRate());
@@ -174,10 +167,6 @@ public final class LoadSearch {
         return levels.get(Math.max(0, levels.size() - 2));
     }
 
-    private static LoadLevel sparse(List<LoadLevel> levels) {
-        return levels.get(Math.min(1, levels.size() - 1));
-    }
-
     /** Tries the default load. Only if that fails does it work upward from the lowest level. */
     private LoadLevel fromDefault(List<LoadLevel> levels) {
         LoadLevel usual = levels.get(levels.size() - 1);
@@ -185,13 +174,17 @@ public final class LoadSearch {
             return usual;
         }
         // A server that is still warming up saturates the host for some seconds, and the ascent takes minutes.
-        boolean worthRepeating = attempts.getLast().hostBusy() && writeKeyToRead(DRAIN_RATE, MAX_DRAIN);
+        boolean worthRepeating = attempts.getLast().hostBusy() && drain();
         return worthRepeating && sustains(usual, FIRST_WINDOW) ? usual : fromLowest(levels);
     }
 
-    /** A load near the capacity would never clear the backlog, and would fail because of it. */
     private LoadLevel fromLowest(List<LoadLevel> levels) {
-        return writeKeyToRead(DRAIN_RATE, MAX_DRAIN) ? ascend(levels) : levels.get(0);
+        return drain() ? ascend(levels) : levels.getFirst();
+    }
+
+    /** A load near the capacity would never clear the backlog, and would fail because of it. */
+    private boolean drain() {
+        return sender.writeKeyToRead(DRAIN_RATE, MAX_DRAIN);
     }
 
     /**
@@ -199,61 +192,66 @@ public final class LoadSearch {
      * carries it. Only the probes get headroom, because an overload by the user's own load is a true result.
      */
     private LoadLevel rampUp(long rate, List<LoadLevel> levels) {
-        LoadLevel usual = levels.get(levels.size() - 1);
         LoadLevel light = light(levels);
-        if (!sustains(light, FIRST_WINDOW)) {
-            LoadLevel lower = fromLowest(levels);
-            if (writeKeyToRead(DRAIN_RATE, MAX_DRAIN)) {
-                stated = Optional.of(tryStated(rate));
-            }
-            return lower;
+        boolean triesLight = total(light) < rate;
+        Optional<LoadLevel> lower = Optional.empty();
+        if (triesLight) {
+            lower = Optional.of(sustains(light, FIRST_WINDOW) ? light : fromLowest(levels));
+        }
+        if (!attempts.isEmpty() && !attempts.getLast().sustained() && !drain()) {
+            return lower.orElseThrow();
         }
         stated = Optional.of(tryStated(rate));
-        if (!stated.get().sustained()) {
-            attempts.add(stated.get());
-            return light;
+        if (stated.get().sustained()) {
+            return addProbes(light, levels.getLast());
         }
-        LoadLevel passed = light;
+        LoadLevel passed = lower.orElseGet(() -> fromLowest(levelsBelow(rate, levels)));
+        if (attempts.isEmpty() || attempts.getLast().sustained()) {
+            attempts.add(stated.get());
+        }
+        return passed;
+    }
+
+    /** With its headroom, a higher level would fail as the stated load did. */
+    private List<LoadLevel> levelsBelow(long rate, List<LoadLevel> levels) {
+        List<LoadLevel> below = levels.stream().filter(level -> total(level) < rate).toList();
+        return below.isEmpty() ? List.of(levels.getFirst()) : below;
+    }
+
+    /** Returns the most probes that fit beside the stated load. If none do, they stand in for part of it. */
+    private LoadLevel addProbes(LoadLevel light, LoadLevel usual) {
+        LoadLevel passed = LoadLevel.standingIn(trials);
         for (double probeRate : DoubleStream.of(light.probeRate(), usual.probeRate()).distinct().toArray()) {
-            attempts.add(attemptMix(usual.clientRate(), HEADROOM * probeRate, FIRST_WINDOW));
-            if (!attempts.get(attempts.size() - 1).sustained()) {
-                break;
+            attempts.add(attemptMix(usual.clientRate(), HEADROOM * probeRate, FIRST_WINDOW, false));
+            if (!attempts.getLast().sustained()) {
+                // Unless the leader was in its worst region, a failover can use up the probes' headroom.
+                return trials.rotatesLeader() ? passed : LoadLevel.standingIn(trials);
             }
             passed = new LoadLevel(probeRate, usual.clientRate());
         }
-        // Unless the leader was in its worst region, a failover can use up the probes' headroom.
-        boolean nearLimit = !attempts.getLast().sustained() && passed.clientRate() == usual.clientRate();
-        return nearLimit && !trials.rotatesLeader()
-                ? new LoadLevel(Math.min(passed.probeRate(), sparse(levels).probeRate()), passed.clientRate())
-                : passed;
+        return passed;
     }
 
-    /** One stall can fail a brief attempt, so a longer one must confirm a miss. */
+    /** A product can be slow while it warms up, so a longer attempt must confirm a miss. */
     private Attempt tryStated(long rate) {
         double each = (double) rate / cluster.world().clients().size();
-        Attempt brief = attemptMix(each, 0, FIRST_WINDOW);
-        long window = Math.max(2 * MIN_WINDOW, (long) (MIN_REQUESTS_PER_REGION * Trials.SECOND / each));
-        Attempt last = brief.sustained() ? brief : attemptMix(each, 0, window);
-        return new Attempt(rate, last.sent(), last.served(), last.hostBusy(), last.lagging());
+        Attempt first = attemptMix(each, 0, STATED_WINDOW, true);
+        Attempt deciding = first;
+        if (!first.sustained() && drain()) {
+            Attempt second = attemptMix(each, 0, 2 * STATED_WINDOW, true);
+            // A longer overload ends in timeouts, which say less about the capacity.
+            deciding = second.sustained() || second.hostBusy() || first.doubtful() ? second : first;
+        }
+        return new Attempt(rate, deciding.sent(), deciding.served(), deciding.hostBusy(), deciding.lagging(),
+                deciding.growth(), deciding.clientLimited());
     }
 
     /** Sends the workload's mix from each region, and a write and a read for each probe. */
-    private Attempt attemptMix(double clientRate, double probeRate, long window) {
+    private Attempt attemptMix(double clientRate, double probeRate, long window, boolean strict) {
         double writes = clientRate * trials.workload().mix().writeShare();
-        return attempt((clientRate + 2 * probeRate) * cluster.world().clients().size(),
-                Math.max(DRAIN_RATE, writes + probeRate), Math.max(DRAIN_RATE, clientRate - writes + probeRate),
-                window);
-    }
-
-    /** Returns whether a write was acknowledged within {@code limit} nanoseconds. */
-    private boolean writeKeyToRead(double rate, long limit) {
-        try (Load load = cluster.start(requests(rate, true, 1, READ_PREFIX))) {
-            return cluster.await(cluster.now() + limit, view -> load.acknowledgedSince(0));
-        }
-    }
-
-    private Workload requests(double rate, boolean writes, int keys, String prefix) {
-        return new Workload(rate, writes ? 1 : 0, 0, keys, 0, trials.workload().opTimeout(), prefix);
+        Rates rates = new Rates(Math.max(DRAIN_RATE, writes + probeRate),
+                Math.max(DRAIN_RATE, clientRate - writes + probeRate));
+        return attempt((clientRate + 2 * probeRate) * cluster.world().clients().size(), rates, window, strict);
     }
 
     private LoadLevel ascend(List<LoadLevel> levels) {
@@ -278,57 +276,17 @@ public final class LoadSearch {
 
     private boolean sustains(LoadLevel level, long window) {
         double rate = HEADROOM * level.requestRate() / 2;
-        attempts.add(attempt(total(level), rate, rate, window));
+        attempts.add(attempt(total(level), new Rates(rate, rate), window, false));
         return attempts.get(attempts.size() - 1).sustained();
     }
 
-    /**
-     * After the warm-up, a system that keeps up answers as many requests as arrive, however long each takes.
-     *
-     * @param writeRate of each region, like {@code readRate}
-     */
-    private Attempt attempt(double total, double writeRate, double readRate, long window) {
-        lastAttempt = () -> attempt(total, writeRate, readRate, window);
-        try (Load writes = cluster.start(requests(writeRate, true, KEYS, "load" + attempts.size() + "-"));
-                Load reads = cluster.start(requests(readRate, false, 1, READ_PREFIX))) {
-            cluster.await(cluster.now() + window, view -> writes.everyClientAcknowledgedSince(0));
-            cluster.advanceTo(cluster.now() + window / 2);
-            List<LoadReport> before = List.of(writes.report(), reads.report());
-            CpuTicks ticks = cpu.get();
-            cluster.advanceTo(cluster.now() + window);
-            List<LoadReport> after = List.of(writes.report(), reads.report());
-            CpuTicks spent = cpu.get().since(ticks);
-            // Without /proc, there are no ticks.
-            double busy = spent.total() > 0 ? spent.busy() : 0;
-            Attempt attempt = attempt(total, before, after, busy > LoadStep.SATURATED);
-            if (attempt.sustained() && total >= sustainedRate) {
-                sustainedRate = total;
-                hostLoad = busy;
-            }
-            return attempt;
+    private Attempt attempt(double total, Rates rates, long window, boolean strict) {
+        lastAttempt = () -> attempt(total, rates, window, strict);
+        LoadAttempt.Result result = sender.run(total, rates, window, strict);
+        if (result.attempt().sustained() && total >= sustainedRate) {
+            sustainedRate = total;
+            hostLoad = result.hostLoad();
         }
-    }
-
-    /** A region's own server can be overloaded while the total looks healthy. */
-    private Attempt attempt(double total, List<LoadReport> before, List<LoadReport> after, boolean busy) {
-        long allSent = 0;
-        long allServed = 0;
-        List<String> lagging = new ArrayList<>();
-        for (String region : after.get(0).clients().stream().map(ClientReport::region).distinct().toList()) {
-            long sent = sum(after, region, ClientReport::started) - sum(before, region, ClientReport::started);
-            long served = sum(after, region, ClientReport::acknowledged)
-                    - sum(before, region, ClientReport::acknowledged);
-            if (!Attempt.keepsUp(sent, served)) {
-                lagging.add(region);
-            }
-            allSent += sent;
-            allServed += served;
-        }
-        return new Attempt(total, allSent, allServed, busy, lagging);
-    }
-
-    private static long sum(List<LoadReport> reports, String region, ToLongFunction<ClientReport> count) {
-        return reports.stream().flatMap(report -> report.clients().stream())
-                .filter(client -> client.region().equals(region)).mapToLong(count).sum();
+        return result.attempt();
     }
 }

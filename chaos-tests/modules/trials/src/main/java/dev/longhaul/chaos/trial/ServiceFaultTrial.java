@@ -113,6 +113,7 @@ public record ServiceFaultTrial(TrialKind kind, Function<Target, Fault> fault, T
                 // No operator would fail over while the leader serves.
                 boolean attended = active.isEmpty() || !cutsLink && attend(cluster, steps, active.get());
                 active.ifPresent(one -> hold(cluster, steps, one, cutsLink ? linkLimit() : trials.faultLimit()));
+                active.ifPresent(ActiveFault::end);
                 steps.end();
                 if (steps.healing().heal()) {
                     if (attended) {

@@ -58,6 +58,14 @@ final class TrialOutcome {
         fail(Outcome.NOT_HEALED, TrialRecord.NO_RESTART);
     }
 
+    /** The waits kept growing while the fault lasted. The backlog would disturb the next trial. */
+    void queueGrew(boolean byOwnLoad) {
+        cause = cause.then(byOwnLoad ? TrialCause.OWN_LOAD : TrialCause.QUEUE_GREW);
+        reason("the waits kept growing while the fault lasted"
+                + (byOwnLoad ? ", possibly from Longhaul's own load" : ""));
+        retireCluster();
+    }
+
     void clientLimited(long unsent) {
         cause = cause == TrialCause.NONE ? TrialCause.CLIENT_LIMITED : cause;
         reason("the workload reached Longhaul's limit of open requests: " + unsent + " requests expired unsent");

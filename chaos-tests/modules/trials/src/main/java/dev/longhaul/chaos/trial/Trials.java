@@ -175,7 +175,7 @@ public record Trials(Timeouts timeouts, World world, Clients clients, Workload w
     }
 
     /** Built-in nodes, real or simulated, are compared in many short trials. */
-    private boolean isRealProduct() {
+    boolean isRealProduct() {
         return !isBuiltIn() && !settings.isIn(Mode.SIMULATED) && settings.find(Settings.PROBE_RATE).isPresent();
     }
 

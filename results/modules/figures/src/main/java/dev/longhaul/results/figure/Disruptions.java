@@ -48,7 +48,7 @@ public record Disruptions(List<Downtime> trials, List<Timeline> timelines, List<
         Timelines all = Timelines.of(run);
         List<TrialRecord> own = run.trials().stream().filter(trial -> trial.cell().equals(cell)).toList();
         return new Disruptions(own.stream().filter(trial -> trial.cause() != TrialCause.NODE_DOWN
-                && hasDowntime(trial)).map(all::of).toList(),
+                && trial.cause() != TrialCause.OWN_LOAD && hasDowntime(trial)).map(all::of).toList(),
                 all.of(cell),
                 own.stream().filter(trial -> trial.kind() == TrialKind.TOLERANCE)
                         .flatMap(trial -> all.search(trial).stream())

@@ -195,7 +195,8 @@ public sealed interface Measurement extends RunLine {
      */
     record SustainedLoad(long t, String cluster, String trial, Cell cell, String leader, double probeRate,
             double clientRate, List<Attempt> attempts,
-            @JsonInclude(JsonInclude.Include.NON_EMPTY) List<Attempt> stated) implements Measurement {
+            @JsonInclude(JsonInclude.Include.NON_EMPTY) List<Attempt> stated,
+            @JsonInclude(JsonInclude.Include.NON_DEFAULT) boolean probesStandIn) implements Measurement {
         private static final double MOSTLY_SERVED = 0.5;
 
         /**
@@ -203,11 +204,33 @@ public sealed interface Measurement extends RunLine {
          *
          * @param served the requests that succeeded in that time, whenever they were sent
          * @param hostBusy whether the host's CPUs were saturated, so that a failure proves nothing about the product
-         * @param lagging the client regions that had too few of their own requests served
+         * @param lagging the client regions that had too few of their own requests served, or whose waits kept growing
+         * @param growth the nanoseconds by which the waits of a lagging region grew; 0 if they stayed level
+         * @param clientLimited whether Longhaul's client lacked connections from the start
          */
         public record Attempt(double rate, long sent, long served, boolean hostBusy,
-                @JsonInclude(JsonInclude.Include.NON_EMPTY) List<String> lagging) {
+                @JsonInclude(JsonInclude.Include.NON_EMPTY) List<String> lagging,
+                @JsonInclude(JsonInclude.Include.NON_DEFAULT) long growth,
+                @JsonInclude(JsonInclude.Include.NON_DEFAULT) boolean clientLimited) {
             private static final double MIN_SERVED = 0.85;
+            private static final double NEARLY_ALL = 0.95;
+            /** A region's requests that may be under way at the end of an attempt, but not at its start. */
+            private static final int IN_FLIGHT = 2;
+
+            /** An attempt that only counted requests. */
+            public Attempt(double rate, long sent, long served, boolean hostBusy, List<String> lagging) {
+                this(rate, sent, served, hostBusy, lagging, 0, false);
+            }
+
+            /** The stricter test, which a stated load must pass. */
+            public static boolean servesNearlyAll(long sent, long served) {
+                return served + IN_FLIGHT >= NEARLY_ALL * sent;
+            }
+
+            /** Returns whether a failure of this attempt may be Longhaul's, or its host's. */
+            public boolean doubtful() {
+                return hostBusy || clientLimited;
+            }
 
             public static boolean keepsUp(long sent, long served) {
                 return served >= MIN_SERVED * sent;
@@ -225,7 +248,7 @@ public sealed interface Measurement extends RunLine {
         /** A search without an attempt at a stated load. */
         public SustainedLoad(long t, String cluster, String trial, Cell cell, String leader, double probeRate,
                 double clientRate, List<Attempt> attempts) {
-            this(t, cluster, trial, cell, leader, probeRate, clientRate, attempts, List.of());
+            this(t, cluster, trial, cell, leader, probeRate, clientRate, attempts, List.of(), false);
         }
 
         /** Returns the attempt that limited the load; empty if the trials had the default load. */

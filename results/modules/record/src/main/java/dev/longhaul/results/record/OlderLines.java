@@ -69,6 +69,7 @@ public final class OlderLines {
                     older.putIfAbsent("winner", older.textNode("unknown"));
                 } else if (older.path("type").asText().equals("sustained_load")) {
                     older.putIfAbsent("stated", older.arrayNode());
+                    older.putIfAbsent("probes_stand_in", older.booleanNode(false));
                 } else if (older.has("totals")) {
                     line(older.get("totals"), SimulatedCell.class, imitated);
                 }
@@ -76,6 +77,8 @@ public final class OlderLines {
                     for (JsonNode attempt : older.path(attempts)) {
                         if (attempt instanceof ObjectNode keys) {
                             keys.putIfAbsent("lagging", keys.arrayNode());
+                            keys.putIfAbsent("growth", keys.numberNode(0));
+                            keys.putIfAbsent("client_limited", keys.booleanNode(false));
                         }
                     }
                 }

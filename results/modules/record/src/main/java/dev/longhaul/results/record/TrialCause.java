@@ -11,6 +11,10 @@ public enum TrialCause {
     NO_RESTART,
     /** The trial is valid, but some of the workload's requests expired in the queue of Longhaul's own client. */
     CLIENT_LIMITED,
+    /** The trial is valid, but the waits of requests kept growing for as long as its fault lasted. */
+    QUEUE_GREW,
+    /** The same, but Longhaul's own requests or its saturated host may have been the cause. */
+    OWN_LOAD,
     /** Other programs saturated the host's CPUs. */
     HOST_BUSY,
     /** The run's other clusters saturated the host's CPUs. */
@@ -51,7 +55,7 @@ public enum TrialCause {
 
     /** Returns whether a trial with this cause counts. */
     public boolean valid() {
-        return this == NONE || this == NO_RESTART || this == CLIENT_LIMITED;
+        return this == NONE || this == NO_RESTART || this == CLIENT_LIMITED || this == QUEUE_GREW;
     }
 
     /** Returns the cause of a trial in which {@code next} occurred after this one. */

@@ -4,7 +4,7 @@ import dev.longhaul.chaos.input.BadChoice;
 import dev.longhaul.chaos.input.RunConfig;
 import dev.longhaul.chaos.input.TrialSettings;
 import dev.longhaul.chaos.plan.Plan;
-import dev.longhaul.chaos.trial.LoadLevel;
+import dev.longhaul.chaos.trial.LoadSearch;
 import dev.longhaul.regions.World;
 import dev.longhaul.results.page.text.OriginNotes;
 import dev.longhaul.results.page.text.UnfinishedRun;
@@ -39,6 +39,7 @@ import java.nio.file.LinkOption;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -96,9 +97,9 @@ public record EarlierTrials(Path directory, RunHeader header, long end, int clus
             Consumer<Optional<Measurement.SustainedLoad>> settle) {
         UnaryOperator<Cell> renamed = renaming(later);
         Predicate<Cell> same = cell -> renamed.apply(cell).equals(plan.cell());
-        if (header.cells().stream().map(PlannedCell::cell).anyMatch(same)
-                && LoadLevel.choices(plan.in(topology)).size() > 1) {
-            settle.accept(loads.stream().filter(load -> same.test(load.cell())).findFirst());
+        if (header.cells().stream().map(PlannedCell::cell).anyMatch(same) && LoadSearch.isNeeded(plan.in(topology))) {
+            settle.accept(loads.stream().filter(load -> same.test(load.cell()))
+                    .max(Comparator.comparingLong(SustainedLoad::t)));
         }
     }
 

@@ -53,7 +53,7 @@ final class ProbeDowntime {
             wait = wait.plus(outage.since() - window.span.from());
         }
         // Nobody knows how long an outage would have lasted without the heal.
-        boolean endedByHeal = healMayHaveHelped() && lastsUntilHeal(outage, probes);
+        boolean endedByHeal = (healMayHaveHelped() || relapsed(outage, probes)) && lastsUntilHeal(outage, probes);
         return wait.censoredIf(endedByHeal);
     }
 
@@ -74,6 +74,15 @@ final class ProbeDowntime {
             return !window.writesResumed();
         }
         return window.faults.stream().anyMatch(fault -> fault.activeAt(window.span.to()));
+    }
+
+    /** Returns whether a region was served after the failover, but was waiting again when the heal began. */
+    private boolean relapsed(Outage outage, List<Operation> probes) {
+        long heal = window.span.to();
+        if (window.failover.isEmpty() || outage.is(Cause.Type.ISOLATION) || outage.span().to() < heal) {
+            return false;
+        }
+        return Requests.firstSuccess(probes).orElse(heal) < heal;
     }
 
     private boolean lastsUntilHeal(Outage outage, List<Operation> probes) {

@@ -18,6 +18,7 @@ import dev.longhaul.results.verdict.CriterionResult;
 import dev.longhaul.results.verdict.Goals;
 import dev.longhaul.results.verdict.JudgedOutage;
 import dev.longhaul.results.verdict.Status;
+import dev.longhaul.results.verdict.TestedLoad;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -65,7 +66,13 @@ record CandidateColumns(Facts facts, List<Product> products) {
         JudgedOutage worst = found.get();
         String note = Stream.of(failures.name(worst), failures.qualifier(worst), "worst of " + all.size())
                 .filter(part -> !part.isEmpty()).collect(Collectors.joining("; "));
-        return Answer.names(failures.time(worst)).flag(true, failures.status(worst)).brief(note);
+        Answer answer = Answer.names(failures.time(worst)).flag(true, failures.status(worst)).brief(note);
+        return lowerLoad(product).map(at -> answer.brief(at + "; " + note).terse(at)).orElse(answer);
+    }
+
+    /** An outage at a lower load may be shorter than at the stated one. */
+    private Optional<String> lowerLoad(Product product) {
+        return TestedLoad.belowStated(facts.analysis.run(), product.cell()).map(load -> "at " + rate(load.rate()));
     }
 
     private Answer typicalDowntime(Product product) {
@@ -112,10 +119,13 @@ record CandidateColumns(Facts facts, List<Product> products) {
         if (load.isEmpty()) {
             return Answer.missing(Answer.NOT_MEASURED);
         }
-        if (load.get().missed()) {
-            return Answer.of("No").flag(true, Status.MISSES_OBJECTIVE).brief("served " + rate(load.get().value()));
+        String faults = lowerLoad(product).map(at -> "faults ran " + at).orElse("");
+        if (!load.get().missed()) {
+            return load.get().met() ? Answer.of("Yes") : Answer.missing("Unknown").brief(faults);
         }
-        return load.get().met() ? Answer.of("Yes") : Answer.missing("Unknown");
+        String shown = load.get().finding().map(check -> "served " + rate(check.value())).orElse("not during a fault");
+        return Answer.of("No").flag(true, Status.MISSES_OBJECTIVE)
+                .brief(faults.isEmpty() ? shown : shown + "; " + faults);
     }
 
     private Answer testedLoad(Product product) {

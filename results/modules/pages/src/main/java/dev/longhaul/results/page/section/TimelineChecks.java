@@ -43,7 +43,7 @@ final class TimelineChecks {
                                 + ", and allow for this latency in the clients’ timeouts."),
                 check("background-errors", trials, text.background(), "Requests fail without a fault",
                         "Check the system’s rate limits and the clients’ timeout, or lower -Dprobe.rate."),
-                check("low-capacity", load.conclusive(), load.finding(), "Overloaded by a light load",
+                check("low-capacity", load.conclusive(), load.finding(), "Overloaded",
                         "Keep the leader near its storage, or size the load for the worst region."));
     }
 

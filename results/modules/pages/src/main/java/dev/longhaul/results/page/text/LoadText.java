@@ -12,6 +12,8 @@ import dev.longhaul.results.record.Measurement.SustainedLoad.Attempt;
 import dev.longhaul.results.record.Probe;
 import dev.longhaul.results.record.Run;
 import dev.longhaul.results.record.TrialRecord;
+import dev.longhaul.results.verdict.Criterion;
+import dev.longhaul.results.verdict.TestedLoad;
 import java.util.Comparator;
 import java.util.Map;
 import java.util.Optional;
@@ -36,17 +38,30 @@ public record LoadText(Facts facts, Cell cell) {
 
     /** Returns how many searches could have shown a limit of the product. */
     public long conclusive() {
-        return searches().filter(load -> load.limit().filter(Attempt::hostBusy).isEmpty()).count();
+        return searches().filter(load -> load.limit().filter(Attempt::doubtful).isEmpty()).count();
     }
 
-    /** Returns the sentences about a lowered load, unless the host is to blame. */
+    /** Returns the sentences about an overload, unless Longhaul's probes or its host are to blame. */
     public Optional<String> finding() {
-        return lowest().filter(load -> !load.limit().orElseThrow().hostBusy()).map(LoadText::describe);
+        return growth().or(() -> lowest().filter(load -> !load.limit().orElseThrow().doubtful())
+                .filter(load -> load.stated().stream().noneMatch(Attempt::sustained)).map(this::describe));
     }
 
-    /** Returns the sentences about a lowered load. */
+    /** Returns the sentences about an overload or a lowered load. */
     public Optional<String> warning() {
-        return lowest().map(LoadText::describe);
+        Optional<String> lowered = lowest().map(this::describe).or(() -> lowerLoad().map(load -> load + "."));
+        return Stream.concat(growth().stream(), lowered.stream()).reduce((first, second) -> first + " " + second);
+    }
+
+    private Optional<String> growth() {
+        return TestedLoad.queueGrew(facts.analysis.run(), cell).stream()
+                .map(trial -> Words.kind(trial.kind(), facts.header(), cell) + ", trial " + trial.trial()).findFirst()
+                .map(trial -> "The waits kept growing for as long as a fault lasted (" + trial + ").");
+    }
+
+    private Optional<String> lowerLoad() {
+        return TestedLoad.belowStated(facts.analysis.run(), cell).map(load -> "The faults ran at "
+                + Numbers.rough(load.rate()) + " requests a second instead of " + Numbers.count(load.stated()));
     }
 
     /** Counts the requests during the faults, because a run can lower its load. An application's are not recorded. */
@@ -70,16 +85,23 @@ public record LoadText(Facts facts, Cell cell) {
                 : OptionalDouble.of(requests * SECOND / faults.values().stream().mapToLong(Span::length).sum());
     }
 
-    private static String describe(SustainedLoad load) {
+    private String describe(SustainedLoad load) {
         boolean passed = load.attempts().stream().anyMatch(Attempt::sustained);
         // Until one passes, later attempts may have failed only because of the first one's backlog.
         Attempt limit = passed ? load.limit().orElseThrow() : load.attempts().get(0);
+        boolean hasStatedLoad = facts.header().objectives().containsKey(Criterion.LOAD.key());
+        String trials = lowerLoad().map(lower -> lower + ", with")
+                .orElse(hasStatedLoad
+                        ? "The trials had the stated load with fewer probes, and"
+                        : "The trials had a lower load, and");
         return (load.leader().isEmpty() ? "Only " : "With the leader in " + load.leader() + ", only ")
                 + limit.served() + " of " + limit.sent() + " requests were served at "
                 + Numbers.significant(limit.rate()) + " a second"
                 + (limit.hostBusy() ? ", while the host's CPUs were saturated" : "")
+                + (limit.clientLimited() ? ", while Longhaul's client lacked connections" : "")
                 + (limit.lagging().isEmpty() ? "" : ". Requests from " + Words.list(limit.lagging()) + " fell behind")
-                + ". The trials had a lower load, and a resolution of "
+                + (limit.growth() > 0 ? ", and their waits grew by " + Numbers.duration(limit.growth()) : "")
+                + ". " + trials + " a resolution of "
                 + Numbers.duration(Math.round(SECOND / load.probeRate())) + "."
                 + (passed ? "" : " No load passed the check, so overload may still lengthen their downtime.");
     }
