@@ -19,12 +19,14 @@ final class LossReader {
     private final Fields fields;
     private final List<RegionPair> pairs;
     private final List<String> sites;
+    private final boolean oneSite;
     private final Map<RegionPair, Double> shares;
 
     private LossReader(Fields fields, World world) {
         this.fields = fields;
-        sites = world.sites();
-        // Every pair of sites counts, because a sweep or a deployment can put a node at a site that has only clients.
+        sites = new SpareSites(world).withOwnSites();
+        oneSite = world.sites().size() == 1;
+        // Every pair of sites counts, because a sweep or a deployment can put a process at a site without a node.
         pairs = sites.stream().flatMap(from -> sites.stream().map(to -> new RegionPair(from, to))).toList();
         shares = new LinkedHashMap<>(world.loss());
     }
@@ -63,7 +65,7 @@ final class LossReader {
             double share = fields.packetLoss(key);
             pairs.stream().filter(pair -> !pair.from().equals(pair.to()))
                     .forEach(pair -> shares.put(pair, oneWay ? share : World.lossEachWay(share)));
-            if (sites.size() == 1 && share > 0) {
+            if (oneSite && share > 0) {
                 String site = sites.get(0);
                 throw fields.error(key, "one percentage applies to the links between sites, but the topology has only"
                         + " one site. For loss within that site, write {" + site + ": {" + site + ": "

@@ -28,7 +28,7 @@ final class PacketsReader {
         }
         Map<RegionPair, PacketEffects> effects = new LinkedHashMap<>();
         for (Fields entry : file.list(KEY, 1, MOST_ENTRIES, KEYS)) {
-            List<RegionPair> pairs = pairs(entry, world.sites());
+            List<RegionPair> pairs = pairs(entry, new SpareSites(world).withOwnSites());
             if (pairs.isEmpty()) {
                 throw file.error(KEY, "an entry without 'between' applies to the links between sites, but the topology"
                         + " has only one site. Name that site twice in 'between'.");

@@ -8,39 +8,67 @@ import java.util.stream.Stream;
 
 /** The sites of a topology that have no node, but could have a supporting process, such as a third etcd member. */
 public record SpareSites(World topology) {
-    /** The sites that have an RTT to every node, those with clients first. */
+    /**
+     * The sites that have an RTT to every node. Those for which the topology named a node come first, and those with
+     * only clients last, because they may be offices without servers.
+     */
     public List<String> all() {
         Map<RegionPair, Long> known = known();
-        return Stream.concat(topology.clients().stream(), known.keySet().stream().map(RegionPair::from)).distinct()
+        return Stream.of(vacated(), withoutClients(), topology.clients()).flatMap(List::stream).distinct()
                 .filter(site -> !topology.nodes().contains(site)
                         && topology.nodes().stream().allMatch(node -> known.containsKey(new RegionPair(site, node))))
                 .toList();
     }
 
-    /** The only spare site, or else the only one without clients. */
+    /** The only spare site, or else the only one that lost its nodes, or else the only one without clients. */
     public Optional<String> only() {
         List<String> all = all();
-        return Stream.of(all, all.stream().filter(site -> !topology.clients().contains(site)).toList())
-                .filter(sites -> sites.size() == 1).map(sites -> sites.get(0)).findFirst();
+        return Stream.of(all, vacated(), withoutClients()).map(sites -> sites.stream().filter(all::contains).toList())
+                .filter(sites -> sites.size() == 1).map(List::getFirst).findFirst();
     }
 
     /**
-     * Like {@link World#regionOf}, with the spare sites numbered after the regions of the nodes.
+     * Returns the sites of these names or {@link Positions}. The spare sites are numbered after those of the nodes.
      *
      * @throws IllegalArgumentException if there is no such site, with those that there are
      */
-    public String siteOf(String nameOrNumber) {
+    public List<String> sitesOf(List<String> entries) {
         List<String> sites = Stream.concat(topology.nodes().stream().distinct(), all().stream()).toList();
-        if (sites.contains(nameOrNumber)) {
-            return nameOrNumber;
+        try {
+            return new Positions(sites).resolve(entries, topology.name());
+        } catch (IllegalArgumentException none) {
+            throw new IllegalArgumentException(
+                    none.getMessage() + ". To add a site, give its RTT to each node's region under 'roundTrips'", none);
         }
-        int number = nameOrNumber.matches("\\d{1,3}") ? Integer.parseInt(nameOrNumber) : 0;
-        if (number < 1 || number > sites.size()) {
-            throw new IllegalArgumentException("in region " + nameOrNumber + ", but topology " + topology.name()
-                    + " has no such region. Use " + String.join(", ", sites) + ", or a region number from 1 to "
-                    + sites.size() + ". To add a site, give its RTT to each node's region under 'roundTrips'");
+    }
+
+    /** Returns every site that the topology names, including those that have only RTTs. */
+    List<String> withOwnSites() {
+        return Stream.concat(topology.sites().stream(), withoutClients().stream()).distinct().toList();
+    }
+
+    /** Returns the spare delays once only these sites have nodes. The sites that lose theirs come first. */
+    Map<RegionPair, Long> spareIfOnly(List<String> used) {
+        Map<RegionPair, Long> spare = new LinkedHashMap<>();
+        for (String site : topology.nodes()) {
+            RegionPair pair = new RegionPair(site, used.getFirst());
+            if (!used.contains(site)) {
+                spare.put(pair, topology.oneWay().get(pair));
+            }
         }
-        return sites.get(number - 1);
+        spare.putAll(topology.spare());
+        return spare;
+    }
+
+    /** The sites that had nodes before a deployment was placed. Only they have a link that is both used and spare. */
+    private List<String> vacated() {
+        return topology.spare().keySet().stream().filter(topology.oneWay()::containsKey).map(RegionPair::from)
+                .distinct().toList();
+    }
+
+    private List<String> withoutClients() {
+        return known().keySet().stream().map(RegionPair::from).distinct()
+                .filter(site -> !topology.clients().contains(site)).toList();
     }
 
     /** Returns the one-way delays that further processes in these sites need, beside the topology's own. */

@@ -29,7 +29,8 @@ import java.util.stream.Stream;
  * @param loss share of the packets, 0 to below 1, that are lost from one region to another; other pairs lose none
  * @param packets what the links from one region to another do to single packets; other pairs do nothing
  * @param exposure how often the sites are disturbed, and how often the leader fails
- * @param spare like {@code oneWay}, for the sites that the topology's file gives neither a node nor a client
+ * @param spare like {@code oneWay}, for the sites that the topology's file gives neither a node nor a client, and
+ *            for those whose nodes a deployment does not use
  */
 public record World(String name, String title, List<String> nodes, List<String> clients, Map<RegionPair, Long> oneWay,
         double jitterShare, Drift drift, Episodes episodes, Map<String, String> sources, List<NodeRole> roles,
@@ -159,11 +160,12 @@ public record World(String name, String title, List<String> nodes, List<String> 
      * @throws IllegalArgumentException if it has no such region
      */
     public World placed(String as, List<String> places) {
-        List<String> sites = places.stream().map(this::regionOf).toList();
+        List<String> sites = new Positions(nodes.stream().distinct().toList()).resolve(places, name);
         Map<RegionPair, Long> delays = new LinkedHashMap<>(oneWay);
         sites.forEach(region -> delays.putIfAbsent(new RegionPair(region, region), 0L));
         return new World(name + "/" + as, title, sites, clients, delays, jitterShare, drift, episodes, sources,
-                Collections.nCopies(sites.size(), NodeRole.VOTER), loss, packets, exposure, spare);
+                Collections.nCopies(sites.size(), NodeRole.VOTER), loss, packets, exposure,
+                new SpareSites(this).spareIfOnly(sites));
     }
 
     /** This topology with other roles, one for each node. */
@@ -234,26 +236,6 @@ public record World(String name, String title, List<String> nodes, List<String> 
     /** Returns every site once: first the sites with nodes, then the sites with clients only. */
     public List<String> sites() {
         return Stream.concat(nodes.stream(), clients.stream()).distinct().toList();
-    }
-
-    /**
-     * A region of its nodes.
-     *
-     * @param nameOrNumber the number from 1, in the order of the nodes
-     * @throws IllegalArgumentException if there is none, with those that there are
-     */
-    public String regionOf(String nameOrNumber) {
-        List<String> regions = nodes.stream().distinct().toList();
-        if (regions.contains(nameOrNumber)) {
-            return nameOrNumber;
-        }
-        int number = nameOrNumber.matches("\\d{1,3}") ? Integer.parseInt(nameOrNumber) : 0;
-        if (number < 1 || number > regions.size()) {
-            throw new IllegalArgumentException("in region " + nameOrNumber + ", but topology " + name
-                    + " has no such region. Use " + String.join(", ", regions) + ", or a region number from 1 to "
-                    + regions.size());
-        }
-        return regions.get(number - 1);
     }
 
     /** Each ordered pair of nodes, by sender and then by receiver. */

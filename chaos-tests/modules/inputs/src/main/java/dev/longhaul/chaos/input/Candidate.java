@@ -3,8 +3,11 @@ package dev.longhaul.chaos.input;
 import dev.longhaul.chaos.product.descriptor.ConfigurationFile;
 import dev.longhaul.chaos.product.descriptor.SysctlForms;
 import dev.longhaul.chaos.product.tuning.Terms;
+import dev.longhaul.regions.Positions;
+import dev.longhaul.regions.World;
 import dev.longhaul.text.Aliases;
 import dev.longhaul.text.BadFile;
+import dev.longhaul.text.Doubts;
 import dev.longhaul.text.Nearest;
 import dev.longhaul.text.UserPaths;
 import dev.longhaul.text.Warnings;
@@ -21,8 +24,9 @@ import java.util.stream.Stream;
  * One entry under {@code candidates} in a {@link Study}.
  *
  * @param configuration the user's own file, from which it takes its timeouts
+ * @param keys its keys, if the study itself has them
  */
-record Candidate(SystemChoice system, Optional<ConfigurationFile> configuration) {
+record Candidate(SystemChoice system, Optional<ConfigurationFile> configuration, Optional<Fields> keys) {
     private static final String CONFIG = "config";
     private static final String SYSTEM = "system";
     private static final String TIMEOUTS = "timeouts";
@@ -48,7 +52,7 @@ record Candidate(SystemChoice system, Optional<ConfigurationFile> configuration)
         Optional<Path> folder = Optional.ofNullable(study.toAbsolutePath().getParent());
         String key = SYSTEM;
         if (OptionChoices.names().contains(Aliases.WORDS.resolve(word, OptionChoices.names()))) {
-            return new Candidate(OptionChoices.ofProject(word).called(name, title), Optional.empty());
+            return new Candidate(OptionChoices.ofProject(word).called(name, title), Optional.empty(), Optional.empty());
         } else if (!SystemChoices.allNames().contains(word)) {
             Path file = folder.orElseThrow().resolve(word);
             if (!Files.isRegularFile(file)) {
@@ -61,7 +65,7 @@ record Candidate(SystemChoice system, Optional<ConfigurationFile> configuration)
             if (ConfigurationFile.find(file).isPresent()) {
                 key = CONFIG;
             } else if (OptionChoices.isDeployment(file)) {
-                return new Candidate(OptionChoices.own(file).called(name, title), Optional.empty());
+                return new Candidate(OptionChoices.own(file).called(name, title), Optional.empty(), Optional.empty());
             }
         }
         Yaml value = all.value(title);
@@ -72,7 +76,7 @@ record Candidate(SystemChoice system, Optional<ConfigurationFile> configuration)
     private static Candidate ofKeys(Fields keys, String name, String title, Optional<Path> folder) {
         if (!keys.has(CONFIG)) {
             return new Candidate(OptionChoices.read(keys, keys.text(SYSTEM), "", name, title, folder),
-                    Optional.empty());
+                    Optional.empty(), Optional.of(keys));
         }
         if (keys.has(TIMEOUTS)) {
             throw keys.error(TIMEOUTS, "'config' already sets the timeouts. Remove one of the two keys.");
@@ -92,13 +96,17 @@ record Candidate(SystemChoice system, Optional<ConfigurationFile> configuration)
             throw keys.error(SYSTEM, keys.text(CONFIG) + " configures " + file.reading().tuning().title() + ", which '"
                     + system + "' does not run. Change or remove one of the two keys.");
         }
-        return new Candidate(OptionChoices.read(keys, system, timeouts, name, title, folder), Optional.of(file));
+        return new Candidate(OptionChoices.read(keys, system, timeouts, name, title, folder), Optional.of(file),
+                Optional.of(keys));
     }
 
     /** Reports how the test differs from the user's file, and marks the file's timeouts as the current ones. */
     void compare(RunConfig run) {
         Optional<SystemChoice> tested = run.systems().stream().filter(one -> one.name().equals(system.name()))
                 .findFirst();
+        if (keys.isPresent() && tested.isPresent()) {
+            run.worlds().forEach(topology -> checkNodes(keys.get(), topology));
+        }
         if (configuration.isEmpty() || tested.isEmpty()) {
             return;
         }
@@ -108,5 +116,15 @@ record Candidate(SystemChoice system, Optional<ConfigurationFile> configuration)
         file.warnings().stream().filter(text -> !differences.contains(text)).forEach(Warnings::add);
         run.markCurrent(system.name(), tested.get().nodeTimeouts(tested.get().timeouts().get(0)));
         run.note("Only the timing settings of " + file.file().getFileName() + " were tested. " + file.unused());
+    }
+
+    /** Unlike a deployment's file, the study knows the names of its sites, and may mean them. */
+    private void checkNodes(Fields written, World topology) {
+        List<String> sites = topology.nodes().stream().distinct().toList();
+        if (new Positions(sites).isAmbiguous(system.option().orElse(List.of()))) {
+            Doubts.raise(written.error("nodes", "these numbers can be names or positions among the sites "
+                    + String.join(", ", sites) + ". Give the sites names with a letter, such as dc" + sites.getFirst()
+                    + "."));
+        }
     }
 }

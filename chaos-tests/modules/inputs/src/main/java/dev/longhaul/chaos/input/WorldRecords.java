@@ -14,6 +14,7 @@ import dev.longhaul.results.record.RunHeader.WorldRecord;
 import dev.longhaul.results.record.TrialKind;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Stream;
 
 /** A world as the run directory keeps it. */
 public final class WorldRecords {
@@ -34,7 +35,7 @@ public final class WorldRecords {
                 .toList();
         return new WorldRecord(world.name(), world.title(), world.nodes(), world.clients(), links, clients,
                 world.sources(), world.nodesWith(NodeRole.NON_VOTER), world.nodesWith(NodeRole.WITNESS),
-                packets(world), world.exposure().disturbances().stream().map(WorldRecords::series).toList(),
+                packets(world, supporting), world.exposure().disturbances().stream().map(WorldRecords::series).toList(),
                 world.exposure().failures().stream().map(WorldRecords::rate).toList(),
                 world.exposure().observed().stream().map(count -> new ExposureRecord.Observed(count.elections(),
                         count.period(), count.timeouts(), count.minimum(), count.system(), count.source())).toList(),
@@ -69,8 +70,8 @@ public final class WorldRecords {
     }
 
     /** Both directions have the same effects, so each pair of sites is recorded once. */
-    private static List<PacketRecord> packets(World world) {
-        List<String> sites = world.sites();
+    private static List<PacketRecord> packets(World world, List<String> supporting) {
+        List<String> sites = Stream.concat(world.sites().stream(), supporting.stream()).distinct().toList();
         List<PacketRecord> records = new ArrayList<>();
         world.packets().forEach((pair, effects) -> {
             if (sites.contains(pair.from()) && sites.indexOf(pair.from()) <= sites.indexOf(pair.to())) {

@@ -63,7 +63,7 @@ class SupportingTargetsTest {
         SystemChoice deployment = OptionChoices.of(List.of("two-region-database")).get(0);
 
         assertThat(deployment.instances(deployment.place(topology))).hasSize(9)
-                .filteredOn(one -> one.region().equals(topology.regionOf("3"))).extracting(ServiceInstance::name)
+                .filteredOn(one -> one.region().equals(topology.nodes().get(2))).extracting(ServiceInstance::name)
                 .containsExactly("etcd-3");
         assertThat(Quorums.warnings(List.of(deployment), List.of(topology))).isEmpty();
     }

@@ -11,14 +11,19 @@ import dev.longhaul.chaos.plan.Sharding;
 import dev.longhaul.chaos.runner.console.Progress;
 import dev.longhaul.chaos.runner.console.TrialWords;
 import dev.longhaul.chaos.runner.host.HostMonitor;
+import dev.longhaul.regions.World;
 import dev.longhaul.results.figure.statistics.Numbers;
 import dev.longhaul.results.page.document.Words;
+import dev.longhaul.results.record.ServiceInstance;
 import dev.longhaul.results.record.TrialKind;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.ToLongFunction;
+import java.util.stream.Collectors;
 
 /** Describes the plan of a run without opening a backend. */
 public record PlanText(RunConfig config) {
@@ -31,7 +36,7 @@ public record PlanText(RunConfig config) {
         }
         boolean simulated = config.backend().equals(Backend.SIMULATED);
         List<String> lines = new ArrayList<>();
-        plan.worlds().forEach(world -> world.cells().forEach(cell -> lines.addAll(lines(cell))));
+        plan.worlds().forEach(world -> world.cells().forEach(cell -> lines.addAll(lines(cell, world.world()))));
         config.settings().entrySet().stream().filter(setting -> setting.getKey().startsWith(Settings.OBJECTIVE_PREFIX))
                 .map(setting -> setting.getKey().substring(Settings.OBJECTIVE_PREFIX.length()) + " "
                         + setting.getValue())
@@ -48,10 +53,13 @@ public record PlanText(RunConfig config) {
         return String.join(System.lineSeparator(), lines);
     }
 
-    private List<String> lines(Plan.CellPlan cell) {
+    private List<String> lines(Plan.CellPlan cell, World topology) {
         boolean named = config.find(Settings.STUDY).isPresent() && cell.system().option().isPresent();
         List<String> lines = new ArrayList<>();
         lines.add(named ? cell.system().described().orElseThrow().descriptor().title() : cell.cell().label());
+        if (!cell.system().isOwnNode()) {
+            lines.addAll(processes(cell.system().instances(topology)));
+        }
         cell.trials().forEach((kind, n) -> lines.add(String.format(Locale.ROOT, "%5d  %s", n, name(kind, cell))));
         if (!cell.distances().isEmpty()) {
             lines.add("       writes and a leader partition at RTTs of "
@@ -60,6 +68,25 @@ public record PlanText(RunConfig config) {
         }
         cell.never().forEach(left -> lines.add("       no " + name(left.kind(), cell) + ": " + left.why()));
         return lines;
+    }
+
+    /** Returns a line for each site, such as "in dc1: 2 nodes, etcd". */
+    private static List<String> processes(List<ServiceInstance> all) {
+        Map<String, Map<String, Integer>> bySite = new LinkedHashMap<>();
+        for (ServiceInstance process : all) {
+            bySite.computeIfAbsent(process.region(), _ -> new LinkedHashMap<>()).merge(process.kind(), 1, Integer::sum);
+        }
+        List<String> lines = new ArrayList<>();
+        bySite.forEach((site, kinds) -> lines.add("       in " + site + ": " + kinds.entrySet().stream()
+                .map(kind -> counted(kind.getKey(), kind.getValue())).collect(Collectors.joining(", "))));
+        return lines;
+    }
+
+    private static String counted(String kind, int count) {
+        if (kind.equals(ServiceInstance.NODE)) {
+            return TrialWords.count(count, "node");
+        }
+        return count == 1 ? kind : count + " " + kind;
     }
 
     private static String name(TrialKind kind, Plan.CellPlan cell) {

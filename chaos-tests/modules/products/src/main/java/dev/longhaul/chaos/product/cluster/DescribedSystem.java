@@ -117,7 +117,7 @@ public record DescribedSystem(SystemDescriptor descriptor, List<String> images) 
     /** An even number of members gets a tie-breaker if it is clear where that belongs. */
     private List<String> places(ProcessKind kind, World world) {
         if (!kind.regions().isEmpty()) {
-            return kind.regions().stream().map(place -> region(kind, place, world)).toList();
+            return regions(kind, world);
         }
         return Stream.concat(world.nodes().stream(), new SpareSites(world).only()
                 .filter(site -> kind.quorum() && kind.followsNodes() && world.nodes().size() % 2 == 0).stream())
@@ -129,9 +129,9 @@ public record DescribedSystem(SystemDescriptor descriptor, List<String> images) 
         return descriptor.packaging().services();
     }
 
-    private String region(ProcessKind kind, String place, World world) {
+    private List<String> regions(ProcessKind kind, World world) {
         try {
-            return new SpareSites(world).siteOf(place);
+            return new SpareSites(world).sitesOf(kind.regions());
         } catch (IllegalArgumentException none) {
             throw new IllegalArgumentException(name() + " places '" + kind.name() + "' " + none.getMessage(), none);
         }
