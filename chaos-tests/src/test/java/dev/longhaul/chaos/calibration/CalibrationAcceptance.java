@@ -2,15 +2,24 @@ package dev.longhaul.chaos.calibration;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.longhaul.chaos.input.RunConfig;
 import dev.longhaul.chaos.input.RunProperties;
 import dev.longhaul.chaos.junit.Faults;
 import dev.longhaul.chaos.junit.Loads;
 import dev.longhaul.chaos.junit.LonghaulCluster;
 import dev.longhaul.chaos.junit.TestCluster;
 import dev.longhaul.chaos.junit.TestRun;
+import dev.longhaul.chaos.runner.Experiment;
 import dev.longhaul.chaos.workload.Workload;
+import dev.longhaul.results.measure.Analysis;
 import dev.longhaul.results.record.Run;
+import dev.longhaul.results.record.RunReader;
+import dev.longhaul.results.record.TrialCause;
 import dev.longhaul.results.record.TrialKind;
+import dev.longhaul.results.record.TrialRecord;
+import dev.longhaul.results.verdict.Criterion;
+import dev.longhaul.results.verdict.CriterionResult;
+import dev.longhaul.results.verdict.CriterionResult.Outcome;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
@@ -54,6 +63,23 @@ class CalibrationAcceptance {
         RealCase real = new RealCase(folder, behavior, symptom);
         real.runAndCheck(RealCase.kills(1, Map.of("systems", real.descriptor().toString(), "regions", "three-az",
                 "client.rate", "1")).run(1), TrialKind.KILL);
+    }
+
+    /** The store queues up to 3 s of work. While node 0 is down, the stated load and the probes exceed its capacity. */
+    @ParameterizedTest
+    @CsvSource({"55, NONE, CONFIRMED", "35, QUEUE_GREW, MISSED"})
+    @Timeout(value = 6, unit = TimeUnit.MINUTES)
+    void aFaultIsRepeatedWithoutTheProbesOwnLoad(int whileDown, TrialCause second, Outcome load) throws IOException {
+        Path store = new RealCase(folder, Behavior.HEALTHY, Plant.Symptom.ERROR).descriptor();
+        Files.writeString(store, Files.readString(store).replace("-Xmx64m", "-Xmx64m -DwhileDown=" + whileDown));
+        RunConfig config = RealCase.kills(1, Map.of("systems", store.toString(), "regions", "three-az",
+                "objective.load", "42", "objective.rto", "10s")).run(1);
+
+        Run run = RunReader.read(new Experiment(config, System.out).run(folder.resolve("runs")).directory());
+
+        assertThat(run.trials()).extracting(TrialRecord::cause).containsExactly(TrialCause.OWN_LOAD, second);
+        assertThat(Analysis.of(run).evaluation().of(run.trials().getFirst().cell()).result(Criterion.LOAD)).get()
+                .extracting(CriterionResult::outcome).isEqualTo(load);
     }
 
     @ParameterizedTest

@@ -13,6 +13,7 @@ import java.net.Socket;
 import java.net.URLDecoder;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 
@@ -22,7 +23,7 @@ import java.util.concurrent.atomic.AtomicBoolean;
  * fault and whose return tells it of the heal.
  *
  * <p>Arguments: the node's number, its HOST:PORT, the HOST:PORT of all nodes with commas, and the {@link Plant}.
- * The system properties {@code capacity} and {@code ttl} set its {@link PlantedLimits}.
+ * The system properties {@code capacity}, {@code whileDown} and {@code ttl} set its {@link PlantedLimits}.
  */
 final class StoreServer {
     /** A server that its test has lost ends by itself. */
@@ -33,6 +34,8 @@ final class StoreServer {
     private final StringBuffer log = new StringBuffer();
     /** Only the first loss of node 0 is a fault. The second is the cluster's shutdown. */
     private final AtomicBoolean faulted = new AtomicBoolean();
+
+    private volatile boolean nodeDown;
 
     private interface Task {
         void run() throws IOException, InterruptedException;
@@ -50,6 +53,7 @@ final class StoreServer {
         StoreServer server = new StoreServer(new Plant(Behavior.valueOf(args[3]), Plant.Symptom.valueOf(args[4]),
                 Long.parseLong(args[5]), Long.parseLong(args[6]), Integer.parseInt(args[7])));
         server.store.limits.plant(Long.getLong("capacity", 0), Long.getLong("ttl", 3600));
+        Optional.ofNullable(Long.getLong("whileDown")).ifPresent(server.store.limits::plantWhileDown);
         if (Boolean.getBoolean("resync")) {
             // The first heal is node 0's first connection.
             server.store.run(Program.of(new Program.Episode(Program.Effect.DOWN, Program.Anchor.HEAL, 2,
@@ -137,11 +141,13 @@ final class StoreServer {
     }
 
     private void watch(BufferedReader in, OutputStream out) throws IOException {
+        nodeDown = false;
         store.heal();
         out.write(0);
         try {
             in.read();
         } finally {
+            nodeDown = true;
             if (!faulted.getAndSet(true)) {
                 store.fault();
             }
@@ -150,7 +156,7 @@ final class StoreServer {
 
     private boolean request(OutputStream out, String[] path, boolean fresh) throws IOException, InterruptedException {
         boolean writes = path.length > 2;
-        TimeUnit.NANOSECONDS.sleep(plant.latency() + store.limits.enqueue(false));
+        TimeUnit.NANOSECONDS.sleep(plant.latency() + store.limits.enqueue(nodeDown));
         while (store.fails(path[1], writes, fresh)) {
             if (plant.symptom() != Plant.Symptom.STALL) {
                 if (plant.symptom() != Plant.Symptom.SILENCE) {

@@ -79,7 +79,12 @@ class DowntimeTest {
 
     @Test
     void requestsThatOnlyTheHealAnsweredMakeTheDowntimeALowerBound() {
-        Run run = new Drill().trial(TrialKind.KILL).run();
+        Run limited = new Drill().trial(TrialKind.KILL).run();
+        TrialRecord old = limited.trials().getFirst();
+        // The fault ends long before its time limit, because writes have resumed.
+        Run run = limited.withTrials(List.of(new TrialRecord(old.t(), old.cluster(), old.trial(), old.cell(),
+                old.backend(), old.kind(), old.suites(), old.seed(), 60_000 * MS, old.phases(), old.outcome(), true, "",
+                old.leader(), old.before(), old.after(), old.traffic(), old.recovery(), old.transfer())));
         long heal = (run.trials().getFirst().phases().to() - run.faults().getFirst().inEffect()) / MS;
         String writes = LongStream.iterate(-950, due -> due < heal + 3000, due -> due + 100).mapToObj(due -> {
             boolean queued = due > heal - 2000 && due < heal + 300;

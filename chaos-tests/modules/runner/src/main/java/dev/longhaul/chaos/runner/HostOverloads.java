@@ -5,6 +5,7 @@ import dev.longhaul.chaos.trial.TrialResult;
 import dev.longhaul.chaos.trial.TrialType;
 import dev.longhaul.results.figure.statistics.Span;
 import dev.longhaul.results.record.RunEvent;
+import dev.longhaul.results.record.TrialCause;
 import dev.longhaul.results.record.TrialKind;
 import java.util.List;
 
@@ -57,6 +58,10 @@ final class HostOverloads {
         }
         boolean crowded = shared || slot.sharesHost();
         record(crowded);
+        // The overload of the host would leave the rest of an outage to count against the product.
+        if (result.cause() == TrialCause.OWN_LOAD) {
+            return result;
+        }
         // A burst saturates the host by design, and judges the time after it itself.
         return dependsOnHost() && type.kind() != TrialKind.BURST
                 ? starved.judge(type.stage(), result, cap, crowded, largeSample)

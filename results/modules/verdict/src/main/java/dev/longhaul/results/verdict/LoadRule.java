@@ -6,6 +6,7 @@ import dev.longhaul.results.record.Cell;
 import dev.longhaul.results.record.Measurement.SustainedLoad;
 import dev.longhaul.results.record.Measurement.SustainedLoad.Attempt;
 import dev.longhaul.results.record.Run;
+import dev.longhaul.results.record.TrialRecord;
 import dev.longhaul.results.verdict.CriterionResult.Limit;
 import dev.longhaul.results.verdict.CriterionResult.Outcome;
 import java.util.List;
@@ -52,6 +53,11 @@ final class LoadRule {
                 .filter(attempt -> attempt.rate() >= rate).findFirst();
         if (met.isEmpty()) {
             return explained(stated.isEmpty() ? Outcome.NOT_MEASURED : Outcome.UNDECIDED, obstacle(failed, stated));
+        }
+        List<TrialRecord> faults = run.trials().stream()
+                .filter(trial -> trial.cell().equals(cell) && trial.kind().awaitsWrites()).toList();
+        if (!faults.isEmpty() && faults.stream().noneMatch(TrialRecord::valid)) {
+            return explained(Outcome.UNDECIDED, "no valid trial had a fault at that load");
         }
         return TestedLoad.belowStated(run, cell)
                 .map(tested -> explained(Outcome.UNDECIDED,

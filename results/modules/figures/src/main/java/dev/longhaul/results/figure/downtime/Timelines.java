@@ -11,6 +11,7 @@ import dev.longhaul.results.record.Run;
 import dev.longhaul.results.record.RunEvent;
 import dev.longhaul.results.record.RunHeader;
 import dev.longhaul.results.record.RunLine;
+import dev.longhaul.results.record.TrialCause;
 import dev.longhaul.results.record.TrialKind;
 import dev.longhaul.results.record.TrialRecord;
 import java.lang.ref.SoftReference;
@@ -52,7 +53,7 @@ public final class Timelines {
     private Timelines(Run run) {
         this.run = run;
         trials = group(run.trials().stream(), RunLine::cluster);
-        probes = group(run.probes().stream(), RunLine::cluster);
+        probes = group(beforeOwnOverloads(run), RunLine::cluster);
         faults = group(run.faults().stream(), RunLine::cluster);
         steps = group(run.steps().stream(), RunLine::cluster);
         stalls = group(run.events().stream().filter(RunEvent.Stall.class::isInstance)
@@ -73,6 +74,13 @@ public final class Timelines {
             latest = new SoftReference<>(known);
         }
         return known;
+    }
+
+    /** What follows an overload by Longhaul's own requests says nothing about a product. Its cluster is closed. */
+    private static Stream<Probe> beforeOwnOverloads(Run run) {
+        Map<String, Long> overloads = run.trials().stream().filter(trial -> trial.cause() == TrialCause.OWN_LOAD)
+                .collect(Collectors.toMap(TrialRecord::cluster, trial -> trial.phases().from(), Math::min));
+        return run.probes().stream().filter(one -> one.end() < overloads.getOrDefault(one.cluster(), Long.MAX_VALUE));
     }
 
     private static <T> Map<String, List<T>> group(Stream<T> lines, Function<T, String> key) {
