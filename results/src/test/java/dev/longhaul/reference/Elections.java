@@ -58,9 +58,10 @@ final class Elections {
     private List<Period> faultFree() {
         List<Period> periods = new ArrayList<>();
         for (Line trial : cluster.trials()) {
+            boolean counts = trial.flag("valid") || trial.is("cause", "leader_changed");
             boolean imprecise = !cluster.hasTargets()
                     && 10 * Cluster.linkError(trial) > cluster.timeouts().number("min");
-            if (!trial.flag("valid") || imprecise || trial.texts("suites").contains("Maintenance")
+            if (!counts || imprecise || trial.texts("suites").contains("Maintenance")
                     || trial.is("kind", "cold_start", "catch_up", "replace", "restore")) {
                 continue;
             }
@@ -68,7 +69,7 @@ final class Elections {
                 long end = trial.phase("to") > 0 ? trial.phase("to") : trial.phase("end");
                 periods.add(new Period(Math.max(trial.phase("calibrated"), trial.phase("healed")), end));
             } else if (trial.is("kind", "quiet", "writes")) {
-                periods.add(new Period(trial.phase("from"), trial.phase("to")));
+                periods.add(window(trial));
             } else {
                 cluster.fault(trial)
                         .ifPresent(fault -> periods.add(new Period(trial.phase("warm"),
@@ -78,6 +79,18 @@ final class Elections {
             }
         }
         return periods.stream().filter(period -> period.from > 0 && period.to > period.from).toList();
+    }
+
+    /** A product's write latency trial counts from its first write. */
+    private Period window(Line trial) {
+        long from = trial.phase("from");
+        Line cell = trial.object("cell");
+        boolean builtIn = cell.text("system").matches("(longhaul.*)?") || !cell.text("timers_of").isEmpty();
+        if (trial.is("kind", "writes") && !builtIn) {
+            from = cluster.history().stream().filter(line -> line.is("trial", trial.text("trial"))).mapToLong(Line::t)
+                    .reduce(from, Math::min);
+        }
+        return new Period(from, trial.phase("to"));
     }
 
     /** Returns when each election opened. */
@@ -110,7 +123,16 @@ final class Elections {
     private boolean isDoubtful(long opened) {
         boolean mayBeFailback = cluster.faults().stream().map(fault -> opened - fault.number("heal_begun"))
                 .anyMatch(since -> since > 0 && since < 30 * Cluster.SECOND);
-        return leaders.lastBefore(opened).node() < 0 || mayBeFailback || followsStall(opened);
+        return leaders.lastBefore(opened).node() < 0 || mayBeFailback || followsStall(opened) || mayFollowMove(opened);
+    }
+
+    /** A move may explain a trial's first election, if it measures writes or another election came just before it. */
+    private boolean mayFollowMove(long opened) {
+        long start = faultFree().stream().mapToLong(Period::from).filter(from -> from <= opened).max().orElse(opened);
+        List<Line> begun = cluster.trials().stream().filter(trial -> trial.t() <= opened).toList();
+        long lastEnd = begun.size() < 2 ? 0 : begun.get(begun.size() - 2).phase("end");
+        long before = Optional.ofNullable(openings().lower(opened)).orElse(-1L);
+        return before < start && (before >= lastEnd || begun.getLast().is("kind", "writes"));
     }
 
     /** The manual says "just before", so any stall within a timeout and a second may explain an election. */

@@ -98,7 +98,7 @@ class PublishedExampleTest {
         assertTrue(headline.matches(".*Worst case: no [^.]* for over .* the partition of the link .*"), headline);
     }
 
-    private static void unpack(Path example, Path run) throws IOException, InterruptedException {
+    static void unpack(Path example, Path run) throws IOException, InterruptedException {
         Process tar = new ProcessBuilder("tar", "-xf", example.resolve("run.tar.xz").toString(),
                 "--strip-components=1", "-C", run.toString()).redirectErrorStream(true).start();
         String output = tar.inputReader().lines().collect(Collectors.joining("\n"));

@@ -34,7 +34,7 @@ class DistanceFindingsTest {
     private static RttFigures point(double rtt, long elections, double leaderless, long downtime) {
         return new RttFigures(rtt, false, Rate.of(elections, MONTH), leaderless, Sample.EMPTY, Sample.EMPTY,
                 Sample.of(LongStream.of(downtime * MILLISECOND), LongStream.empty()), Proportion.of(0, 0),
-                new TreeMap<>());
+                new TreeMap<>(), Optional.empty());
     }
 
     private static RttFigures disturbed(double rtt, int paused, int lossy) {
@@ -42,7 +42,8 @@ class DistanceFindingsTest {
                 Proportion.of(paused, 100),
                 new TreeMap<>(Map.of(new LinkTrouble(What.LOSS, 10), Proportion.of(0, 100),
                         new LinkTrouble(What.LOSS, 60), Proportion.of(lossy, 100), new LinkTrouble(What.SLOW, 60),
-                        Proportion.of(0, 100))));
+                        Proportion.of(0, 100))),
+                Optional.empty());
     }
 
     private static TestedSystem system(RttFigures... points) {
@@ -59,7 +60,7 @@ class DistanceFindingsTest {
     @Test
     void aStableSystemGetsAnUpperBoundOnElections() {
         TestedSystem stable = system(point(150, 0, 0, 2000), point(1, 0, 0, 1000));
-        assertEquals("etcd keeps its leader at up to 150 ms RTT (simulated)", stable.headline());
+        assertEquals("The timers of etcd cause no election at up to 150 ms RTT (simulated)", stable.headline());
         assertTrue(stable.evidence().matches("No election occurred at .*30 d .* 0 to 3.69 per month\\)\\."),
                 stable.evidence());
     }

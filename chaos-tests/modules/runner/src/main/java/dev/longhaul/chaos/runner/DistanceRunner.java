@@ -94,6 +94,9 @@ record DistanceRunner(Cluster cluster, Slot slot, DistanceTrials trials, Streams
         if (cluster.placement().isPresent() && !PlacementWait.await(cluster, stretched, false)) {
             throw new ClusterFailure("the supporting processes did not return to their places");
         }
+        if (!trials.placeLeader(cluster, point)) {
+            throw new ClusterFailure("the cluster did not recover from a move of its leader");
+        }
         boolean shared = slot.sharesHost();
         TrialResult result;
         try {

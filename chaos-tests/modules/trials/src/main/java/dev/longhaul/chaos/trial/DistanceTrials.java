@@ -1,15 +1,21 @@
 package dev.longhaul.chaos.trial;
 
+import dev.longhaul.chaos.cluster.Cluster;
+import dev.longhaul.chaos.fault.Fault;
+import dev.longhaul.chaos.fault.Target;
 import dev.longhaul.chaos.input.Settings;
+import dev.longhaul.chaos.input.WorldRecords;
 import dev.longhaul.chaos.trial.TrialType.Stage;
 import dev.longhaul.regions.Distances;
 import dev.longhaul.regions.NodeRole;
 import dev.longhaul.regions.World;
+import dev.longhaul.results.figure.election.QuorumRtts;
 import dev.longhaul.results.record.TrialKind;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
+import java.util.OptionalInt;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.stream.IntStream;
@@ -17,7 +23,8 @@ import java.util.stream.LongStream;
 
 /**
  * The trials that measure one cluster at other distances. A partition moves the leader, so all writes come first: at
- * each distance with the leader far from the clients, and then with it near them.
+ * each distance with the leader far from the clients, and then with it near them. The partitions
+ * hit the site whose loss leaves the longest RTT to a quorum.
  *
  * @param own the trials of the cluster's own topology, whose settings list the distances
  */
@@ -76,13 +83,48 @@ public record DistanceTrials(Trials own) {
                 own.watches() ? own.settings().with(Settings.WATCH, 0L) : own.settings());
     }
 
+    /**
+     * Moves the leader to the worst site before a partition. A leader that belongs beside its database stays there.
+     *
+     * @return whether the cluster is still fit for the trial
+     */
+    public boolean placeLeader(Cluster cluster, Point point) {
+        Trials trials = at(point.rtt());
+        if (point.kind() == TrialKind.WRITES || !trials.rotatesLeader() || cluster.placement().isPresent()) {
+            return true;
+        }
+        List<Integer> worst = quorums(trials).worstLeaders();
+        return LeaderPlacement.betweenTrials(cluster, trials, worst, Long.MAX_VALUE) != LeaderPlacement.Result.DAMAGED;
+    }
+
+    private static QuorumRtts quorums(Trials trials) {
+        return new QuorumRtts(WorldRecords.of(trials.world()));
+    }
+
     private Trial create(int position, String name) {
         Point point = points().get(position);
         Trials trials = at(point.rtt());
         if (point.kind() == TrialKind.WRITES) {
             return WritesTrial.brief(trials, name, point.leader());
         }
-        return trials.fault(point.kind(), name, trials.traits().faultsServices() ? TrialType.ON_LEADER : 0);
+        if (trials.traits().faultsServices()) {
+            return trials.fault(point.kind(), name, TrialType.ON_LEADER);
+        }
+        if (trials.traits().leaderless()) {
+            return trials.fault(point.kind(), name, quorums(trials).worstLeaders().getFirst());
+        }
+        return (cluster, random) -> new FaultTrial(point.kind(),
+                target -> new Fault.CutOff(withSite(cluster, trials, target)), trials, name, 0).run(cluster, random);
+    }
+
+    /** Widens the target to the leader's site, if that has further nodes and the other sites have a quorum. */
+    private static Target withSite(Cluster cluster, Trials trials, Target target) {
+        OptionalInt leader = cluster.view().recognisedLeader();
+        if (leader.isEmpty() || cluster.placement().isPresent()) {
+            return target;
+        }
+        boolean alone = quorums(trials).lostWith(leader.getAsInt()).size() == 1;
+        return alone ? target : new Target.Region(trials.world().nodes().get(leader.getAsInt()));
     }
 
     /** Returns the expected nanoseconds of the trials from one position up to, but without, another. */
@@ -96,7 +138,7 @@ public record DistanceTrials(Trials own) {
                 boolean moves = position == 0 || points.get(position - 1).leader() != point.leader();
                 sum += WritesTrial.brief(trials, "", point.leader()).estimate() + (moves ? trials.move() : 0);
             } else {
-                sum += TrialTypes.of(point.kind()).estimate(trials);
+                sum += TrialTypes.of(point.kind()).estimate(trials) + trials.leaderMove();
             }
         }
         return sum;

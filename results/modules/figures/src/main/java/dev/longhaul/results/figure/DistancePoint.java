@@ -1,19 +1,27 @@
 package dev.longhaul.results.figure;
 
+import dev.longhaul.results.figure.election.QuorumRtts;
 import dev.longhaul.results.figure.run.WriteLatency;
 import dev.longhaul.results.figure.statistics.Estimate;
+import dev.longhaul.results.figure.statistics.Rate;
 import dev.longhaul.results.figure.statistics.Sample;
 import dev.longhaul.results.figure.tolerance.Forecast;
 import dev.longhaul.results.figure.tolerance.Tolerance;
 import dev.longhaul.results.figure.trial.Quiet;
+import dev.longhaul.results.record.Cell;
 import dev.longhaul.results.record.DisturbanceKind;
+import dev.longhaul.results.record.FaultRecord;
+import dev.longhaul.results.record.FollowerTimer;
+import dev.longhaul.results.record.LostRegion;
 import dev.longhaul.results.record.Measurement;
 import dev.longhaul.results.record.RunHeader.WorldRecord;
 import dev.longhaul.results.record.SimulatedCell;
 import dev.longhaul.results.record.TrialKind;
 import java.util.List;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * The figures of one configuration at one distance. Times are in nanoseconds.
@@ -22,11 +30,13 @@ import java.util.stream.Collectors;
  * @param simulated whether it comes from a bulk simulation, and not from a run's trials
  * @param silence the length of a leader silence that causes an election
  * @param forecast the elections a month that the topology's disturbances would cause
+ * @param stop the leader failures after which writes did not resume
  */
 public record DistancePoint(long rtt, boolean simulated, FigureSet figures, Estimate silence, Estimate forecast,
-        FigureValue splitBrain) {
+        FigureValue splitBrain, Optional<WriteStop> stop) {
 
     private static final double HOURS_PER_MONTH = 30 * 24;
+    private static final List<TrialKind> LOSSES = List.of(TrialKind.KILL, TrialKind.CUT_OFF, TrialKind.REGION_LOSS);
 
     /** Returns the point of a run's trials. */
     public static DistancePoint measured(long rtt, FigureSet figures) {
@@ -34,7 +44,8 @@ public record DistancePoint(long rtt, boolean simulated, FigureSet figures, Esti
         List<Tolerance> tolerances = figures.tolerances().real();
         Estimate forecast = figures.forecast().filter(one -> !tolerances.isEmpty())
                 .map(one -> one.elections(Forecast.MONTH)).orElse(Estimate.NONE);
-        return new DistancePoint(rtt, false, figures, silence(tolerances), forecast, figures.get(Figures.SPLIT_BRAIN));
+        return new DistancePoint(rtt, false, figures, silence(tolerances), forecast, figures.get(Figures.SPLIT_BRAIN),
+                WriteStop.of(figures.result()));
     }
 
     private static Estimate silence(List<Tolerance> tolerances) {
@@ -47,7 +58,7 @@ public record DistancePoint(long rtt, boolean simulated, FigureSet figures, Esti
         FigureSet figures = new SweepFigures(cell).figures();
         if (cell.distance().isEmpty()) {
             return new DistancePoint(longestRtt(topology), true, figures, Estimate.NONE, Estimate.NONE,
-                    FigureValue.NONE);
+                    FigureValue.NONE, WriteStop.of(figures.result()));
         }
         SimulatedCell.Distance distance = cell.distance().get();
         List<Tolerance> tolerances = distance.injections().stream()
@@ -58,7 +69,18 @@ public record DistancePoint(long rtt, boolean simulated, FigureSet figures, Esti
         Sample served = Sample.of(distance.splitBrain().observed().stream().mapToLong(Long::longValue),
                 distance.splitBrain().censored().stream().mapToLong(Long::longValue));
         return new DistancePoint(distance.rtt(), true, figures, silence(tolerances), forecast,
-                distance.tested() == 0 ? FigureValue.NONE : FigureValue.of(served, distance.tested()));
+                distance.tested() == 0 ? FigureValue.NONE : FigureValue.of(served, distance.tested()),
+                WriteStop.of(figures.result()));
+    }
+
+    /**
+     * Returns this point with the cause of its {@link #stop()}, if the timers show it.
+     *
+     * @param topology at this point's distance
+     */
+    public DistancePoint explainedBy(Cell cell, WorldRecord topology, FollowerTimer timer) {
+        return new DistancePoint(rtt, simulated, figures, silence, forecast, splitBrain,
+                stop.map(one -> one.explainedBy(cell, topology, timer)));
     }
 
     /** Returns the longest RTT between two nodes, or between a client and a node. */
@@ -71,6 +93,11 @@ public record DistancePoint(long rtt, boolean simulated, FigureSet figures, Esti
     public Sample timeToLeader(boolean withKills) {
         Sample partitions = figures.get(Figures.timeToLeader(TrialKind.CUT_OFF)).times();
         return withKills || partitions.isEmpty() ? figures.get(Figures.TIME_TO_LEADER).times() : partitions;
+    }
+
+    /** Returns the {@link #stop()} of a simulation. Its time to leader ends with a leader that does not last. */
+    public Optional<WriteStop> simulatedStop() {
+        return simulated ? stop : Optional.empty();
     }
 
     /** Returns whether a failover was measured, but only its clients could show it. */
@@ -88,11 +115,44 @@ public record DistancePoint(long rtt, boolean simulated, FigureSet figures, Esti
         return figures.result().quiet();
     }
 
-    /** Returns the elections a month without any disturbance. Trials are too short to show them. */
+    /** Returns the elections without a fault, and the time observed. No stall of the host explains any of them. */
+    public Rate elections() {
+        return simulated ? steadyState().elections() : steadyState().spurious();
+    }
+
+    /** Returns the same as a number a month. */
     public Estimate steadyElections() {
-        return simulated && steadyState().nanos() > 0
-                ? Estimate.of(steadyState().elections(), HOURS_PER_MONTH)
-                : Estimate.NONE;
+        return Estimate.of(elections(), HOURS_PER_MONTH);
+    }
+
+    /** Returns the sites that a kill, a partition or a region loss hit. */
+    public List<String> lostSites() {
+        if (simulated) {
+            return figures.result().lostRegions().stream().map(LostRegion::region).toList();
+        }
+        List<String> sites = figures.topology().orElseThrow().nodes();
+        return losses().flatMap(List::stream).map(sites::get).distinct().sorted().toList();
+    }
+
+    /**
+     * Returns the site whose loss leaves the longest RTT to a quorum, if the trials hit only others. Without a visible
+     * leader, or with a database behind the nodes, the quorum of the nodes is not what counts.
+     */
+    public Optional<String> untestedSite() {
+        if (simulated || figures.result().leaderless() || losses().findAny().isEmpty()) {
+            return Optional.empty();
+        }
+        WorldRecord topology = figures.topology().orElseThrow();
+        QuorumRtts rtts = new QuorumRtts(topology);
+        if (!topology.supportLinks().isEmpty() || losses().anyMatch(rtts::isWorst)) {
+            return Optional.empty();
+        }
+        return rtts.worstLeaders().stream().findFirst().map(topology.nodes()::get);
+    }
+
+    private Stream<List<Integer>> losses() {
+        return figures.trials().filter(one -> LOSSES.contains(one.trial().kind())).flatMap(one -> one.fault().stream())
+                .map(FaultRecord::nodes);
     }
 
     /** Returns whether the cluster had a leader for enough of its steady state to be usable. */

@@ -12,6 +12,7 @@ import dev.longhaul.results.figure.trial.Quiet;
 import dev.longhaul.results.record.SimulatedCell;
 import dev.longhaul.results.record.TrialKind;
 import java.util.List;
+import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
@@ -27,9 +28,11 @@ import java.util.TreeMap;
  * @param downtime write downtime after a leader failure
  * @param paused leader pauses that triggered an election
  * @param degraded for each level of packet loss or slow links, the minutes in which an election began
+ * @param stop the leader failures after which writes did not resume
  */
 public record RttFigures(double rtt, boolean real, Rate elections, double leaderless, Sample localWrites,
-        Sample remoteWrites, Sample downtime, Proportion paused, SortedMap<LinkTrouble, Proportion> degraded) {
+        Sample remoteWrites, Sample downtime, Proportion paused, SortedMap<LinkTrouble, Proportion> degraded,
+        Optional<WriteStop> stop) {
     private static final double MILLISECOND = 1e6;
     private static final double HOURS_PER_MONTH = 30 * 24;
 
@@ -52,9 +55,9 @@ public record RttFigures(double rtt, boolean real, Rate elections, double leader
         // A simulated partition ends with the first write of any client, so it only bounds the others' downtime.
         Sample afterKills = point.figures().writeDowntime(TrialKind.KILL);
         Sample downtime = point.simulated() && !afterKills.isEmpty() ? afterKills : point.downtime();
-        return new RttFigures(point.rtt() / MILLISECOND, !point.simulated(), result.quiet().elections(),
+        return new RttFigures(point.rtt() / MILLISECOND, !point.simulated(), point.elections(),
                 result.quiet().leaderlessShare(), writes(result, true), writes(result, false), downtime, paused,
-                degraded);
+                degraded, point.stop());
     }
 
     private static Sample writes(CellResult result, boolean local) {
@@ -75,6 +78,11 @@ public record RttFigures(double rtt, boolean real, Rate elections, double leader
     /** Returns whether one leader lasted through all of steady state. */
     public boolean stable() {
         return hasLeader() && elections.events() == 0;
+    }
+
+    /** Returns whether writes usually resumed, whichever site the failed leader was in. */
+    public boolean resumes() {
+        return stop.filter(WriteStop::isUsual).isEmpty();
     }
 
     public Estimate electionsPerMonth() {

@@ -5,6 +5,7 @@ import dev.longhaul.results.page.chart.Picture;
 import dev.longhaul.results.page.document.AtomicFile;
 import dev.longhaul.results.page.document.Document;
 import dev.longhaul.results.page.document.PageFiles;
+import dev.longhaul.results.page.export.DistanceJson;
 import dev.longhaul.results.page.study.DistancePage;
 import dev.longhaul.results.record.RunFormatException;
 import dev.longhaul.results.record.RunReader;
@@ -29,7 +30,7 @@ public final class RoundTripPage {
     }
 
     /**
-     * Writes {@link #PAGE} and its charts into the directory, from the results that exist so far.
+     * Writes {@link #PAGE}, its charts and their data into the directory, from the results that exist so far.
      *
      * @return the path of the page
      * @throws RunFormatException if {@code longhaul distance} did not create the directory
@@ -45,7 +46,9 @@ public final class RoundTripPage {
         for (Path run : new RunDirectories(directory.resolve(RUNS)).all()) {
             runs.put(RUNS + "/" + run.getFileName() + "/" + PageFiles.REPORT, Analysis.of(RunReader.read(run)));
         }
-        Document page = DistancePage.of(simulated, runs);
+        DistancePage.Built built = DistancePage.of(simulated, runs);
+        AtomicFile.write(directory.resolve(DistanceJson.FILE), DistanceJson.of(built.curves()));
+        Document page = built.page();
         for (Picture picture : page.pictures()) {
             AtomicFile.write(directory.resolve(Document.file(picture)), picture.file());
         }

@@ -45,7 +45,7 @@ public record DistanceRun(Cell cell, long rtt, long ownRtt, Run lines) {
     }
 
     /** Multiplies the delays between different sites. Elections that the user counted belong to the own distance. */
-    private static WorldRecord stretched(WorldRecord world, double factor) {
+    public static WorldRecord stretched(WorldRecord world, double factor) {
         List<LinkRecord> links = new ArrayList<>();
         for (LinkRecord link : world.links()) {
             double scale = world.nodes().get(link.from()).equals(world.nodes().get(link.to())) ? 1 : factor;

@@ -1,6 +1,7 @@
 package dev.longhaul.results.verdict;
 
 import dev.longhaul.results.figure.DistancePoint;
+import dev.longhaul.results.figure.WriteStop;
 import dev.longhaul.results.figure.run.WriteLatency;
 import dev.longhaul.results.record.Cell;
 import dev.longhaul.results.verdict.DistanceRule.Judged;
@@ -9,6 +10,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.Set;
 import java.util.function.Predicate;
 
 /**
@@ -27,16 +29,36 @@ public record DistanceCurve(Cell cell, long ownRtt, List<Judged> points, List<Di
      * @param holds the longest RTT at which it holds, below any at which it breaks or may break
      * @param holdsInTrials whether trials show that, and not only the simulation
      * @param broken the first point at which it misses something
+     * @param open the first point beyond {@code holds} that casts a doubt, or whose failovers prove nothing
      */
-    public record Reach(OptionalLong holds, boolean holdsInTrials, Optional<Judged> broken) {}
+    public record Reach(OptionalLong holds, boolean holdsInTrials, Optional<Judged> broken, Optional<Judged> open) {}
+
+    private static final Set<Criterion> NO_FAILOVER = Set.of(Criterion.ELECTS_LEADER, Criterion.WRITES_RESUME);
 
     public DistanceCurve {
-        // A product's timers alone cannot overrule its trials. Only those are too short to show rare elections.
-        boolean product = isMeasuredProduct(cell, points);
-        points = points.stream().map(one -> product && one.point().simulated() ? one.onlyIn(Topic.ELECTIONS) : one)
+        List<Judged> trials = points.stream().filter(one -> !one.point().simulated()).toList();
+        boolean product = !cell.yardstick();
+        points = points.stream().map(one -> product && one.point().simulated() ? ofTimers(one, trials) : one)
                 .sorted(Comparator.comparingLong((Judged one) -> one.point().rtt())
                         .thenComparing(one -> one.point().simulated()))
                 .toList();
+    }
+
+    /**
+     * The built-in node with a product's timers can show that they break, but never that the product holds. Beside
+     * trials, it adds only what those are too few to show: rare elections, and failovers that do not end.
+     */
+    private static Judged ofTimers(Judged simulation, List<Judged> trials) {
+        DistancePoint point = simulation.point();
+        if (trials.isEmpty()) {
+            return new Judged(point, simulation.missed(), Set.of(), simulation.doubted());
+        }
+        boolean refuted = trials.stream()
+                .anyMatch(one -> one.point().rtt() >= point.rtt() && one.holds(Topic.FAILOVER));
+        List<Criterion> missed = simulation.missed().stream()
+                .filter(one -> Topic.of(one) == Topic.ELECTIONS || NO_FAILOVER.contains(one) && !refuted).toList();
+        Set<Topic> doubted = simulation.doubted().contains(Topic.ELECTIONS) ? Set.of(Topic.ELECTIONS) : Set.of();
+        return new Judged(point, missed, Set.of(), doubted);
     }
 
     private static long measuredRtts(List<Judged> points) {
@@ -75,7 +97,16 @@ public record DistanceCurve(Cell cell, long ownRtt, List<Judged> points, List<Di
                 .filter(point -> point.rtt() < limit).toList();
         OptionalLong holds = holding.stream().mapToLong(DistancePoint::rtt).max();
         boolean inTrials = holding.stream().anyMatch(point -> !point.simulated() && point.rtt() == holds.getAsLong());
-        return new Reach(holds, inTrials, broken);
+        Predicate<Judged> incomplete = one -> evidence == Topic.FAILOVER && one.leavesFailoverOpen();
+        Optional<Judged> open = points.stream().filter(one -> one.point().rtt() > holds.orElse(-1))
+                .filter(doubts.or(incomplete)).findFirst();
+        return new Reach(holds, inTrials, broken, open);
+    }
+
+    /** Returns the first simulated point at which the loss of some site usually stops the writes. */
+    public Optional<Judged> simulatedStop() {
+        return points.stream().filter(one -> one.point().simulatedStop().filter(WriteStop::isUsual).isPresent())
+                .findFirst();
     }
 
     /** Returns the simulated points, or those of trials, by rising RTT. */

@@ -4,9 +4,11 @@ import dev.longhaul.results.figure.DistancePoint;
 import dev.longhaul.results.figure.run.RunFigures;
 import dev.longhaul.results.record.Cell;
 import dev.longhaul.results.record.DistanceRun;
+import dev.longhaul.results.record.FollowerTimer;
 import dev.longhaul.results.record.Measurement.SimulatedDistance;
 import dev.longhaul.results.record.Run;
 import dev.longhaul.results.record.RunHeader.WorldRecord;
+import dev.longhaul.results.record.SimulatedCell;
 import dev.longhaul.results.safety.Safety;
 import dev.longhaul.results.verdict.DistanceRule.Judged;
 import java.util.ArrayList;
@@ -64,13 +66,18 @@ public final class DistanceCurves {
         List<Judged> points = trials(cell, ownRtt);
         Map<Long, DistancePoint> latest = new HashMap<>();
         simulations.stream().filter(one -> one.cell().equals(cell))
-                .map(one -> DistancePoint.simulated(one.totals(), topology(cell)))
-                .forEach(point -> latest.put(point.rtt(), point));
+                .map(one -> simulated(cell, one.totals())).forEach(point -> latest.put(point.rtt(), point));
         latest.values().forEach(point -> points.add(DistanceRule.simulated(point, run.header().objectives())));
         List<DistancePoint> elsewhere = evaluation.figures().entrySet().stream()
                 .filter(other -> isElsewhere(other.getKey(), cell))
                 .map(other -> DistancePoint.measured(rtt(other.getKey()), other.getValue())).toList();
         return new DistanceCurve(cell, ownRtt, points, elsewhere);
+    }
+
+    private DistancePoint simulated(Cell cell, SimulatedCell totals) {
+        double factor = totals.distance().map(distance -> (double) distance.rtt() / distance.ownRtt()).orElse(1.0);
+        return DistancePoint.simulated(totals, topology(cell)).explainedBy(cell,
+                DistanceRun.stretched(topology(cell), factor), FollowerTimer.of(run.header(), cell));
     }
 
     private static boolean isElsewhere(Cell other, Cell cell) {

@@ -44,10 +44,14 @@ public final class DistanceRule {
             return missed.stream().filter(criterion -> Topic.of(criterion) == topic).findFirst();
         }
 
-        Judged onlyIn(Topic topic) {
-            return new Judged(point, missed(topic).stream().toList(),
-                    tested.contains(topic) ? Set.of(topic) : Set.of(),
-                    doubted.contains(topic) ? Set.of(topic) : Set.of());
+        /** Returns whether trials failed a leader here, but are no evidence: too brief, or not in the worst site. */
+        boolean leavesFailoverOpen() {
+            return !point.simulated() && !point.lostSites().isEmpty() && !tested.contains(Topic.FAILOVER);
+        }
+
+        /** Returns whether the point is evidence that the candidate meets the criteria of a topic. */
+        boolean holds(Topic topic) {
+            return tested.contains(topic) && !doubted.contains(topic) && missed(topic).isEmpty();
         }
     }
 
@@ -70,7 +74,28 @@ public final class DistanceRule {
         } else if (rto.stream().anyMatch(claim -> claim.trials() > 0)) {
             tested.add(Topic.FAILOVER);
         }
-        return new Judged(point, missed, tested, Set.of());
+        if (point.untestedSite().isPresent()) {
+            tested.remove(Topic.FAILOVER);
+        }
+        return new Judged(point, missed, tested, doubts(point, evaluation));
+    }
+
+    /** One accident misses no criterion, but a candidate does not hold where it had one. */
+    private static Set<Topic> doubts(DistancePoint point, Evaluation evaluation) {
+        Set<Topic> doubted = EnumSet.noneOf(Topic.class);
+        boolean withinLimit = evaluation.result(Criterion.SPURIOUS_ELECTIONS).filter(CriterionResult::met).isPresent();
+        if (point.elections().events() > 0 && !withinLimit) {
+            doubted.add(Topic.ELECTIONS);
+        }
+        boolean neverServed = point.figures().result().trials().values().stream()
+                .anyMatch(count -> count.failedToStart() > 0);
+        if (point.stop().isPresent() || neverServed) {
+            doubted.add(Topic.FAILOVER);
+        }
+        if (evaluation.result(Criterion.WRITES_CHECKED).isPresent()) {
+            doubted.add(Topic.SPLIT_BRAIN);
+        }
+        return doubted;
     }
 
     /** Judges a simulation, whose totals can miss the RTO too if the user set one. */
@@ -93,6 +118,9 @@ public final class DistanceRule {
         // A p99 of so few trials is their worst.
         totals.result(Criterion.TIME_TO_FIRST_WRITE).filter(result -> worstWait > result.limit().value())
                 .ifPresent(result -> doubted.add(Topic.FAILOVER));
+        if (point.stop().isPresent()) {
+            doubted.add(Topic.FAILOVER);
+        }
         // The simulated disks are as slow as the run's own, but the totals' minimum latency has no disk in it.
         missed.remove(Criterion.WRITE_FACTOR);
         doubted.remove(Topic.WRITE_LATENCY);
@@ -101,7 +129,8 @@ public final class DistanceRule {
 
     private static Set<Topic> tested(DistancePoint point) {
         Set<Topic> tested = EnumSet.noneOf(Topic.class);
-        if (point.steadyElections().measured() || point.silence().measured()) {
+        // Trials are too short to show that elections are rare.
+        if (point.simulated() && point.steadyElections().measured()) {
             tested.add(Topic.ELECTIONS);
         }
         if (!point.downtime().isEmpty() || !point.timeToLeader(true).isEmpty()) {

@@ -12,6 +12,7 @@ import dev.longhaul.chaos.product.descriptor.Timing;
 import dev.longhaul.chaos.runner.simulation.DistanceSimulation;
 import dev.longhaul.chaos.runner.simulation.NamedSchedule;
 import dev.longhaul.chaos.runner.simulation.Workers;
+import dev.longhaul.raft.ElectionTimer;
 import dev.longhaul.regions.Distances;
 import dev.longhaul.regions.World;
 import dev.longhaul.results.figure.FigureSet;
@@ -32,6 +33,7 @@ import java.io.PrintStream;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -95,6 +97,8 @@ public final class SimulatedDistances {
                         .add(new Task(rtt, world, new Cell(world.name(), system.name(), set, "all"), system)));
             }
         }
+        tasks.forEach(task -> settings.put(DistancePage.timerKey(task.cell),
+                timer(task.system).name().toLowerCase(Locale.ROOT)));
         SweepHeader header = new SweepHeader(SweepHeader.FORMAT, "Effect of inter-region RTT",
                 RoundTripPage.FILE,
                 command, version, plan.seed(), command, settings,
@@ -145,10 +149,17 @@ public final class SimulatedDistances {
         return system.described().flatMap(described -> described.descriptor().timing());
     }
 
+    private static FollowerTimer timer(SystemChoice system) {
+        FollowerTimer builtIn = system.timer() == ElectionTimer.RESET
+                ? FollowerTimer.RESET
+                : FollowerTimer.LAST_CONTACT;
+        return timing(system).map(Timing::timer).orElse(builtIn);
+    }
+
     private static String told(SystemChoice system, Timeouts set) {
         String name = system.described().map(described -> described.name() + " " + described.descriptor().version()
                 + ", " + timing(system).orElseThrow().words(set)).orElse("Built-in node, " + set.label() + " ms");
-        return name + ": " + timing(system).map(Timing::timer).orElse(FollowerTimer.RESET).text(set);
+        return name + ": " + timer(system).text(set);
     }
 
     private static String told(SimulatedCell cell) {

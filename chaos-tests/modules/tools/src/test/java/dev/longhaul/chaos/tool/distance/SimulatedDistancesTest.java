@@ -83,6 +83,33 @@ class SimulatedDistancesTest {
         assertTrue(Files.readString(RoundTripPage.write(directory)).contains("HashiCorp’s limit for Vault: 8 ms"));
     }
 
+    @Test
+    void aProductWithoutTrialsDoesNotHold() throws Exception {
+        run(Map.of("cluster", "simulated", "systems", "etcd", "distances", "8,50"));
+
+        String page = Files.readString(RoundTripPage.write(directory));
+
+        assertTrue(page.contains("etcd has no trials, and its simulated timers show no break."), page);
+        assertTrue(page.contains("The timers of etcd cause no election at up to"), page);
+    }
+
+    /** Without us-east-1, the other two sites are the longest RTT apart, and the lease lasts 500 ms. */
+    @Tag("long")
+    @Test
+    void aProductsTimersBreakWhereTheirLeaseIsTooShort() throws Exception {
+        run(Map.of("cluster", "simulated", "systems", "openbao", "timeouts", "1000-2000/100", "regions", "us-eu-ap",
+                "distances", "290,610"));
+
+        String page = Files.readString(RoundTripPage.write(directory)).replace('\u00a0', ' ');
+
+        assertTrue(page.contains("openbao does not resume writes at 610 ms RTT (simulated)"), page);
+        assertTrue(page.contains("openbao breaks at 610 ms (simulated)."), page);
+        assertTrue(page.contains("its leader lease, 500 ms, is shorter than the RTT to the remaining quorum, 610 ms"),
+                page);
+        String export = Files.readString(directory.resolve("distance.json"));
+        assertTrue(export.contains("\"breaks\"") && !export.contains("\"holds\""), export);
+    }
+
     /** Half of the heartbeats of 75 ms are lost, each for 200 ms at least. */
     @Tag("long")
     @Test

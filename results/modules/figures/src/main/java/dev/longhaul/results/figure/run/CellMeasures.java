@@ -81,12 +81,12 @@ final class CellMeasures {
         if (run.clockError.orElse(-1) > clockError.orElse(-1)) {
             clockError = run.clockError;
         }
-        if (!trial.valid()) {
-            return;
-        }
         long links = result.error().links();
         if (leaderless || TrialError.small(links, cell.timeouts().least())) {
             run.steadyState().of(result).forEach(span -> quiet.accept(run, span));
+        }
+        if (!trial.valid()) {
+            return;
         }
         if (links == 0 || TrialError.small(links, leastWrite(trial))) {
             writes.accept(run, trial);

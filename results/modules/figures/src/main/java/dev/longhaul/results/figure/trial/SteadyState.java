@@ -8,8 +8,10 @@ import dev.longhaul.results.figure.election.MachineNoise;
 import dev.longhaul.results.figure.statistics.InOrder;
 import dev.longhaul.results.figure.statistics.Span;
 import dev.longhaul.results.record.FaultRecord;
+import dev.longhaul.results.record.Operation;
 import dev.longhaul.results.record.Probe;
 import dev.longhaul.results.record.RecoveryRecord;
+import dev.longhaul.results.record.TrialCause;
 import dev.longhaul.results.record.TrialKind;
 import dev.longhaul.results.record.TrialRecord;
 import dev.longhaul.results.record.TrialRecord.Outcome;
@@ -41,9 +43,15 @@ public final class SteadyState {
         unsettled = new Periods(IntStream.range(0, run.trials.size()).boxed().flatMap(this::unsettled));
     }
 
-    /** Returns the stretches of a valid trial, and of the time until the next one. */
+    /** Returns the stretches of a trial, and of the time until the next one. */
     public List<Span> of(TrialResult result) {
         TrialRecord trial = result.trial();
+        if (hasWriteWindow(trial)) {
+            return List.of(new Span(firstWrite(trial), trial.phases().to()));
+        }
+        if (!trial.valid()) {
+            return List.of();
+        }
         List<Span> spans = new ArrayList<>();
         planned(trial, result.fault().map(this::begin)).ifPresent(spans::add);
         int next = run.trials.indexOf(trial) + 1;
@@ -55,6 +63,23 @@ public final class SteadyState {
             }
         }
         return new Periods(spans.stream()).spans().toList();
+    }
+
+    /** An election spoils a latency. To discard it with its trial would hide the elections of the worst clusters. */
+    private static boolean hasWriteWindow(TrialRecord trial) {
+        boolean counts = trial.valid() || trial.cause() == TrialCause.LEADER_CHANGED;
+        boolean measured = trial.phases().from() > 0 && trial.phases().to() > trial.phases().from();
+        return trial.kind() == TrialKind.WRITES && counts && measured;
+    }
+
+    /** The writes begin once the leader is in place. The built-in node warms up under a far higher load. */
+    private long firstWrite(TrialRecord trial) {
+        long measured = trial.phases().from();
+        if (run.cell.yardstick()) {
+            return measured;
+        }
+        return run.operations(new Span(trial.t(), measured)).stream().filter(one -> one.trial().equals(trial.trial()))
+                .mapToLong(Operation::t).findFirst().orElse(measured);
     }
 
     /**
@@ -137,6 +162,9 @@ public final class SteadyState {
     Election.Class classify(Election found, Span stretch) {
         boolean lostLeader = found.kind() == Election.Class.NEEDED;
         if (lostLeader && !provesElection(found, stretch) || !lostLeader && isFailback(found)) {
+            return Election.Class.NEEDED;
+        }
+        if (found.kind() == Election.Class.SPURIOUS && new LeaderMoves(run).explain(found, stretch)) {
             return Election.Class.NEEDED;
         }
         if (found.kind() == Election.Class.MACHINE || found.kind() == Election.Class.UNDER_FAULT) {

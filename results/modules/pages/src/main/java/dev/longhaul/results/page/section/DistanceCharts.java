@@ -1,6 +1,7 @@
 package dev.longhaul.results.page.section;
 
 import dev.longhaul.results.figure.DistancePoint;
+import dev.longhaul.results.figure.WriteStop;
 import dev.longhaul.results.figure.run.WriteLatency;
 import dev.longhaul.results.figure.statistics.Estimate;
 import dev.longhaul.results.figure.statistics.Numbers;
@@ -98,25 +99,43 @@ public final class DistanceCharts {
         html.close("ul");
     }
 
+    /** A forecast or a tolerance must not hide the elections that the trials saw. */
     private Chart elections() {
-        if (points().anyMatch(point -> point.forecast().measured())) {
+        boolean seen = candidates.stream().filter(one -> !one.control).flatMap(one -> one.curve.points(false).stream())
+                .anyMatch(point -> point.elections().events() > 0);
+        if (!seen && points().anyMatch(point -> point.forecast().measured())) {
             return new Chart(Topic.ELECTIONS, "Election frequency", "elections a month", "No election is expected",
                     List.of(new Measure("Elections a month", 1, (curve, point) -> point.forecast())));
         }
-        if (points().anyMatch(point -> point.silence().measured())) {
+        if (!seen && points().anyMatch(point -> point.silence().measured())) {
             return new Chart(Topic.ELECTIONS, "Election frequency", "tolerated silence, s (more is better)", "",
                     List.of(new Measure("Silence that causes an election", SECOND, (curve, point) -> point.silence())));
         }
         return new Chart(Topic.ELECTIONS, "Election frequency", "elections a month in steady state",
-                "No election occurred in steady state", List.of(new Measure("Elections a month", 1,
-                        (curve, point) -> point.hasLeader() ? point.steadyElections() : Estimate.NONE)));
+                "No election occurred in steady state",
+                List.of(new Measure("Elections a month", 1, (curve, point) -> steadyElections(point, seen))));
+    }
+
+    /** A cluster that rarely has a leader has few elections, and a brief trial without any bounds nothing. */
+    private static Estimate steadyElections(DistancePoint point, boolean withTrials) {
+        boolean shown = point.simulated() ? point.hasLeader() : withTrials;
+        return shown ? point.steadyElections() : Estimate.NONE;
     }
 
     private Chart timeToLeader() {
-        return new Chart(Topic.FAILOVER, "Time to leader", "s (● median; ▲ or dashed: worst)", "", List.of(
-                new Measure("Median", SECOND, (curve, point) -> Estimate.of(failover(point).median())),
-                new Measure("Worst", SECOND,
-                        (curve, point) -> failover(point).n() > 1 ? longest(failover(point)) : Estimate.NONE)));
+        return new Chart(Topic.FAILOVER, "Time to leader", "s (● median; ▲ or dashed: worst)", "",
+                List.of(new Measure("Median", SECOND, (curve, point) -> median(point)),
+                        new Measure("Worst", SECOND, (curve, point) -> worst(point))));
+    }
+
+    private Estimate median(DistancePoint point) {
+        return point.simulatedStop().filter(WriteStop::isUsual).map(WriteStop::bound)
+                .orElseGet(() -> Estimate.of(failover(point).median()));
+    }
+
+    private Estimate worst(DistancePoint point) {
+        return point.simulatedStop().map(WriteStop::bound)
+                .orElseGet(() -> failover(point).n() > 1 ? longest(failover(point)) : Estimate.NONE);
     }
 
     /** Where no leader is visible, only the clients show a failover. */
@@ -180,6 +199,10 @@ public final class DistanceCharts {
         List<Value> values = values(chart);
         String breaks = new DistanceText(candidates).of(chart.topic);
         boolean hasRange = values.stream().map(value -> value.point.rtt()).distinct().count() > 2;
+        if (values.isEmpty() && !breaks.isEmpty()) {
+            panel.heading(id, chart.title).text(breaks);
+            return;
+        }
         if (!hasRange || !Picture.isWorthDrawing(values.stream().mapToDouble(one -> one.estimate.value()).toArray())) {
             panel.heading(id, chart.title).text((inWords(chart, values) + " " + breaks).strip());
             return;
@@ -222,13 +245,24 @@ public final class DistanceCharts {
     /** Gives the range of the first measure at the longest RTT that has it. */
     private static String farthest(Chart chart, List<Value> values) {
         Measure measure = chart.measures.getFirst();
-        List<Value> all = values.stream().filter(value -> value.measure == measure).toList();
-        long rtt = all.stream().mapToLong(value -> value.point.rtt()).max().orElseThrow();
-        List<String> there = all.stream().filter(value -> value.point.rtt() == rtt).map(Value::estimate)
-                .sorted(Comparator.comparingDouble(Estimate::value)).map(measure::text).distinct().toList();
-        return "At " + DistanceText.rtt(rtt) + " RTT, " + (chart.topic == Topic.WRITE_LATENCY
-                ? "writes to a far leader take "
-                : "it is ") + there.getFirst() + (there.size() > 1 ? " to " + there.getLast() : "") + ".";
+        List<Value> last = farthest(values.stream().filter(value -> value.measure == measure).toList());
+        List<String> there = last.stream().map(Value::estimate).sorted(Comparator.comparingDouble(Estimate::value))
+                .map(measure::text).distinct().toList();
+        return "At " + DistanceText.rtt(last.getFirst().point.rtt()) + " RTT, "
+                + (chart.topic == Topic.WRITE_LATENCY ? "writes to a far leader take " : "it is ") + there.getFirst()
+                + (there.size() > 1 ? " to " + there.getLast() : "") + source(last) + ".";
+    }
+
+    private static List<Value> farthest(List<Value> values) {
+        long rtt = values.stream().mapToLong(value -> value.point.rtt()).max().orElseThrow();
+        return values.stream().filter(value -> value.point.rtt() == rtt).toList();
+    }
+
+    private static String source(List<Value> values) {
+        if (values.stream().noneMatch(value -> value.point.simulated())) {
+            return "";
+        }
+        return values.stream().allMatch(value -> value.point.simulated()) ? " (simulated)" : " (partly simulated)";
     }
 
     private static String inWords(Chart chart, List<Value> values) {
@@ -236,8 +270,8 @@ public final class DistanceCharts {
             return "Not measured.";
         }
         if (!chart.zeros.isEmpty() && values.stream().allMatch(value -> value.estimate.value() == 0)) {
-            return chart.zeros + ", at up to "
-                    + DistanceText.rtt(values.stream().mapToLong(value -> value.point.rtt()).max().orElseThrow()) + ".";
+            return chart.zeros + ", at up to " + DistanceText.rtt(farthest(values).getFirst().point.rtt())
+                    + source(farthest(values)) + ".";
         }
         Measure measure = values.getFirst().measure;
         return measure.name + ": " + values.stream().filter(value -> value.measure == measure)
@@ -261,14 +295,22 @@ public final class DistanceCharts {
                         points(own, measure, false)));
             }
             if (!one.control) {
-                one.curve.reach(chart.topic).broken()
-                        .ifPresent(broken -> breaks.add(new Break(place(broken.point()), one.color)));
+                crosses(one.curve, chart.topic).forEach(place -> breaks.add(new Break(place, one.color)));
             }
             if (!brief && !own.isEmpty()) {
                 keys.add(new Key(one.name, one.color));
             }
         }
         return new DistanceChart("longest RTT, ms", chart.axis, series, marks, breaks, keys);
+    }
+
+    /** Marks the first break, and the first simulated stop of the writes that no trial refutes. */
+    private static List<Double> crosses(DistanceCurve curve, Topic topic) {
+        List<Judged> broken = new ArrayList<>(curve.reach(topic).broken().stream().toList());
+        if (topic == Topic.FAILOVER) {
+            curve.simulatedStop().filter(stop -> stop.missed(topic).isPresent()).ifPresent(broken::add);
+        }
+        return broken.stream().map(one -> place(one.point())).distinct().toList();
     }
 
     private static List<Point> points(List<Value> values, Measure measure, boolean simulated) {
@@ -296,7 +338,7 @@ public final class DistanceCharts {
 
     private static String evidence(Chart chart, Value value) {
         DistancePoint point = value.point;
-        Rate steady = point.steadyState().elections();
+        Rate steady = point.elections();
         String count = "n = " + value.estimate.n();
         return switch (chart.topic) {
             case ELECTIONS -> count + "; " + Numbers.count(steady.events()) + " elections in "

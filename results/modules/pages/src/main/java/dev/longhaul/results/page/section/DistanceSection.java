@@ -52,9 +52,13 @@ public final class DistanceSection {
         boolean lines = candidates.stream().anyMatch(one -> !one.curve().points(true).isEmpty());
         boolean byClients = candidates.stream().flatMap(one -> one.curve().points(false).stream())
                 .anyMatch(DistancePoint::hidesLeader);
+        boolean measured = candidates.stream().anyMatch(one -> one.curve().isMeasured());
+        boolean products = candidates.stream().anyMatch(one -> !one.curve().cell().yardstick());
+        String linesAre = products ? ", lines simulate only the timers" : ", lines are simulated";
         return "All RTTs of " + topology + " change in proportion. Dots are trials"
-                + (several ? ", each at its topology’s longest RTT" : "") + (lines ? ", lines are simulated" : "")
+                + (several ? ", each at its topology’s longest RTT" : "") + (lines ? linesAre : "")
                 + ", and ✕ marks a break."
+                + (measured ? " To hold at another RTT is to miss no objective in brief writes and a partition." : "")
                 + (byClients ? " Without a visible leader, write downtime stands for time to leader." : "");
     }
 

@@ -1,16 +1,25 @@
 package dev.longhaul.results.page.section;
 
 import dev.longhaul.results.figure.DistancePoint;
+import dev.longhaul.results.figure.WriteStop;
+import dev.longhaul.results.figure.WriteStop.ShortLease;
 import dev.longhaul.results.figure.statistics.Numbers;
+import dev.longhaul.results.figure.statistics.Rate;
+import dev.longhaul.results.page.document.Words;
 import dev.longhaul.results.page.section.DistanceCharts.Candidate;
+import dev.longhaul.results.record.FollowerTimer;
+import dev.longhaul.results.record.LostRegion;
 import dev.longhaul.results.verdict.Criterion;
 import dev.longhaul.results.verdict.DistanceCurve;
 import dev.longhaul.results.verdict.DistanceCurve.Reach;
 import dev.longhaul.results.verdict.DistanceRule.Judged;
 import dev.longhaul.results.verdict.DistanceRule.Topic;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** Says at which RTT each candidate breaks. The controls are left out, because they are meant to. */
 public final class DistanceText {
@@ -35,17 +44,57 @@ public final class DistanceText {
 
     private static String reach(DistanceCurve curve) {
         Reach reach = curve.reach();
-        if (reach.broken().isEmpty()) {
-            return isTested(curve, reach)
-                    ? "holds up to " + rtt(reach.holds().getAsLong()) + (reach.holdsInTrials() ? "" : SIMULATED)
-                    : UNTESTED;
+        if (reach.broken().isPresent()) {
+            return breaks(curve, reach);
         }
-        DistancePoint broken = reach.broken().get().point();
+        List<String> parts = new ArrayList<>();
+        if (isTested(curve, reach)) {
+            parts.add(holds(reach));
+        }
+        reach.open().ifPresent(open -> parts.add(undecided(open)));
+        if (!parts.isEmpty()) {
+            return String.join(" and ", parts);
+        }
+        boolean onlyTimers = !curve.cell().yardstick() && curve.points(false).isEmpty();
+        return onlyTimers ? "has no trials, and its simulated timers show no break" : UNTESTED;
+    }
+
+    private static String holds(Reach reach) {
+        return "holds up to " + rtt(reach.holds().getAsLong()) + (reach.holdsInTrials() ? "" : SIMULATED);
+    }
+
+    private static String breaks(DistanceCurve curve, Reach reach) {
+        DistancePoint broken = reach.broken().orElseThrow().point();
         if (reach.holds().isEmpty()) {
             return (broken.rtt() == curve.ownRtt() ? "breaks without any added distance, " : "breaks ") + at(broken);
         }
+        if (!reach.holdsInTrials() && !broken.simulated()) {
+            return holds(reach) + " and breaks " + at(broken);
+        }
         return "breaks between " + Numbers.significant(reach.holds().getAsLong() / 1e6) + " and " + rtt(broken.rtt())
                 + source(broken);
+    }
+
+    private static String undecided(Judged open) {
+        DistancePoint point = open.point();
+        List<String> reasons = new ArrayList<>();
+        if (!point.simulated()) {
+            if (open.doubted().contains(Topic.ELECTIONS)) {
+                reasons.add(Words.count(point.elections().events(), "election", "elections") + " without a fault");
+            }
+            if (open.doubted().contains(Topic.SPLIT_BRAIN)) {
+                reasons.add("some writes were not read back");
+            }
+            point.stop().ifPresent(stop -> reasons.add(noWrite(stop)));
+            point.untestedSite().ifPresent(site -> reasons.add("its worst site, " + site + ", was not partitioned"));
+        }
+        return "is undecided " + at(point) + (reasons.isEmpty() ? "" : " (" + Words.list(reasons) + ")");
+    }
+
+    private static String noWrite(WriteStop stop) {
+        LostRegion site = stop.site();
+        return "no write after " + site.unserved() + " of " + Words.count(site.losses(), "loss", "losses") + " of "
+                + site.region();
     }
 
     /** Returns whether the candidate holds at some RTT, and has a point other than its own. */
@@ -62,36 +111,105 @@ public final class DistanceText {
         return point.simulated() ? SIMULATED : "";
     }
 
-    /** Returns one sentence about the objectives of one chart; empty if the chart has none that breaks or holds. */
+    /** Returns the sentences about one chart; empty if it has no objective that breaks or holds, and no elections. */
     String of(Topic topic) {
+        List<String> sentences = new ArrayList<>(List.of(objectives(topic)));
+        if (topic == Topic.ELECTIONS) {
+            sentences.add(elections());
+        } else if (topic == Topic.FAILOVER) {
+            candidates.forEach(one -> one.curve().simulatedStop().ifPresent(at -> sentences.add(stop(one, at))));
+        }
+        return String.join(" ", sentences).strip();
+    }
+
+    private String objectives(Topic topic) {
         List<String> clauses = new ArrayList<>();
         List<Reach> holding = new ArrayList<>();
+        List<String> open = new ArrayList<>();
         List<String> untested = new ArrayList<>();
         for (Candidate one : candidates) {
             Reach reach = one.curve().reach(topic);
             if (reach.broken().isPresent()) {
                 Judged broken = reach.broken().get();
-                clauses.add(one.name() + " " + miss(broken.missed(topic).orElseThrow()) + " "
-                        + at(broken.point()));
+                clauses.add(one.name() + " " + miss(broken.missed(topic).orElseThrow()) + " " + at(broken.point()));
+            } else if (reach.open().isPresent()) {
+                open.add(one.name() + " is undecided " + at(reach.open().get().point()));
             } else if (isTested(one.curve(), reach)) {
                 holding.add(reach);
-            } else if (!reach(one.curve()).equals(UNTESTED)) {
-                // The summary has named those without any result at a longer RTT.
+            } else if (isNews(one.curve(), topic)) {
                 untested.add(one.name());
             }
         }
+        clauses.addAll(open);
         // Few runs limit the latency, so it would say nothing that no objective breaks.
-        if (!holding.isEmpty() && topic != Topic.WRITE_LATENCY) {
-            List<Long> rtts = holding.stream().map(reach -> reach.holds().getAsLong()).distinct().toList();
-            clauses.add((clauses.isEmpty() ? "This figure breaks no objective " : "no other breaks ")
-                    + (rtts.size() == 1 ? "up to " + rtt(rtts.getFirst()) : "at the RTTs shown")
-                    + (holding.stream().anyMatch(Reach::holdsInTrials) ? "" : SIMULATED));
-        }
-        if (clauses.isEmpty()) {
+        boolean holds = !holding.isEmpty() && topic != Topic.WRITE_LATENCY;
+        if (clauses.isEmpty() && !holds) {
             return "";
         }
         untested.forEach(name -> clauses.add(name + " " + UNTESTED));
+        if (holds) {
+            clauses.add((clauses.isEmpty() ? "This figure breaks no objective " : "no other breaks ") + range(holding));
+        }
         return sentence(clauses);
+    }
+
+    /** Returns whether a chart must say that it has no result. The summary names those without any. */
+    private static boolean isNews(DistanceCurve curve, Topic topic) {
+        boolean counted = topic == Topic.ELECTIONS && !observed(curve).isEmpty();
+        return !counted && !curve.points(false).isEmpty() && !reach(curve).equals(UNTESTED);
+    }
+
+    private static String range(List<Reach> holding) {
+        List<Long> rtts = holding.stream().map(reach -> reach.holds().getAsLong()).distinct().toList();
+        return (rtts.size() == 1 ? "up to " + rtt(rtts.getFirst()) : "as far as it was tested")
+                + (holding.stream().allMatch(Reach::holdsInTrials) ? "" : SIMULATED);
+    }
+
+    /** Counts the elections that the trials saw, with the time observed. */
+    private String elections() {
+        List<String> counts = new ArrayList<>();
+        List<Long> calm = new ArrayList<>();
+        for (Candidate one : candidates) {
+            List<String> own = new ArrayList<>();
+            for (DistancePoint point : observed(one.curve())) {
+                Rate seen = point.elections();
+                if (seen.events() == 0) {
+                    calm.add(seen.nanos());
+                } else {
+                    own.add(Numbers.count(seen.events()) + " in " + Numbers.duration(seen.nanos()) + " " + at(point));
+                }
+            }
+            if (!own.isEmpty()) {
+                counts.add(one.name() + " had " + Words.list(own));
+            }
+        }
+        if (calm.isEmpty()) {
+            return counts.isEmpty() ? "" : "Elections without a fault: " + sentence(counts);
+        }
+        String time = Stream.of(Collections.min(calm), Collections.max(calm)).map(Numbers::duration).distinct()
+                .collect(Collectors.joining(" to "));
+        String none = "none in " + time + " at each RTT";
+        return counts.isEmpty()
+                ? "Elections without a fault: the trials saw " + none + ", too short to show rare ones."
+                : "Elections without a fault: " + String.join("; ", counts) + "; otherwise " + none + ".";
+    }
+
+    private static List<DistancePoint> observed(DistanceCurve curve) {
+        return curve.points(false).stream().filter(point -> point.elections().nanos() > 0).toList();
+    }
+
+    private static String stop(Candidate candidate, Judged judged) {
+        WriteStop stop = judged.point().stop().orElseThrow();
+        String cause = stop.lease().map(DistanceText::cause).orElse("");
+        String refuted = judged.missed(Topic.FAILOVER).isPresent() ? "" : " In its trials, writes did resume.";
+        return "Simulated at " + rtt(judged.point().rtt()) + ", " + candidate.name() + " takes " + noWrite(stop) + cause
+                + "." + refuted;
+    }
+
+    private static String cause(ShortLease lease) {
+        String name = lease.timer() == FollowerTimer.LAST_CONTACT ? "leader lease" : "CheckQuorum timeout";
+        return ": its " + name + ", " + rtt(lease.length()) + ", is shorter than the RTT to the remaining quorum, "
+                + rtt(lease.quorumRtt());
     }
 
     private static String miss(Criterion criterion) {

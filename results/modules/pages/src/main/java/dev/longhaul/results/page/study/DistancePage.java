@@ -20,6 +20,8 @@ import dev.longhaul.results.page.text.CommandText;
 import dev.longhaul.results.page.text.HarnessNotes;
 import dev.longhaul.results.page.text.LinkNotes;
 import dev.longhaul.results.record.Cell;
+import dev.longhaul.results.record.FollowerTimer;
+import dev.longhaul.results.record.RunHeader.WorldRecord;
 import dev.longhaul.results.record.SimulatedCell;
 import dev.longhaul.results.record.SweepHeader;
 import dev.longhaul.results.record.SweepRecord;
@@ -45,14 +47,29 @@ public final class DistancePage {
     private DistancePage() {
     }
 
+    /** Returns the key of the sweep's settings that names the {@link FollowerTimer} of a system and setting. */
+    public static String timerKey(Cell cell) {
+        return cell.system() + " " + cell.timeouts().label() + " timer";
+    }
+
+    /**
+     * The page, and the results of its charts.
+     *
+     * @param curves one for each system and setting
+     */
+    public record Built(Document page, List<DistanceCurve> curves) {}
+
     /**
      * Builds the page.
      *
      * @param runs the runs on real nodes, by the path of their report relative to the page
      */
-    public static Document of(SweepRecord simulated, Map<String, Analysis> runs) {
+    public static Built of(SweepRecord simulated, Map<String, Analysis> runs) {
         Map<Setting, Points> points = points(simulated, runs.values());
         List<TestedSystem> systems = systems(points, runs.values());
+        long own = ownRtt(simulated);
+        List<Candidate> candidates = systems.stream().map(system -> new Candidate(system.name(), system.color(), false,
+                points.get(system.setting()).curve(own))).toList();
         List<SimulatedCell> unsafe = simulated.cells().stream().filter(cell -> !cell.violations().isEmpty()).toList();
         DistanceSummary summary = new DistanceSummary(systems);
         String title = runs.values().stream().flatMap(run -> HarnessNotes.title(run.run().header()).stream())
@@ -71,7 +88,7 @@ public final class DistancePage {
                 .ifPresent(note -> page.top().warning(Prose.of(note)));
         summary.addTo(page.top());
         if (!systems.isEmpty()) {
-            charts(page.section(DistanceSection.ID, DistanceSection.TITLE), simulated, systems, points);
+            charts(page.section(DistanceSection.ID, DistanceSection.TITLE), own, systems, candidates);
         }
         systems.forEach(system -> system(page.section(system.id(), system.name()), system, simulated.header()));
         degradedLinks(page.section("packet-loss", "Packet loss"), systems);
@@ -80,7 +97,7 @@ public final class DistancePage {
                 .map(report -> Prose.of("Report of the trials on real nodes: ").link(report, report)).toList());
         method(method.details("", "How the figures are measured"));
         settings(method.details("", "Settings and sources"), simulated.header());
-        return page;
+        return new Built(page, candidates.stream().map(Candidate::curve).toList());
     }
 
     /** One system with one setting at all RTTs, for the tables and for the charts. */
@@ -88,14 +105,17 @@ public final class DistancePage {
         Points(Cell cell) {
             this(cell, new ArrayList<>(), new ArrayList<>());
         }
+
+        DistanceCurve curve(long ownRtt) {
+            return new DistanceCurve(cell, ownRtt, judged, List.of());
+        }
     }
 
     private static Map<Setting, Points> points(SweepRecord simulated, Collection<Analysis> runs) {
         Map<Setting, Points> all = new LinkedHashMap<>();
         simulated.header().cells().forEach(cell -> all.putIfAbsent(Setting.of(cell), new Points(cell)));
         for (SimulatedCell cell : simulated.cells()) {
-            DistancePoint point = DistancePoint.simulated(cell, simulated.header().worlds().stream()
-                    .filter(world -> world.name().equals(cell.cell().world())).findFirst().orElseThrow());
+            DistancePoint point = point(simulated.header(), cell);
             Points own = all.get(Setting.of(cell.cell()));
             own.figures.add(RttFigures.simulated(cell, point));
             own.judged.add(DistanceRule.simulated(point, Map.of()));
@@ -110,6 +130,16 @@ public final class DistancePage {
         return all;
     }
 
+    private static DistancePoint point(SweepHeader header, SimulatedCell cell) {
+        WorldRecord topology = header.worlds().stream().filter(world -> world.name().equals(cell.cell().world()))
+                .findFirst().orElseThrow();
+        DistancePoint point = DistancePoint.simulated(cell, topology);
+        // Earlier versions did not store the timer.
+        String stored = header.settings().get(timerKey(cell.cell()));
+        return Stream.of(FollowerTimer.values()).filter(timer -> timer.name().equalsIgnoreCase(stored)).findFirst()
+                .map(timer -> point.explainedBy(cell.cell(), topology, timer)).orElse(point);
+    }
+
     private static List<TestedSystem> systems(Map<Setting, Points> points, Collection<Analysis> runs) {
         List<TestedSystem> systems = new ArrayList<>();
         points.forEach((setting, all) -> {
@@ -122,25 +152,23 @@ public final class DistancePage {
         return systems.stream().filter(system -> !system.series().points().isEmpty()).toList();
     }
 
-    private static void charts(Section section, SweepRecord simulated, List<TestedSystem> systems,
-            Map<Setting, Points> points) {
-        // Three equidistant nodes are nobody's own topology.
-        long own = 0;
-        if (simulated.header().settings().containsKey(TOPOLOGY)) {
-            own = simulated.cells().stream().flatMap(cell -> cell.distance().stream())
-                    .mapToLong(SimulatedCell.Distance::ownRtt).findFirst().orElse(0);
+    /** Returns 0 for three equidistant nodes, which are nobody's own topology. */
+    private static long ownRtt(SweepRecord simulated) {
+        if (!simulated.header().settings().containsKey(TOPOLOGY)) {
+            return 0;
         }
+        return simulated.cells().stream().flatMap(cell -> cell.distance().stream())
+                .mapToLong(SimulatedCell.Distance::ownRtt).findFirst().orElse(0);
+    }
+
+    private static void charts(Section section, long own, List<TestedSystem> systems, List<Candidate> candidates) {
         Set<Mark> marks = new LinkedHashSet<>(own > 0 ? List.of(new Mark(own / 1e6, "today")) : List.of());
-        List<Candidate> candidates = new ArrayList<>();
         for (TestedSystem system : systems) {
-            Points all = points.get(system.setting());
-            candidates.add(new Candidate(system.name(), system.color(), false,
-                    new DistanceCurve(all.cell, own, all.judged, List.of())));
             system.limit().ifPresent(limit -> marks
                     .add(new Mark(limit.rtt(), limit.label() + ": " + RttCharts.milliseconds(limit.rtt()))));
         }
         section.text(new DistanceText(candidates).summary())
-                .note("Lines are simulated, dots are trials on real nodes, and ✕ marks a break.");
+                .note("Lines simulate only the timers, dots are trials on real nodes, and ✕ marks a break.");
         new DistanceCharts(candidates, List.copyOf(marks)).write(section, DistanceSection.ID, false);
         section.details("All figures", RttCharts.table(systems));
     }

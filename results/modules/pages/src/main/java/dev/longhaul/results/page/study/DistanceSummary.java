@@ -36,15 +36,15 @@ final class DistanceSummary {
         if (systems.isEmpty()) {
             return "No results yet";
         }
-        Optional<TestedSystem> weakest = systems.stream().filter(system -> system.unstable().isPresent())
-                .min(Comparator.comparingDouble(system -> system.unstable().orElseThrow().rtt()));
+        Optional<TestedSystem> weakest = systems.stream().filter(system -> system.firstProblem().isPresent())
+                .min(Comparator.comparingDouble(system -> system.firstProblem().orElseThrow().rtt()));
         List<List<Double>> simulated = systems.stream()
                 .map(system -> system.series().simulated().stream().map(RttFigures::rtt).toList()).distinct().toList();
         if (weakest.isPresent() || systems.size() == 1 || simulated.size() > 1 || simulated.get(0).isEmpty()) {
             return weakest.orElse(systems.get(0)).headline();
         }
         List<Double> rtts = simulated.get(0);
-        return "Every system keeps its leader at up to " + RttCharts.milliseconds(rtts.get(rtts.size() - 1))
+        return "No system’s timers cause an election at up to " + RttCharts.milliseconds(rtts.get(rtts.size() - 1))
                 + " RTT (simulated)";
     }
 

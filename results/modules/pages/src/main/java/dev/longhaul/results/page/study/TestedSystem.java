@@ -6,6 +6,8 @@ import dev.longhaul.results.figure.statistics.Numbers;
 import dev.longhaul.results.page.document.Setting;
 import dev.longhaul.results.page.document.Words;
 import dev.longhaul.results.page.text.Facts;
+import dev.longhaul.results.record.Cell;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
@@ -34,27 +36,53 @@ record TestedSystem(Setting setting, String name, int color, RttSeries series) {
         return series.first(point -> !point.stable());
     }
 
-    /** Returns the main finding, as a title. */
+    /** Returns the shortest RTT with an election without a fault, or with writes that did not resume. */
+    Optional<RttFigures> firstProblem() {
+        return series.points().stream().filter(TestedSystem::hasProblem).findFirst();
+    }
+
+    private static boolean hasProblem(RttFigures point) {
+        return !point.resumes() || (point.real() ? point.elections().events() > 0 : !point.stable());
+    }
+
+    /** Returns the main finding, as a title. What real nodes did comes before any simulation. */
     String headline() {
+        Optional<RttFigures> real = series.real().stream().filter(TestedSystem::hasProblem).findFirst();
+        if (real.isPresent()) {
+            return name + " " + realProblem(real.get()) + " at " + rtt(real.get());
+        }
         List<RttFigures> simulated = series.simulated();
         if (simulated.isEmpty()) {
             return name + " on real nodes";
         }
-        Optional<RttFigures> leaderless = series.first(point -> !point.hasLeader());
-        List<String> failures = Stream.concat(
-                unstable().filter(RttFigures::hasLeader).map(point -> "has spurious elections at " + rtt(point))
-                        .stream(),
-                leaderless.map(point -> "cannot keep a leader at " + rtt(point)).stream()).toList();
-        return name + " " + (failures.isEmpty()
-                ? "keeps its leader at up to " + rtt(simulated.get(simulated.size() - 1))
-                : Words.list(failures)) + " (simulated)";
+        List<String> failures = new ArrayList<>();
+        unstable().filter(RttFigures::hasLeader)
+                .ifPresent(point -> failures.add("has spurious elections at " + rtt(point)));
+        series.first(point -> point.hasLeader() && !point.resumes())
+                .ifPresent(point -> failures.add("does not resume writes at " + rtt(point)));
+        series.first(point -> !point.hasLeader())
+                .ifPresent(point -> failures.add("cannot keep a leader at " + rtt(point)));
+        if (!failures.isEmpty()) {
+            return name + " " + Words.list(failures) + " (simulated)";
+        }
+        String finding = Cell.isYardstick(setting.system())
+                ? name + " keeps its leader"
+                : "The timers of " + name + " cause no election";
+        return finding + " at up to " + rtt(simulated.getLast()) + " (simulated)";
+    }
+
+    private static String realProblem(RttFigures point) {
+        return point.resumes()
+                ? "had " + Words.count(point.elections().events(), "election", "elections") + " without a fault in "
+                        + Numbers.duration(point.elections().nanos())
+                : "did not resume writes";
     }
 
     /** Returns at most three sentences of evidence for the headline. */
     String evidence() {
         Optional<String> stable = series.weakestEvidence().map(point -> "No election occurred at "
                 + (unstable().isEmpty()
-                        ? "any RTT tested"
+                        ? "any simulated RTT"
                         : Words.list(series.simulated().stream().filter(RttFigures::stable)
                                 .map(one -> Numbers.significant(one.rtt())).toList()) + " ms RTT")
                 + " (" + Numbers.duration(point.elections().nanos()) + " of steady state simulated at each RTT; 95% "
