@@ -1,5 +1,6 @@
 package dev.longhaul.chaos.cli;
 
+import dev.longhaul.results.page.text.RpoText;
 import dev.longhaul.results.verdict.ExitCode;
 import dev.longhaul.chaos.runner.console.Summary;
 import dev.longhaul.results.measure.Analysis;
@@ -16,6 +17,8 @@ import dev.longhaul.results.safety.linearizability.Limits;
 import java.io.PrintWriter;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.Comparator;
+import java.util.List;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Model.CommandSpec;
@@ -54,7 +57,8 @@ final class RecheckCommand implements Callable<Integer> {
         Safety safety = Safety.of(run, Limits.ofTime(budget), (check, nanos) -> line(out, check,
                 nanos));
         for (CheckResult check : safety.checks()) {
-            check.violations().stream().limit(SHOWN).forEach(violation -> tell(out, check, violation));
+            check.violations().stream().sorted(Comparator.comparing(Violation::allowed)).limit(SHOWN)
+                    .forEach(violation -> tell(out, check, violation));
             if (check.violations().size() > SHOWN) {
                 out.println(check.name() + ": " + (check.violations().size() - SHOWN) + " more in verdicts.json");
             }
@@ -75,7 +79,8 @@ final class RecheckCommand implements Callable<Integer> {
 
     private static void tell(PrintWriter out, CheckResult check, Violation violation) {
         out.println(check.name() + ": " + (violation.trial().isEmpty() ? "" : violation.trial() + ": ")
-                + violation.detail());
+                + violation.detail() + (violation.allowed() ? " (allowed by the RPO)" : "")
+                + RpoText.objection(List.of(violation)).map(why -> " (" + why + ")").orElse(""));
     }
 
     private static void explain(PrintWriter out, IllegalHistory history) {

@@ -52,7 +52,7 @@ final class ClusterRecorder implements RunSink {
     private final List<Access> accesses = new ArrayList<>();
     private final List<Probe> probes = new ArrayList<>();
     private final ProbeDelays probeDelays = new ProbeDelays();
-    private final LiveFindings findings = new LiveFindings();
+    private final LiveFindings findings;
     private long lastUp;
     private Optional<TrialResult> latest = Optional.empty();
     private volatile Consumer<RunLine> observer = line -> {};
@@ -65,6 +65,7 @@ final class ClusterRecorder implements RunSink {
     ClusterRecorder(RunWriter writer, RunHeader header) {
         this.writer = writer;
         this.header = header;
+        findings = new LiveFindings(header);
     }
 
     @Override
@@ -167,7 +168,7 @@ final class ClusterRecorder implements RunSink {
         Optional<FaultRow> serviceFault = analysis.flatMap(one -> one.cell(trial.cell()))
                 .map(cell -> cell.targets())
                 .flatMap(hit -> hit.byRole().worst().or(() -> Targets.worst(hit.covered().linkCuts())));
-        findings.accept(trial, serviceFault);
+        findings.accept(trial, faults, serviceFault);
         TrialWording wording = new TrialWording(header, leaderless, own, probes, accesses, serviceFault, burst);
         String told = crowded
                 ? "more than " + MOST_EVENTS + " events; see the report for the result"

@@ -8,6 +8,7 @@ import dev.longhaul.results.record.Run;
 import dev.longhaul.results.record.TrialRecord;
 import dev.longhaul.results.safety.ReplacedValues;
 import dev.longhaul.results.safety.answer.Violation;
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
@@ -24,17 +25,21 @@ public final class OwnState {
 
     /**
      * Returns the stale reads of a configuration that did not ask for a local copy: those of the probes, and those of
-     * the workload if the system has only local reads.
+     * the workload if the system has only local reads or the RPO allows them.
      */
     public static List<Violation> staleReads(RunFigures analysis, Cell cell) {
         Set<String> clusters = analysis.run().trials().stream().filter(trial -> trial.cell().equals(cell))
                 .map(TrialRecord::cluster).collect(Collectors.toSet());
         List<Violation> local = analysis.safety().staleLocalReads().stream()
                 .filter(read -> clusters.contains(read.cluster())).toList();
-        return Stream.concat(ReplacedValues.servedTo(
-                analysis.run().probes().stream().filter(probe -> clusters.contains(probe.cluster()))).stream(),
-                cell.own() || local.isEmpty() || !of(analysis.run()).contains(cell) ? Stream.empty() : local.stream())
-                .toList();
+        List<Violation> stale = new ArrayList<>(ReplacedValues
+                .servedTo(analysis.run().probes().stream().filter(probe -> clusters.contains(probe.cluster()))));
+        if (!cell.own() && !local.isEmpty() && of(analysis.run()).contains(cell)) {
+            stale.addAll(local);
+        }
+        analysis.safety().allowed().stream().filter(read -> read.age() > 0 && clusters.contains(read.cluster()))
+                .forEach(stale::add);
+        return stale;
     }
 
     /** Their cells. */

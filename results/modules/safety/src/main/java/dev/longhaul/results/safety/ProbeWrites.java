@@ -70,6 +70,9 @@ public final class ProbeWrites {
         }
     }
 
+    /** @param lastFound when the latest read-back that found the write began; 0 if none did */
+    record Acknowledged(Operation write, long lastFound) {}
+
     private static final class Write {
         private final Probe probe;
         private Probe lastFound;
@@ -86,9 +89,7 @@ public final class ProbeWrites {
     public ProbeWrites(List<Probe> probes, List<FaultRecord> faults) {
         this.faults = faults;
         Map<List<String>, Write> byKey = new LinkedHashMap<>();
-        probes.stream().filter(probe -> probe.writes() || probe.kind() == Probe.Kind.DELETE
-                || probe.kind() == Probe.Kind.READ_BACK || probe.kind().staysWithOldLeader())
-                .sorted(Comparator.comparingLong(Probe::end))
+        probes.stream().filter(ProbeWrites::needs).sorted(Comparator.comparingLong(Probe::end))
                 .forEach(probe -> accept(probe, byKey));
         Map<String, Probe> lastReadBacks = lastReadBacks(probes);
         writes = byKey.values().stream().filter(write -> !isAfterLastReadBack(write, lastReadBacks)).toList();
@@ -107,6 +108,12 @@ public final class ProbeWrites {
             }
             own.written++;
         }
+    }
+
+    /** Returns whether a probe can bear on a loss. */
+    public static boolean needs(Probe probe) {
+        return probe.writes() || probe.kind() == Probe.Kind.DELETE || probe.kind() == Probe.Kind.READ_BACK
+                || probe.kind().staysWithOldLeader();
     }
 
     /** Returns for each cluster the first read-back of the last trial that had any. */
@@ -199,6 +206,15 @@ public final class ProbeWrites {
     /** Returns the tally of the trial that a line belongs to. */
     public Tally of(RunLine line) {
         return tally(line.cluster(), line.trial());
+    }
+
+    /** Returns the writes of a cluster. Deletes are left out, because a lost key looks like a deleted one. */
+    List<Acknowledged> acknowledged(String cluster) {
+        return writes.stream()
+                .filter(write -> write.probe.cluster().equals(cluster) && write.probe.kind() != Probe.Kind.DELETE)
+                .map(write -> new Acknowledged(write.probe.request(),
+                        write.lastFound == null ? 0 : write.lastFound.t()))
+                .toList();
     }
 
     /** Returns whether a read-back found an acknowledged write lost, corrupted or unreadable, or a delete undone. */

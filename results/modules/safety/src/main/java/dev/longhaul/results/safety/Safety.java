@@ -3,6 +3,7 @@ package dev.longhaul.results.safety;
 import dev.longhaul.results.record.Role;
 import dev.longhaul.results.record.Run;
 import dev.longhaul.results.record.RunEvent;
+import dev.longhaul.results.record.RunHeader;
 import dev.longhaul.results.safety.answer.CheckResult;
 import dev.longhaul.results.safety.answer.CheckResult.Answer;
 import dev.longhaul.results.safety.answer.TrialCheck;
@@ -99,18 +100,24 @@ public record Safety(List<CheckResult> checks, List<Violation> staleLocalReads, 
         }
         List<CheckResult> examined = checks.stream()
                 .filter(c -> c.examined() > 0 && !OF_THE_SIMULATOR.contains(c.name())).toList();
-        return !examined.isEmpty() && examined.stream().allMatch(c -> c.answer() == Answer.OK)
+        return !examined.isEmpty() && examined.stream().noneMatch(c -> c.answer() == Answer.UNKNOWN)
                 ? Answer.OK
                 : Answer.UNKNOWN;
     }
 
-    /** Every violation of every check, in the order of the checks. */
+    /** Returns the violations that make a run unsafe, in the order of the checks. */
     public List<Violation> violations() {
-        List<Violation> all = new ArrayList<>();
-        for (CheckResult check : checks) {
-            all.addAll(check.violations());
-        }
-        return List.copyOf(all);
+        return checks.stream().flatMap(check -> check.violations().stream()).filter(one -> !one.allowed()).toList();
+    }
+
+    /** Returns the lost writes that the RPO allows, and the reads that only missed them. */
+    public List<Violation> allowed() {
+        return checks.stream().flatMap(check -> check.violations().stream()).filter(Violation::allowed).toList();
+    }
+
+    /** Returns the RPO in nanoseconds. A history from elsewhere has no header, and may lose nothing. */
+    public static long rpo(RunHeader run) {
+        return run == null ? 0 : run.objectives().getOrDefault("rpo", 0L);
     }
 
     /** The same of these trials alone, each check that examined something of them. */

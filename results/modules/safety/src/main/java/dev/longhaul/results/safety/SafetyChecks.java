@@ -1,5 +1,6 @@
 package dev.longhaul.results.safety;
 
+import dev.longhaul.results.record.Operation;
 import dev.longhaul.results.record.Run;
 import dev.longhaul.results.record.RunEvent;
 import dev.longhaul.results.record.SystemTrait;
@@ -7,8 +8,11 @@ import dev.longhaul.results.record.TrialRecord;
 import dev.longhaul.results.safety.answer.CheckResult;
 import dev.longhaul.results.safety.answer.Violation;
 import dev.longhaul.results.safety.linearizability.Limits;
+import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.ObjLongConsumer;
@@ -25,6 +29,7 @@ final class SafetyChecks {
     private final ForeignValues foreign;
     private final ProbeWrites probes;
     private final Freshness freshness;
+    private final Map<String, Long> durations = new HashMap<>();
     private List<IllegalHistory> illegal = List.of();
 
     /** @param told takes each result, and the nanoseconds that it took */
@@ -70,6 +75,50 @@ final class SafetyChecks {
     List<CheckResult> run(Limits limits) {
         List<CheckResult> checks = new ArrayList<>();
         checks.add(timed(() -> ElectionSafetyCheck.check(withRealTerms(), Restores.lives(run))));
+        checks.addAll(ofHistories(limits));
+        Stream.of(probes.returnedDeletes(), Divergence.check(run), FillCheck.check(run))
+                .filter(check -> check.examined() > 0).forEach(check -> checks.add(timed(() -> check)));
+        if (!run.twins().isEmpty()) {
+            checks.add(timed(() -> TwinSafety.check(run.twins())));
+        }
+        CheckResult simulated = SimulatorInvariants.check(run);
+        if (simulated.answer() != CheckResult.Answer.UNKNOWN) {
+            checks.add(timed(() -> simulated));
+        }
+        return hasRpo() ? ruled(checks, limits) : checks;
+    }
+
+    private boolean hasRpo() {
+        return Safety.rpo(run.header()) > 0;
+    }
+
+    /** A ruling needs the violations of all checks, so no result has been told yet. */
+    private List<CheckResult> ruled(List<CheckResult> checks, Limits limits) {
+        long begin = System.nanoTime();
+        RpoRule rule = new RpoRule(run, keys, probes, checks, history -> passes(history, left(limits, begin)));
+        List<CheckResult> ruled = checks.stream().map(check -> check.ruled(rule::judge)).toList();
+        illegal = illegal.stream().filter(history -> !rule.allows(history)).toList();
+        ruled.forEach(check -> told.accept(check, durations.get(check.name())));
+        return ruled;
+    }
+
+    private static Limits left(Limits limits, long begin) {
+        if (limits == null) {
+            return null;
+        }
+        Duration left = limits.time().minusNanos(System.nanoTime() - begin);
+        return new Limits(left.isNegative() ? Duration.ZERO : left, limits.bytes());
+    }
+
+    /** A search that reaches its limits excuses nothing. */
+    private boolean passes(List<Operation> history, Limits limits) {
+        SafetyChecks again = new SafetyChecks(run.withOperations(history).withProbes(List.of()), (check, nanos) -> {});
+        return again.ofHistories(limits).stream()
+                .allMatch(check -> check.violations().isEmpty() && !(check.whole() && check.undecided() > 0));
+    }
+
+    private List<CheckResult> ofHistories(Limits limits) {
+        List<CheckResult> checks = new ArrayList<>();
         checks.add(each(freshness::accept, freshness::writes));
         checks.add(timed(freshness::reads));
         if (limits != null) {
@@ -91,15 +140,6 @@ final class SafetyChecks {
             LockHolders locks = new LockHolders();
             checks.add(each(locks::accept, locks::result));
         }
-        Stream.of(probes.returnedDeletes(), Divergence.check(run), FillCheck.check(run))
-                .filter(check -> check.examined() > 0).forEach(check -> checks.add(timed(() -> check)));
-        if (!run.twins().isEmpty()) {
-            checks.add(timed(() -> TwinSafety.check(run.twins())));
-        }
-        CheckResult simulated = SimulatorInvariants.check(run);
-        if (simulated.answer() != CheckResult.Answer.UNKNOWN) {
-            checks.add(timed(() -> simulated));
-        }
         return checks;
     }
 
@@ -113,7 +153,10 @@ final class SafetyChecks {
     private CheckResult timed(Supplier<CheckResult> check) {
         long begin = System.nanoTime();
         CheckResult result = check.get();
-        told.accept(result, System.nanoTime() - begin);
+        durations.put(result.name(), System.nanoTime() - begin);
+        if (!hasRpo()) {
+            told.accept(result, durations.get(result.name()));
+        }
         return result;
     }
 

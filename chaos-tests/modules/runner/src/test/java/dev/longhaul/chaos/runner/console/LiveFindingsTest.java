@@ -20,7 +20,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 class LiveFindingsTest {
-    private final LiveFindings findings = new LiveFindings();
+    private final LiveFindings findings = new LiveFindings(null);
 
     private void kill(String service, List<String> stopped) {
         long length = 15_000_000_000L;
@@ -30,7 +30,7 @@ class LiveFindingsTest {
                 new TrialRecord(1, "c1", "s1", cell, "containers", TrialKind.KILL, List.of(), 1, 0,
                         new TrialRecord.Phases(1, 2, 3, 4, 5, 6, 7), TrialRecord.Outcome.OK, true, "",
                         RunEvent.NO_LEADER, List.of(), List.of(), List.of()),
-                Optional.of(new FaultRow("s1", TrialKind.KILL, new FaultRow.Target(service, "us", false),
+                List.of(), Optional.of(new FaultRow("s1", TrialKind.KILL, new FaultRow.Target(service, "us", false),
                         List.of(0), length, List.of(), List.of(), downtime, downtime,
                         stopped, 1, true, Proportion.of(0, 0), Sample.EMPTY, false, OptionalLong.empty(), 0,
                         new FaultRow.Leadership(List.of(), Sample.EMPTY, StaleLeaders.NONE), Optional.empty())));

@@ -50,6 +50,7 @@ public record RunFigures(Run run, List<CellResult> cells, List<TrialResult> tria
         Run run = WholeRecord.of(recorded);
         List<Violation> violations = safety.violations();
         List<Violation> seen = new ArrayList<>(violations);
+        seen.addAll(safety.allowed());
         seen.addAll(safety.staleLocalReads());
         Map<Cell, CellMeasures> cells = new LinkedHashMap<>();
         RunHeader header = run.header();

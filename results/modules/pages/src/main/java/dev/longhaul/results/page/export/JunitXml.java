@@ -7,6 +7,7 @@ import dev.longhaul.results.page.document.Words;
 import dev.longhaul.results.page.text.EndingText;
 import dev.longhaul.results.page.text.Facts;
 import dev.longhaul.results.page.text.ObjectiveText;
+import dev.longhaul.results.page.text.RpoText;
 import dev.longhaul.results.page.text.TimelineText;
 import dev.longhaul.results.page.text.UnfinishedRun;
 import dev.longhaul.results.page.text.VerdictWords;
@@ -174,7 +175,7 @@ public final class JunitXml {
 
     private static String violations(List<Violation> all) {
         return (all.size() == 1 ? "Safety violation: " : all.size() + " safety violations. The first: ")
-                + all.get(0).detail();
+                + all.get(0).detail() + RpoText.objection(all).map(why -> "; " + why).orElse("");
     }
 
     /** Returns whether a write latency trial never began, because the leader could not be moved to its region. */
@@ -210,10 +211,12 @@ public final class JunitXml {
                 .stream().noneMatch(other -> other.answer() == CheckResult.Answer.UNKNOWN && other.examined() > 0));
         return switch (check.answer()) {
             case OK -> new Case("Safety", check.name(), 0, "", "");
+            case ALLOWED -> new Case("Safety", check.name(), 0, "skipped",
+                    "Not required: the RPO allows what the check found (n = " + check.violations().size() + ")");
             case UNKNOWN -> new Case("Safety", check.name(), 0, leavesRunOpen ? "error" : "skipped",
                     "The check is inconclusive" + (check.remark().isEmpty() ? "" : ": " + check.remark()));
             case ILLEGAL -> new Case("Safety", check.name(), 0, "failure",
-                    violations(check.violations()));
+                    violations(check.violations().stream().filter(one -> !one.allowed()).toList()));
         };
     }
 

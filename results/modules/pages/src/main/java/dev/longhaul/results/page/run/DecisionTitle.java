@@ -14,6 +14,7 @@ import dev.longhaul.results.page.section.ViolationText;
 import dev.longhaul.results.page.text.ChoiceNames;
 import dev.longhaul.results.page.text.Facts;
 import dev.longhaul.results.page.text.ProductTerms;
+import dev.longhaul.results.page.text.RpoText;
 import dev.longhaul.results.page.text.ServiceText;
 import dev.longhaul.results.page.text.VerdictWords;
 import dev.longhaul.results.record.RunHeader;
@@ -253,13 +254,16 @@ public final class DecisionTitle {
             return "No " + (unknown(products) > 0 ? "measured " : "") + "product met all objectives";
         }
         return name(products.get(0)) + switch (products.get(0).status()) {
-            case UNSAFE -> " failed a safety check" + facts.analysis.figures().clients(products.get(0).cell()).stream()
-                    .flatMap(clients -> clients.safety().violations().stream()).map(Violation::kind)
-                    .min(ViolationText.BY_SEVERITY)
-                    .map(kind -> ": " + ViolationText.name(kind).toLowerCase(Locale.ROOT)).orElse("");
+            case UNSAFE -> " failed a safety check" + violation(products.get(0)).map(why -> ": " + why).orElse("");
             case FAIL -> " does not work in this topology";
             default -> " missed an objective";
         };
+    }
+
+    private Optional<String> violation(Assessment product) {
+        return RpoText.objection(facts, product.cell()).or(() -> facts.analysis.figures().clients(product.cell())
+                .stream().flatMap(clients -> clients.safety().violations().stream()).map(Violation::kind)
+                .min(ViolationText.BY_SEVERITY).map(kind -> ViolationText.name(kind).toLowerCase(Locale.ROOT)));
     }
 
     private static long unknown(List<Assessment> products) {

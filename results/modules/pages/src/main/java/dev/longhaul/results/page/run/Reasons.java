@@ -11,6 +11,7 @@ import dev.longhaul.results.page.section.SlowRecovery;
 import dev.longhaul.results.page.text.CoverageText;
 import dev.longhaul.results.page.text.ObjectiveText;
 import dev.longhaul.results.page.text.OutageText;
+import dev.longhaul.results.page.text.RpoText;
 import dev.longhaul.results.page.text.ServiceText;
 import dev.longhaul.results.page.text.TimelineText;
 import dev.longhaul.results.page.text.VerdictWords;
@@ -63,6 +64,10 @@ final class Reasons {
         if (reasons.isEmpty()) {
             reasons.add(product.assessment().passes() ? "No trial missed an objective." : unknown(product));
         }
+        if (allowedLosses(product) > 0) {
+            reasons.add("Failovers lost " + Words.count(allowedLosses(product), "acknowledged write",
+                    "acknowledged writes") + ", which the RPO allows.");
+        }
         CoverageText.linkCut(figures.result().targets().covered()).ifPresent(reasons::add);
         reasons.addAll(DataSizeText.unfinished(product.facts(), product.cell()));
         SlowRecovery.of(product.facts(), Stream.of(product.cell())).ifPresent(
@@ -92,6 +97,11 @@ final class Reasons {
                 .map(worst -> "after the " + ServiceText.fault(worst)).orElseGet(() -> product.after(fault));
     }
 
+    private static long allowedLosses(Product product) {
+        return product.facts().analysis.figures().clients(product.cell()).stream()
+                .flatMap(clients -> clients.safety().allowed().stream()).filter(Violation::losesWrite).count();
+    }
+
     private static List<String> violations(Product product, boolean promoted) {
         FigureSet figures = product.figures();
         Map<Violation.Kind, Long> found = product.facts().analysis.figures().clients(product.cell()).stream()
@@ -105,10 +115,12 @@ final class Reasons {
                 - unreadable
                 - returned - diverged;
         List<String> reasons = new ArrayList<>();
+        RpoText.objection(product.facts(), product.cell())
+                .ifPresent(why -> reasons.add("The RPO does not allow the lost writes: " + why + "."));
         if (diverged > 0) {
             reasons.add("Two primaries both acknowledged writes, and never converged.");
         }
-        long lost = figures.clients().lost().writes();
+        long lost = figures.clients().lost().writes() - allowedLosses(product);
         if (lost > 0) {
             reasons.add(Words.count(lost, "acknowledged write was", "acknowledged writes were")
                     + (unreadable > 0 ? " lost or left unreadable." : " lost."));

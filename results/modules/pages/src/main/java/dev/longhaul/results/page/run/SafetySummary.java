@@ -8,6 +8,7 @@ import dev.longhaul.results.page.document.Value;
 import dev.longhaul.results.page.document.Words;
 import dev.longhaul.results.page.section.ViolationText;
 import dev.longhaul.results.page.text.Facts;
+import dev.longhaul.results.page.text.RpoText;
 import dev.longhaul.results.safety.Safety;
 import dev.longhaul.results.safety.answer.CheckResult;
 import dev.longhaul.results.verdict.Status;
@@ -56,7 +57,9 @@ final class SafetySummary {
             case OK -> Value.of(name).status(Status.PASS).note(check.name().equals(CheckResult.LINEARIZABLE)
                     ? Words.count(check.examined(), "operation", "operations")
                     : "");
-            case ILLEGAL -> Value.of(ViolationText.name(check.violations().get(0).kind())).status(Status.UNSAFE);
+            case ALLOWED -> Value.of(ViolationText.name(check.violations().get(0).kind()) + " (allowed by the RPO)");
+            case ILLEGAL -> Value.of(ViolationText.name(check.violations().stream().filter(one -> !one.allowed())
+                    .findFirst().orElseThrow().kind())).status(Status.UNSAFE);
             case UNKNOWN -> Value.of("Check undecided: " + check.name()).status(Status.UNKNOWN);
         };
     }
@@ -69,7 +72,8 @@ final class SafetySummary {
 
     /** Returns the most serious kind of violation in a few words, for a title. */
     static Optional<String> worst(Facts facts) {
-        return bySeverity(facts).stream().findFirst().map(group -> ViolationText.name(group.kind()));
+        return RpoText.objection(facts.analysis.safety().violations()).map(Words::sentence)
+                .or(() -> bySeverity(facts).stream().findFirst().map(group -> ViolationText.name(group.kind())));
     }
 
     /** Adds a banner for the first violation of each of the most serious kinds. */

@@ -1,6 +1,7 @@
 package dev.longhaul.results.page.section;
 
 import dev.longhaul.results.page.document.Words;
+import dev.longhaul.results.page.text.RpoText;
 import dev.longhaul.results.record.Probe;
 import dev.longhaul.results.record.TransferRecord;
 import dev.longhaul.results.record.TransferRecord.Keys;
@@ -10,8 +11,6 @@ import dev.longhaul.results.safety.Safety;
 import dev.longhaul.results.safety.answer.CheckResult;
 import dev.longhaul.results.safety.answer.TrialCheck;
 import dev.longhaul.results.safety.answer.Violation;
-import dev.longhaul.results.verdict.Criterion;
-import dev.longhaul.results.verdict.CriterionResult;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -66,18 +65,15 @@ final class DataChecks {
                                 + (corrupted ? " lost or corrupted" : unreadable ? " lost or left unreadable" : " lost")
                                 + where(lossy, lost)
                                 + damage.map(one -> " " + Words.sentence(detail(one)) + ".").orElse("")
-                                + (subject.assessment().evaluation().result(Criterion.RPO).filter(CriterionResult::met)
-                                        .isPresent()
-                                                ? " The loss is within the RPO."
-                                                : ""),
+                                + RpoText.ruling(violations(loss, lossy)),
                         lossRemedy(corrupted, unreadable)));
         List<CheckResult> others = safety.checks().stream()
                 .filter(one -> !one.name().equals(Safety.NOTHING_LOST) && !one.name().equals(Safety.DELETES_KEPT))
                 .filter(one -> one.violations().stream().noneMatch(found -> found.kind() == Violation.Kind.LOST_DATA))
                 .toList();
-        List<TrialCheck> broken = checked(others, kind).filter(one -> one.violations() > 0).toList();
+        List<TrialCheck> broken = checked(others, kind).filter(DataChecks::failed).toList();
         List<String> failed = others.stream()
-                .filter(one -> checked(List.of(one), kind).anyMatch(trial -> trial.violations() > 0))
+                .filter(one -> checked(List.of(one), kind).anyMatch(DataChecks::failed))
                 .map(one -> "“" + one.name() + "”").toList();
         Check safe = Check.of(Checks.name("safety", kind), decided(others, CheckResult.LINEARIZABLE, kind));
         all.add(broken.isEmpty()
@@ -91,6 +87,16 @@ final class DataChecks {
                                         + "these checks. Fence the old leader before a new one serves."));
     }
 
+    private static boolean failed(TrialCheck trial) {
+        return trial.answer() == CheckResult.Answer.ILLEGAL;
+    }
+
+    private static List<Violation> violations(List<CheckResult> results, List<TrialCheck> trials) {
+        List<String> names = trials.stream().map(TrialCheck::trial).toList();
+        return results.stream().flatMap(one -> one.violations().stream()).filter(one -> names.contains(one.trial()))
+                .toList();
+    }
+
     /** A violation's own detail quotes what the product returned. */
     private static String detail(Violation damage) {
         String key = "key " + damage.evidence().get(0).key();
@@ -100,15 +106,17 @@ final class DataChecks {
     }
 
     private void returnedDeletes(Safety safety, TrialKind kind) {
-        List<TrialCheck> returned = checked(
-                safety.checks().stream().filter(one -> one.name().equals(Safety.DELETES_KEPT)).toList(), kind).toList();
+        List<CheckResult> results = safety.checks().stream().filter(one -> one.name().equals(Safety.DELETES_KEPT))
+                .toList();
+        List<TrialCheck> returned = checked(results, kind).toList();
         long deleting = withDeletes.stream().filter(one -> one.kind() == kind).count();
         Check check = Check.of(Checks.name("returned-deletes", kind), Math.max(deleting, returned.size()));
         all.add(returned.isEmpty()
                 ? check
                 : check.found("Deleted keys returned: " + subject.kind(kind),
                         Words.count(returned.stream().mapToLong(TrialCheck::violations).sum(), "deleted key",
-                                "deleted keys") + " returned" + where(returned, check),
+                                "deleted keys") + " returned" + where(returned, check)
+                                + RpoText.ruling(violations(results, returned)),
                         "Replicate a delete before acknowledging it, and never let a returning node restore old "
                                 + "data."));
     }

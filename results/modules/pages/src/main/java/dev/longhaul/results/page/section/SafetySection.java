@@ -52,6 +52,7 @@ record SafetySection(Configurations run, boolean service) {
         }
         safety.illegal().stream().findFirst().ifPresent(history -> contradiction(section, history));
         violations(section, ViolationGroup.of(safety.violations()));
+        violations(section, ViolationGroup.of(safety.allowed()));
         Grid grid = new Grid(List.of(Value.of("Check"), Value.of("Result"))).compact();
         checks(safety).forEach(check -> grid.row(List.of(Value.of(name(check)), result(check))));
         section.grid(grid).text(grid.isEmpty() ? "The run recorded nothing that Longhaul could check." : "");
@@ -73,7 +74,7 @@ record SafetySection(Configurations run, boolean service) {
                 .code(VerdictFiles.name(history) + ".txt")
                 .text(" lists these operations. " + switch (history.sequential()) {
                     case OK -> "The history does meet the weaker guarantee of sequential consistency.";
-                    case ILLEGAL -> "The history is not sequentially consistent either.";
+                    case ILLEGAL, ALLOWED -> "The history is not sequentially consistent either.";
                     case UNKNOWN -> "The history may or may not meet the weaker guarantee of sequential "
                             + "consistency: that check reached its time or memory limit.";
                 }));
@@ -125,6 +126,7 @@ record SafetySection(Configurations run, boolean service) {
                 + (check.undecided() == 0 ? "" : ", " + Numbers.count(check.undecided()) + " undecided");
         return (switch (check.answer()) {
             case OK -> Value.of(Status.PASS.label()).status(Status.PASS);
+            case ALLOWED -> Value.of(Numbers.count(check.violations().size()) + " allowed by the RPO");
             case ILLEGAL -> Value.of(Words.count(check.violations().size(), "violation", "violations"))
                     .status(Status.UNSAFE);
             case UNKNOWN -> Value.of("Undecided").status(Status.UNKNOWN);
@@ -153,6 +155,7 @@ record SafetySection(Configurations run, boolean service) {
         String checked = Numbers.count(RunTotals.decided(check));
         return switch (check.answer()) {
             case OK -> Status.PASS.symbol() + " " + checked + " checked";
+            case ALLOWED -> Numbers.count(check.violations().size()) + " of " + checked + " allowed by the RPO";
             case ILLEGAL -> Status.UNSAFE.symbol() + " " + Numbers.count(check.violations().size()) + " of " + checked;
             case UNKNOWN -> Status.UNKNOWN.symbol() + " " + Numbers.count(check.undecided()) + " undecided";
         };

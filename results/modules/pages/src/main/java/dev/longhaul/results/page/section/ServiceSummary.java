@@ -21,6 +21,8 @@ import dev.longhaul.results.page.text.FigureText;
 import dev.longhaul.results.page.text.ProbeText;
 import dev.longhaul.results.page.text.ServiceText;
 import dev.longhaul.results.record.TrialKind;
+import dev.longhaul.results.safety.Safety;
+import dev.longhaul.results.safety.answer.CheckResult;
 import dev.longhaul.results.verdict.Status;
 import java.util.ArrayList;
 import java.util.List;
@@ -134,9 +136,10 @@ public final class ServiceSummary {
         Proportion stale = figures.staleReads();
         List<Value> all = new ArrayList<>(List.of(
                 Value.of("Lost writes: " + ServiceText.lostWrites(figures)).link("safety")
-                        .status(status(lost.lost(), figures.lossCoverage().unchecked() > 0 ? 0 : lost.checked())),
+                        .status(status(Safety.NOTHING_LOST, lost.lost(),
+                                figures.lossCoverage().unchecked() > 0 ? 0 : lost.checked())),
                 Value.of("Stale reads: " + ServiceText.staleReads(figures)).link("safety")
-                        .status(project.localReads() ? null : status(stale.hits(), stale.n()))));
+                        .status(project.localReads() ? null : status(Safety.NOTHING_STALE, stale.hits(), stale.n()))));
         for (Figure figure : ServiceText.otherFigures(figures)) {
             all.add(Value.of(figure.label() + ": " + FigureText.value(figure, figures.get(figure))).link("figures")
                     .note((figure.statistic() == Figure.Statistic.MEDIAN ? "median, " : "")
@@ -145,7 +148,14 @@ public final class ServiceSummary {
         return all;
     }
 
-    private static Status status(long violations, long checked) {
+    /** What the RPO allows has no symbol: the check did not pass, and the project is not unsafe. */
+    private Status status(String check, long violations, long checked) {
+        boolean allowed = facts.analysis.figures().clients(figures.result().cell()).stream()
+                .flatMap(clients -> clients.safety().checks().stream())
+                .anyMatch(one -> one.name().equals(check) && one.answer() == CheckResult.Answer.ALLOWED);
+        if (allowed) {
+            return null;
+        }
         return violations > 0 ? Status.UNSAFE : checked > 0 ? Status.PASS : Status.UNKNOWN;
     }
 }

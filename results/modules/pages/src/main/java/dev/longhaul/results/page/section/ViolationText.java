@@ -3,6 +3,7 @@ package dev.longhaul.results.page.section;
 import dev.longhaul.results.figure.ViolationGroup;
 import dev.longhaul.results.figure.statistics.Numbers;
 import dev.longhaul.results.page.document.Words;
+import dev.longhaul.results.page.text.RpoText;
 import dev.longhaul.results.record.Operation;
 import dev.longhaul.results.safety.ProbeWrites;
 import dev.longhaul.results.safety.answer.Violation;
@@ -26,20 +27,25 @@ public final class ViolationText {
 
     /** Returns "‼ 26 acknowledged writes to key stock (v21 to v46) were lost: a read at 17.3 s returned v20." */
     public static String describe(ViolationGroup group, boolean withTime) {
+        String symbol = group.violations().getFirst().allowed() ? "" : Status.UNSAFE.symbol() + " ";
+        return symbol + facts(group, withTime) + RpoText.ruling(group.violations());
+    }
+
+    private static String facts(ViolationGroup group, boolean withTime) {
         List<Violation> all = group.violations();
         if (ProbeWrites.isLost(all.get(0))) {
-            return Status.UNSAFE.symbol() + " " + lostProbes(all);
+            return lostProbes(all);
         }
         String when = withTime ? " at " + seconds(group.exposedAt()) + " s" : "";
         Optional<Operation> read = group.witness().filter(operation -> !operation.writes());
         if (group.kind() == Violation.Kind.LOST_WRITE && read.isPresent()) {
             String values = written(all.get(0)) + (all.size() == 1 ? "" : " to " + written(all.get(all.size() - 1)));
-            return Status.UNSAFE.symbol() + " " + Words.count(all.size(), "acknowledged write", "acknowledged writes")
+            return Words.count(all.size(), "acknowledged write", "acknowledged writes")
                     + " to key " + group.key() + " (" + values + ") " + (all.size() == 1 ? "was" : "were")
                     + " lost: a read from " + read.get().client() + when + " returned " + quoted(read.get().value())
                     + ".";
         }
-        return Status.UNSAFE.symbol() + " " + name(group.kind()) + when + ": " + all.get(0).detail()
+        return name(group.kind()) + when + ": " + all.get(0).detail()
                 + (all.size() == 1 ? "." : " (and " + Numbers.count(all.size() - 1) + " more).");
     }
 

@@ -20,6 +20,7 @@ import dev.longhaul.results.safety.linearizability.Contradiction;
 import dev.longhaul.results.safety.linearizability.ContradictionText;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -70,7 +71,7 @@ public final class VerdictFiles {
     public static String yes(CheckResult.Answer answer) {
         return switch (answer) {
             case OK -> "yes";
-            case ILLEGAL -> "no";
+            case ILLEGAL, ALLOWED -> "no";
             case UNKNOWN -> "unknown (the search reached its limit)";
         };
     }
@@ -78,7 +79,7 @@ public final class VerdictFiles {
     /** The verdict on what was examined: safe only where every check of it holds. */
     public static String verdict(CheckResult.Answer answer) {
         return switch (answer) {
-            case OK -> "safe";
+            case OK, ALLOWED -> "safe";
             case ILLEGAL -> "unsafe";
             case UNKNOWN -> "unknown";
         };
@@ -102,7 +103,8 @@ public final class VerdictFiles {
             part(trials, found.getOrDefault(name, new Safety(List.of())), "cluster", name.get(0), "trial", name.get(1));
         }
         ArrayNode violations = root.putArray("violations");
-        safety.checks().forEach(check -> check.violations().stream().limit(TOLD)
+        safety.checks().forEach(check -> check.violations().stream().sorted(Comparator.comparing(Violation::allowed))
+                .limit(TOLD)
                 .forEach(v -> violations.add(violation(check, v))));
         ArrayNode illegal = root.putArray("contradictions");
         safety.illegal().forEach(history -> illegal.add(contradiction(history)));
@@ -149,6 +151,9 @@ public final class VerdictFiles {
         ObjectNode node = NODES.objectNode().put("check", check.name()).put("kind", v.kind().name())
                 .put("cluster", v.cluster()).put("trial", v.trial()).put("t", v.t()).put("end", v.end())
                 .put("detail", v.detail());
+        if (v.ruling() != Violation.Ruling.NONE) {
+            node.put("rpo", v.ruling().name());
+        }
         ArrayNode evidence = node.putArray("evidence");
         for (Operation o : v.evidence()) {
             evidence.addObject().put("t", o.t()).put("end", o.end()).put("client", o.client())

@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.Predicate;
+import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 
 /**
@@ -28,7 +29,9 @@ public record CheckResult(String name, Answer answer, long examined, long undeci
     public enum Answer {
         OK,
         ILLEGAL,
-        UNKNOWN
+        UNKNOWN,
+        /** The property does not hold, but the run's RPO allows every violation. */
+        ALLOWED
     }
 
     public CheckResult {
@@ -65,7 +68,26 @@ public record CheckResult(String name, Answer answer, long examined, long undeci
     private CheckResult part(List<TrialCheck> own, List<Violation> found) {
         long looked = own.stream().mapToLong(TrialCheck::examined).sum();
         long open = own.stream().mapToLong(TrialCheck::undecided).sum();
-        return new CheckResult(name, answer(looked, open, found.size(), whole), looked, open, found, own, whole, "");
+        return new CheckResult(name, answer(looked, open, found), looked, open, found, own, whole, "");
+    }
+
+    /** Returns this result with a ruling on each violation. */
+    public CheckResult ruled(UnaryOperator<Violation> rule) {
+        List<Violation> found = violations.stream().map(rule).toList();
+        if (found.equals(violations)) {
+            return this;
+        }
+        Map<List<String>, List<Violation>> byTrial = found.stream().collect(Collectors.groupingBy(CheckResult::name));
+        List<TrialCheck> own = trials.stream().map(one -> new TrialCheck(one.cluster(), one.trial(),
+                answer(one.examined(), one.undecided(), byTrial.getOrDefault(one.name(), List.of())), one.examined(),
+                one.undecided(), one.violations())).toList();
+        return new CheckResult(name, answer(examined, undecided, found), examined, undecided, found, own, whole,
+                remark);
+    }
+
+    private Answer answer(long looked, long open, List<Violation> found) {
+        Answer strict = answer(looked, open, found.stream().filter(one -> !one.allowed()).count(), whole);
+        return strict == Answer.OK && !found.isEmpty() ? Answer.ALLOWED : strict;
     }
 
     /** ILLEGAL after a violation, UNKNOWN where nothing was examined or too much of it is undecided, else OK. */

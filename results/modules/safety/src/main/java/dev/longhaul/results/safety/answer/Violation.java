@@ -12,9 +12,27 @@ import java.util.List;
  * @param detail for a person: nodes, terms, key, versions
  * @param evidence the operations that contradict each other, the older first, and last the one that {@code t} and {@code end} are of; of a lost
  *            write that itself and the read that misses it. Empty for a leadership
+ * @param ruling what the run's RPO makes of it
  */
 public record Violation(long t, long end, String cluster, String trial, Kind kind, String detail,
-        List<Operation> evidence) {
+        List<Operation> evidence, Ruling ruling) {
+    /** Whether an RPO above 0 allows a violation. The reasons against it come first, the gravest at the top. */
+    public enum Ruling {
+        /** Both sides of a partition acknowledged writes. */
+        TWO_PRIMARIES,
+        /** Newer writes survived. */
+        OLDER_DATA,
+        /** The write was made after the failover, survived it, or was lost without one. */
+        NO_FAILOVER,
+        /** No older probe write is known to have survived, or the probes had reached their limit of keys. */
+        UNBOUNDED,
+        BEYOND_RPO,
+        /** One of the latest writes before a failover was lost, or a read missed only such writes. */
+        ALLOWED,
+        /** The RPO is 0, or no allowed loss explains the violation. */
+        NONE
+    }
+
     /** What was broken. */
     public enum Kind {
         /** Two nodes were Leader in one term. */
@@ -53,6 +71,11 @@ public record Violation(long t, long end, String cluster, String trial, Kind kin
         evidence = List.copyOf(evidence);
     }
 
+    public Violation(long t, long end, String cluster, String trial, Kind kind, String detail,
+            List<Operation> evidence) {
+        this(t, end, cluster, trial, kind, detail, evidence, Ruling.NONE);
+    }
+
     /** Without operations to show. */
     public Violation(long t, long end, String cluster, String trial, Kind kind, String detail) {
         this(t, end, cluster, trial, kind, detail, List.of());
@@ -62,6 +85,15 @@ public record Violation(long t, long end, String cluster, String trial, Kind kin
     public static Violation of(Kind kind, String detail, Operation... evidence) {
         Operation last = evidence[evidence.length - 1];
         return new Violation(last.invoked(), last.end(), last.cluster(), last.trial(), kind, detail, List.of(evidence));
+    }
+
+    public Violation with(Ruling other) {
+        return new Violation(t, end, cluster, trial, kind, detail, evidence, other);
+    }
+
+    /** Returns whether the RPO allows it. Then it is shown and counted, but is not unsafe. */
+    public boolean allowed() {
+        return ruling == Ruling.ALLOWED;
     }
 
     /** Returns whether an acknowledged write was lost, corrupted or left unreadable. */
