@@ -41,6 +41,7 @@ final class CalibrationStore {
     private final SplittableRandom chance = new SplittableRandom(1);
     private final Set<String> declared = new HashSet<>();
     private Program program = Program.NONE;
+    private Set<String> vitalLink = Set.of();
     private long declaringUntil;
     private long version;
     private long faultAt = Long.MIN_VALUE;
@@ -181,6 +182,20 @@ final class CalibrationStore {
     synchronized void stop(long length) {
         faultAt = length == 0 ? clock.getAsLong() : faultAt;
         outages.add(new Window(clock.getAsLong(), length == 0 ? OPEN : clock.getAsLong() + length));
+    }
+
+    /** From now on, the store serves nobody while the link between these two sites is cut. */
+    synchronized void dependOn(Set<String> link) {
+        vitalLink = link;
+    }
+
+    /** Returns whether the cut of a link has stopped the store. */
+    synchronized boolean cut(Set<String> link) {
+        boolean vital = link.equals(vitalLink);
+        if (vital) {
+            stop(0);
+        }
+        return vital;
     }
 
     synchronized void heal() {

@@ -16,12 +16,8 @@ import dev.longhaul.results.figure.run.Targets;
 import dev.longhaul.results.measure.Analysis;
 import dev.longhaul.results.page.Report;
 import dev.longhaul.results.record.Cell;
-import dev.longhaul.results.record.FaultRecord;
-import dev.longhaul.results.record.Operation;
-import dev.longhaul.results.record.Probe;
 import dev.longhaul.results.record.RoleRecord;
 import dev.longhaul.results.record.Run;
-import dev.longhaul.results.record.RunEvent;
 import dev.longhaul.results.record.RunHeader;
 import dev.longhaul.results.record.RunLine;
 import dev.longhaul.results.record.ServiceInstance;
@@ -31,7 +27,6 @@ import dev.longhaul.results.record.TrialRecord;
 import dev.longhaul.results.verdict.Goals;
 import dev.longhaul.results.verdict.Status;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -59,11 +54,10 @@ class RequiredFaultsTest {
     private static final List<RoleRecord> ROLES = List.of(new RoleRecord(List.of("s0", "s1", "s2"), false),
             new RoleRecord(List.of("s3", "s4", "s5"), true));
 
-    private final List<RunLine> lines = new ArrayList<>();
     @TempDir
     private Path folder;
 
-    private static Trials trials(VirtualCase spec, List<ServiceInstance> instances, List<RoleRecord> roles) {
+    static Trials trials(VirtualCase spec, List<ServiceInstance> instances, List<RoleRecord> roles) {
         Trials plain = spec.trials(PROPERTIES);
         return new Trials(plain.timeouts(), plain.world(), plain.clients(), plain.workload(),
                 new Traits(false, false, false, false, true, false, plain.traits().leaderless(),
@@ -93,10 +87,10 @@ class RequiredFaultsTest {
         });
     }
 
-    private Analysis run(VirtualCase spec, Trials trials, Map<TrialKind, Integer> plan, List<RoleRecord> roles,
+    static Analysis run(VirtualCase spec, Trials trials, Map<TrialKind, Integer> plan, List<RoleRecord> roles,
             Consumer<VirtualCluster> setUp) {
         Cell cell = spec.cell("store");
-        lines.clear();
+        List<RunLine> lines = new ArrayList<>();
         try (VirtualCluster cluster = new VirtualCluster(spec, lines::add, truth -> {})) {
             setUp.accept(cluster);
             plan.forEach((kind, count) -> IntStream.range(0, count).forEach(index -> {
@@ -109,13 +103,8 @@ class RequiredFaultsTest {
             }));
             ProbeWatch.readAllBack(cluster);
         }
-        return Analysis.of(Run.of(folder, spec.header(cell, plan, VirtualCase.config(PROPERTIES).objectives(), roles))
-                .withTrials(all(TrialRecord.class)).withEvents(all(RunEvent.class)).withFaults(all(FaultRecord.class))
-                .withOperations(all(Operation.class)).withProbes(all(Probe.class)));
-    }
-
-    private <T> List<T> all(Class<T> type) {
-        return lines.stream().filter(type::isInstance).map(type::cast).toList();
+        RunHeader header = spec.header(cell, plan, VirtualCase.config(PROPERTIES).objectives(), roles);
+        return Analysis.of(ProgramRun.collect(header, lines));
     }
 
     private static Status status(Analysis analysis) {
@@ -145,6 +134,7 @@ class RequiredFaultsTest {
                 .containsExactly(5);
         assertReportSays(analysis, "had all 12 faults", "These share a role: s0, s1 and s2; s3, s4 and s5.");
         assertThat(folder.resolve("report.html")).content().contains("same role");
+        assertThat(CutLinksCalibrationTest.row(folder, "Follower")).as("a standby database").contains("no outage");
     }
 
     @Tag("long")
@@ -180,7 +170,8 @@ class RequiredFaultsTest {
 
         Analysis narrowed = unenforced(descriptor(failovers, roles));
         assertThat(status(narrowed)).isEqualTo(Status.UNKNOWN);
-        assertReportSays(narrowed, "had 4 of the 10 faults", "kill and partition of a follower");
+        assertReportSays(narrowed, "had 4 of the 10 faults", "kill and partition of a follower",
+                "No trial cut the link us-east-1–eu-west-1, the link");
 
         Analysis older = unenforced(descriptor(failovers, List.of()));
         assertThat(status(older)).isEqualTo(Status.PROVISIONAL);
@@ -193,37 +184,11 @@ class RequiredFaultsTest {
         whole.put(TrialKind.ROLE_FAULT, 1);
         assertThat(descriptor(whole, roles).exitCode()).as("a whole plan that did not cover the rule").isEqualTo(2);
 
-        whole.put(TrialKind.ROLE_FAULT, 12);
+        whole.put(TrialKind.ROLE_FAULT, 13);
         Analysis covered = descriptor(whole, roles);
         assertThat(status(covered)).isEqualTo(Status.PROVISIONAL);
         assertThat(covered.cells().get(0).timeToLeader()).isEqualTo(narrowed.cells().get(0).timeToLeader());
-        assertReportSays(covered, "had all 10 faults", "No trial cut the link us-east-1–eu-west-1 and the link");
-    }
-
-    @Tag("long")
-    @ParameterizedTest
-    @ValueSource(booleans = {true, false})
-    void aCutLinkMissesTheRtoUnlessAThirdSiteForwards(boolean forwards) throws IOException {
-        VirtualCase spec = ProgramRun.spec(VirtualCase.Style.LEADER, "us-eu-ap", TrialKind.KILL, Plant.Symptom.REFUSAL);
-        List<RoleRecord> roles = List.of(new RoleRecord(List.of(ServiceInstance.NODE), true));
-        Map<TrialKind, Integer> plan = Map.of(TrialKind.KILL, 1, TrialKind.CUT_OFF, 1, TrialKind.ROLE_FAULT, 12);
-        Analysis analysis = withLinkFaults(run(spec, trials(spec, List.of(), roles), new TreeMap<>(plan), roles,
-                cluster -> {
-                    cluster.run(Program.of(FAILOVER));
-                    cluster.runAs(new VirtualProject(List.of(0, 1, 2), List.of()));
-                    cluster.forwards = forwards;
-                }));
-
-        List<FaultRow> cuts = analysis.cells().get(0).targets().covered().linkCuts();
-        assertThat(cuts).map(FaultRow::stopped).containsExactlyElementsOf(
-                forwards ? List.of(List.of(), List.of()) : List.of(List.of("eu-west-1"), List.of("ap-northeast-1")));
-        assertThat(cuts).allMatch(cut -> cut.writes().longest() < 7 * SECOND == forwards);
-        assertThat(status(analysis)).isEqualTo(forwards ? Status.PROVISIONAL : Status.MISSES_OBJECTIVE);
-        assertReportSays(analysis, "had all 12 faults",
-                forwards ? "Clients must try every endpoint" : "could not write until the heal");
-        assertThat(
-                Files.readString(folder.resolve("decision.html")).contains("after the partition of the link us-east"))
-                .isEqualTo(!forwards);
+        assertReportSays(covered, "had all 10 faults");
     }
 
     @Tag("long")
@@ -247,16 +212,14 @@ class RequiredFaultsTest {
 
     @Test
     void aNewRunWithoutItsLinkCutsGetsNoPass() {
-        VirtualCase spec = ProgramRun.spec(VirtualCase.Style.ENDPOINTS, VirtualCase.TWO_TIERS, TrialKind.KILL,
-                Plant.Symptom.REFUSAL);
         Analysis analysis = withLinkFaults(project(Program.of(FAILOVER)));
 
         assertThat(status(analysis)).isEqualTo(Status.UNKNOWN);
-        assertThat(analysis.cells().get(0).targets().covered().untested()).hasSize(spec.world().clients().size() - 1)
+        assertThat(analysis.cells().get(0).targets().covered().untested()).hasSize(3)
                 .allMatch(fault -> fault.scope() == RequiredFault.Scope.LINK);
     }
 
-    private static Analysis withLinkFaults(Analysis older) {
+    static Analysis withLinkFaults(Analysis older) {
         RunHeader old = older.run().header();
         return Analysis.of(older.run().withHeader(new RunHeader(old.format(), old.id(), old.startedAt(), "", old.seed(),
                 old.backend(), "", Map.of(), old.worlds(), List.of(old.systems().get(0).withLinkFaults()), old.cells(),
@@ -265,7 +228,7 @@ class RequiredFaultsTest {
 
     @Test
     void aDescriptorsFollowerCanBeASinglePointOfFailure() throws IOException {
-        Analysis analysis = descriptor(Map.of(TrialKind.KILL, 1, TrialKind.ROLE_FAULT, 3),
+        Analysis analysis = descriptor(Map.of(TrialKind.KILL, 1, TrialKind.ROLE_FAULT, 4),
                 List.of(new RoleRecord(List.of(ServiceInstance.NODE), true)), 2);
 
         assertThat(status(analysis)).isEqualTo(Status.FAIL);

@@ -70,6 +70,8 @@ final class VirtualCluster extends VirtualNodes {
     private int toleratedRequests = Integer.MAX_VALUE;
     /** Whether a follower passes a request to the leader while a link is cut, if the client allows that. */
     boolean forwards = true;
+    /** Whether every node serves while a link is cut, by relaying requests through a third one. */
+    boolean relays;
 
     VirtualCluster(VirtualCase spec, RunSink sink, Consumer<String> truth) {
         super(spec, sink);
@@ -84,7 +86,7 @@ final class VirtualCluster extends VirtualNodes {
         aimedAt = view;
         if (fault.target() instanceof Target.Between link) {
             cutLink = Set.of(link.first(), link.second());
-            harmed = false;
+            harmed = store.cut(cutLink);
             return new Effect(fault, List.of(), now(), now(), now(), 0, 0, "planted");
         }
         List<Integer> hit = roles.aim(fault, view).nodes();
@@ -162,6 +164,13 @@ final class VirtualCluster extends VirtualNodes {
         leader = project.map(one -> one.successor(voters)).orElse(voters.get(0));
         term++;
         voters.forEach(this::follow);
+    }
+
+    /** Starts with this leader. */
+    void moveLeader(int node) {
+        leader = node;
+        term++;
+        except(List.of()).forEach(this::follow);
     }
 
     /** Moves the leader without a fault, and without a sign of a candidate. */
@@ -306,11 +315,11 @@ final class VirtualCluster extends VirtualNodes {
     /** Whether a cut link lies between a client and a node, or between that node and the leader. */
     boolean isBehindCut(int client, int node) {
         String site = world.nodes().get(node);
-        return Stream.of(world.clients().get(client), world.nodes().get(leader))
+        return Stream.of(world.clients().get(client), relays ? site : world.nodes().get(leader))
                 .anyMatch(other -> !other.equals(site) && cutLink.containsAll(List.of(site, other)));
     }
 
     boolean redirects(int node, boolean allowsForwarding) {
-        return !cutLink.isEmpty() && node != leader && !(forwards && allowsForwarding);
+        return !cutLink.isEmpty() && !relays && node != leader && !(forwards && allowsForwarding);
     }
 }

@@ -10,6 +10,7 @@ import dev.longhaul.chaos.plan.Block.Step;
 import dev.longhaul.chaos.plan.Phase;
 import dev.longhaul.chaos.plan.Plan;
 import dev.longhaul.chaos.plan.Plan.CellPlan;
+import dev.longhaul.regions.World;
 import dev.longhaul.results.page.text.CoverageText;
 import dev.longhaul.results.page.text.ServiceText;
 import dev.longhaul.results.record.TrialKind;
@@ -29,7 +30,7 @@ class FaultPlanTest {
     private static RunProperties properties(String... assignments) {
         Map<String, String> all = new HashMap<>(Map.of("regions", "us-eu-ap"));
         Stream.of(assignments).forEach(one -> all.put(one.split("=")[0], one.split("=")[1]));
-        if (all.get("systems").startsWith("compose/")) {
+        if (all.getOrDefault("systems", "").startsWith("compose/")) {
             try {
                 ComposeCli.find();
             } catch (EngineException missing) {
@@ -58,19 +59,20 @@ class FaultPlanTest {
     void aProjectGetsEachRoleOnceAndItsUnreplicatedServicesEarly() {
         List<String> faults = faults(decision(BARBICAN));
 
-        assertThat(faults).hasSize(20).doesNotHaveDuplicates()
+        assertThat(faults).hasSize(21).doesNotHaveDuplicates()
                 .as("only barbican1 creates the schema")
                 .startsWith("loss us-east-1", "kill barbican1", "partition barbican1", "kill the leader")
                 .contains("loss eu-west-1", "partition eu-west-1", "kill one of barbican2/barbican3",
                         "partition one of etcd1/etcd2/etcd3", "kill one of haproxy1/haproxy2/haproxy3")
                 .endsWith("kill a follower", "partition a follower", "partition the link us-east-1–eu-west-1",
-                        "partition the link us-east-1–ap-northeast-1");
+                        "partition the link us-east-1–ap-northeast-1",
+                        "partition the link eu-west-1–ap-northeast-1");
     }
 
     @Test
     void aProjectWithoutALeaderRequestGetsEachService() {
-        assertThat(faults(decision("systems=compose/valkey/longhaul.yaml"))).hasSize(18).contains("kill valkey1",
-                "kill valkey2", "kill valkey3");
+        assertThat(faults(decision("systems=compose/valkey/longhaul.yaml"))).hasSize(21).contains("kill valkey1",
+                "kill valkey2", "kill valkey3", "partition the link eu-west-1–ap-northeast-1");
     }
 
     @Test
@@ -92,26 +94,42 @@ class FaultPlanTest {
     @Test
     void theShardsTogetherHaveEveryFaultAndTheLossOfTheLeadersRegion() {
         assertThat(Stream.of("shard=1/2", "shard=2/2").flatMap(shard -> faults(decision(BARBICAN, shard)).stream()))
-                .hasSize(21).containsAll(faults(decision(BARBICAN))).contains("loss the leader");
+                .hasSize(22).containsAll(faults(decision(BARBICAN))).contains("loss the leader");
     }
 
     @Test
     void aDescriptorGetsWhatItsFailoversLeaveOut() {
         assertThat(faults(decision("systems=etcd"))).containsExactly("partition the link us-east-1–eu-west-1",
-                "partition the link us-east-1–ap-northeast-1", "kill a follower", "partition a follower");
-        assertThat(faults(Plan.of(properties("systems=etcd").run(1)))).hasSize(7).contains("loss us-east-1",
+                "partition the link us-east-1–ap-northeast-1", "partition the link eu-west-1–ap-northeast-1",
+                "kill a follower", "partition a follower");
+        assertThat(faults(Plan.of(properties("systems=etcd").run(1)))).hasSize(8).contains("loss us-east-1",
                 "loss eu-west-1", "loss ap-northeast-1");
-        assertThat(faults(decision("systems=galera"))).isEmpty();
-        assertThat(faults(decision("systems=openbao-patroni-strict"))).hasSize(16).doesNotContain("loss us-east-1")
+        assertThat(faults(decision("systems=galera"))).hasSize(3).allMatch(fault -> fault.contains("the link"));
+        assertThat(faults(decision("systems=openbao-patroni-strict"))).hasSize(17).doesNotContain("loss us-east-1")
                 .contains("kill patroni-1", "partition one of patroni-2/patroni-3", "loss eu-west-1",
                         "partition ap-northeast-1", "kill one of etcd-1/etcd-2/etcd-3");
     }
 
     @Test
-    void aLinkIsCutWithTheLeaderAtOneEnd() {
+    void allLinksAreCutWithTheLeaderInOneSite() {
         assertThat(Phase.real(decision("systems=etcd")).get(0).blocks()).flatMap(Block::steps)
                 .filteredOn(step -> step.is(TrialType.Stage.ROLE_FAULT)).map(Step::region)
-                .containsExactly("us-east-1", "us-east-1", "", "");
+                .containsExactly("us-east-1", "us-east-1", "us-east-1", "", "");
+    }
+
+    @Test
+    void withMoreThanThreeSitesTheLeadersLinksAndOneOtherAreCut() {
+        List<String> sites = World.load("global-5").sites();
+
+        assertThat(faults(decision("systems=etcd", "regions=global-5"))).filteredOn(one -> one.contains("the link"))
+                .hasSize(5).doesNotHaveDuplicates().filteredOn(link -> !link.contains(sites.getFirst()))
+                .containsExactly("partition the link " + sites.get(1) + "–" + sites.get(2));
+    }
+
+    @Test
+    void theLinkBetweenTwoSitesOfServersIsCutIfClientsAreInAThird() {
+        assertThat(faults(decision("deployments=far-replica")))
+                .contains("partition the link us-east-1–eu-west-1", "partition the link eu-west-1–ap-northeast-1");
     }
 
     @ParameterizedTest

@@ -7,6 +7,7 @@ import dev.longhaul.chaos.input.Traits;
 import dev.longhaul.regions.NodeRole;
 import dev.longhaul.regions.World;
 import dev.longhaul.results.figure.run.FaultStandard;
+import dev.longhaul.results.figure.run.LinkStandard;
 import dev.longhaul.results.figure.run.RequiredFault;
 import dev.longhaul.results.figure.run.RequiredFault.Hit;
 import dev.longhaul.results.figure.run.RequiredFault.Scope;
@@ -136,10 +137,11 @@ public final class FaultPlan {
         };
     }
 
-    /** The link starts at the leader's site, which may differ from the planned one. */
-    private static Target link(List<String> planned, Optional<String> leader) {
-        String from = leader.orElse(planned.get(0));
-        return Target.between(from, from.equals(planned.get(1)) ? planned.get(0) : planned.get(1));
+    /** If only some links are cut, they follow the leader, which may not be where the plan has it. */
+    private Target link(List<String> planned, Optional<String> leader) {
+        LinkStandard rule = standard.links();
+        List<String> link = rule.cutsAll() ? planned : rule.withLeaderIn(leader.orElse(rule.home()), planned);
+        return Target.between(link.getFirst(), link.getLast());
     }
 
     /**

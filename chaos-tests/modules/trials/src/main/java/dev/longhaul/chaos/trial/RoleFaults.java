@@ -4,6 +4,7 @@ import dev.longhaul.chaos.input.Settings;
 import dev.longhaul.regions.NodeRole;
 import dev.longhaul.regions.World;
 import dev.longhaul.results.figure.run.FaultStandard;
+import dev.longhaul.results.figure.run.LinkStandard;
 import dev.longhaul.results.figure.run.RequiredFault;
 import dev.longhaul.results.figure.run.RequiredFault.Hit;
 import dev.longhaul.results.figure.run.RequiredFault.Scope;
@@ -32,7 +33,7 @@ public final class RoleFaults {
      */
     List<RequiredFault> all() {
         if (trials.traits().faultsServices()) {
-            return standard.links();
+            return standard.links().required();
         }
         if (onlySites()) {
             return standard.siteLosses();
@@ -44,13 +45,15 @@ public final class RoleFaults {
     }
 
     private Stream<RequiredFault> required() {
-        return Stream.concat(standard.links().stream(), standard.faults().stream());
+        return Stream.concat(standard.links().required().stream(), standard.faults().stream());
     }
 
     /** Returns where the role fault with this ordinal needs the leader; empty if it may be anywhere. */
     public Optional<String> leaderRegion(int ordinal) {
         List<RequiredFault> all = all();
-        return all.get(ordinal % all.size()).link().stream().findFirst();
+        boolean cutsLink = all.get(ordinal % all.size()).scope() == Scope.LINK;
+        LinkStandard links = standard.links();
+        return cutsLink && links.hasLeader() ? Optional.of(links.home()) : Optional.empty();
     }
 
     /** The built-in node and a short run need no more than an enforced RTO does. */

@@ -173,7 +173,7 @@ public final class Figures {
                     Sample::plus))));
 
     public static final Figure READ_LATENCY = detail(new Figure("read-latency", "Read latency",
-            "median time that a read takes without a fault, for the slowest pair of client and leader region",
+            "median time that a read takes without a fault, for the slowest measured pair of client and leader region",
             Statistic.MEDIAN, Sensor.REQUESTS, Scope.of("slowest region"), ReadLatency::of));
 
     private Figures() {

@@ -21,7 +21,7 @@ import java.util.stream.Stream;
 public record LeaderCoverage(List<String> missing, List<String> stalled) {
     private static final LeaderCoverage COMPLETE = new LeaderCoverage(List.of(), List.of());
 
-    /** Only time to leader, write downtime and write latency can be incomplete. */
+    /** Only time to leader, write downtime and the latencies can be incomplete. */
     static LeaderCoverage of(Figure figure, FigureSet set) {
         Optional<WorldRecord> found = set.topology();
         if (found.isEmpty() || set.result().leaderless() || set.hidesElections() || !set.get(figure).measured()) {
@@ -30,6 +30,10 @@ public record LeaderCoverage(List<String> missing, List<String> stalled) {
         WorldRecord topology = found.get();
         if (figure == Figures.WRITE_LATENCY) {
             return new LeaderCoverage(WorldWrites.leadersMissing(topology, set.result().writes()), List.of());
+        }
+        if (figure == Figures.READ_LATENCY) {
+            return new LeaderCoverage(WorldWrites.otherLeaders(topology, ReadLatency.leaderSites(set, topology)),
+                    List.of());
         }
         if (figure == Figures.TIME_TO_LEADER) {
             return of(topology, set, FigureSet.LEADER_FAILURES, FigureSet.LEADER_FAILURES.stream()

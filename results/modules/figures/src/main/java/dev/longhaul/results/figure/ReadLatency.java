@@ -6,10 +6,12 @@ import dev.longhaul.results.figure.trial.TrialResult;
 import dev.longhaul.results.record.Operation;
 import dev.longhaul.results.record.Probe;
 import dev.longhaul.results.record.Run;
+import dev.longhaul.results.record.RunHeader.WorldRecord;
 import dev.longhaul.results.record.TrialKind;
 import dev.longhaul.results.record.TrialRecord;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
@@ -28,8 +30,20 @@ final class ReadLatency {
 
     /** Returns the successful reads of the route with the highest median. */
     static FigureValue of(FigureSet figures) {
+        return routes(figures).values().stream()
+                .max(Comparator.comparingLong(times -> times.median().orElseThrow().value())).map(FigureValue::of)
+                .orElse(FigureValue.NONE);
+    }
+
+    /** Returns the sites of the leaders under which enough reads were measured. */
+    static List<String> leaderSites(FigureSet figures, WorldRecord topology) {
+        return routes(figures).keySet().stream().map(Route::leader).filter(node -> node >= 0)
+                .map(topology.nodes()::get).distinct().toList();
+    }
+
+    private static Map<Route, Sample> routes(FigureSet figures) {
         if (figures.analysis().isEmpty()) {
-            return FigureValue.NONE;
+            return Map.of();
         }
         Run run = figures.analysis().get().run();
         Map<String, TrialResult> trials = figures.trials().filter(trial -> faultFree(trial).isPresent())
@@ -50,10 +64,10 @@ final class ReadLatency {
                 routes.computeIfAbsent(route, _ -> LongStream.builder()).add(read.end() - read.t());
             }
         }
-        return routes.values().stream().map(times -> Sample.of(times.build()))
-                .filter(times -> times.n() >= FEWEST_READS)
-                .max(Comparator.comparingLong(times -> times.median().orElseThrow().value())).map(FigureValue::of)
-                .orElse(FigureValue.NONE);
+        Map<Route, Sample> measured = new LinkedHashMap<>();
+        routes.forEach((route, times) -> measured.put(route, Sample.of(times.build())));
+        measured.values().removeIf(times -> times.n() < FEWEST_READS);
+        return measured;
     }
 
     /** Returns the time in which the cluster served, and the trial's leader was in place. */

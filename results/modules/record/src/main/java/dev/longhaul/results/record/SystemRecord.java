@@ -32,6 +32,7 @@ import java.util.TreeMap;
  * @param companions the processes beside its nodes, in each topology; empty in older runs
  * @param roles what its faults had to hit; empty for built-in nodes and existing clusters, and in older runs
  * @param linkFaults whether its required faults include cuts of links; false in older runs
+ * @param followerLinks whether those include links that do not end at the leader's site; false in older runs
  */
 public record SystemRecord(String name, String title, String version, String licence, String image, String links,
         Timeouts shipped, boolean alone, FollowerTimer timer, Map<String, String> settings, boolean leaderless,
@@ -42,7 +43,8 @@ public record SystemRecord(String name, String title, String version, String lic
         String category, @JsonInclude(JsonInclude.Include.NON_EMPTY) Map<String, String> trialSettings,
         Optional<Routing> routing, @JsonInclude(JsonInclude.Include.NON_EMPTY) List<CompanionRecord> companions,
         @JsonInclude(JsonInclude.Include.NON_EMPTY) List<RoleRecord> roles,
-        @JsonInclude(JsonInclude.Include.NON_DEFAULT) boolean linkFaults) {
+        @JsonInclude(JsonInclude.Include.NON_DEFAULT) boolean linkFaults,
+        @JsonInclude(JsonInclude.Include.NON_DEFAULT) boolean followerLinks) {
     /** The category of the built-in Raft and Paxos nodes. */
     public static final String BUILT_IN_CATEGORY = "key-value store";
 
@@ -61,7 +63,7 @@ public record SystemRecord(String name, String title, String version, String lic
             Timeouts shipped, boolean alone, FollowerTimer timer, Map<String, String> settings, boolean leaderless) {
         this(name, title, version, licence, image, links, shipped, alone, timer, settings, leaderless, "",
                 Map.of(), Map.of(), List.of(), Optional.empty(), "", Map.of(), Optional.empty(), List.of(), List.of(),
-                false);
+                false, false);
     }
 
     /** One that has leaders. */
@@ -74,69 +76,69 @@ public record SystemRecord(String name, String title, String version, String lic
     public SystemRecord withSysctls(String file, Map<String, String> chosen) {
         return new SystemRecord(name, title, version, licence, image, links, shipped, alone, timer, settings,
                 leaderless, file, chosen, kernel, services, fill, category, trialSettings, routing, companions, roles,
-                linkFaults);
+                linkFaults, followerLinks);
     }
 
     /** Returns this record with the values that were read from the kernel. */
     public SystemRecord withKernel(Map<String, String> read) {
         return new SystemRecord(name, title, version, licence, image, links, shipped, alone, timer, settings,
                 leaderless, descriptor, sysctls, read, services, fill, category, trialSettings, routing, companions,
-                roles, linkFaults);
+                roles, linkFaults, followerLinks);
     }
 
     /** Returns this record as that of a Compose project whose node {@code i} is the service {@code names.get(i)}. */
     public SystemRecord withServices(List<String> names) {
         return new SystemRecord(name, title, version, licence, image, links, shipped, alone, timer, settings,
                 leaderless, descriptor, sysctls, kernel, names, fill, category, trialSettings, routing, companions,
-                roles, linkFaults);
+                roles, linkFaults, followerLinks);
     }
 
     /** Returns the record of this system with a fill, under the name that the fill gives it. */
     public SystemRecord withFill(FillRecord data) {
         return new SystemRecord(data.variant(), title + ", filled with " + data.label(), version, licence, image, links,
                 shipped, alone, timer, settings, leaderless, descriptor, sysctls, kernel, services, Optional.of(data),
-                category, trialSettings, routing, companions, roles, linkFaults);
+                category, trialSettings, routing, companions, roles, linkFaults, followerLinks);
     }
 
     /** Returns this record with the given category. */
     public SystemRecord withCategory(String job) {
         return new SystemRecord(name, title, version, licence, image, links, shipped, alone, timer, settings,
                 leaderless, descriptor, sysctls, kernel, services, fill, job, trialSettings, routing, companions,
-                roles, linkFaults);
+                roles, linkFaults, followerLinks);
     }
 
     /** Returns this record as a merged run has it: with the settings of its trials, and the name that they give it. */
     public SystemRecord withTrialSettings(String variant, Map<String, String> shared) {
         return new SystemRecord(variant, title, version, licence, image, links, shipped, alone, timer, settings,
                 leaderless, descriptor, sysctls, kernel, services, fill, category, shared, routing, companions, roles,
-                linkFaults);
+                linkFaults, followerLinks);
     }
 
     /** Returns this record with the routing of its clients. */
     public SystemRecord withRouting(Routing used) {
         return new SystemRecord(name, title, version, licence, image, links, shipped, alone, timer, settings,
                 leaderless, descriptor, sysctls, kernel, services, fill, category, trialSettings, Optional.of(used),
-                companions, roles, linkFaults);
+                companions, roles, linkFaults, followerLinks);
     }
 
     /** Returns this record with the roles of its processes. */
     public SystemRecord withRoles(List<RoleRecord> found) {
         return new SystemRecord(name, title, version, licence, image, links, shipped, alone, timer, settings,
                 leaderless, descriptor, sysctls, kernel, services, fill, category, trialSettings, routing, companions,
-                found, linkFaults);
+                found, linkFaults, followerLinks);
     }
 
     /** Returns this record with the processes beside its nodes. */
     public SystemRecord withCompanions(List<CompanionRecord> placed) {
         return new SystemRecord(name, title, version, licence, image, links, shipped, alone, timer, settings,
                 leaderless, descriptor, sysctls, kernel, services, fill, category, trialSettings, routing, placed,
-                roles, linkFaults);
+                roles, linkFaults, followerLinks);
     }
 
     /** Returns this record as that of a system whose required faults include cuts of links. */
     public SystemRecord withLinkFaults() {
         return new SystemRecord(name, title, version, licence, image, links, shipped, alone, timer, settings,
                 leaderless, descriptor, sysctls, kernel, services, fill, category, trialSettings, routing, companions,
-                roles, true);
+                roles, true, true);
     }
 }

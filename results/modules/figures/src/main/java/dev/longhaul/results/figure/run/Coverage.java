@@ -1,6 +1,7 @@
 package dev.longhaul.results.figure.run;
 
 import dev.longhaul.results.figure.run.RequiredFault.Hit;
+import dev.longhaul.results.figure.trial.ClusterRun;
 import dev.longhaul.results.record.Cell;
 import dev.longhaul.results.record.FaultRecord;
 import dev.longhaul.results.record.RoleRecord;
@@ -10,9 +11,11 @@ import dev.longhaul.results.record.ServiceInstance;
 import dev.longhaul.results.record.SystemRecord;
 import dev.longhaul.results.record.TrialKind;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.BiFunction;
 import java.util.stream.Stream;
 
@@ -20,24 +23,38 @@ import java.util.stream.Stream;
  * Which faults of the {@link FaultStandard} the trials of one configuration have covered, on all its clusters.
  *
  * @param binding whether a provisional pass needs them; not for an existing cluster, or a descriptor's older run
- * @param bindsLinks whether it also needs the cuts of links, as every newer run does
+ * @param links the cuts of links that it also needs; fewer or none in older runs
  * @param hits the faults of the conclusive trials, and of those that met the RTO although the host was busy
  * @param roleFaults the valid trials of {@link TrialKind#ROLE_FAULT}
+ * @param cuts those of them that cut a link
+ * @param testedLinks the links that the hits really cut, wherever the plan had them
  */
-public record Coverage(FaultStandard standard, boolean binding, boolean bindsLinks, List<Hit> hits,
-        List<FaultRow> roleFaults) {
+public record Coverage(FaultStandard standard, boolean binding, List<RequiredFault> links, List<Hit> hits,
+        List<FaultRow> roleFaults, List<LinkCut> cuts, Set<Set<String>> testedLinks) {
     /** For built-in nodes, which are no candidates. */
-    public static final Coverage NONE = new Coverage(new FaultStandard(List.of(), List.of(), List.of()), false, false,
-            List.of(), List.of());
+    public static final Coverage NONE = new Coverage(new FaultStandard(List.of(), List.of(), List.of()), false,
+            List.of(), List.of(), List.of(), List.of(), Set.of());
 
     /** Returns the faults of the rule by which the run was planned. */
     public List<RequiredFault> required() {
-        return Stream.concat(standard.faults().stream(), standard.links().stream().filter(any -> bindsLinks)).toList();
+        return Stream.concat(standard.faults().stream(), links.stream()).toList();
     }
 
     /** Returns the trials that cut a link. */
     public List<FaultRow> linkCuts() {
-        return roleFaults.stream().filter(row -> row.target().isLink()).toList();
+        return cuts.stream().map(LinkCut::row).toList();
+    }
+
+    /** Returns the links that no conclusive trial cut, whether or not the verdict needs them. */
+    public List<List<String>> untestedLinks() {
+        return standard.links().redundant().stream().filter(link -> !testedLinks.contains(Set.copyOf(link))).toList();
+    }
+
+    /** Returns whether today's rule requires a link that this run's rule did not, and that is untested. */
+    public boolean predatesLinks() {
+        List<List<String>> untested = untestedLinks();
+        return standard.links().required().stream()
+                .anyMatch(cut -> !links.contains(cut) && untested.contains(cut.link()));
     }
 
     /** Returns the required faults without a conclusive trial. */
@@ -66,9 +83,13 @@ public record Coverage(FaultStandard standard, boolean binding, boolean bindsLin
         private final FaultStandard standard;
         private final boolean binding;
         private final boolean bindsLinks;
+        private final boolean followerLinks;
+        private final boolean ownEndpoints;
 
         private final List<Hit> hits = new ArrayList<>();
         private final List<FaultRow> roleFaults = new ArrayList<>();
+        private final List<LinkCut> cuts = new ArrayList<>();
+        private final Set<Set<String>> testedLinks = new HashSet<>();
 
         /** @param project whether it is a Compose project or a chart, to which the rule has always applied */
         Builder(RunHeader run, WorldRecord world, Cell cell, boolean project) {
@@ -76,6 +97,8 @@ public record Coverage(FaultStandard standard, boolean binding, boolean bindsLin
 
             binding = !roles.isEmpty() || project;
             bindsLinks = run.system(cell).filter(SystemRecord::linkFaults).isPresent();
+            followerLinks = run.system(cell).filter(SystemRecord::followerLinks).isPresent();
+            ownEndpoints = !run.services(cell).isEmpty();
             standard = FaultStandard.of(run, world, cell);
         }
 
@@ -100,14 +123,41 @@ public record Coverage(FaultStandard standard, boolean binding, boolean bindsLin
             roleHit(fault).ifPresent(aimed -> hits.add(aimed.hit));
         }
 
+        /** Takes a valid trial that cut a link. */
+        void acceptCut(ClusterRun cluster, FaultRecord fault, Optional<String> leader, FaultRow row) {
+            roleFaults.add(row);
+            cuts.add(new LinkCut(row, leader, !ownEndpoints, LinkCut.sites(fault),
+                    LinkCut.detours(cluster, fault, row)));
+            if (row.conclusive()) {
+                coverLink(LinkCut.sites(fault), leader);
+            }
+        }
+
+        /** @param leader its site when the cut began */
+        void coverLink(List<String> link, Optional<String> leader) {
+            testedLinks.add(Set.copyOf(link));
+            hits.add(new Hit(TrialKind.CUT_OFF, Optional.empty(), Optional.empty(), false, planned(link, leader)));
+        }
+
+        /** Unless a run cuts all links, its cuts follow the leader. In older runs, each began at the leader's site. */
+        private List<String> planned(List<String> link, Optional<String> leader) {
+            LinkStandard rule = standard.links();
+            if (!followerLinks) {
+                return rule.withLeaderIn(link.getFirst(), link);
+            }
+            return rule.cutsAll() ? link : rule.withLeaderIn(leader.orElse(rule.home()), link);
+        }
+
+        private List<RequiredFault> links() {
+            if (followerLinks) {
+                return standard.links().required();
+            }
+            return bindsLinks ? standard.links().fromLeaderToClients() : List.of();
+        }
+
         private record Aimed(FaultRow.Target target, Hit hit) {}
 
         private Optional<Aimed> roleHit(FaultRecord fault) {
-            if (fault.target().startsWith("between ")) {
-                List<String> link = fault.between().stream().map(side -> side.get(0)).toList();
-                return Optional.of(new Aimed(FaultRow.Target.ofLink(link),
-                        new Hit(TrialKind.CUT_OFF, Optional.empty(), Optional.empty(), false, link)));
-            }
             TrialKind kind = TrialKind.valueOf(fault.kind().toUpperCase(Locale.ROOT));
             Optional<String> region = standard.regions().stream()
                     .filter(name -> fault.target().equals("region " + name)).findFirst();
@@ -121,7 +171,8 @@ public record Coverage(FaultStandard standard, boolean binding, boolean bindsLin
         }
 
         Coverage build() {
-            return new Coverage(standard, binding, bindsLinks, List.copyOf(hits), List.copyOf(roleFaults));
+            return new Coverage(standard, binding, links(), List.copyOf(hits), List.copyOf(roleFaults),
+                    List.copyOf(cuts), Set.copyOf(testedLinks));
         }
     }
 }

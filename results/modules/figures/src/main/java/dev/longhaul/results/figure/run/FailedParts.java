@@ -21,6 +21,17 @@ public final class FailedParts {
     private final boolean led;
     private final Map<String, FaultRecord> faults = new HashMap<>();
     private final Set<String> onPolledLeader;
+    private final Set<String> withPolledLeader;
+
+    /** Why a configuration has no outage for a part. */
+    public enum Gap {
+        NOT_TESTED,
+        NO_SUCH_PART,
+        /** It is a site's only link, so its cut is the partition of that site. */
+        ISOLATES_SITE,
+        /** Longhaul cannot tell whether any process leads, and so fails each in turn. */
+        NO_KNOWN_LEADER
+    }
 
     public FailedParts(Run run, CellResult result) {
         RunHeader header = run.header();
@@ -35,18 +46,38 @@ public final class FailedParts {
                 .forEach(fault -> faults.putIfAbsent(fault.trial(), fault));
         onPolledLeader = result.targets().faults().stream().filter(FaultRow::hitLeader).map(FaultRow::trial)
                 .collect(Collectors.toSet());
+        withPolledLeader = result.targets().faults().stream().filter(row -> !row.leadership().leaders().isEmpty())
+                .map(FaultRow::trial).collect(Collectors.toSet());
     }
 
-    /** Returns the parts that a complete run would fail. */
+    /** Returns the parts whose failure a trial could judge. */
     public List<FailedPart> all() {
         List<FailedPart> parts = new ArrayList<>();
         standard.siteLosses().forEach(loss -> parts.add(site(loss.region())));
-        standard.links().forEach(cut -> parts.add(link(cut.link())));
-        if (led) {
+        standard.links().redundant().forEach(sites -> parts.add(link(sites)));
+        if (led || standard.links().hasLeader()) {
             parts.add(FailedPart.LEADER);
+        }
+        if (standard.roles().stream().anyMatch(role -> role.leads() && role.members().size() > 1)) {
+            parts.add(FailedPart.FOLLOWER);
         }
         standard.instances().forEach(process -> parts.add(role(process)));
         return parts.stream().distinct().toList();
+    }
+
+    /** Returns why no trial hit a part. */
+    public Gap gap(FailedPart part) {
+        if (all().contains(part)) {
+            return Gap.NOT_TESTED;
+        }
+        return switch (part.kind()) {
+            case SITE -> standard.regions().contains(part.name()) ? Gap.NOT_TESTED : Gap.NO_SUCH_PART;
+            case LINK -> standard.links().all().stream().map(FailedParts::link).anyMatch(part::equals)
+                    ? Gap.ISOLATES_SITE
+                    : Gap.NO_SUCH_PART;
+            case LEADER, FOLLOWER -> all().contains(FailedPart.LEADER) ? Gap.NO_SUCH_PART : Gap.NO_KNOWN_LEADER;
+            case ROLE -> Gap.NO_SUCH_PART;
+        };
     }
 
     /**
@@ -58,8 +89,8 @@ public final class FailedParts {
         if (fault == null) {
             return List.of();
         }
-        if (fault.target().startsWith("between ")) {
-            return List.of(link(fault.between().stream().map(List::getFirst).toList()));
+        if (!LinkCut.sites(fault).isEmpty()) {
+            return List.of(link(LinkCut.sites(fault)));
         }
         Optional<ServiceInstance> first = standard.instances().stream().filter(one -> one.isHitBy(fault)).findFirst();
         if (first.isEmpty()) {
@@ -82,8 +113,15 @@ public final class FailedParts {
         boolean alone = !wholeSite || standard.in(process.region()).size() == 1;
         if (!onLeader && alone && fault.nodes().size() <= 1) {
             parts.add(role(process));
+            if (withPolledLeader.contains(trial) && !onPolledLeader.contains(trial) && mayLead(process)) {
+                parts.add(FailedPart.FOLLOWER);
+            }
         }
         return parts;
+    }
+
+    private boolean mayLead(ServiceInstance process) {
+        return standard.roles().stream().anyMatch(role -> role.leads() && role.members().contains(process));
     }
 
     private boolean partitionsSite(FaultRecord fault) {
@@ -102,7 +140,8 @@ public final class FailedParts {
 
     private FailedPart role(ServiceInstance process) {
         if (led && process.kind().equals(ServiceInstance.NODE)) {
-            return FailedPart.FOLLOWER;
+            boolean only = standard.instances().stream().filter(one -> !one.isSupporting()).count() == 1;
+            return only ? FailedPart.LEADER : FailedPart.FOLLOWER;
         }
         List<ServiceInstance> members = standard.roles().stream().map(FaultStandard.Role::members)
                 .filter(role -> role.contains(process)).findFirst().orElseThrow();

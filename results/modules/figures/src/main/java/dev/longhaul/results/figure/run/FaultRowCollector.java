@@ -117,7 +117,9 @@ final class FaultRowCollector {
             return;
         }
         FaultRecord fault = result.fault().orElseThrow();
-        if (trial.kind() == TrialKind.ROLE_FAULT) {
+        if (trial.kind() == TrialKind.ROLE_FAULT && !LinkCut.sites(fault).isEmpty()) {
+            covered.coverLink(LinkCut.sites(fault), leaderSite(cluster, result));
+        } else if (trial.kind() == TrialKind.ROLE_FAULT) {
             covered.coverRoleFault(fault);
         } else if (Targets.KINDS.contains(trial.kind())) {
             covered.acceptFailover(trial.kind(), fault,
@@ -144,11 +146,26 @@ final class FaultRowCollector {
     }
 
     private void acceptRoleFault(ClusterRun cluster, TrialResult result, List<Violation> violations) {
-        if (coverage.isPresent()) {
-            FaultRowMeasures measures = new FaultRowMeasures(header, cluster, result, violations);
-            coverage.get().acceptRoleFault(result.fault().orElseThrow(),
-                    (kind, target) -> measures.row(kind, target, Leadership.NOT_POLLED));
+        if (coverage.isEmpty()) {
+            return;
         }
+        FaultRowMeasures measures = new FaultRowMeasures(header, cluster, result, violations);
+        FaultRecord fault = result.fault().orElseThrow();
+        List<String> link = LinkCut.sites(fault);
+        if (link.isEmpty()) {
+            coverage.get().acceptRoleFault(fault, (kind, target) -> measures.row(kind, target, Leadership.NOT_POLLED));
+        } else {
+            coverage.get().acceptCut(cluster, fault, leaderSite(cluster, result),
+                    measures.row(TrialKind.CUT_OFF, Target.ofLink(link), Leadership.NOT_POLLED));
+        }
+    }
+
+    /** Returns where the leader was when a trial's fault began. */
+    private Optional<String> leaderSite(ClusterRun cluster, TrialResult result) {
+        Stream<Integer> leaders = inTurn
+                ? cluster.claims.before(result.fault().orElseThrow()).stream()
+                : Stream.of(result.trial().leader());
+        return leaders.filter(node -> node >= 0).findFirst().map(topology.nodes()::get);
     }
 
     private void acceptFailover(TrialResult result, FaultRow row) {

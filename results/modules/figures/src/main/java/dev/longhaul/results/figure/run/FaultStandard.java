@@ -64,16 +64,9 @@ public record FaultStandard(List<ServiceInstance> instances, List<String> client
         return Stream.concat(ofRoles, ofRegions).distinct().sorted(Comparator.comparing(RequiredFault::scope)).toList();
     }
 
-    /**
-     * Returns the required cuts of the links between the leader's site and the other sites with clients. They cause no
-     * election, yet may stop one site. Without a third site, such a cut is the partition of a region.
-     */
-    public List<RequiredFault> links() {
-        return roles.stream().filter(Role::leads).findFirst().map(role -> role.members().get(0).region()).stream()
-                .flatMap(home -> clients.stream().distinct().filter(site -> !site.equals(home))
-                        .map(site -> List.of(home, site)))
-                .filter(link -> !link.containsAll(regions()))
-                .map(link -> new RequiredFault(TrialKind.CUT_OFF, Scope.LINK, List.of(), link)).toList();
+    /** Returns the rule for the links between the sites. */
+    public LinkStandard links() {
+        return new LinkStandard(this);
     }
 
     /** Returns the required losses of regions, which an enforced RTO needs in every run. */

@@ -11,7 +11,7 @@ import java.util.function.Predicate;
  *
  * @param kind one of {@link Targets#KINDS}
  * @param members the processes of which the fault must hit one, or those of the region
- * @param link for the cut of a link, the leader's site and then that of the clients; otherwise empty
+ * @param link for the cut of a link, its two sites; otherwise empty
  */
 public record RequiredFault(TrialKind kind, Scope scope, List<ServiceInstance> members, List<String> link) {
 
@@ -24,7 +24,7 @@ public record RequiredFault(TrialKind kind, Scope scope, List<ServiceInstance> m
         /** A process for which no other one stands. */
         SINGLE,
         LEADER,
-        /** The link between the leader's site and a site with clients. */
+        /** The link between two sites. */
         LINK,
         REGION,
         /** Any process of a role. */
@@ -38,7 +38,7 @@ public record RequiredFault(TrialKind kind, Scope scope, List<ServiceInstance> m
      *
      * @param process what it hit, unless that was several nodes or none
      * @param region the region that it hit as a whole
-     * @param link the leader's site and the other end, if it cut a link
+     * @param link the planned link that it stands for, if it cut one
      */
     public record Hit(TrialKind kind, Optional<ServiceInstance> process, Optional<String> region, boolean onLeader,
             List<String> link) {
@@ -65,14 +65,9 @@ public record RequiredFault(TrialKind kind, Scope scope, List<ServiceInstance> m
         return switch (scope) {
             case SINGLE, ROLE -> alike.stream().anyMatch(onMember);
             case LEADER -> alike.stream().anyMatch(Hit::onLeader);
-            case LINK -> alike.stream().map(Hit::link).anyMatch(this::standsForLink);
+            case LINK -> alike.stream().map(Hit::link).anyMatch(cut -> cut.containsAll(link));
             case REGION -> alike.stream().anyMatch(hit -> hit.region().equals(Optional.of(region())));
             case FOLLOWER -> alike.stream().anyMatch(onMember.and(hit -> !hit.onLeader()));
         };
-    }
-
-    /** Where Longhaul cannot move the leader, it cuts the clients off from wherever the leader is. */
-    private boolean standsForLink(List<String> cut) {
-        return cut.containsAll(link) || !cut.isEmpty() && cut.get(1).equals(link.get(1));
     }
 }

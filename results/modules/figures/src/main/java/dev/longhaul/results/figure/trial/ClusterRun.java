@@ -78,7 +78,8 @@ public final class ClusterRun {
     private SteadyState steadyState;
     private ProbeWrites probeWrites;
     final Lateness lateness;
-    final List<Probe> probes;
+    /** By the time at which they were due. */
+    public final List<Probe> probes;
     private final Run run;
 
     private ClusterRun(WorldRecord world, List<TrialRecord> trials, Lines lines, Lateness lateness,

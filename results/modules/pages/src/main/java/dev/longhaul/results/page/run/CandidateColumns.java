@@ -150,8 +150,16 @@ record CandidateColumns(Facts facts, List<Product> products) {
         if (!reads.measured()) {
             return Answer.missing(Answer.NOT_MEASURED);
         }
-        return Answer.of(Words.middle(reads.times())).figure(Figures.READ_LATENCY.key())
-                .brief(facts.ownState().contains(product.cell()) ? "local reads" : "");
+        Answer latency = Answer.of(Words.middle(reads.times())).figure(Figures.READ_LATENCY.key());
+        if (facts.ownState().contains(product.cell())) {
+            return latency.brief("local reads");
+        }
+        List<String> missing = product.figures().coverage(Figures.READ_LATENCY).missing();
+        return latency.brief(missing.isEmpty() ? "" : withoutLeaderIn(missing));
+    }
+
+    private static String withoutLeaderIn(List<String> sites) {
+        return "not tested with the leader in " + String.join(" or ", sites);
     }
 
     private Answer writeLatency(Product product) {
@@ -159,7 +167,7 @@ record CandidateColumns(Facts facts, List<Product> products) {
         List<String> missing = product.figures().coverage(Figures.WRITE_LATENCY).missing();
         if (!missing.isEmpty() && FailedWrites.of(product.figures().result()).isEmpty()) {
             // The route that is missing may be the slowest.
-            latency.brief("not tested with the leader in " + String.join(" or ", missing));
+            latency.brief(withoutLeaderIn(missing));
         }
         return product.assessment().evaluation().result(Criterion.WRITE_FACTOR).filter(CriterionResult::missed)
                 .map(result -> latency.mark(Status.MISSES_OBJECTIVE, Numbers.times(result.value()) + " minimum; limit "

@@ -3,6 +3,7 @@ package dev.longhaul.results.page.run;
 import dev.longhaul.results.figure.downtime.Downtime;
 import dev.longhaul.results.figure.run.FailedPart;
 import dev.longhaul.results.figure.run.FailedParts;
+import dev.longhaul.results.figure.run.LinkCut;
 import dev.longhaul.results.figure.statistics.Numbers;
 import dev.longhaul.results.page.document.Words;
 import dev.longhaul.results.page.text.Facts;
@@ -63,6 +64,16 @@ final class Failures {
 
     List<FailedPart> parts() {
         return parts.all();
+    }
+
+    FailedParts.Gap gap(FailedPart part) {
+        return parts.gap(part);
+    }
+
+    /** Returns the trial behind an outage, if it cut a link. */
+    Optional<LinkCut> cut(JudgedOutage outage) {
+        return assessment.figures().result().targets().covered().cuts().stream()
+                .filter(cut -> cut.row().trial().equals(outage.trial())).findFirst();
     }
 
     List<FailedPart> parts(JudgedOutage outage) {

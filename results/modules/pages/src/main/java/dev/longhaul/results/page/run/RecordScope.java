@@ -1,6 +1,7 @@
 package dev.longhaul.results.page.run;
 
 import dev.longhaul.results.figure.SiteLink;
+import dev.longhaul.results.figure.run.LinkCut;
 import dev.longhaul.results.figure.statistics.Numbers;
 import dev.longhaul.results.page.document.Grid;
 import dev.longhaul.results.page.document.Prose;
@@ -157,6 +158,11 @@ record RecordScope(Facts facts, RecordInputs inputs) {
             new TreeMap<>(system.settings()).values().forEach(configuration::note);
         }
         system.routing().ifPresent(routing -> configuration.note(routing.description()));
+        boolean triesEveryNode = facts.featured().stream().filter(one -> one.cell().system().equals(system.name()))
+                .flatMap(one -> one.targets().covered().cuts().stream()).anyMatch(LinkCut::triesEveryNode);
+        if (triesEveryNode) {
+            configuration.note("While a link is cut, the probes try every node and allow forwarding");
+        }
         system.fill().ifPresent(fill -> configuration.note("Data: " + Numbers.count(fill.keys()) + " keys of "
                 + Numbers.bytes(fill.valueBytes())).note(fill.settings()));
         return List.of(name,

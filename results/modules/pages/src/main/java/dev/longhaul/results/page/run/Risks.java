@@ -2,7 +2,6 @@ package dev.longhaul.results.page.run;
 
 import dev.longhaul.results.figure.FigureSet;
 import dev.longhaul.results.figure.ManualWork;
-import dev.longhaul.results.figure.run.Targets;
 import dev.longhaul.results.figure.run.WriteLatency;
 import dev.longhaul.results.figure.statistics.Numbers;
 import dev.longhaul.results.page.document.PageFiles;
@@ -11,6 +10,7 @@ import dev.longhaul.results.page.document.Words;
 import dev.longhaul.results.page.section.VendorQuestions;
 import dev.longhaul.results.page.text.Facts;
 import dev.longhaul.results.page.text.HandoverText;
+import dev.longhaul.results.page.text.LinkText;
 import dev.longhaul.results.page.text.ProbeText;
 import dev.longhaul.results.page.text.TimelineText;
 import dev.longhaul.results.record.DisturbanceKind;
@@ -133,13 +133,7 @@ final class Risks {
     }
 
     private static Optional<String> linkCut(Product product) {
-        return Targets.worst(product.figures().result().targets().covered().linkCuts()).map(worst -> {
-            String link = worst.target().name();
-            return worst.stoppedWrites()
-                    ? "While " + link + " is cut, " + Words.list(worst.stopped()) + " cannot write. Add a second path."
-                    : "While " + link + " is cut, clients are served only if they try another site. Give each client "
-                            + "the endpoints of all sites.";
-        });
+        return LinkText.risk(product.figures().result().targets().covered());
     }
 
     private Optional<String> silences(Product product) {

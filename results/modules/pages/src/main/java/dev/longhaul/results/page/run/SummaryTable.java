@@ -8,6 +8,7 @@ import dev.longhaul.results.page.document.Grid;
 import dev.longhaul.results.page.document.Value;
 import dev.longhaul.results.page.document.Words;
 import dev.longhaul.results.page.text.Facts;
+import dev.longhaul.results.page.text.LinkText;
 import dev.longhaul.results.page.text.RunNotes;
 import dev.longhaul.results.page.text.VerdictWords;
 import dev.longhaul.results.record.Cell;
@@ -71,9 +72,12 @@ public final class SummaryTable {
         }
         boolean timed = facts.featured().stream().anyMatch(one -> !one.writes().isEmpty());
         boolean ranked = facts.evaluation().assessments().stream().anyMatch(one -> !one.rankedDowntime().isEmpty());
+        boolean probesOnly = facts.featured().stream()
+                .anyMatch(one -> LinkText.differsFromWorkload(one.targets().covered()));
         return "The worst outage covers all requests and faults."
+                + (probesOnly ? " While a link is cut, it covers only the probes." : "")
                 + (ranked ? " Typical downtime is the median of a candidate’s slowest kind of failover." : "")
-                + (timed ? " Latency is for the slowest pair of client site and leader site." : "");
+                + (timed ? " Latency is for the slowest measured pair of client site and leader site." : "");
     }
 
     /** Returns the silence that a setting tolerates, if the table shows that in place of a count of zero elections. */

@@ -6,7 +6,6 @@ import dev.longhaul.results.figure.run.FaultRow;
 import dev.longhaul.results.figure.run.FaultStandard;
 import dev.longhaul.results.figure.run.RequiredFault;
 import dev.longhaul.results.figure.run.Targets;
-import dev.longhaul.results.figure.statistics.Numbers;
 import dev.longhaul.results.page.document.Words;
 import dev.longhaul.results.record.ServiceInstance;
 import java.util.LinkedHashMap;
@@ -44,24 +43,24 @@ public final class CoverageText {
                 + links(coverage));
     }
 
-    /** Says whether every site can work while a link is cut, or that the run did not test it. */
+    /** Says what the cuts of links showed, and names the other links, unless they are among the untested faults. */
     private static String links(Coverage coverage) {
-        List<RequiredFault> links = coverage.standard().links();
-        if (!coverage.bindsLinks() && !links.isEmpty()) {
-            return " No trial cut " + Words.list(links.stream().map(CoverageText::target).toList())
-                    + ", which can stop one site without an election.";
+        String worst = linkCut(coverage).map(text -> " " + text).orElse("");
+        List<List<String>> listed = coverage.untested().stream().map(RequiredFault::link).toList();
+        List<String> others = coverage.untestedLinks().stream().filter(link -> !listed.contains(link))
+                .map(link -> FaultRow.Target.ofLink(link).name()).toList();
+        if (others.isEmpty()) {
+            return worst;
         }
-        return linkCut(coverage).map(text -> " " + text).orElse("");
+        boolean older = coverage.binding() && coverage.predatesLinks();
+        return worst + " No trial cut " + Words.list(others) + ", which can stop clients without an election."
+                + (older ? " This run is older than the rule that requires it, and keeps its verdict." : "");
     }
 
-    /** Returns a sentence on the worst cut of a link. */
+    /** Returns what the worst cut of a link did, and where only the probes were served. */
     public static Optional<String> linkCut(Coverage coverage) {
-        return Targets.worst(coverage.linkCuts()).map(worst -> "With " + worst.target().name() + " cut, "
-                + (worst.stoppedWrites()
-                        ? Words.list(worst.stopped()) + " could not write until the heal, after "
-                                + Numbers.duration(worst.length()) + "."
-                        : "every site could write after " + Words.longest(worst.writes())
-                                + ". Clients must try every endpoint that they can reach."));
+        String probesOnly = LinkText.probesOnly(coverage).map(text -> " " + text).orElse("");
+        return Targets.worst(coverage.linkCuts()).map(worst -> LinkText.outage(worst) + probesOnly);
     }
 
     private static String roles(FaultStandard standard) {

@@ -42,6 +42,8 @@ public final class Untested {
                 tested.put(Words.kind(fault, facts.header()), valid.or(discarded));
                 tested.put(Words.kind(fault, facts.header()) + " in a valid trial", valid.or(discarded.negate()));
             }
+            all.stream().flatMap(one -> untestedLinks(one).stream())
+                    .forEach(cut -> tested.put(cut, one -> !untestedLinks(one).contains(cut)));
             tested.put("write latency", one -> facts.withLatency(one.figures()).get(Figures.WRITE_LATENCY).measured());
             tested.put("disk faults", ran(TrialKind.SCHEDULE)
                     .and(any -> !DiskFigures.of(facts.analysis.figures()).isEmpty()));
@@ -78,6 +80,10 @@ public final class Untested {
             }
         });
         return gaps.isEmpty() ? "" : Words.sentence(Words.list(gaps)) + ".";
+    }
+
+    private static List<String> untestedLinks(Assessment one) {
+        return LinkText.untested(one.figures().result().targets().covered());
     }
 
     private static boolean checkedDeletes(Run run, Cell cell) {
