@@ -108,7 +108,8 @@ class ProcedureRunTest {
 
     @Test
     void anOutageWithoutAnEndIsALowerBound() {
-        assertEquals(Sample.of(LongStream.empty(), LongStream.of(30_000 * MS)),
+        // The last probe is due 200 ms before the end, and nothing is known after it.
+        assertEquals(Sample.of(LongStream.empty(), LongStream.of(29_800 * MS)),
                 measure(at -> at >= 30_000).downtime(false));
     }
 
