@@ -51,8 +51,10 @@
     <unitTestForks>1</unitTestForks>
     <!-- And integration tests: two where they only wait for processes of their own. -->
     <integrationTestForks>1</integrationTestForks>
+    <!-- The garbage collector of the tests' JVM. The serial one needs the least CPU time. -->
+    <testCollector>Serial</testCollector>
     <!-- Java warns about the native code and Unsafe calls of libraries; .mvn/jvm.config covers Maven's own. -->
-    <testJvmOptions>-Djava.awt.headless=true -XX:+UseSerialGC --enable-native-access=ALL-UNNAMED --sun-misc-unsafe-memory-access=allow</testJvmOptions>
+    <testJvmOptions>-Djava.awt.headless=true -XX:+Use${testCollector}GC --enable-native-access=ALL-UNNAMED --sun-misc-unsafe-memory-access=allow</testJvmOptions>
 
     <!-- Versions, in one place. -->
     <netty.version>4.2.22.Final</netty.version>

@@ -451,6 +451,8 @@
       <id>cross-region</id>
       <properties>
         <integrationTests>**/*Suite.java</integrationTests>
+        <!-- The links run in this JVM, and a pause of the serial collector can cost a leader its role. -->
+        <testCollector>Z</testCollector>
         <testWatchSeconds>none</testWatchSeconds>
         <skipParallelTests>true</skipParallelTests>
         <releasePhase>none</releasePhase>

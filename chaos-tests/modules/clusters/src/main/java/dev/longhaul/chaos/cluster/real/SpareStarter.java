@@ -10,6 +10,7 @@ import java.util.Optional;
 import java.util.concurrent.BlockingDeque;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.LinkedBlockingDeque;
+import java.util.concurrent.Semaphore;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
@@ -23,6 +24,8 @@ final class SpareStarter implements AutoCloseable {
 
     private final StartGate gate;
     private final Signals signals = new Signals();
+    /** Waiting nodes get the spares in order. A node that kept losing a race for them would hold up its cluster. */
+    private final Semaphore turn = new Semaphore(1, true);
     private final BlockingDeque<Runnable> queue = new LinkedBlockingDeque<>();
     private final ThreadPoolExecutor executor = new ThreadPoolExecutor(1, 1, 0, TimeUnit.SECONDS, queue, task -> {
         Thread thread = new Thread(task, "longhaul-spares");
@@ -41,25 +44,38 @@ final class SpareStarter implements AutoCloseable {
     }
 
     /**
-     * Prepares a spare ahead of all queued ones. The quiet sections of the waiting cluster do not suspend it.
+     * Prepares a spare ahead of all queued ones, once the nodes that asked earlier have theirs. The quiet sections of
+     * the waiting cluster do not suspend it.
      *
-     * @param served ends the wait early, when another spare has served the node
-     * @return whether this call added a spare
+     * @param served claims a spare for the node, and returns whether it has one
+     * @return whether the node has a spare, or this call added one
      */
     boolean prepareNow(String cluster, SpareSource source, int node, BooleanSupplier served)
             throws InterruptedException {
+        gate.wantsSpare(cluster, true);
+        try {
+            turn.acquire();
+            try {
+                return served.getAsBoolean() || prepareFirst(source, node, served);
+            } finally {
+                turn.release();
+            }
+        } finally {
+            gate.wantsSpare(cluster, false);
+        }
+    }
+
+    private boolean prepareFirst(SpareSource source, int node, BooleanSupplier served) throws InterruptedException {
         CompletableFuture<Boolean> added = new CompletableFuture<>();
         Runnable task = () -> added.completeAsync(() -> prepare(source, node), Runnable::run);
-        gate.wantsSpare(cluster, true);
         queue.addFirst(task);
         try {
             while (!added.isDone() && !executor.isShutdown() && !served.getAsBoolean()) {
                 Thread.sleep(POLL.toMillis());
             }
-            return added.getNow(false);
+            return served.getAsBoolean() || added.getNow(false);
         } finally {
             queue.remove(task);
-            gate.wantsSpare(cluster, false);
         }
     }
 
