@@ -135,7 +135,9 @@ class KeyResultsTest {
     void onlyTheToleranceSectionHasABreakEvenPointForARejectedSetting() throws IOException {
         report(any -> true, 0);
         assertThat(text("report.md") + console).doesNotContain("if silences");
-        assertThat(text(PageFiles.REPORT)).contains("In three-az, 150-300 ms is fragile, but has less downtime");
+        // Two probes a second cannot tell the downtimes of the two short settings apart.
+        assertThat(text(PageFiles.REPORT))
+                .containsPattern("In three-az, (50-100|150-300) ms is fragile, but has less downtime");
     }
 
     @Test
