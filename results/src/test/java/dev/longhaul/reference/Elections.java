@@ -123,7 +123,13 @@ final class Elections {
     private boolean isDoubtful(long opened) {
         boolean mayBeFailback = cluster.faults().stream().map(fault -> opened - fault.number("heal_begun"))
                 .anyMatch(since -> since > 0 && since < 30 * Cluster.SECOND);
-        return leaders.lastBefore(opened).node() < 0 || mayBeFailback || followsStall(opened) || mayFollowMove(opened);
+        return leaders.lastBefore(opened).node() < 0 || mayBeFailback || followsStall(opened) || followsStart(opened)
+                || mayFollowMove(opened);
+    }
+
+    private boolean followsStart(long opened) {
+        return cluster.events().stream().filter(event -> event.is("event", "up")).map(up -> opened - up.t())
+                .anyMatch(since -> since >= 0 && since <= 2 * Cluster.SECOND);
     }
 
     /** A move may explain a trial's first election, if it measures writes or another election came just before it. */
@@ -135,9 +141,13 @@ final class Elections {
         return before < start && (before >= lastEnd || begun.getLast().is("kind", "writes"));
     }
 
-    /** The manual says "just before", so any stall within a timeout and a second may explain an election. */
+    /** Any stall from two timeouts and a second before the end of the last leadership may explain an election. */
     private boolean followsStall(long opened) {
-        long earliest = opened - cluster.timeouts().number("max") - Cluster.SECOND;
+        long lost = cluster.events().stream().filter(event -> event.is("role", "Follower", "PreCandidate"))
+                .filter(event -> event.t() > leaders.lastBefore(opened).t() && event.t() < opened)
+                .filter(event -> event.number("node") == leaders.lastBefore(opened).node()).mapToLong(Line::t).min()
+                .orElse(opened);
+        long earliest = lost - 2 * cluster.timeouts().number("max") - Cluster.SECOND;
         return cluster.events().stream().anyMatch(event -> event.is("event", "stall") && event.t() <= opened
                 && event.t() + event.number("length") >= earliest);
     }

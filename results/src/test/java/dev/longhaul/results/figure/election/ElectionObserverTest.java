@@ -238,19 +238,27 @@ class ElectionObserverTest {
     }
 
     @Test
-    void aLongEnoughStallOfLeaderCampaignerOrLinksLaysItToTheMachine() {
-        for (String stall : List.of("250 0 stall 25", "250 1 stall 25", "250 -1 stall 25", "290 1 stall 100")) {
+    void aLongEnoughStallOfAnyProcessLaysItToTheMachine() {
+        for (String stall : List.of("250 0 stall 25", "250 1 stall 25", "250 2 stall 25", "250 -1 stall 25",
+                "290 1 stall 100", "250 -1 stall 13\n300 0 stall 12")) {
             assertEquals(Election.Class.MACHINE, second(stall + "\n400 1 Candidate 2"), stall);
         }
     }
 
     @Test
-    void aShortStallOneOfABystanderAndOneLongPastDoNot() {
-        for (String stall : List.of("250 0 stall 24", "250 2 stall 90", "150 0 stall 39")) {
+    void shortStallsAndOneLongPastDoNot() {
+        for (String stall : List.of("250 0 stall 24", "250 0 stall 20\n254 1 stall 20", "150 0 stall 39")) {
             assertEquals(Election.Class.SPURIOUS, second(stall + "\n400 1 Candidate 2"), stall);
         }
         // T_max 200 and one way 10 before 400 is 190: a stall that ends there still overlaps
         assertEquals(Election.Class.MACHINE, second("150 0 stall 40\n400 1 Candidate 2"));
+    }
+
+    @Test
+    void aStallThatMakesTheLeaderStepDownExplainsTheElectionATimeoutLater() {
+        String later = "300 0 Follower 1\n490 1 Candidate 2";
+        assertEquals(Election.Class.MACHINE, second("170 -1 stall 40\n" + later));
+        assertEquals(Election.Class.SPURIOUS, second(later));
     }
 
     @Test

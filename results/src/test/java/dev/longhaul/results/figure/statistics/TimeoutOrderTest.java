@@ -38,10 +38,9 @@ class TimeoutOrderTest {
     }
 
     @Test
-    void aSettingThatNeedsTheMachineAsAnExcuseStandsBehindEachGoodOneThatDoesNot() {
-        assertEquals(150, taken(cell(50, Status.PASS, 1), cell(150, Status.PROVISIONAL, 0)));
-        assertEquals(50, taken(cell(50, Status.PASS, 1), cell(150, Status.MISSES_OBJECTIVE, 0)));
-        assertEquals(50, taken(cell(50, Status.PASS, 1), cell(150, Status.FAIL, 0)));
+    void anElectionBesideAHostStallDoesNotChangeTheChoice() {
+        assertEquals(800, taken(cell(150, Status.PASS, 0), cell(800, Status.PASS, 1)));
+        assertEquals(800, taken(cell(800, Status.PASS, 1), cell(1500, Status.PASS, 0)));
     }
 
     private static long taken(Evaluation... settings) {

@@ -42,10 +42,10 @@ public sealed interface RunEvent extends RunLine {
         public static final String HOST = "host";
         /** The {@code where} of a period without idle CPU time, which the cluster itself may have caused. */
         public static final String BACKLOG = "backlog";
-        /** The {@code where} of any second of saturation beside other clusters. It slows requests, but no timer. */
+        /** The {@code where} of any second of saturation beside other clusters. It delays only short timers. */
         public static final String CROWDING = "crowding";
 
-        /** Returns whether this is more than {@link #CROWDING}, which only the timeline of the probes considers. */
+        /** Returns whether this is more than {@link #CROWDING}, and can delay a timer of any length. */
         public boolean delaysTimers() {
             return !where.equals(CROWDING);
         }

@@ -9,7 +9,6 @@ import java.util.Optional;
 public final class TimeoutOrder {
     private static final Comparator<Evaluation> BEST_FIRST = Comparator
             .comparing((Evaluation one) -> one.verdict() == Status.MISSES_OBJECTIVE)
-            .thenComparing(one -> one.configuration().quiet().excused())
             .thenComparingLong(one -> -Math.min(Pauses.USUAL, one.configuration().toleratedPause()))
             .thenComparing(Evaluation::verdict)
             .thenComparing(one -> !one.thorough() || one.deciding().isPresent())

@@ -215,14 +215,14 @@ public final class ElectionObserver {
         boolean first = rounds.candidate(change.t(), change.term());
         if (open == null && change.term() > lastTerm) {
             open = new Election(cluster, change.t(), 0, member.id, lastLeader, change.term(), 0,
-                    classify(change.t(), member.id));
+                    classify(change.t()));
         }
         if (first && open != null) {
             sink.accept(new Observation.Campaign(change.t(), member.id, change.term(), open.kind()));
         }
     }
 
-    private Election.Class classify(long t, int campaigner) {
+    private Election.Class classify(long t) {
         if (lastLeader < 0) {
             return Election.Class.NEEDED;
         }
@@ -237,7 +237,9 @@ public final class ElectionObserver {
         if (faults > 0) {
             return Election.Class.UNDER_FAULT;
         }
-        return noise.explains(t, lastLeader, campaigner) ? Election.Class.MACHINE : Election.Class.SPURIOUS;
+        // A leader that misses its quorum steps down, and the first candidacy comes a whole timeout later.
+        boolean lostToStall = leader < 0 && unannounced != null && unannounced.kind() == Election.Class.MACHINE;
+        return lostToStall || noise.explains(t) ? Election.Class.MACHINE : Election.Class.SPURIOUS;
     }
 
     /** Who leads with a recognised majority after the input at {@code t}. */
@@ -259,8 +261,7 @@ public final class ElectionObserver {
             sink.accept(new Observation.Leaderless(new Span(leaderlessSince, t)));
         }
         if (leader >= 0 && leaderTerm == lastTerm) {
-            unannounced = new Election(cluster, t, 0, newLeader, lastLeader, lastTerm + 1, 0,
-                    classify(t, newLeader < 0 ? leader : newLeader));
+            unannounced = new Election(cluster, t, 0, newLeader, lastLeader, lastTerm + 1, 0, classify(t));
         }
         leader = newLeader;
         leaderTerm = newTerm;

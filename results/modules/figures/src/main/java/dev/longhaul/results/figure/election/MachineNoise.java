@@ -1,6 +1,7 @@
 package dev.longhaul.results.figure.election;
 
 import java.util.ArrayDeque;
+import java.util.Arrays;
 import java.util.Deque;
 
 import dev.longhaul.results.record.FaultNature;
@@ -10,12 +11,16 @@ import dev.longhaul.results.record.RunEvent;
 import dev.longhaul.results.record.Timeouts;
 
 /**
- * The rule that lays an election to the machine: a stall of leader, campaigner or link process of at least half the tolerated pause that
- * overlaps [first candidacy - T_max - the link's one-way delay, first candidacy]. What a node waits for while a fault holds up its disk is
- * no noise of the machine.
+ * Decides whether stalls of Longhaul or its host may explain that a leader was not heard. They may if they add up to
+ * half the tolerated pause within one follower timeout. Not every thread is watched, so the stall of any process counts
+ * as a sign of a busy host. A wait for a disk that a fault holds up does not.
  */
 public final class MachineNoise {
-    private final Timeouts timeouts;
+    /** Saturated CPUs can delay a thread for about this many nanoseconds, without any recorded stall. */
+    private static final long CROWDING_DELAY = 100_000_000;
+
+    private final long followerTimeout;
+    private final boolean sensitiveToCrowding;
     private final long least;
     private final long[][] oneWay;
     private final int[] held;
@@ -23,7 +28,8 @@ public final class MachineNoise {
 
     MachineNoise(Timeouts timeouts, FollowerTimer timer, long[][] oneWay) {
         this.least = least(timeouts, timer);
-        this.timeouts = timeouts;
+        this.followerTimeout = Math.max(timeouts.max(), timer.longest(timeouts));
+        this.sensitiveToCrowding = timer.toleratedPause(timeouts) <= CROWDING_DELAY;
         this.oneWay = oneWay;
         this.held = new int[oneWay.length];
     }
@@ -55,7 +61,7 @@ public final class MachineNoise {
 
     void accept(RunEvent.Stall stall) {
         boolean byFault = stall.node() != RunEvent.NO_NODE && held[stall.node()] > 0;
-        if (!byFault && stall.delaysTimers() && stall.length() >= least) {
+        if (!byFault && (stall.delaysTimers() || sensitiveToCrowding)) {
             stalls.addLast(stall);
         }
     }
@@ -64,23 +70,26 @@ public final class MachineNoise {
         oneWay[from][to] = delay;
     }
 
-    boolean explains(long candidacy, int leader, int campaigner) {
+    /** Returns whether the stalls before an instant may explain a timeout at it. Instants must come in order. */
+    boolean explains(long timeout) {
         if (stalls.isEmpty()) {
             return false;
         }
-        long longest = 0;
-        for (long[] row : oneWay) {
-            for (long delay : row) {
-                longest = Math.max(longest, delay);
-            }
+        long longestDelay = Arrays.stream(oneWay).flatMapToLong(Arrays::stream).max().orElse(0);
+        long earliest = timeout - followerTimeout - longestDelay;
+        stalls.removeIf(stall -> stall.t() + stall.length() < earliest);
+        return stalledTime() >= least;
+    }
+
+    /** Processes often stall together, and that time counts once. */
+    private long stalledTime() {
+        long total = 0;
+        long counted = Long.MIN_VALUE;
+        for (RunEvent.Stall stall : stalls) {
+            long from = Math.max(stall.t(), counted);
+            counted = Math.max(from, stall.t() + stall.length());
+            total += counted - from;
         }
-        long earliest = candidacy - timeouts.max() - longest;
-        while (!stalls.isEmpty() && stalls.peekFirst().t() + stalls.peekFirst().length() < earliest) {
-            stalls.removeFirst();
-        }
-        long from = candidacy - timeouts.max() - oneWay[leader][campaigner];
-        return stalls.stream()
-                .anyMatch(s -> (s.node() == RunEvent.NO_NODE || s.node() == leader || s.node() == campaigner)
-                        && s.t() <= candidacy && s.t() + s.length() >= from);
+        return total;
     }
 }

@@ -191,8 +191,9 @@ final class CellMeasures {
                 .add(new Availability(kind, client, Proportion.of(seen.served(), seen.all()), seen.outages(),
                         clientTrials.get(kind).get(client)))));
         Quiet seen = hasLeaders ? quiet.result() : quiet.result().withoutLeaders();
+        List<Recovery> undisturbed = recoveries.stream().filter(this::isMostlyPrecise).toList();
         Optional<Twin> measured = twin
-                .map(t -> TwinMeasures.of(t, busy ? List.of() : recoveries, busy ? Quiet.NONE : seen, header.seed()));
+                .map(t -> TwinMeasures.of(t, busy ? List.of() : undisturbed, busy ? Quiet.NONE : seen, header.seed()));
         boolean simulated = !results.isEmpty() && header.backendDescription().simulated();
         CellResult.Context context = new CellResult.Context(world, Stalls.replacement(this.world, cell.timeouts()),
                 violations.size(), simulated);
@@ -200,6 +201,12 @@ final class CellMeasures {
                 List.copyOf(traffic.values()), LostRegions.of(this.world, results, leaderless), clockError, measured,
                 context, leaderless, FollowerTimer.of(header, cell),
                 faultTrials.map(FaultRowCollector::targets).orElse(Targets.NONE));
+    }
+
+    /** If the host has spoiled most failovers of a kind, the few others are no evidence against the simulation. */
+    private boolean isMostlyPrecise(Recovery recovery) {
+        long failovers = valid(byKind.get(recovery.kind())).stream().filter(one -> one.takeover().isPresent()).count();
+        return 2 * recovery.timeToLeader().n() >= failovers;
     }
 
     /** Whether it lost a leader or, where nobody leads, a node. */

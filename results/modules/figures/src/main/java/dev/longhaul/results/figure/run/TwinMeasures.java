@@ -30,13 +30,20 @@ final class TwinMeasures {
                     .forEach(loss -> agreement.addAll(times(recovery, loss, seed)));
         }
         // a cluster that has no leader may elect never or always: its elections are not compared
-        if (quiet.leaderlessShare() <= Quiet.LEADERLESS_LIMIT && share <= Quiet.LEADERLESS_LIMIT) {
+        boolean led = quiet.leaderlessShare() <= Quiet.LEADERLESS_LIMIT && share <= Quiet.LEADERLESS_LIMIT;
+        if (led && !isInDoubt(quiet, elections)) {
             Difference.rates(Figure.ELECTIONS, quiet.elections(), elections).ifPresent(agreement::add);
         }
         return new Twin(twin.seed(), losses, twin.lostRegions(), elections, Rate.of(twin.campaigns(), twin.quiet()),
                 Rate.of(twin.spurious(), twin.quiet()), twin.failedRounds(), twin.leaderless(), share, twin.open(),
                 twin.episodes(), twin.events(), twin.wall(), twin.violations().size(),
                 agreement);
+    }
+
+    /** Returns whether Longhaul may have caused the excess of real elections, or host stalls may hide the missing ones. */
+    private static boolean isInDoubt(Quiet real, Rate simulated) {
+        double excess = real.elections().perHour() - simulated.perHour();
+        return excess > 0 && real.needed() > 0 || excess < 0 && real.excused();
     }
 
     private static Twin.Loss loss(TwinRecord.Loss loss) {

@@ -6,6 +6,7 @@ import dev.longhaul.results.figure.statistics.InOrder;
 import dev.longhaul.results.figure.statistics.Rate;
 import dev.longhaul.results.figure.statistics.Span;
 import dev.longhaul.results.record.DelayChange;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.function.ToLongFunction;
 
@@ -34,7 +35,7 @@ public final class QuietTime {
         nanos += span.length();
         windows++;
         seesCampaigns |= !run.leaderless;
-        within(span, run.elections(), Election::from).forEach(one -> count(run.steadyState().classify(one, span)));
+        List<Election> excused = countElections(run, span);
         int begun = InOrder.before(run.found.elections, Election::from, span.to());
         if (begun > 0) {
             Election last = run.found.elections.get(begun - 1);
@@ -49,10 +50,29 @@ public final class QuietTime {
         for (Span none : without) {
             leaderless += none.length();
         }
-        paused += without.isEmpty() ? 0 : run.stalls().explain(without);
+        paused += without.isEmpty() ? 0 : run.stalls().explain(without, excused);
         for (DelayChange change : within(span, run.links, DelayChange::t)) {
             episodes += change.cause().equals("episode_begin") ? 1 : 0;
         }
+    }
+
+    /** Counts the elections of a stretch, and returns those that a stall, a heal or the start may explain. */
+    private List<Election> countElections(ClusterRun run, Span span) {
+        List<Election> found = within(span, run.elections(), Election::from);
+        if (found.isEmpty()) {
+            return List.of();
+        }
+        Aftermath aftermath = new Aftermath(run);
+        List<Election> excused = new ArrayList<>();
+        for (Election election : found) {
+            Election.Class kind = run.steadyState().classify(election, span);
+            boolean provoked = kind == Election.Class.SPURIOUS && aftermath.contains(election);
+            count(provoked ? Election.Class.NEEDED : kind);
+            if (provoked || kind == Election.Class.MACHINE) {
+                excused.add(election);
+            }
+        }
+        return excused;
     }
 
     private static <T> List<T> within(Span span, List<T> all, ToLongFunction<T> time) {

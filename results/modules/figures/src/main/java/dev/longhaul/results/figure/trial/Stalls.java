@@ -1,5 +1,7 @@
 package dev.longhaul.results.figure.trial;
 
+import dev.longhaul.results.figure.downtime.Periods;
+import dev.longhaul.results.figure.election.Election;
 import dev.longhaul.results.figure.election.MachineNoise;
 import dev.longhaul.results.figure.statistics.Span;
 import dev.longhaul.results.record.RunEvent.Stall;
@@ -10,6 +12,7 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Set;
+import java.util.stream.Stream;
 
 /**
  * What the machine's own pauses explain of the time without a leader: each stall that is long enough to cost a leader its followers, and one
@@ -32,13 +35,6 @@ public final class Stalls {
             if (PROCESSOR.contains(stall.where())) {
                 all.add(stall);
             }
-        }
-        // simulated processors never stand still
-        if (all.isEmpty()) {
-            stalls = List.of();
-            explained = List.of();
-            election = 0;
-            return;
         }
         Timeouts timeouts = run.cell.timeouts();
         election = replacement(run.world, timeouts);
@@ -71,9 +67,16 @@ public final class Stalls {
         return timeouts.max() + ROUND_TRIPS * 2 * oneWay;
     }
 
-    /** How much of these stretches without a leader they explain, ns. */
-    long explain(List<Span> leaderless) {
-        return leaderless.stream().mapToLong(none -> within(none, explained)).sum();
+    /**
+     * Returns how many nanoseconds of these stretches without a leader say nothing of the setting.
+     *
+     * @param excused each explains one {@link #replacement} before and after its first candidacy, and no more, because
+     *        a setting that cannot elect must still fail
+     */
+    long explain(List<Span> leaderless, List<Election> excused) {
+        Stream<Span> ofElections = excused.stream().map(one -> new Span(one.from() - election, one.from() + election));
+        List<Span> all = new Periods(Stream.concat(explained.stream(), ofElections)).spans().toList();
+        return leaderless.stream().mapToLong(none -> within(none, all)).sum();
     }
 
     /** For how much of the span a process stood still. */
