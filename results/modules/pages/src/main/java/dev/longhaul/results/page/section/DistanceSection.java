@@ -44,18 +44,19 @@ public final class DistanceSection {
         DistanceCurve first = candidates.getFirst().curve();
         boolean several = facts.header().topologies().size() > 1;
         String own = several ? facts.world(first.cell().world()).orElseThrow().topology() : "today";
-        section.text(summary(facts)).note(legend(candidates, several ? own : "your topology", several));
+        section.text(summary(facts)).note(legend(facts, candidates, several ? own : "your topology", several));
         new DistanceCharts(candidates, List.of(new Mark(first.ownRtt() / 1e6, own))).write(section, ID, brief);
     }
 
-    private static String legend(List<Candidate> candidates, String topology, boolean several) {
+    private static String legend(Facts facts, List<Candidate> candidates, String topology, boolean several) {
         boolean lines = candidates.stream().anyMatch(one -> !one.curve().points(true).isEmpty());
         boolean byClients = candidates.stream().flatMap(one -> one.curve().points(false).stream())
                 .anyMatch(DistancePoint::hidesLeader);
         boolean measured = candidates.stream().anyMatch(one -> one.curve().isMeasured());
         boolean products = candidates.stream().anyMatch(one -> !one.curve().cell().yardstick());
         String linesAre = products ? ", lines simulate only the timers" : ", lines are simulated";
-        return "All RTTs of " + topology + " change in proportion. Dots are trials"
+        String dots = facts.header().backendDescription().simulated() ? "simulated trials" : "trials";
+        return "All RTTs of " + topology + " change in proportion. Dots are " + dots
                 + (several ? ", each at its topology’s longest RTT" : "") + (lines ? linesAre : "")
                 + ", and ✕ marks a break."
                 + (measured ? " To hold at another RTT is to miss no objective in brief writes and a partition." : "")

@@ -188,7 +188,7 @@ public final class DistanceText {
         }
         String time = Stream.of(Collections.min(calm), Collections.max(calm)).map(Numbers::duration).distinct()
                 .collect(Collectors.joining(" to "));
-        String none = "none in " + time + " at each RTT";
+        String none = "none in " + time + " for each candidate and RTT tested";
         return counts.isEmpty()
                 ? "Elections without a fault: the trials saw " + none + ", too short to show rare ones."
                 : "Elections without a fault: " + String.join("; ", counts) + "; otherwise " + none + ".";
