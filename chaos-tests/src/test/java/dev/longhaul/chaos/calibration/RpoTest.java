@@ -6,6 +6,7 @@ import dev.longhaul.chaos.Schemas;
 import dev.longhaul.chaos.calibration.Program.Anchor;
 import dev.longhaul.chaos.calibration.Program.Effect;
 import dev.longhaul.chaos.calibration.Program.Episode;
+import dev.longhaul.chaos.cli.Main;
 import dev.longhaul.chaos.runner.console.LiveFindings;
 import dev.longhaul.chaos.runner.console.Summary;
 import dev.longhaul.chaos.workload.Workload;
@@ -17,6 +18,8 @@ import dev.longhaul.results.safety.answer.Violation;
 import dev.longhaul.results.verdict.Criterion;
 import dev.longhaul.results.verdict.Status;
 import java.io.IOException;
+import java.io.PrintWriter;
+import java.io.StringWriter;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
@@ -127,6 +130,16 @@ class RpoTest {
         Episode harm = new Episode(effect, anchor, 0, delay * SECOND, 4 * SECOND);
 
         assertThat(kills(Program.of(FAILOVER, LAG, harm), "objective.rpo=1h").analysis().exitCode()).isEqualTo(1);
+    }
+
+    @Test
+    void recheckAllowsTheSameLoss() throws IOException {
+        Path run = kills(Program.of(FAILOVER, LAG), "objective.rpo=5s").write(folder.resolve("run"));
+        StringWriter out = new StringWriter();
+
+        assertThat(Main.line().setOut(new PrintWriter(out)).execute("recheck", run.toString())).isZero();
+        assertThat(out.toString()).contains("no acknowledged write is lost ALLOWED", "(allowed by the RPO)")
+                .doesNotContain("ILLEGAL");
     }
 
     @Test
