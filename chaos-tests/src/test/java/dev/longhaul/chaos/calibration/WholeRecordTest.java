@@ -207,7 +207,8 @@ class WholeRecordTest {
                 .contains("<" + tag + " message=\"The cluster did not recover");
         assertEveryOutputSays("did not recover|had not recovered");
         assertThat(console).contains("only 2 voters");
-        assertThat(folder.resolve("report.html")).content().contains("only 2 voters");
+        assertThat(folder.resolve("report.html")).content().doesNotContain("only 2 voters")
+                .contains("in trials.ndjson");
         assertThat(folder.resolve("decision.html")).content().doesNotContain("only 2 voters");
     }
 
@@ -234,7 +235,7 @@ class WholeRecordTest {
         ProgramRun lossy = kills(failoversAnd(Effect.LOSE, Anchor.FAULT, 1, 4), 1);
         Run run = lossy.run();
         RunEvent doubt = new RunEvent.Note(run.trials().get(0).phases().end(), "c1", "", RunEvent.NO_NODE,
-                RunEvent.Note.Kind.UNCONFIRMED, "no node is identified as the leader");
+                RunEvent.Note.Kind.UNCONFIRMED, "no node reported that it is the leader");
 
         report(RunReader.read(lossy.with(run.withTrials(List.of())
                 .withEvents(Stream.concat(run.events().stream(), Stream.of(doubt)).toList()))
@@ -244,7 +245,7 @@ class WholeRecordTest {
         assertThat(analysis.exitCode()).isEqualTo(1);
         assertThat(found.figures().lostWrites().lost()).isEqualTo(lossy.truth().lostWrites()).isPositive();
         assertThat(found.figures().get(Figures.TIME_TO_LEADER).measured()).isFalse();
-        assertThat(folder.resolve("report.md")).content().contains("no node is identified as the leader");
+        assertThat(folder.resolve("report.md")).content().contains("no node reported that it is the leader");
     }
 
     @Test

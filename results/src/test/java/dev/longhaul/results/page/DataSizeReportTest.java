@@ -121,8 +121,8 @@ class DataSizeReportTest {
 
     @Test
     void discardedTrialsAndUnansweredKeysCountAgainstNobody() {
-        Drill drill = store().trial(TrialKind.REPLACE).moved(3000, DAMAGED).invalid("the host was busy")
-                .trial(TrialKind.REPLACE).moved(-9000, UNCHECKED).invalid("the host was busy")
+        Drill drill = store().trial(TrialKind.REPLACE).moved(3000, DAMAGED).invalid(TrialRecord.STARVED + "2 s")
+                .trial(TrialKind.REPLACE).moved(-9000, UNCHECKED).invalid(TrialRecord.STARVED + "2 s")
                 .trial(TrialKind.REPLACE).moved(2000, new Keys(5000, 1000, 990, 0, 0, false));
         assertEquals(List.of(), Analysis.of(drill.run()).safety().violations());
         assertEquals(1, figures(drill).times().n());

@@ -92,15 +92,16 @@ class ReportTest {
         Run run = Runs.ended("complete", 0,
                 t -> t.kind() == TrialKind.WRITES && t.cell().label().equals("single-zone 800-1200"));
         String measured = Report.files(Analysis.of(run)).get("junit.xml");
+        String reason = "not measured: node 2 could not be made leader in 3 of 3 attempts";
         List<TrialRecord> never = run.trials().stream()
                 .map(t -> new TrialRecord(t.t(), t.cluster(), t.trial(), t.cell(), t.backend(), t.kind(), t.suites(),
                         t.seed(), t.cap(),
                         new TrialRecord.Phases(t.phases().calibrated(), 0, 0, 0, 0, 0, t.phases().end()), t.outcome(),
-                        true, "not measured: node 2 could not be made leader", t.leader(), t.before(), t.after(),
+                        true, reason, t.leader(), t.before(), t.after(),
                         List.of()))
                 .toList();
         String nothing = Report.files(Analysis.of(run.withTrials(never))).get("junit.xml");
-        String skipped = "No valid trial produced a measurement: not measured: node 2 could not be made leader";
+        String skipped = "No valid trial produced a measurement: " + reason;
         assertFalse(measured.contains("No valid trial"), measured);
         assertTrue(nothing.contains(skipped), nothing);
     }

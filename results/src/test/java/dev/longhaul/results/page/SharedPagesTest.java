@@ -23,7 +23,6 @@ import java.util.Iterator;
 import java.util.List;
 import java.util.Set;
 import java.util.function.Consumer;
-import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import java.util.zip.GZIPInputStream;
@@ -35,12 +34,14 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** The decision page, the test record and the findings quote no text that a product wrote. */
+/** No page or export that a user may publish quotes text that a product wrote. */
 class SharedPagesTest {
     private static final Path STORED = Path.of("src/test/resources/stored-runs");
     private static final ObjectMapper JSON = new ObjectMapper();
     private static final String MARKER = "hunter2";
     private static final String LINE = "error: cannot use " + MARKER;
+    private static final List<String> PUBLISHED = List.of(PageFiles.DECISION, PageFiles.RECORD, PageFiles.REPORT,
+            "report.md", "junit.xml", "findings.json");
     /** Each key that can hold a product's text. */
     private static final Set<String> FREE_TEXT = Set.of("reason", "why", "given_up", "text", "error", "proof",
             "detail");
@@ -78,6 +79,10 @@ class SharedPagesTest {
     }
 
     private static void plant(JsonNode node) {
+        // No product writes a warning about the inputs, or the count of calls that proves a disk fault.
+        if (node.path("kind").asText().matches("input|disk.*")) {
+            return;
+        }
         node.forEach(SharedPagesTest::plant);
         FREE_TEXT.stream().filter(key -> node.path(key).isTextual()).forEach(key -> ((ObjectNode) node).put(key,
                 node.get(key).asText().isEmpty() ? LINE : node.get(key).asText() + ": " + LINE));
@@ -109,14 +114,25 @@ class SharedPagesTest {
         header(header -> header.set("lines", counts));
         Report.write(folder);
         StringBuilder text = new StringBuilder();
-        for (String page : List.of(PageFiles.DECISION, PageFiles.RECORD, "findings.json")) {
-            text.append(Files.exists(folder.resolve(page)) ? Files.readString(folder.resolve(page)) : "");
+        for (String page : PUBLISHED) {
+            text.append(published(page));
         }
         return text.toString().replaceAll("<[^>]*>", "").replace('\u00a0', ' ');
     }
 
+    private String published(String name) throws IOException {
+        return Files.exists(folder.resolve(name)) ? Files.readString(folder.resolve(name)) : "";
+    }
+
     private void assertNothingIsQuoted() throws IOException {
-        assertThat(Pattern.compile(".{0,80}" + MARKER).matcher(pages()).results().map(MatchResult::group)).isEmpty();
+        pages();
+        List<String> quotes = new ArrayList<>();
+        for (String name : PUBLISHED) {
+            String text = published(name);
+            Pattern.compile(MARKER).matcher(text).results().limit(3).forEach(
+                    found -> quotes.add(name + ": " + text.substring(Math.max(0, found.start() - 160), found.end())));
+        }
+        assertThat(quotes).isEmpty();
     }
 
     @Tag("long")
@@ -136,9 +152,9 @@ class SharedPagesTest {
         for (String file : List.of("trials", "events", "faults", "probes")) {
             lines(file, SharedPagesTest::plant);
         }
-        lines("steps", step -> step.put("result", LINE));
+        lines("steps", step -> step.put("result", LINE).put("done", false));
         assertNothingIsQuoted();
-        assertThat(folder.resolve(PageFiles.REPORT)).content().contains(MARKER);
+        assertThat(folder.resolve("trials.ndjson")).content().contains(MARKER);
 
         Iterator<String> states = Stream.iterate(0, n -> n + 1).map(n -> n % 2 == 0 ? "none" : "other").iterator();
         lines("trials", trial -> trial.put("outcome", "not_recovered").put("cause", states.next()).put("valid",
@@ -154,7 +170,32 @@ class SharedPagesTest {
                 probe.put("result", "corrupted").put("value", MARKER);
             }
         });
-        assertThat(pages()).contains("kept returning another value").doesNotContain(MARKER);
+        assertThat(pages()).contains("kept returning another value", "kept returning “unknown value 1”");
+        assertNothingIsQuoted();
+    }
+
+    @Test
+    void aValueThatNobodyWroteIsNotQuoted() throws IOException {
+        copy(STORED.resolve("shard"));
+        lines("history", request -> {
+            if (request.path("op").asText().equals("get") && request.path("outcome").asText().equals("ok")) {
+                request.put("value", MARKER);
+            }
+        });
+        assertNothingIsQuoted();
+        assertThat(published(PageFiles.REPORT)).contains("Unsafe", "unknown value 1");
+    }
+
+    @Test
+    void theErrorOfAnUnreadableValueIsNotQuoted() throws IOException {
+        copy(STORED.resolve("shard"));
+        lines("probes", probe -> {
+            if (probe.get("kind").asText().equals("read_back")) {
+                probe.put("result", "unreadable").put("reason", LINE);
+            }
+        });
+        assertNothingIsQuoted();
+        assertThat(published("junit.xml")).contains("its reads kept failing (error)");
     }
 
     @ParameterizedTest
@@ -175,9 +216,11 @@ class SharedPagesTest {
                 "--- Longhaul: start 1 ---\nstarting etcd\n" + LINE + " or 5be1c07d94a3f26e8810cd47\nstopped\n");
         header(header -> giveUp(header, "node 0 of cluster c9 exited unexpectedly with status 1: " + LINE
                 + " or (secret) | Full log: /home/ada/runs/1/logs/c9-etcd/n0-etcd.log"));
-        assertThat(pages()).doesNotContain(MARKER, "/home/ada").contains(
-                "node 0 of cluster c9 exited unexpectedly with status 1; see logs/" + prefix
-                        + "c9-etcd/n0-etcd.log, line 3");
+        String place = "exited unexpectedly with status 1; see logs/" + prefix + "c9-etcd/n0-etcd.log, line 3";
+        assertThat(pages()).doesNotContain(MARKER, "/home/ada");
+        for (String page : List.of(PageFiles.DECISION, PageFiles.REPORT, "report.md")) {
+            assertThat(published(page).replace('\u00a0', ' ')).contains(place);
+        }
     }
 
     @Test

@@ -85,7 +85,8 @@ class CrashLoopIT {
         assertThat(run.trials().get(0).reason()).contains("replica did not stay up");
         assertThat(run.trials().get(0).recovery().orElseThrow().redundant()).isZero();
         assertThat(run.directory().resolve("report.md")).content()
-                .containsSubsequence("container restarted after", "not seen to recover", "File exists");
+                .containsSubsequence("container restarted after", "not seen to recover", "Last error: see ")
+                .doesNotContain("File exists");
     }
 
     @Test

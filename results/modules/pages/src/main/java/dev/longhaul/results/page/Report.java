@@ -75,7 +75,9 @@ public final class Report {
             RecordInputs inputs) {
         Facts facts = new Facts(analysis);
         Map<String, String> files = new LinkedHashMap<>();
-        RunReport report = new RunReport(facts, failed, documented);
+        // Users publish the pages and junit.xml, so these quote no text of a product.
+        Facts shared = facts.shared();
+        RunReport report = new RunReport(shared, failed, documented);
         Document page = report.page();
         List<Picture> pictures = new ArrayList<>(page.pictures());
         FailoverHeatMap.of(facts).ifPresent(pictures::add);
@@ -93,11 +95,11 @@ public final class Report {
         }
         pictures.forEach(picture -> files.put(Document.file(picture), picture.file()));
         pictures.stream().map(Picture::trial).filter(trial -> !trial.isEmpty()).distinct()
-                .forEach(trial -> files.put(FilmPages.file(trial), FilmPages.page(analysis.run(), trial)));
+                .forEach(trial -> files.put(FilmPages.file(trial), FilmPages.page(shared.analysis.run(), trial)));
         files.put("report.md", report.markdown());
         files.put("summary.csv", SummaryCsv.of(facts));
         files.put("metrics.json", MetricsJson.of(facts));
-        files.put("junit.xml", JunitXml.of(facts));
+        files.put("junit.xml", JunitXml.of(shared));
         files.putAll(VerdictFiles.of(analysis.run(), analysis.safety()));
         return files;
     }

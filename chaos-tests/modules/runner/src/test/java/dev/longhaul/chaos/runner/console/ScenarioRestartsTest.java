@@ -51,12 +51,13 @@ class ScenarioRestartsTest {
         Analysis analysis = Analysis.of(run.withEvents(Stream.concat(
                 run.events().stream().filter(event -> event.t() < at(0)), added).toList()));
         String page = Files.readString(Report.write(analysis, folder));
-        for (String text : List.of(page, Summary.of(analysis))) {
-            assertThat(text.replaceAll("[\\s\\u00a0]+", " ")).containsOnlyOnce("not seen to recover")
-                    .containsSubsequence("exits with status 1, and again at 1.2 s. Last error: 12:02 sealed",
-                            "not seen to recover", "full", "status 1. Last error: locked", "serves clients again");
-        }
-        assertThat(page).doesNotContain("<b>full");
+        assertThat(Summary.of(analysis).replaceAll("[\\s\\u00a0]+", " ")).containsOnlyOnce("not seen to recover")
+                .containsSubsequence("exits with status 1, and again at 1.2 s. Last error: 12:02 sealed",
+                        "not seen to recover", "full", "status 1. Last error: locked", "serves clients again");
+        assertThat(page.replaceAll("[\\s\\u00a0]+", " ")).containsOnlyOnce("not seen to recover")
+                .containsSubsequence("exits with status 1, and again at 1.2 s", "1.3 s. Last error: see events.ndjson",
+                        "not seen to recover", "serves clients again")
+                .doesNotContain("&lt;b&gt;full", "<b>full", "12:02 sealed", "error: locked");
     }
 
     @Test

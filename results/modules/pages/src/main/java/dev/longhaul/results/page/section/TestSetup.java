@@ -37,6 +37,9 @@ import java.util.stream.Stream;
  * @param service whether the run is one test of a user's service, which has no trials and no simulation
  */
 record TestSetup(Facts facts, boolean service) {
+    /** The only backend fact that can hold text which Longhaul did not write. */
+    private static final String QUOTES_A_PROGRAM = "client_programs_started_again";
+
     void write(Section method) {
         RunHeader run = facts.header();
         Section topologies = method.details("topologies", "Topologies");
@@ -196,7 +199,8 @@ record TestSetup(Facts facts, boolean service) {
         // Each system names its own image, and no node may have used the built-in node's image at all.
         new TreeMap<>(run.backendFacts()).entrySet().stream()
                 .filter(fact -> run.systems().isEmpty() || !fact.getKey().equals("node_image"))
-                .forEach(fact -> all.put(Words.sentence(Backends.name(fact.getKey())), fact.getValue()));
+                .forEach(fact -> all.put(Words.sentence(Backends.name(fact.getKey())),
+                        fact.getKey().equals(QUOTES_A_PROGRAM) ? "see run.json" : fact.getValue()));
         new TreeMap<>(run.machine()).forEach((name, value) -> all.put("Host " + Backends.name(name), value));
         all.putAll(RunNotes.hosts(run));
         new TreeMap<>(run.versions()).forEach((name, value) -> all.put(Words.sentence(name) + " version", value));

@@ -13,7 +13,6 @@ import dev.longhaul.results.page.document.Words;
 import dev.longhaul.results.record.BackendDescription;
 import dev.longhaul.results.record.Cell;
 import dev.longhaul.results.record.EarlierVariant;
-import dev.longhaul.results.record.Run;
 import dev.longhaul.results.record.RunHeader;
 import dev.longhaul.results.record.SystemTrait;
 import dev.longhaul.results.record.TrialKind;
@@ -73,8 +72,8 @@ public final class Facts {
     /** Returns the same facts without any text that a product wrote. */
     public Facts shared() {
         if (shared == null) {
-            Run run = SharedRun.of(analysis.run());
-            shared = run.equals(analysis.run()) ? this : new Facts(Analysis.of(run, analysis.safety()));
+            Analysis unquoted = SharedRun.of(analysis);
+            shared = unquoted == analysis ? this : new Facts(unquoted);
             shared.shared = shared;
         }
         return shared;

@@ -1,5 +1,7 @@
 package dev.longhaul.results.page.text;
 
+import dev.longhaul.results.measure.Analysis;
+import dev.longhaul.results.record.DistanceRun;
 import dev.longhaul.results.record.HarnessFailure;
 import dev.longhaul.results.record.Probe;
 import dev.longhaul.results.record.ProductLogs;
@@ -18,7 +20,7 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * A run for the pages that go to committees and vendors. A product's text may hold secrets that Longhaul does not know,
+ * A run for the pages, which users publish and share. A product's text may hold secrets that Longhaul does not know,
  * so each reason and note keeps only {@link OwnWords}, and names the place that has the rest.
  */
 public final class SharedRun {
@@ -35,12 +37,28 @@ public final class SharedRun {
         logs = new ProductLogs(directory);
     }
 
+    /** Returns the same analysis if it has no text of a product. */
+    static Analysis of(Analysis whole) {
+        Run run = of(whole.run());
+        ForeignValues foreign = new ForeignValues(whole.run(), whole.safety());
+        if (foreign.areQuoted()) {
+            // The checks' own sentences quote them, so they run again.
+            return Analysis.of(foreign.replacedIn(run));
+        }
+        return run.equals(whole.run()) ? whole : Analysis.of(run, whole.safety());
+    }
+
     public static Run of(Run run) {
         SharedRun shared = new SharedRun(run.directory());
-        return run.withHeader(shared.header(run.header()))
-                .withTrials(run.trials().stream().map(shared::trial).toList())
-                .withEvents(run.events().stream().map(shared::event).toList())
-                .withProbes(run.probes().stream().map(shared::probe).toList());
+        List<DistanceRun> distances = run.distances().stream()
+                .map(one -> new DistanceRun(one.cell(), one.rtt(), one.ownRtt(), shared.lines(one.lines()))).toList();
+        return shared.lines(run).withHeader(shared.header(run.header())).withDistances(distances);
+    }
+
+    private Run lines(Run run) {
+        return run.withTrials(run.trials().stream().map(this::trial).toList())
+                .withEvents(run.events().stream().map(this::event).toList())
+                .withProbes(run.probes().stream().map(this::probe).toList());
     }
 
     /** @param place has the whole text */
@@ -70,7 +88,7 @@ public final class SharedRun {
 
     private TrialRecord trial(TrialRecord trial) {
         return trial.withReason(text(trial.reason(),
-                trial.cause().finished() ? "trial " + trial.trial() + " in trials.ndjson" : "report.html"));
+                trial.cause().finished() ? "trial " + trial.trial() + " in trials.ndjson" : HEADER));
     }
 
     /** Warnings about inputs precede the first cluster. */
