@@ -1,4 +1,4 @@
-# OpenBao on a single PostgreSQL server, with default settings except the one marked "Non-default". Keys:
+# OpenBao on a single PostgreSQL server, with default timeouts, no TLS, and the overrides below. Keys:
 # docs/reference/descriptor.md.
 title: OpenBao on a single PostgreSQL server
 category: secrets manager

@@ -1,4 +1,4 @@
-# OpenBao on integrated Raft storage, with default settings except those marked "Non-default". Keys:
+# OpenBao on integrated Raft storage, with default timeouts, no TLS, and the overrides below. Keys:
 # docs/reference/descriptor.md.
 title: OpenBao on Raft storage, with standby reads disabled
 category: secrets manager

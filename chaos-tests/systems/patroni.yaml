@@ -1,4 +1,4 @@
-# PostgreSQL 15 with Patroni and its default settings. Patroni keeps the leader lease in etcd. Keys:
+# PostgreSQL 15 with Patroni and its default timeouts. Patroni keeps the leader lease in etcd. Keys:
 # docs/reference/descriptor.md.
 title: PostgreSQL with Patroni and asynchronous replication
 category: SQL database

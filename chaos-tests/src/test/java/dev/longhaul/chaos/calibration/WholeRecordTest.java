@@ -316,7 +316,7 @@ class WholeRecordTest {
         assertThat(analysis.run().trials()).extracting(TrialRecord::cause).containsExactly(TrialCause.NONE,
                 TrialCause.NODE_DOWN);
         assertThat(outcome(Criterion.RTO)).isEqualTo(Outcome.MET);
-        assertEveryOutputSays("exited by itself with status 2, [\\d.]+.s into the run");
+        assertEveryOutputSays("exited unexpectedly with status 2, [\\d.]+.s into the run");
     }
 
     @Test

@@ -222,7 +222,7 @@ class DecisionTest {
         Assessment result = new Drill().trial(TrialKind.REGION_LOSS).step("cut it", Purpose.FAULT, 900, 1000)
                 .step("promote the other", Purpose.RECOVERY, 2000, 5000).step("rejoin", Purpose.RETURN, 10_100, 11_100)
                 .trial(TrialKind.KILL).assessment();
-        assertEquals(List.of(new ManualWork(TrialKind.REGION_LOSS, 1, 2, 0, times(4000))),
+        assertEquals(List.of(new ManualWork(TrialKind.REGION_LOSS, 1, 2, 0, times(4000), true, false)),
                 result.figures().clients().effort().work());
     }
 

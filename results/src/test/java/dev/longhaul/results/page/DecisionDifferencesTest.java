@@ -31,7 +31,7 @@ class DecisionDifferencesTest {
     void aDifferenceComesWithItsIntervalAndDecidesTheRanking() {
         // Each median has a CI of ±300 ms. They overlap, but the difference has a CI of ±424 ms.
         assertHas(firstScreen(page(two(9, 2500).run())), "Run A in three regions.",
-                "B: Write downtime is 500 ms longer (95% CI 75.7 ms to 924 ms).");
+                "B: Typical downtime is 500 ms longer (95% CI 75.7 ms to 924 ms).");
         assertHas(text(two(9, 2500)), "500 ms shorter for A", "n = 9 against 9");
     }
 
@@ -43,7 +43,7 @@ class DecisionDifferencesTest {
 
     @Test
     void fewTrialsGiveADifferenceWithoutAnInterval() {
-        assertHas(firstScreen(page(two(3, 7000).run())), "B: Write downtime is 5 s longer (the trials’ ranges do not");
+        assertHas(firstScreen(page(two(3, 7000).run())), "B: Typical downtime is 5 s longer (the trials’ ranges do");
     }
 
     @Test

@@ -128,12 +128,12 @@ class DecisionScreenTest {
         assertHas(page, "<h1>Run OpenBao on Raft in three regions, with default timeouts.",
                 "1 node, postgres in eu");
         assertHas(firstScreen(page), "Only stretched provisionally met the tested objectives without relying on short",
-                "tuned: Saves about 4 s in each failover, but its short timeouts may cause spurious",
+                "tuned: Saves about 4 s in a typical failover, but its short timeouts may cause spurious",
                 "Low confidence: 3 trials", "Not tested Region loss, leader partition,", "'longhaul record'");
         assertHas(report(run), "on &lt;PostgreSQL&gt;", "us: 1 node; eu: 1 node, postgres; ap: 1 node",
                 "<pre>longhaul decision -Ddeployments=all -Dadd=");
         assertHas(firstScreen(report(run)),
-                "tuned would save about 4 s in each failover, but its short timeouts risk more spurious elections.");
+                "tuned would save about 4 s in a typical failover, but its short timeouts risk more spurious");
         Stream.of("Undecided", "-D", "far-copy", "1000-2000", "timeouts differ")
                 .forEach(jargon -> assertFalse(firstScreen(page).contains(jargon), jargon));
     }
@@ -165,7 +165,8 @@ class DecisionScreenTest {
 
         assertHas(new ReportParts(page).row("database"),
                 "database | ! 8.02 s leader down; worst of 3 | 2.1 s leader kill, n = 3; no figure for leader");
-        assertHas(firstScreen(page), "stretched: Write downtime is 4 s longer", "database: Clients waited 8.02 s after",
+        assertHas(firstScreen(page), "stretched: Typical downtime is 4 s longer",
+                "database: Clients waited 8.02 s after",
                 "far-replica: 1 acknowledged write was lost");
         assertHas(firstScreen(report(deployments().run())), "database: What is the longest downtime",
                 "far-replica: Which setup keeps every acknowledged write?");
@@ -192,7 +193,7 @@ class DecisionScreenTest {
 
     @Test
     void theLoadBalancersDelayIsACondition() {
-        assertHas(firstScreen(page(deployments().run())), "A load balancer’s health checks would lengthen");
+        assertHas(firstScreen(page(deployments().run())), "The clients used no load balancer.");
         assertHas(report(deployments().run()), "Clients find the leader at once; a load balancer’s health");
     }
 

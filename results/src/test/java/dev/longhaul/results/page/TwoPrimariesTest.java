@@ -40,7 +40,7 @@ class TwoPrimariesTest {
 
     @Test
     void aStaleLeaderThatWroteNothingOrSteppedDownOnlyFailsToRecover() {
-        assertEquals("DB does not work in this topology", headline(Outcome.UNKNOWN, false));
-        assertEquals("DB does not work in this topology", headline(Outcome.OK, true));
+        assertEquals("DB failed in this topology", headline(Outcome.UNKNOWN, false));
+        assertEquals("DB failed in this topology", headline(Outcome.OK, true));
     }
 }

@@ -20,6 +20,7 @@ import dev.longhaul.chaos.input.Suite;
 import dev.longhaul.chaos.input.SystemChoice;
 import dev.longhaul.chaos.input.schedule.Action;
 import dev.longhaul.chaos.product.cluster.DescribedSystem;
+import dev.longhaul.chaos.product.descriptor.DisabledFeatures;
 import dev.longhaul.chaos.product.descriptor.ProcessKind;
 import dev.longhaul.chaos.product.descriptor.SystemDescriptor;
 import dev.longhaul.chaos.random.Streams;
@@ -166,7 +167,7 @@ public final class RunSystems {
         others.put(of.name(), new DescribedSystem(of, images.stream().map(Image::name).toList()));
         records.add(record(system, images.stream().map(Image::productText).distinct().collect(Collectors.joining(", ")),
                 backend.links(system.isOwnNode()), chosen).withSysctls(setsSysctls ? of.file() : "", of.sysctls())
-                .withServices(of.packaging().services()));
+                .withServices(of.packaging().services()).withDisabled(DisabledFeatures.of(of)));
     }
 
     private String withoutPackets() {

@@ -16,8 +16,11 @@ import java.util.stream.LongStream;
  * @param most steps of one trial
  * @param undone steps that were not done, of all trials together
  * @param time that the steps of a trial took together
+ * @param failsOver whether a step had to restore the service, and not only to bring a node back
+ * @param onlyUnseals whether every step unsealed a restarted node
  */
-public record ManualWork(TrialKind fault, int trials, int most, int undone, Sample time) {
+public record ManualWork(TrialKind fault, int trials, int most, int undone, Sample time, boolean failsOver,
+        boolean onlyUnseals) {
     /** By fault; without those after which nobody had anything to do. */
     static List<ManualWork> of(List<ManualStep> steps, List<TrialResult> trials) {
         List<ManualWork> work = new ArrayList<>();
@@ -28,9 +31,12 @@ public record ManualWork(TrialKind fault, int trials, int most, int undone, Samp
                             .filter(step -> step.needed() && step.trial().equals(trial.trial().trial())).toList())
                     .filter(needed -> !needed.isEmpty()).toList();
             if (!each.isEmpty()) {
+                List<ManualStep> all = each.stream().flatMap(List::stream).toList();
                 work.add(new ManualWork(fault, each.size(), each.stream().mapToInt(List::size).max().orElseThrow(),
-                        (int) each.stream().flatMap(List::stream).filter(step -> !step.done()).count(),
-                        Sample.of(LongStream.of(each.stream().mapToLong(ManualWork::length).toArray()))));
+                        (int) all.stream().filter(step -> !step.done()).count(),
+                        Sample.of(LongStream.of(each.stream().mapToLong(ManualWork::length).toArray())),
+                        all.stream().anyMatch(step -> step.purpose() == ManualStep.Purpose.RECOVERY),
+                        all.stream().allMatch(ManualStep::unseals)));
             }
         }
         return List.copyOf(work);

@@ -1,5 +1,7 @@
 package dev.longhaul.results.record;
 
+import java.util.Locale;
+
 /**
  * Something that was done to a cluster by somebody, or by a command in their place, beside what the system does by itself.
  *
@@ -43,6 +45,11 @@ public record ManualStep(long t, String cluster, String trial, String step, Purp
     /** Whether the system needs it, so that whoever runs it has to do it. */
     public boolean needed() {
         return !inProcedure() && (purpose == Purpose.RECOVERY || purpose == Purpose.RETURN);
+    }
+
+    /** Whether its name says that it unseals a node. A user's runbook can name such a step too. */
+    public boolean unseals() {
+        return step.toLowerCase(Locale.ROOT).startsWith("unseal");
     }
 
     public boolean inProcedure() {

@@ -224,6 +224,7 @@ public final class OlderLines {
             older.putIfAbsent("roles", older.arrayNode());
             older.putIfAbsent("link_faults", older.booleanNode(false));
             older.putIfAbsent("follower_links", older.booleanNode(false));
+            older.putIfAbsent("disabled", older.arrayNode());
             older.putIfAbsent("fill", older.nullNode());
             older.putIfAbsent("routing", older.nullNode());
             older.putIfAbsent("category", older.textNode(OlderCategories.of(older.path("name").asText())));

@@ -33,6 +33,7 @@ import java.util.TreeMap;
  * @param roles what its faults had to hit; empty for built-in nodes and existing clusters, and in older runs
  * @param linkFaults whether its required faults include cuts of links; false in older runs
  * @param followerLinks whether those include links that do not end at the leader's site; false in older runs
+ * @param disabled the features that its descriptor is known to lack; empty in older runs
  */
 public record SystemRecord(String name, String title, String version, String licence, String image, String links,
         Timeouts shipped, boolean alone, FollowerTimer timer, Map<String, String> settings, boolean leaderless,
@@ -44,11 +45,20 @@ public record SystemRecord(String name, String title, String version, String lic
         Optional<Routing> routing, @JsonInclude(JsonInclude.Include.NON_EMPTY) List<CompanionRecord> companions,
         @JsonInclude(JsonInclude.Include.NON_EMPTY) List<RoleRecord> roles,
         @JsonInclude(JsonInclude.Include.NON_DEFAULT) boolean linkFaults,
-        @JsonInclude(JsonInclude.Include.NON_DEFAULT) boolean followerLinks) {
+        @JsonInclude(JsonInclude.Include.NON_DEFAULT) boolean followerLinks,
+        @JsonInclude(JsonInclude.Include.NON_EMPTY) List<Feature> disabled) {
     /** The category of the built-in Raft and Paxos nodes. */
     public static final String BUILT_IN_CATEGORY = "key-value store";
 
+    /** What production clusters usually have, and a test may lack. */
+    public enum Feature {
+        /** Between clients and nodes. */
+        TLS,
+        AUDIT_DEVICES
+    }
+
     public SystemRecord {
+        disabled = List.copyOf(disabled);
         settings = Map.copyOf(settings);
         sysctls = Collections.unmodifiableSortedMap(new TreeMap<>(sysctls));
         kernel = Collections.unmodifiableSortedMap(new TreeMap<>(kernel));
@@ -63,7 +73,7 @@ public record SystemRecord(String name, String title, String version, String lic
             Timeouts shipped, boolean alone, FollowerTimer timer, Map<String, String> settings, boolean leaderless) {
         this(name, title, version, licence, image, links, shipped, alone, timer, settings, leaderless, "",
                 Map.of(), Map.of(), List.of(), Optional.empty(), "", Map.of(), Optional.empty(), List.of(), List.of(),
-                false, false);
+                false, false, List.of());
     }
 
     /** One that has leaders. */
@@ -76,69 +86,76 @@ public record SystemRecord(String name, String title, String version, String lic
     public SystemRecord withSysctls(String file, Map<String, String> chosen) {
         return new SystemRecord(name, title, version, licence, image, links, shipped, alone, timer, settings,
                 leaderless, file, chosen, kernel, services, fill, category, trialSettings, routing, companions, roles,
-                linkFaults, followerLinks);
+                linkFaults, followerLinks, disabled);
     }
 
     /** Returns this record with the values that were read from the kernel. */
     public SystemRecord withKernel(Map<String, String> read) {
         return new SystemRecord(name, title, version, licence, image, links, shipped, alone, timer, settings,
                 leaderless, descriptor, sysctls, read, services, fill, category, trialSettings, routing, companions,
-                roles, linkFaults, followerLinks);
+                roles, linkFaults, followerLinks, disabled);
     }
 
     /** Returns this record as that of a Compose project whose node {@code i} is the service {@code names.get(i)}. */
     public SystemRecord withServices(List<String> names) {
         return new SystemRecord(name, title, version, licence, image, links, shipped, alone, timer, settings,
                 leaderless, descriptor, sysctls, kernel, names, fill, category, trialSettings, routing, companions,
-                roles, linkFaults, followerLinks);
+                roles, linkFaults, followerLinks, disabled);
     }
 
     /** Returns the record of this system with a fill, under the name that the fill gives it. */
     public SystemRecord withFill(FillRecord data) {
         return new SystemRecord(data.variant(), title + ", filled with " + data.label(), version, licence, image, links,
                 shipped, alone, timer, settings, leaderless, descriptor, sysctls, kernel, services, Optional.of(data),
-                category, trialSettings, routing, companions, roles, linkFaults, followerLinks);
+                category, trialSettings, routing, companions, roles, linkFaults, followerLinks, disabled);
     }
 
     /** Returns this record with the given category. */
     public SystemRecord withCategory(String job) {
         return new SystemRecord(name, title, version, licence, image, links, shipped, alone, timer, settings,
                 leaderless, descriptor, sysctls, kernel, services, fill, job, trialSettings, routing, companions,
-                roles, linkFaults, followerLinks);
+                roles, linkFaults, followerLinks, disabled);
     }
 
     /** Returns this record as a merged run has it: with the settings of its trials, and the name that they give it. */
     public SystemRecord withTrialSettings(String variant, Map<String, String> shared) {
         return new SystemRecord(variant, title, version, licence, image, links, shipped, alone, timer, settings,
                 leaderless, descriptor, sysctls, kernel, services, fill, category, shared, routing, companions, roles,
-                linkFaults, followerLinks);
+                linkFaults, followerLinks, disabled);
     }
 
     /** Returns this record with the routing of its clients. */
     public SystemRecord withRouting(Routing used) {
         return new SystemRecord(name, title, version, licence, image, links, shipped, alone, timer, settings,
                 leaderless, descriptor, sysctls, kernel, services, fill, category, trialSettings, Optional.of(used),
-                companions, roles, linkFaults, followerLinks);
+                companions, roles, linkFaults, followerLinks, disabled);
     }
 
     /** Returns this record with the roles of its processes. */
     public SystemRecord withRoles(List<RoleRecord> found) {
         return new SystemRecord(name, title, version, licence, image, links, shipped, alone, timer, settings,
                 leaderless, descriptor, sysctls, kernel, services, fill, category, trialSettings, routing, companions,
-                found, linkFaults, followerLinks);
+                found, linkFaults, followerLinks, disabled);
     }
 
     /** Returns this record with the processes beside its nodes. */
     public SystemRecord withCompanions(List<CompanionRecord> placed) {
         return new SystemRecord(name, title, version, licence, image, links, shipped, alone, timer, settings,
                 leaderless, descriptor, sysctls, kernel, services, fill, category, trialSettings, routing, placed,
-                roles, linkFaults, followerLinks);
+                roles, linkFaults, followerLinks, disabled);
     }
 
     /** Returns this record as that of a system whose required faults include cuts of links. */
     public SystemRecord withLinkFaults() {
         return new SystemRecord(name, title, version, licence, image, links, shipped, alone, timer, settings,
                 leaderless, descriptor, sysctls, kernel, services, fill, category, trialSettings, routing, companions,
-                roles, true, true);
+                roles, true, true, disabled);
+    }
+
+    /** Returns this record with the features that were off. */
+    public SystemRecord withDisabled(List<Feature> off) {
+        return new SystemRecord(name, title, version, licence, image, links, shipped, alone, timer, settings,
+                leaderless, descriptor, sysctls, kernel, services, fill, category, trialSettings, routing, companions,
+                roles, linkFaults, followerLinks, off);
     }
 }

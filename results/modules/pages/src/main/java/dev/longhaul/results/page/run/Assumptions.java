@@ -29,12 +29,20 @@ record Assumptions(Candidates candidates) {
         for (Product product : favorites) {
             if (favorites.size() == 1) {
                 lines.put("Layout", Prose.of(LayoutCards.text(facts(), product.cell()) + "."));
-                lines.put("Settings", settings(product));
+                lines.put("Settings", settings(product).text(unlisted(product)));
             } else {
-                lines.put(product.name(), settings(product));
+                lines.put(product.name(), settings(product).text(unlisted(product)));
             }
         }
         section.statements(lines);
+    }
+
+    /** A run records only the timeouts and sysctls of a descriptor, which can override other defaults too. */
+    private static String unlisted(Product product) {
+        RunHeader run = product.facts().header();
+        Cell cell = product.cell();
+        boolean described = !run.existingCluster(cell) && !run.has(cell, SystemTrait.OWN_TIMEOUTS);
+        return described && !run.leaderless(cell) ? ". Other settings may differ from the defaults." : "";
     }
 
     static Prose settings(Product product) {
@@ -46,8 +54,10 @@ record Assumptions(Candidates candidates) {
             text.text(run.existingCluster(cell) ? "As configured in the cluster" : "As in its deployment files");
         } else if (terms.settings().isPresent()) {
             text.code(terms.settings().get()).text(terms.hasDefaultTimeouts() ? " (the default)" : "");
-        } else if (terms.hasDefaultTimeouts() || run.leaderless(cell)) {
-            text.text("The vendor’s defaults");
+        } else if (run.leaderless(cell)) {
+            text.text("As in its descriptor");
+        } else if (terms.hasDefaultTimeouts()) {
+            text.text("Default timeouts");
         } else {
             text.text("Election timeouts of " + cell.timeouts().text());
         }

@@ -34,7 +34,7 @@ record CandidateColumns(Facts facts, List<Product> products) {
         Goals goals = Goals.of(facts.header().objectives());
         Optional<Long> stated = Optional.ofNullable(facts.header().objectives().get(Criterion.LOAD.key()));
         List<SummaryTable.Column> columns = new ArrayList<>();
-        add(columns, Value.of("Worst outage").note("any fault; RTO " + Numbers.duration(goals.service())),
+        add(columns, Value.of("Worst outage").note("tested faults; RTO " + Numbers.duration(goals.service())),
                 FailureGrid.ID, this::worstOutage);
         add(columns, Value.of("Typical downtime").note("writes; median"), "downtime", this::typicalDowntime);
         add(columns, Value.of("Lost writes"), "safety", Product::lostWrites);
@@ -46,7 +46,7 @@ record CandidateColumns(Facts facts, List<Product> products) {
         }
         add(columns, Value.of("Read latency").note("median"), "cost", this::readLatency);
         add(columns, Column.LATENCY.heading(facts, products).note("median"), "cost", this::writeLatency);
-        add(columns, Value.of("Machines"), "cost", Product::machines);
+        add(columns, Value.of("Machines").note("one per process"), "cost", Product::machines);
         return columns;
     }
 

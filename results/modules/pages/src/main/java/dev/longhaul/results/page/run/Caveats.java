@@ -127,8 +127,8 @@ final class Caveats {
         Prose text = new Prose().figure((missRate.isEmpty() ? "Based on " : level(missRate.getAsDouble()))
                 + (n.getMin() == n.getMax() ? "" : n.getMin() + " to ") + Words.count(n.getMax(), "trial", "trials")
                 + (favorites.stream().anyMatch(one -> facts.byTarget().contains(one.figures().result()))
-                        ? " per fault, over all targets."
-                        : " per fault."),
+                        ? " per kind of fault, over all targets."
+                        : " per kind of failover."),
                 "certainty");
         missRate.ifPresent(bound -> text.text(bound < INFORMATIVE_BOUND
                 ? " That cannot rule out that up to " + Numbers.percent(bound)

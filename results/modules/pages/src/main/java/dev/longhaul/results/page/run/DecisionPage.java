@@ -30,6 +30,7 @@ import dev.longhaul.results.verdict.JudgedOutage;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Collectors;
 
 /** {@code decision.html}: which product to choose, on four printed sides. {@code report.html} has the details. */
 public final class DecisionPage {
@@ -111,10 +112,14 @@ public final class DecisionPage {
         }
         List<JudgedOutage> all = favorites.getFirst().assessment().confidence().outages();
         long met = all.stream().filter(outage -> outage.outcome() == Outcome.MET).count();
-        return all.isEmpty()
-                ? ""
-                : favorites.getFirst().name() + " served within the RTO after " + met + " of "
-                        + Words.count(all.size(), "failure", "failures") + ". ";
+        if (all.isEmpty()) {
+            return "";
+        }
+        long undecided = all.stream().filter(outage -> outage.outcome() == Outcome.UNDECIDED).count();
+        boolean manual = favorites.getFirst().assessment().needsOperator();
+        return favorites.getFirst().name() + " served within the RTO after " + met + " of "
+                + Words.count(all.size(), "failure", "failures") + (manual ? ", if an operator acts at once" : "")
+                + (undecided == 0 ? "" : " (" + undecided + " undecided)") + ". ";
     }
 
     /** Returns the result of a single favorite that met this objective. A miss is among the reasons. */
@@ -129,8 +134,12 @@ public final class DecisionPage {
         if (!met || delay.n() == 0) {
             return "";
         }
+        // A product without tokens cannot accept a revoked one.
+        String tried = favorite.figures().clients().judged().stream()
+                .map(one -> one.thing().equals("token") ? "revoked token" : "replaced secret").distinct().sorted()
+                .collect(Collectors.joining(" or "));
         return delay.longest() == 0
-                ? "It accepted no revoked credential. "
+                ? "No " + tried + " still worked in its revocation trials. "
                 : "Revocation took effect within " + Numbers.duration(delay.longest()) + ". ";
     }
 }

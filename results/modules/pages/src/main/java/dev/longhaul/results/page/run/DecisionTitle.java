@@ -255,7 +255,7 @@ public final class DecisionTitle {
         }
         return name(products.get(0)) + switch (products.get(0).status()) {
             case UNSAFE -> " failed a safety check" + violation(products.get(0)).map(why -> ": " + why).orElse("");
-            case FAIL -> " does not work in this topology";
+            case FAIL -> " failed in this topology";
             default -> " missed an objective";
         };
     }

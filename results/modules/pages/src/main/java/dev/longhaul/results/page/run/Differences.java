@@ -71,9 +71,10 @@ final class Differences {
             return difference().interval().map(Differences::interval).orElse("too few independent trials for a CI");
         }
 
-        /** Says why a clear difference is clear. */
+        /** Says how certain the difference is. */
         String evidence() {
-            return difference().interval().map(Differences::interval).orElse("the trials’ ranges do not overlap");
+            boolean byRange = difference().interval().isEmpty() && difference().clear();
+            return byRange ? "the trials’ ranges do not overlap" : interval();
         }
 
         boolean uneven() {
@@ -107,7 +108,7 @@ final class Differences {
             return Optional.of("An operator must restore writes after a " + other.rankedFaults() + ".");
         }
         return Pair.of(new Side(winner), new Side(other)).filter(pair -> pair.shorter.product == winner)
-                .map(pair -> "Write downtime is " + pair.amount() + " longer"
+                .map(pair -> "Typical downtime is " + pair.amount() + " longer"
                         + (withEvidence ? " (" + pair.evidence() + ")." : ".")
                         + (pair.uneven() ? UNEVEN : ""));
     }

@@ -35,7 +35,7 @@ record EvidenceSide(Candidates candidates, RecordInputs inputs) {
     void write(Section section) {
         Facts facts = candidates.facts();
         RunHeader run = facts.header();
-        Grid tested = Grid.plain("Candidate", "Layout", "Settings", "Trials of all kinds").styled("tested");
+        Grid tested = Grid.plain("Candidate", "Layout", "Settings", "Trials at these RTTs").styled("tested");
         candidates.all().forEach(product -> tested.row(row(product)));
         section.grid(tested);
 
@@ -58,7 +58,7 @@ record EvidenceSide(Candidates candidates, RecordInputs inputs) {
                 .map(Shard::removeFrom).distinct().collect(Collectors.joining("\n")));
         section.note(Prose.of("Beside this page, ").link(PageFiles.RECORD, PageFiles.RECORD)
                 .text(" has each objective’s result, the findings and the limits of this evidence, and ")
-                .link(PageFiles.REPORT, PageFiles.REPORT).text(" has every figure."));
+                .link(PageFiles.REPORT, PageFiles.REPORT).text(" has the other figures."));
         section.grid(RecordPage.signatures());
     }
 

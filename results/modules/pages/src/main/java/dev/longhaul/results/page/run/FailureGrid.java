@@ -62,8 +62,7 @@ final class FailureGrid {
         }
         section.text(
                 "Each cell has the worst outage after a kill or a partition, and the clients that could not work. "
-                        + "The loss of a site is worst if the leader is there. "
-                        + "Clients in a failed or isolated site wait until it returns; that is not counted.");
+                        + "Clients in a failed or isolated site are not counted.");
         FailureGrid grids = new FailureGrid(facts);
         for (int from = 0; from < products.size(); from += MOST_CANDIDATES) {
             section.grid(grids.grid(products.subList(from, Math.min(products.size(), from + MOST_CANDIDATES))));

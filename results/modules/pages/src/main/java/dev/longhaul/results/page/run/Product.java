@@ -233,12 +233,14 @@ record Product(Facts facts, Assessment assessment, String name) {
         Lost lost = figures().clients().lost();
         Optional<Claim> rpo = assessment.claims(Criterion.RPO).stream().findFirst();
         String checked = "of " + Numbers.count(writes.checked()) + " checked" + ProbeText.lossCaveat(figures());
+        boolean faultless = lost.failures() == 0 && writes.lost() == 0;
         Answer answer = Answer.of(Numbers.count(writes.lost())).figure("lost-writes").detail(checked)
-                .brief(checked + (missed(rpo) && assessment.goals().loss() > 0
-                        ? "; up to " + Numbers.duration(lost.reach()) + " old"
-                        : ""))
+                .brief(checked + (faultless ? "; no valid failure trial" : "")
+                        + (missed(rpo) && assessment.goals().loss() > 0
+                                ? "; up to " + Numbers.duration(lost.reach()) + " old"
+                                : ""))
                 .flag(missed(rpo), Status.MISSES_OBJECTIVE)
-                .detail(lost.failures() == 0 && writes.lost() == 0
+                .detail(faultless
                         ? "RPO not tested: no failure was measured"
                         : objective("RPO", rpo));
         Stream.of(TrialKind.values()).filter(lost.after()::containsKey)

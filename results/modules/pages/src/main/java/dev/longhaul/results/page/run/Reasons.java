@@ -1,7 +1,6 @@
 package dev.longhaul.results.page.run;
 
 import dev.longhaul.results.figure.FigureSet;
-import dev.longhaul.results.figure.ManualWork;
 import dev.longhaul.results.figure.ScenarioFigures;
 import dev.longhaul.results.figure.Withdrawn;
 import dev.longhaul.results.figure.statistics.Numbers;
@@ -10,6 +9,7 @@ import dev.longhaul.results.page.section.DataSizeText;
 import dev.longhaul.results.page.section.SlowRecovery;
 import dev.longhaul.results.page.text.CoverageText;
 import dev.longhaul.results.page.text.ObjectiveText;
+import dev.longhaul.results.page.text.OperatorText;
 import dev.longhaul.results.page.text.OutageText;
 import dev.longhaul.results.page.text.RpoText;
 import dev.longhaul.results.page.text.ServiceText;
@@ -39,8 +39,8 @@ final class Reasons {
     static List<String> of(Product product) {
         FigureSet figures = product.figures();
         Goals goals = product.assessment().goals();
-        List<TrialKind> manual = figures.clients().effort().work().stream().map(ManualWork::fault).toList();
-        List<String> reasons = violations(product, manual.contains(TrialKind.CUT_OFF));
+        OperatorText operator = new OperatorText(figures);
+        List<String> reasons = violations(product, operator.failsOverByHand(TrialKind.CUT_OFF));
         reasons.addAll(0, DataSizeText.losses(product.facts(), product.cell()));
         if (product.status() == Status.FAIL || product.status() == Status.UNSAFE && reasons.isEmpty()) {
             reasons.add(0, Words.sentence(VerdictWords.reason(product.facts(), figures.result())) + ".");
@@ -73,9 +73,7 @@ final class Reasons {
         SlowRecovery.of(product.facts(), Stream.of(product.cell())).ifPresent(
                 slow -> reasons.add("Recovery took " + slow.text() + ". The RTO limits downtime after a failure, not "
                         + "the time that nodes take to rejoin."));
-        if (!manual.isEmpty()) {
-            reasons.add("An operator must act " + Words.list(manual.stream().map(product::after).toList()) + ".");
-        }
+        operator.describe(product::after).ifPresent(reasons::add);
         return reasons;
     }
 
@@ -118,7 +116,7 @@ final class Reasons {
         RpoText.objection(product.facts(), product.cell())
                 .ifPresent(why -> reasons.add("The RPO does not allow the lost writes: " + why + "."));
         if (diverged > 0) {
-            reasons.add("Two primaries both acknowledged writes, and never converged.");
+            reasons.add("Two primaries both acknowledged writes, and did not converge in the trial.");
         }
         long lost = figures.clients().lost().writes() - allowedLosses(product);
         if (lost > 0) {

@@ -1,9 +1,9 @@
 package dev.longhaul.results.page.run;
 
 import dev.longhaul.results.figure.FigureSet;
-import dev.longhaul.results.figure.ManualWork;
 import dev.longhaul.results.figure.run.WriteLatency;
 import dev.longhaul.results.figure.statistics.Numbers;
+import dev.longhaul.results.figure.tolerance.Tolerance;
 import dev.longhaul.results.page.document.PageFiles;
 import dev.longhaul.results.page.document.Prose;
 import dev.longhaul.results.page.document.Words;
@@ -11,6 +11,7 @@ import dev.longhaul.results.page.section.VendorQuestions;
 import dev.longhaul.results.page.text.Facts;
 import dev.longhaul.results.page.text.HandoverText;
 import dev.longhaul.results.page.text.LinkText;
+import dev.longhaul.results.page.text.OperatorText;
 import dev.longhaul.results.page.text.ProbeText;
 import dev.longhaul.results.page.text.TimelineText;
 import dev.longhaul.results.record.DisturbanceKind;
@@ -105,12 +106,7 @@ final class Risks {
     }
 
     private static Optional<String> operator(Product product) {
-        List<String> faults = product.figures().clients().effort().work().stream().map(ManualWork::fault)
-                .map(product::after).toList();
-        if (faults.isEmpty()) {
-            return Optional.empty();
-        }
-        return Optional.of("An operator must act " + Words.list(faults) + ". Add your response time to those outages.");
+        return new OperatorText(product.figures()).describe(product::after);
     }
 
     private static Optional<String> leaderRegion(Product product) {
@@ -126,7 +122,8 @@ final class Risks {
         if (worst.getValue() < MUCH_SLOWER * best.getValue()) {
             return Optional.empty();
         }
-        return Optional.of("A leader in " + worst.getKey() + " slows writes from " + Numbers.duration(best.getValue())
+        return Optional.of("A leader in " + worst.getKey() + " slows the slowest site’s writes from "
+                + Numbers.duration(best.getValue())
                 + " to " + Numbers.duration(worst.getValue()) + ". If a failover leaves it there, move it to "
                 + best.getKey()
                 + ".");
@@ -142,16 +139,24 @@ final class Risks {
                 || facts.header().existingCluster(product.cell())) {
             return Optional.empty();
         }
-        String length = figures.tolerances().get(DisturbanceKind.SILENCE).filter(found -> !found.estimate().beyond())
-                .map(found -> " of over " + Numbers.duration(found.low())).orElse("");
-        return Optional.of("A network silence" + length + " can cause an election, and so an outage. Count the "
-                + "silences at your sites with the command 'longhaul record'.");
+        String advice = " Count the silences at your sites with the command 'longhaul record'.";
+        Optional<Tolerance> found = figures.tolerances().get(DisturbanceKind.SILENCE);
+        if (found.isEmpty()) {
+            return Optional.of("No trial measured which network silences cause an election." + advice);
+        }
+        if (found.get().estimate().beyond()) {
+            return Optional.empty();
+        }
+        return Optional.of("A network silence of over " + Numbers.duration(found.get().low())
+                + " can cause an election, and so an outage." + advice);
     }
 
     private Optional<String> loadBalancer(Product product) {
         if (ProbeText.loadBalancer(facts, List.of(product.cell())).isEmpty()) {
             return Optional.empty();
         }
-        return Optional.of("A load balancer’s health checks would lengthen each outage. Keep their interval short.");
+        return Optional.of(
+                "The clients used no load balancer. Its health checks can lengthen an outage, so keep"
+                        + " their interval short.");
     }
 }

@@ -1,12 +1,13 @@
 package dev.longhaul.results.page.section;
 
-import dev.longhaul.results.figure.run.RecoveryTimes.Stage;
 import dev.longhaul.results.figure.Disruptions;
 import dev.longhaul.results.figure.FigureSet;
+import dev.longhaul.results.figure.ManualWork;
 import dev.longhaul.results.figure.Withdrawn;
 import dev.longhaul.results.figure.downtime.Cause;
 import dev.longhaul.results.figure.run.Failovers;
 import dev.longhaul.results.figure.run.RecoveryTimes;
+import dev.longhaul.results.figure.run.RecoveryTimes.Stage;
 import dev.longhaul.results.figure.run.SplitBrain;
 import dev.longhaul.results.figure.statistics.Numbers;
 import dev.longhaul.results.figure.statistics.Sample;
@@ -16,6 +17,7 @@ import dev.longhaul.results.page.document.Words;
 import dev.longhaul.results.page.text.DeadPod;
 import dev.longhaul.results.page.text.Facts;
 import dev.longhaul.results.page.text.ObjectiveText;
+import dev.longhaul.results.page.text.OperatorText;
 import dev.longhaul.results.page.text.OutageText;
 import dev.longhaul.results.page.text.ServiceText;
 import dev.longhaul.results.page.text.SplitBrainText;
@@ -208,7 +210,7 @@ final class Checks {
                 .anyMatch(outage -> outage.length().least() >= waits.longest())) {
             return "The longest outage did not begin at a fault. Find its cause in the nodes’ logs.";
         }
-        if (figures.clients().effort().work().stream().anyMatch(work -> work.fault() == fault)) {
+        if (new OperatorText(figures).failsOverByHand(fault)) {
             return "Shorten the manual failover, or choose a deployment that fails over automatically.";
         }
         return waits.censoredCount() > 0
@@ -315,14 +317,23 @@ final class Checks {
     private void manualSteps(TrialKind fault) {
         Check check = Check.of(name("manual-steps", fault), figures.failovers().measured(fault).size());
         all.add(figures.clients().effort().work().stream().filter(work -> work.fault() == fault).findFirst()
-                .map(work -> check.found("Operator must act: " + subject.kind(fault),
-                        "Recovery needed " + (work.most() > 1 && work.trials() > 1 ? "up to " : "")
-                                + Words.count(work.most(), "manual step", "manual steps") + " in "
-                                + trials(work.trials()) + ". The steps took " + Words.middle(work.time())
-                                + " (median), without the time to alert an operator."
-                                + (work.undone() == 0 ? "" : " Failed steps: " + work.undone() + "."),
-                        "Automate the steps. Otherwise, put them in a runbook, rehearse it, and add the on-call "
-                                + "response time to the downtime."))
-                .orElse(check));
+                .map(work -> manualSteps(check, work)).orElse(check));
+    }
+
+    private Check manualSteps(Check check, ManualWork work) {
+        String fault = subject.kind(work.fault());
+        String steps = " needed " + (work.most() > 1 && work.trials() > 1 ? "up to " : "")
+                + Words.count(work.most(), "manual step", "manual steps") + " in " + trials(work.trials())
+                + ". The steps took " + Words.middle(work.time()) + " (median), without the time to alert an operator."
+                + (work.undone() == 0 ? "" : " Failed steps: " + work.undone() + ".");
+        String automate = work.onlyUnseals() ? "Configure auto-unseal." : "Automate the steps.";
+        if (!new OperatorText(figures).isAutomatic(work)) {
+            return check.found("Operator must act: " + fault, "Recovery" + steps, automate
+                    + " Otherwise, put the steps in a runbook, rehearse it, and add the on-call response time to the"
+                    + " downtime.");
+        }
+        return check.found((work.onlyUnseals() ? "Restarted node stays sealed: " : "Node needs an operator: ") + fault,
+                "Failover was automatic. Bringing the failed nodes back" + steps,
+                automate + " Otherwise, alert on a missing node, because the cluster has less redundancy without it.");
     }
 }

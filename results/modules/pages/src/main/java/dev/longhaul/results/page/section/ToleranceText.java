@@ -191,7 +191,7 @@ public final class ToleranceText {
         return "about " + (contest.hasForecasts(rival)
                 ? rounded(contest.saving(rival), Interval.UNKNOWN) + " a year"
                         + (isMeasured(rival) ? "" : " at the assumed rates")
-                : rounded(contest.saving(rival), interval(contest, rival)) + " in each failover");
+                : rounded(contest.saving(rival), interval(contest, rival)) + " in a typical failover");
     }
 
     private static boolean isMeasured(Assessment one) {

@@ -6,11 +6,12 @@ import dev.longhaul.results.figure.statistics.Sample;
 import dev.longhaul.results.page.document.Words;
 import dev.longhaul.results.record.Cell;
 import dev.longhaul.results.record.RunHeader;
+import dev.longhaul.results.record.ServiceInstance;
 import dev.longhaul.results.record.SystemRecord;
+import dev.longhaul.results.record.SystemTrait;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
 
 /** Describes a configuration as its vendor would, for a reader who does not know Longhaul's names. */
 public record ProductTerms(Facts facts, Cell cell) {
@@ -73,7 +74,8 @@ public record ProductTerms(Facts facts, Cell cell) {
     }
 
     private String place(RunHeader.WorldRecord topology) {
-        int sites = Set.copyOf(topology.nodes()).size();
+        int sites = (int) ServiceInstance.of(facts.header(), topology, cell).stream().map(ServiceInstance::region)
+                .distinct().count();
         Sample rtts = RoundTrips.betweenNodes(topology);
         String number = sites <= NUMBERS.size() ? NUMBERS.get(sites - 1) : Integer.toString(sites);
         // A study speaks of sites, however far apart they are.
@@ -100,7 +102,7 @@ public record ProductTerms(Facts facts, Cell cell) {
 
     /** Default timeouts are worth a mention only beside the same product with others. */
     private Optional<String> timeouts() {
-        if (facts.header().leaderless(cell)) {
+        if (facts.header().leaderless(cell) || facts.header().has(cell, SystemTrait.OWN_TIMEOUTS)) {
             return Optional.empty();
         }
         return !hasDefaultTimeouts()

@@ -110,7 +110,7 @@ public final class RunNotes {
         ofConfigurations.forEach(note -> top.warning(Prose.of(note)));
         MachineLoad host = facts.analysis.figures().machine();
         if (host.busy()) {
-            top.warning(new Prose().strong("Other programs kept the host busy.").text(" ").add(symptoms(host))
+            top.warning(new Prose().strong("The host was busy.").text(" ").add(symptoms(host))
                     .text(" The affected figures are excluded. Repeat the run on an idle host, or simulate it with ")
                     .code("-Dcluster=simulated").text("."));
         }

@@ -166,7 +166,7 @@ public record TimelineText(Facts facts, Cell cell) {
         return exits.stream().findFirst()
                 .map(first -> Words.sentence(FaultText.node(first.node(), facts.world(cell.world()).orElseThrow(),
                         facts.header().system(cell).map(SystemRecord::services).orElse(List.of())))
-                        + " exited by itself with "
+                        + " exited unexpectedly with "
                         + first.status() + ", " + Numbers.duration(first.t()) + " into the run"
                         + (exits.size() == 1 ? "." : " (the first of " + Numbers.count(exits.size()) + " exits).")
                         + (first.error().isEmpty() ? "" : " Last error: " + first.error()));

@@ -11,6 +11,7 @@ import dev.longhaul.results.record.Cell;
 import dev.longhaul.results.record.Operation;
 import dev.longhaul.results.record.Probe;
 import dev.longhaul.results.record.Run;
+import dev.longhaul.results.record.SystemRecord.Feature;
 import dev.longhaul.results.record.SystemTrait;
 import dev.longhaul.results.record.TrialKind;
 import dev.longhaul.results.record.TrialRecord;
@@ -65,10 +66,7 @@ public final class Untested {
         tested.put("network silences",
                 has(Figures.TOLERANCE).or(one -> facts.header().leaderless(one.cell())
                         && !facts.header().has(one.cell(), SystemTrait.HIDDEN_ELECTIONS)));
-        tested.put("peak load", ran(TrialKind.THROUGHPUT));
-        tested.put("real data sizes",
-                one -> facts.header().existingCluster(one.cell()) || !one.cell().fillLabel().isEmpty());
-        tested.put(facts.backend().existingCluster() ? "remote clients" : "production hardware", any -> false);
+        tested.putAll(production(facts));
         List<String> gaps = new ArrayList<>();
         tested.forEach((name, test) -> {
             List<Assessment> lacking = all.stream().filter(test.negate()).toList();
@@ -93,6 +91,25 @@ public final class Untested {
                 && probe.result() == Probe.Result.OK && clusters.contains(probe.cluster()))
                 || run.operations().stream().anyMatch(request -> request.op().equals("delete")
                         && request.outcome() == Operation.Outcome.OK && clusters.contains(request.cluster()));
+    }
+
+    /** Returns the tests of the conditions in which production differs from a run. */
+    private static Map<String, Predicate<Assessment>> production(Facts facts) {
+        Map<String, Predicate<Assessment>> tested = new LinkedHashMap<>();
+        tested.put("TLS", lacks(facts, Feature.TLS).negate());
+        tested.put("audit devices", lacks(facts, Feature.AUDIT_DEVICES).negate());
+        // The operating system keeps a killed process's writes, even without fsync.
+        tested.put("power loss", any -> facts.backend().existingCluster() || facts.backend().simulated());
+        tested.put("peak load", ran(TrialKind.THROUGHPUT));
+        tested.put("real data sizes",
+                one -> facts.header().existingCluster(one.cell()) || !one.cell().fillLabel().isEmpty());
+        tested.put(facts.backend().existingCluster() ? "remote clients" : "production hardware", any -> false);
+        return tested;
+    }
+
+    private static Predicate<Assessment> lacks(Facts facts, Feature feature) {
+        return one -> facts.header().system(one.cell()).filter(system -> system.disabled().contains(feature))
+                .isPresent();
     }
 
     private static Predicate<Assessment> has(Figure figure) {
