@@ -16,8 +16,7 @@ final class Aftermath {
     private final Periods periods;
 
     Aftermath(ClusterRun run) {
-        boolean simulated = run.trials.getFirst().backend().equals("simulated");
-        periods = new Periods(simulated ? Stream.empty() : periods(run));
+        periods = new Periods(run.simulated() ? Stream.empty() : periods(run));
     }
 
     private static Stream<Span> periods(ClusterRun run) {

@@ -229,6 +229,10 @@ public final class ClusterRun {
         return probeWrites;
     }
 
+    boolean simulated() {
+        return run.header().backendDescription().simulated();
+    }
+
     Stalls stalls() {
         if (stalls == null) {
             stalls = new Stalls(this);
