@@ -34,8 +34,11 @@ public final class ConfigurationFile {
     private final Tuning tuning;
     private final List<String> remarks;
     private final boolean project;
+    private final Optional<LockServers> lockServers;
 
-    private ConfigurationFile(List<Path> files, TuningReading reading, List<String> remarks, boolean project) {
+    private ConfigurationFile(List<Path> files, TuningReading reading, List<String> remarks, boolean project,
+            Optional<LockServers> lockServers) {
+        this.lockServers = lockServers;
         this.project = project;
         this.files = List.copyOf(files);
         this.reading = reading;
@@ -73,12 +76,13 @@ public final class ConfigurationFile {
                         .map(other -> "The file also configures " + other.title() + ". To check that part, pass it as"
                                 + " a file of its own.")
                         .toList(),
-                false));
+                false, Optional.empty()));
     }
 
     /** For settings that were read from a project's files. */
-    public static ConfigurationFile ofProject(List<Path> files, TuningReading reading, List<String> remarks) {
-        return new ConfigurationFile(files, reading, remarks, true);
+    public static ConfigurationFile ofProject(List<Path> files, TuningReading reading, List<String> remarks,
+            Optional<LockServers> lockServers) {
+        return new ConfigurationFile(files, reading, remarks, true, lockServers);
     }
 
     public static boolean isCompose(Path file) {
@@ -132,6 +136,11 @@ public final class ConfigurationFile {
     /** Whether the file is a Compose file. */
     public boolean isProject() {
         return project;
+    }
+
+    /** Empty unless this is a project that also runs the store of the product's lock. */
+    public Optional<LockServers> lockServers() {
+        return lockServers;
     }
 
     public TuningReading reading() {

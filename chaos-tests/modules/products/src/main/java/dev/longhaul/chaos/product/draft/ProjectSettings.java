@@ -43,7 +43,8 @@ public final class ProjectSettings {
         }
         tuned.stream().skip(1).forEach(other -> remarks.add("The project also runs " + other.title()
                 + ". To check that part, pass its own configuration."));
-        return ConfigurationFile.ofProject(files, shortest, remarks);
+        return ConfigurationFile.ofProject(files, shortest, remarks,
+                new LockFinder(layout, group, shortest.others()).find());
     }
 
     /** PostgreSQL has the recipe of Patroni, whether or not Patroni runs it. */

@@ -8,7 +8,7 @@ files:
 product: 'patroni|spilo'
 program: '.*(patroni|spilo|postgres|timescale).*'
 members: '@members'
-lockMembers: 'etcd3?\.hosts(\..*)?|\$(PATRONI_)?ETCD3?_HOSTS'
+lockMembers: '((etcd3?|zookeeper)\.hosts|raft\.(self_addr|partner_addrs))(\..*)?|\$(PATRONI_)?((ETCD3?|ZOOKEEPER)_HOSTS|RAFT_(SELF_ADDR|PARTNER_ADDRS))'
 identity: '@resource|@document'
 wrappers:
   # Crunchy Data's and Percona's operators

@@ -66,7 +66,7 @@ final class AdviceJson {
     private static void add(ArrayNode topologies, TopologyAdvice topology) {
         Layout layout = topology.layout();
         ObjectNode node = topologies.addObject().put("name", topology.world().name()).put("example", topology.example())
-                .put("nodes", layout.nodes().size()).put("votes", layout.votes()).put("quorum", layout.quorum())
+                .put("nodes", topology.nodes()).put("votes", layout.votes()).put("quorum", layout.quorum())
                 .put("longest_rtt_ms", rounded(TimeoutAdvice.rtt(topology.world()) / MILLISECOND));
         texts(node, "critical_sites", topology.criticalSites());
         texts(node, "assumed_rates", topology.assumedRates());

@@ -37,6 +37,8 @@ final class AnswerText {
         request.settings().ifPresent(text::addRules);
         List<TopologyAdvice> own = topologies.stream().filter(one -> !one.example()).toList();
         request.settings().ifPresent(text::addPreVote);
+        topologies.stream().flatMap(one -> one.dcs().flatMap(Dcs::fragility).stream())
+                .forEach(text::addFragileDcs);
         own.stream().filter(one -> !one.criticalSites().isEmpty()).forEach(text::addLayout);
         text.cases().map(one -> one.advice().product()).distinct().toList().forEach(text::addTimeouts);
         own.stream().filter(one -> one.criticalSites().isEmpty()).forEach(text::addLayout);
@@ -73,14 +75,19 @@ final class AnswerText {
         statements.add(Statement.of(Part.ANSWER, topology.headline(request.settings()) + "."
                 + layout.changes().stream().findFirst().map(fix -> " " + fix).orElse("")).about(where(topology))
                 .weighing(weight));
-        if (!layout.reason().isEmpty()) {
+        // The reason names sites, which are a guess for a DCS that the headline describes by its size.
+        if (!layout.reason().isEmpty() && topology.dcs().flatMap(Dcs::headline).isEmpty()) {
             statements.add(Statement.of(Part.REASON, layout.reason()).about(where(topology)).weighing(Weight.HIGH));
         }
         topology.dcs().flatMap(Dcs::crowding).ifPresent(text -> statements
                 .add(Statement.of(Part.REASON, text).about(where(topology)).weighing(Weight.ESSENTIAL)));
-        topology.dcs().flatMap(Dcs::mismatch).ifPresent(text -> addCaveat(topology, text));
         topology.simulation().flatMap(one -> new SurvivalText(one.survival()).linkWarning())
                 .ifPresent(text -> addCaveat(topology, text));
+    }
+
+    private void addFragileDcs(String consequence) {
+        statements.add(Statement.of(Part.ANSWER, "The DCS is a single point of failure."));
+        statements.add(Statement.of(Part.ANSWER, consequence));
     }
 
     private void addPreVote(CurrentSettings settings) {

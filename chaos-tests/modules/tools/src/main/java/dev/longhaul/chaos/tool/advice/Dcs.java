@@ -1,10 +1,11 @@
 package dev.longhaul.chaos.tool.advice;
 
-import dev.longhaul.chaos.cluster.Companion;
-import dev.longhaul.chaos.product.cluster.DescribedSystem;
+import dev.longhaul.chaos.product.descriptor.ConfigurationFile;
+import dev.longhaul.chaos.product.descriptor.LockServers;
 import dev.longhaul.chaos.product.tuning.OtherSettings;
 import dev.longhaul.chaos.tool.advice.Statement.Part;
 import dev.longhaul.chaos.tool.advice.Statement.Weight;
+import dev.longhaul.chaos.tool.advice.TunedProduct.Choice;
 import dev.longhaul.regions.NodeRole;
 import dev.longhaul.regions.World;
 import dev.longhaul.results.figure.statistics.Numbers;
@@ -14,19 +15,20 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
+import java.util.stream.Stream;
 
 /**
- * The store that holds Patroni's lock. Its members are where a run would put them.
+ * The store that holds Patroni's lock.
  *
  * @param named whether the user's file names the product
- * @param layout the databases, and a witness for each member without one
- * @param tieBreaker the site of the member that joins an even number of nodes
+ * @param servers those in the user's Compose project
  * @param hosts how many members the user's file lists
+ * @param databases the topology's own nodes
  * @param standbys how many synchronous standbys confirm a write
- * @param timeToLeader of its own simulated failovers with default timeouts; empty if Longhaul cannot simulate them
+ * @param timeToLeader of its own simulated failovers; empty if it has none, or Longhaul cannot simulate them
  */
-record Dcs(String product, boolean named, Layout layout, Optional<String> tieBreaker, Optional<Integer> hosts,
-        int standbys, boolean failsafe, Sample timeToLeader) {
+record Dcs(String product, boolean named, DcsMembers members, Optional<LockServers> servers, Optional<Integer> hosts,
+        Layout databases, int standbys, boolean failsafe, Sample timeToLeader) {
 
     /** What the advice reads from Patroni's file besides the timeouts. */
     static final List<String> SETTINGS = List.of("failsafe_mode", "synchronous_mode", "synchronous_node_count");
@@ -39,64 +41,115 @@ record Dcs(String product, boolean named, Layout layout, Optional<String> tieBre
 
     static Dcs of(CurrentSettings settings, World world, Function<World, Screening> screenings) {
         Optional<OtherSettings> others = settings.file().map(file -> file.reading().others());
-        Optional<String> named = others.flatMap(OtherSettings::lock);
+        Optional<LockServers> servers = settings.file().flatMap(ConfigurationFile::lockServers);
+        Optional<String> named = servers.map(LockServers::product).or(() -> others.flatMap(OtherSettings::lock));
         String product = named.orElse(ETCD);
-        Optional<String> tieBreaker = tieBreaker(world);
-        Layout layout = tieBreaker.map(Layout.of(world)::withWitness).orElse(Layout.of(world));
-        World placed = tieBreaker.map(site -> world.with(List.of(site))).orElse(world);
-        World members = placed.withRoles(
-                layout.nodes().stream().map(node -> node.role().votes() ? NodeRole.VOTER : node.role()).toList());
+        Optional<Integer> hosts = others.flatMap(OtherSettings::lockMembers);
+        // A project may run only one host's share of the members, and a list may name only some.
+        DcsMembers members = DcsMembers.of(world,
+                Stream.concat(servers.map(LockServers::members).stream(), hosts.stream()).max(Integer::compare));
         int standbys = others.flatMap(one -> one.given("synchronous_node_count")).filter(n -> n.matches("\\d{1,3}"))
                 .map(Integer::parseInt).orElse(1);
-        ProductFamily family = product.equals(ETCD) ? new EtcdRules() : new HashicorpRules();
-        return new Dcs(product, named.isPresent(), layout, tieBreaker, others.flatMap(OtherSettings::lockMembers),
-                settings.system().equals(LeaderRules.PATRONI.system) ? 0 : standbys,
-                others.flatMap(one -> one.given("failsafe_mode")).filter("true"::equals).isPresent(),
-                List.of(ETCD, CONSUL).contains(product) && TimeoutAdvice.canSimulate(members)
-                        ? screenings.apply(members).result(family.defaultChoice()).figures().timeToLeader()
-                        : Sample.EMPTY);
-    }
-
-    /** A topology with witnesses or non-voters says itself where the votes are. */
-    private static Optional<String> tieBreaker(World world) {
-        if (world.hasRoles()) {
-            return Optional.empty();
+        Sample timeToLeader = Sample.EMPTY;
+        if (List.of(ETCD, CONSUL).contains(product) && TimeoutAdvice.canSimulate(members.world())) {
+            timeToLeader = timeouts(product, servers)
+                    .map(choice -> screenings.apply(members.world()).result(choice).figures().timeToLeader())
+                    .orElse(Sample.EMPTY);
         }
-        return DescribedSystem.load(LeaderRules.PATRONI.system).beside(world).stream().map(Companion::region)
-                .filter(site -> !world.nodes().contains(site)).findFirst();
+        return new Dcs(product, named.isPresent(), members, servers, hosts, Layout.of(world),
+                settings.system().equals(LeaderRules.PATRONI.system) ? 0 : standbys,
+                others.flatMap(one -> one.given("failsafe_mode")).filter("true"::equals).isPresent(), timeToLeader);
     }
 
-    private int members() {
-        return layout.votes();
+    private static ProductFamily family(String product) {
+        return product.equals(ETCD) ? new EtcdRules() : new HashicorpRules();
+    }
+
+    /** Empty if the project sets them in a way that Longhaul cannot read. */
+    private static Optional<Choice> timeouts(String product, Optional<LockServers> servers) {
+        if (servers.isEmpty()) {
+            return Optional.of(family(product).defaultChoice());
+        }
+        return servers.get().timeouts().map(own -> family(product).choice(own.range()));
+    }
+
+    Layout layout() {
+        return members.layout();
     }
 
     /** @param placed whether the advice has a topology */
     Optional<String> assumption(boolean placed) {
-        String places = "one member at each voting node of the topology"
-                + tieBreaker.map(site -> ", and a tie-breaker in " + site).orElse("");
-        return Optional.of("Longhaul assumes that the DCS" + (named ? " (" + product + ")" : " is etcd, and") + " has "
-                + (placed ? places : members() + " members in one site")
-                + (timeToLeader.isEmpty() ? "." : ", with default timeouts."))
-                .filter(any -> placed || !timeToLeader.isEmpty());
+        if (!placed && timeToLeader.isEmpty()) {
+            return Optional.empty();
+        }
+        String size = Words.count(members.count(), "member", "members");
+        String places = size + " in one site";
+        if (placed && members.spread()) {
+            places = size + ": " + Words.list(layout().sitesWithNodes().stream()
+                    .map(site -> layout().votes(site) + " in " + site).toList());
+        } else if (placed) {
+            places = "one member at each voting node of the topology"
+                    + members.tieBreaker().map(site -> ", and a tie-breaker in " + site).orElse("");
+        }
+        boolean usual = timeouts(product, servers).equals(Optional.of(family(product).defaultChoice()));
+        String timeouts = usual ? ", with default timeouts." : ", with the project's timeouts.";
+        boolean uncounted = named && servers.isEmpty() && hosts.isEmpty() && !product.contains("Kubernetes");
+        return Optional.of((members.spread() ? evidence() + ". " : "") + "Longhaul assumes that the DCS"
+                + (named ? " (" + product + ")" : " is etcd, and") + " has " + places
+                + (timeToLeader.isEmpty() ? "." : timeouts)
+                + (uncounted ? " Your file does not show how many members it has." : ""));
     }
 
-    /** Warns if the user's DCS has another size, because its quorum may then depend on other sites. */
-    Optional<String> mismatch() {
-        return hosts.filter(count -> count != members()).map(count -> "Your file lists "
-                + Words.count(count, "DCS host", "DCS hosts") + ", but the answer on site losses assumes "
-                + Words.count(members(), "member", "members") + ". List a site with only a member under 'witnesses',"
-                + " and a database without one under 'nonVoters'.");
+    private boolean isCountedInProject() {
+        return servers.filter(own -> own.members() == members.count()).isPresent();
+    }
+
+    /** What in the user's files gives the number of members. */
+    private String evidence() {
+        if (!isCountedInProject()) {
+            return "Your file lists " + Words.count(members.count(), "DCS host", "DCS hosts");
+        }
+        return (servers.orElseThrow().count() == members.count() ? "Your project has " : "Your project configures ")
+                + Words.count(members.count(), product + " server", product + " servers");
+    }
+
+    /** Returns what a lost member costs, if the user's files show that the DCS can spare none. */
+    Optional<String> fragility() {
+        if (members.count() > 2 || servers.isEmpty() && hosts.isEmpty()) {
+            return Optional.empty();
+        }
+        String loss = members.count() == 1 ? "Its loss" : "The loss of either";
+        return Optional.of(evidence() + ". " + loss + (failsafe
+                ? " ends the quorum. failsafe_mode keeps the primary while it reaches all other nodes, but"
+                : " demotes the primary, unless failsafe_mode is on, and")
+                + " no failover is possible without it. Run three members"
+                + (isCountedInProject() ? "." : ", or list all that you have."));
+    }
+
+    /** Returns the answer on site losses, if it cannot name the sites. It has no period. */
+    Optional<String> headline() {
+        List<String> critical = layout().criticalSites();
+        if (!members.spread() || critical.isEmpty()) {
+            return Optional.empty();
+        }
+        return Optional.of(members.count() == 1
+                ? "Writes stop if the site of the DCS's only server is lost"
+                : "Writes stop if a site with " + layout().votes(critical.getFirst()) + " of the DCS's "
+                        + members.count() + " members is lost");
     }
 
     /** Returns the sites that can hold the primary and all synchronous standbys. Patroni promotes no other node. */
     List<String> crowdedSites() {
-        return layout.sitesWithVoters().stream().filter(site -> standbys > 0 && layout.sitesWithVoters().size() > 1
-                && layout.count(site, NodeRole.VOTER) > standbys).toList();
+        List<String> sites = databases.sitesWithVoters();
+        if (standbys == 0 || sites.size() == 1) {
+            return List.of();
+        }
+        return sites.stream().filter(site -> databases.count(site, NodeRole.VOTER) > standbys).toList();
     }
 
     /** Returns why {@link #crowdedSites} can stop writes, and the cure. */
     Optional<String> crowding() {
-        return crowdedSites().stream().map(site -> layout.count(site, NodeRole.VOTER)).max(Integer::compare)
+        return crowdedSites().stream().map(site -> databases.count(site, NodeRole.VOTER)).max(Integer::compare)
                 .map(most -> "The synchronous standby can share the primary's site, and Patroni promotes no other."
                         + " Set synchronous_node_count to " + most + ", so that one is always in another site.");
     }
@@ -104,7 +157,7 @@ record Dcs(String product, boolean named, Layout layout, Optional<String> tieBre
     /** Patroni divides retry_timeout among the attempts of a request. Empty if the client's rule is unknown. */
     Optional<Long> responseTime(Map<String, Long> values) {
         // Each of two etcd members gets two attempts.
-        int attempts = product.equals(CONSUL) ? 3 : members() == 2 ? 4 : Math.max(3, members());
+        int attempts = product.equals(CONSUL) ? 3 : members.count() == 2 ? 4 : Math.max(3, members.count());
         return Optional.of(Math.max(SECOND, LeaderRules.PATRONI.harmless(values) / attempts))
                 .filter(any -> List.of(ETCD, CONSUL).contains(product));
     }

@@ -63,7 +63,7 @@ final class InputText {
         } else if (topologies.size() == 1) {
             TopologyAdvice one = topologies.get(0);
             String name = one.example() ? "Example topology " : "Topology ";
-            add(Part.READ, Weight.ESSENTIAL, name + one.world().name() + ": " + new LayoutText(one.layout()).summary()
+            add(Part.READ, Weight.ESSENTIAL, name + one.world().name() + ": " + one.summary()
                     + ", RTT up to " + Numbers.duration(TimeoutAdvice.rtt(one.world())) + " ("
                     + new NetworkText(one.world()).rttBasis() + ").");
         } else if (request.options().isEmpty()) {
@@ -129,7 +129,7 @@ final class InputText {
             addIf(keys, world.episodes().perHour() > 0, "episodes");
             addIf(keys, world.loss().values().stream().anyMatch(share -> share > 0), "loss");
         }
-        addIf(keys, !simulated && !Set.copyOf(world.clients()).equals(topology.layout().nodes().stream()
+        addIf(keys, !simulated && !Set.copyOf(world.clients()).equals(Layout.of(world).nodes().stream()
                 .filter(node -> node.role() != NodeRole.WITNESS).map(Layout.Node::site).collect(Collectors.toSet())),
                 "clients");
         addIf(keys, !advised && !exposure.disturbances().isEmpty(), "disturbances");

@@ -11,9 +11,16 @@ record LayoutText(Layout layout) {
 
     /** Returns the size of the cluster and of its quorum. */
     String summary() {
+        return size() + ", " + quorum();
+    }
+
+    String size() {
         return Words.count(layout.nodes().size(), "node", "nodes") + " in "
-                + Words.count(layout.sitesWithNodes().size(), "site", "sites") + ", quorum " + layout.quorum() + " of "
-                + Words.count(layout.votes(), "vote", "votes");
+                + Words.count(layout.sitesWithNodes().size(), "site", "sites");
+    }
+
+    String quorum() {
+        return "quorum " + layout.quorum() + " of " + Words.count(layout.votes(), "vote", "votes");
     }
 
     /** Returns the answer on site losses, without a period. */

@@ -87,6 +87,21 @@ record TopologyAdvice(World given, World world, boolean example, List<NodeRole> 
         return dcs.map(Dcs::layout).orElseGet(() -> Layout.of(world));
     }
 
+    /** Returns the number of nodes, with a DCS member that has a place of its own in the topology. */
+    int nodes() {
+        return hasSpreadDcs() ? world.nodes().size() : layout().nodes().size();
+    }
+
+    private boolean hasSpreadDcs() {
+        return dcs.filter(one -> one.members().spread()).isPresent();
+    }
+
+    /** Returns the size of the cluster and of its quorum. */
+    String summary() {
+        LayoutText votes = new LayoutText(layout());
+        return hasSpreadDcs() ? new LayoutText(Layout.of(world)).size() + ", DCS " + votes.quorum() : votes.summary();
+    }
+
     /** Returns the sites whose loss can stop writes. */
     List<String> criticalSites() {
         return Stream
@@ -105,7 +120,7 @@ record TopologyAdvice(World given, World world, boolean example, List<NodeRole> 
         if (critical.isEmpty() && !criticalSites().isEmpty()) {
             return "Writes can stop until an operator acts if " + String.join(" or ", criticalSites()) + " is lost";
         }
-        return simulation.map(one -> new SurvivalText(one.survival()).headline())
+        return simulation.map(one -> new SurvivalText(one.survival()).headline()).or(() -> dcs.flatMap(Dcs::headline))
                 .orElseGet(() -> new LayoutText(layout()).headline());
     }
 }

@@ -43,7 +43,7 @@ final class TopologyPage {
     }
 
     void add(AdviceRequest request) {
-        Section sites = part("sites", "Sites").text(new LayoutText(layout).summary() + ".");
+        Section sites = part("sites", "Sites").text(topology.summary() + ".");
         topology.simulation().ifPresentOrElse(simulation -> {
             SurvivalText text = new SurvivalText(simulation.survival());
             sites.grid(grid(text.sites())).note((text.siteLegend() + " " + new NetworkText(world).summary()).strip());

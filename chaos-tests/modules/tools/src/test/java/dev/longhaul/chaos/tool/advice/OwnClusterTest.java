@@ -135,13 +135,41 @@ class OwnClusterTest {
                 .contains("one member at each voting node", "needs over 3.33 s", text);
     }
 
-    @ParameterizedTest
-    @CsvSource(delimiter = '|', value = {"a, b, c | a tie-breaker in c | Your file lists",
-            "a | lists 1 DCS host, but the answer on site losses assumes 3 members | Writes stop"})
-    void theDcsGetsTheTieBreakerThatARunWouldStart(String hosts, String text, String absent) throws IOException {
-        assertThat(console("etcd3: {hosts: [" + hosts + "]}~bootstrap: {dcs: {ttl: 30}}",
+    @Test
+    void theDcsGetsTheTieBreakerThatARunWouldStart() throws IOException {
+        assertThat(console("etcd3: {hosts: [a, b, c]}~bootstrap: {dcs: {ttl: 30}}",
                 "nodes: [a, b]~roundTrips: {a: {b: 1, c: 1}, b: {c: 1}}~"))
-                .contains("survives the loss of any one site", text).doesNotContain(absent, "Smallest fix");
+                .contains("survives the loss of any one site", "a tie-breaker in c")
+                .doesNotContain("Your file lists", "Smallest fix");
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            etcd3: {hosts: [x]}                    | 1 | single point of failure          | survives the loss
+            zookeeper: {hosts: ['x:2181']}         | 1 | no failover is possible          | survives the loss
+            etcd: {hosts: 'x:2379,y:2379'}         | 2 | The loss of either               | replaces its own leader
+            raft: {self_addr: x, partner_addrs: [y]} | 2 | The loss of either             | survives the loss
+            zookeeper: {hosts: [w, x, y, z]}       | 4 | with 2 of the DCS's 4 members is | single point of failure
+            etcd3: {hosts: [v, w, x, y, z]}        | 5 | survives the loss of any one     | single point of failure
+            etcd3: {hosts: [v, w, x, y, z]}        | 5 | replaces its own leader          | Writes stop
+            consul: {host: x}                      | 3 | does not show how many members   | Your file lists
+            """)
+    void theDcsHasTheMembersThatTheFileLists(String dcs, int votes, String text, String absent) throws IOException {
+        AdviceReport report = report(dcs + "~bootstrap: {dcs: {ttl: 30}}", THREE);
+
+        assertThat(List.of(Reports.console(report), Reports.text(report.page())))
+                .allSatisfy(view -> assertThat(view).contains(text).doesNotContain(absent));
+        assertThat(Reports.json(report).at("/topologies/0/votes").asInt()).isEqualTo(votes);
+        assertThat(Reports.json(report).at("/topologies/0/nodes").asInt()).isEqualTo(3);
+        assertThat(Reports.json(report).at("/topologies/0/critical_sites").isEmpty())
+                .isEqualTo(votes == 3 || votes == 5);
+    }
+
+    @Test
+    void failsafeModeKeepsThePrimaryButAllowsNoFailoverWithoutTheOnlyDcsServer() throws IOException {
+        assertThat(console("etcd3: {hosts: [x]}~bootstrap: {dcs: {failsafe_mode: true}}", THREE))
+                .contains("failsafe_mode keeps the primary", "no failover is possible")
+                .doesNotContain("unless failsafe_mode");
     }
 
     @ParameterizedTest
