@@ -83,7 +83,8 @@ class AdviseLogsTest {
                         "It omits 8 periods without a spurious election.")
                 .containsPattern("5000 +prevents 4 to 15 +adds up to 8 s");
         assertThat(Files.readAllLines(written.resolve("elections.csv"))).hasSize(28)
-                .startsWith("time,term,old_leader,cause,gap_ms,min_gap_ms,start,outcome,length_ms,min_length_ms,down")
+                .startsWith("time,term,old_leader,cause,gap_ms,min_gap_ms,start,outcome,length_ms,min_length_ms,down,"
+                        + "setup_ms")
                 .anyMatch(row -> row
                         .startsWith("2027-01-04T22:20:51.796Z,9," + Fixture.directory("etcd").resolve("n2.log")
                                 + ",disk,6760,6760,"));
@@ -175,7 +176,8 @@ class AdviseLogsTest {
     void noTimeoutPreventsAFullDisk() throws IOException {
         assertThat(incident("full-disk")).contains("free space").doesNotContain("prevent", "pause", "disk_stall",
                 "log of");
-        assertThat(column("cause")).hasSize(5).containsOnly("disk");
+        // Two of the five winners could not even take the lock.
+        assertThat(column("cause")).hasSize(3).containsOnly("disk");
     }
 
     @ParameterizedTest

@@ -18,6 +18,8 @@ public final class Decoder extends Reader {
     /** What the library makes of bytes that are invalid in the encoding. */
     private static final char REPLACEMENT = '\uFFFD';
     private static final int SIGNATURE_BYTES = 8;
+    /** UTF-16 and binary data have fewer characters than this between their NULs. */
+    private static final int LEAST_TEXT = 4;
     private static final String ARCHIVE = "this is a spreadsheet or an archive, not a text file. Extract the archive,"
             + " or export the sheet as CSV in UTF-8.";
     /** The first bytes of common binary files, which explain an error better than a line number does. */
@@ -32,9 +34,13 @@ public final class Decoder extends Reader {
     private final String source;
     private final XmlStreamReader text;
     private long line = 1;
+    /** Whether text may follow a run of NULs. */
+    private final boolean holes;
     private boolean afterNul;
+    private long sinceHole = LEAST_TEXT;
 
-    private Decoder(String source, InputStream bytes) throws IOException {
+    private Decoder(String source, InputStream bytes, boolean holes) throws IOException {
+        this.holes = holes;
         this.source = source;
         // Despite its name, this reader takes any text.
         text = XmlStreamReader.builder().setInputStream(bytes).setCharset(StandardCharsets.UTF_8).get();
@@ -48,6 +54,11 @@ public final class Decoder extends Reader {
      * @throws BadFile here or on a later read, if the bytes are not text
      */
     public static Decoder open(String source, InputStream bytes) throws IOException {
+        return open(source, bytes, false);
+    }
+
+    /** @param holes whether to pass on the runs of NULs that a power cut or a rotation leaves within a log */
+    static Decoder open(String source, InputStream bytes, boolean holes) throws IOException {
         InputStream buffered = new BufferedInputStream(bytes);
         buffered.mark(SIGNATURE_BYTES);
         String start = new String(buffered.readNBytes(SIGNATURE_BYTES), StandardCharsets.ISO_8859_1);
@@ -57,7 +68,7 @@ public final class Decoder extends Reader {
                 throw new BadFile(source + ": " + signature.getValue());
             }
         }
-        return new Decoder(source, buffered);
+        return new Decoder(source, buffered, holes);
     }
 
     /**
@@ -94,15 +105,24 @@ public final class Decoder extends Reader {
         int count = text.read(buffer, offset, length);
         for (int i = offset; i < offset + count; i++) {
             if (buffer[i] == '\0') {
-                // A crash can leave NULs at the end of a log, so only text after one is an error.
+                // A crash can leave NULs at the end of a log, so only text after one can be an error.
                 afterNul = true;
-            } else if (afterNul) {
-                throw containsNul();
-            } else if (buffer[i] == '\n') {
-                line++;
+            } else {
+                accept(buffer[i]);
             }
         }
         return count;
+    }
+
+    private void accept(char character) {
+        if (afterNul && (!holes || sinceHole < LEAST_TEXT)) {
+            throw containsNul();
+        }
+        sinceHole = afterNul ? 1 : sinceHole + 1;
+        afterNul = false;
+        if (character == '\n') {
+            line++;
+        }
     }
 
     @Override

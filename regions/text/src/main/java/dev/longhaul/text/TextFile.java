@@ -87,10 +87,19 @@ public final class TextFile {
      * @throws BadFile here or on a later read, if the file cannot be read or is not text
      */
     public static Reader openText(Path file) {
+        return openText(file, false);
+    }
+
+    /** Like {@link #openText(Path)}, but the text may have runs of NULs, in whose place lines can be missing. */
+    public static Reader openLog(Path file) {
+        return openText(file, true);
+    }
+
+    private static Reader openText(Path file, boolean holes) {
         try {
             InputStream in = new BufferedInputStream(open(file));
             try {
-                return Decoder.open(file.toString(), decompressed(in));
+                return Decoder.open(file.toString(), decompressed(in), holes);
             } catch (IOException | BadFile failed) {
                 in.close();
                 throw failed;

@@ -5,6 +5,7 @@ import dev.longhaul.chaos.product.tuning.Tuning;
 import dev.longhaul.chaos.tool.diagnosis.Bounds;
 import dev.longhaul.chaos.tool.diagnosis.Cause;
 import dev.longhaul.chaos.tool.diagnosis.Coverage;
+import dev.longhaul.chaos.tool.diagnosis.Fact;
 import dev.longhaul.chaos.tool.diagnosis.Finding;
 import dev.longhaul.chaos.tool.diagnosis.History;
 import dev.longhaul.chaos.tool.diagnosis.Period;
@@ -15,7 +16,10 @@ import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.NavigableSet;
+import java.util.Objects;
 import java.util.Optional;
+import java.util.TreeSet;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
 
@@ -44,6 +48,7 @@ final class Diagnosis {
     final History.Leader leaderAtEnd;
     final Coverage coverage;
     final List<Longer> longer;
+    private final NavigableSet<Long> times = new TreeSet<>();
 
     Diagnosis(ProductLogs logs, Optional<CurrentSettings> given) {
         this.logs = logs;
@@ -62,6 +67,7 @@ final class Diagnosis {
         current = values;
         History history = logs.history(timers());
         periods = history.periods();
+        periods.forEach(period -> times.add(period.time()));
         leaderAtEnd = history.leaderAtEnd();
         coverage = logs.coverage(history);
         if (periods.size() > MOST_ELECTIONS) {
@@ -146,7 +152,26 @@ final class Diagnosis {
     }
 
     Stream<Finding> disturbances() {
-        return periods.stream().map(Period::finding).filter(finding -> finding.cause().isDisturbance());
+        return elections().map(Period::finding).filter(finding -> finding.cause().isDisturbance());
+    }
+
+    /** A period has several if a winner never served. */
+    private Stream<Period> elections() {
+        return periods.stream().flatMap(period -> period.elections().stream());
+    }
+
+    /** Empty if the period has a cause. */
+    List<Fact> facts(Period period) {
+        if (period.cause().isKnown()) {
+            return List.of();
+        }
+        return logs.factsNear(period, Objects.requireNonNullElse(times.lower(period.start()), Long.MIN_VALUE),
+                timers());
+    }
+
+    /** The time in which a node had won, but did not serve yet. */
+    long setup() {
+        return periods.stream().mapToLong(Period::setup).sum();
     }
 
     List<Period> periods(Cause cause) {
@@ -159,14 +184,15 @@ final class Diagnosis {
                 .sorted(Comparator.comparing(cause -> -periods(cause).size())).toList();
     }
 
-    /** The periods for which the logs show no need. */
+    /** The elections for which the logs show no need. */
     long spurious() {
-        return periods.stream().filter(period -> period.cause().isSpurious()).count();
+        return elections().filter(period -> period.cause().isSpurious()).count();
     }
 
     /** The spurious elections of the time in which none can be missing. Empty if there is no rate for a forecast. */
     Optional<List<Period>> observed() {
         List<Period> observed = periods.stream().filter(coverage::includes)
+                .flatMap(period -> period.elections().stream())
                 .filter(period -> period.is(Period.Outcome.ELECTED) && period.cause().isSpurious()).toList();
         // A cluster without a leader has no spurious elections, but that says nothing good about its timeouts.
         boolean leaderless = observed.isEmpty() && leaderAtEnd != History.Leader.PRESENT;

@@ -24,7 +24,7 @@ import java.util.stream.Collectors;
 /** Writes a diagnosis for programs: its part of advice.json, elections.csv and replay.yaml. */
 final class DiagnosisFiles {
     private static final List<String> COLUMNS = List.of("time", "term", "old_leader", "cause", "gap_ms", "min_gap_ms",
-            "start", "outcome", "length_ms", "min_length_ms", "down");
+            "start", "outcome", "length_ms", "min_length_ms", "down", "setup_ms");
     private static final int MOST_REPLAYED = 30;
     private static final long LONGEST_REPLAYED = 60 * SECOND;
 
@@ -37,6 +37,9 @@ final class DiagnosisFiles {
         diagnosis.logs.nodes().forEach(root.putArray("nodes")::add);
         diagnosis.missing().forEach(root.putArray("missing")::add);
         diagnosis.logs.skipped().stream().map(Path::toString).forEach(root.putArray("skipped")::add);
+        ArrayNode holes = root.putArray("holes");
+        diagnosis.logs.holes()
+                .forEach(hole -> holes.addObject().put("file", hole.file().toString()).put("line", hole.line()));
         root.put("leader_at_end", diagnosis.leaderAtEnd == History.Leader.UNKNOWN
                 ? null
                 : Boolean.valueOf(diagnosis.leaderAtEnd == History.Leader.PRESENT));
@@ -53,7 +56,14 @@ final class DiagnosisFiles {
                 .put("perhaps_prevented", one.perhaps()).put("added_failover_ms", one.price() / MILLI)
                 .put("advised", diagnosis.advised().filter(one::equals).isPresent()).putObject("values")::put));
         ArrayNode elections = root.putArray("elections");
-        diagnosis.periods.forEach(period -> elections.add(json(period)));
+        for (Period period : diagnosis.periods) {
+            ObjectNode row = json(period);
+            ArrayNode facts = row.putArray("facts");
+            diagnosis.facts(period).forEach(fact -> facts.addObject().put("node", fact.node())
+                    .put("kind", fact.what().name().toLowerCase(Locale.ROOT)).put("time", time(fact.time()))
+                    .put("length_ms", millis(fact.length())));
+            elections.add(row);
+        }
         return root;
     }
 
@@ -68,7 +78,7 @@ final class DiagnosisFiles {
                 .put("length_ms", longest(period.length().longest()))
                 .put("min_length_ms", period.length().shortest() / MILLI);
         period.finding().down().forEach(row.putArray("down")::add);
-        return row;
+        return row.put("setup_ms", period.setup() / MILLI);
     }
 
     private static Long longest(long nanos) {

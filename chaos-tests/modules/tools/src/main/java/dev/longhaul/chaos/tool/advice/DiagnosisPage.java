@@ -32,6 +32,7 @@ final class DiagnosisPage {
                 report.statements(Part.ASSUMED, Part.UNUSED, Part.WARNING, Part.CAVEAT).map(Statement::text))
                 .forEach(text -> top.warning(Prose.of(text)));
         if (!diagnosis.periods.isEmpty()) {
+            report.statements(Part.REASON).forEach(reason -> top.text(reason.text()));
             top.grid(causes(diagnosis)).chart(chart(diagnosis));
         }
         answers.stream().skip(1).forEach(answer -> {
@@ -69,10 +70,11 @@ final class DiagnosisPage {
         int count = diagnosis.periods.size();
         List<Period> shown = diagnosis.periods.subList(Math.max(0, count - MOST_SHOWN), count);
         List<String> causes = diagnosis.causes().stream().map(Cause::key).distinct().toList();
-        Table data = new Table("Start", "Without a leader", "End", "Old leader", "Cause", "Gap");
+        Table data = new Table("Start", "Without a leader", "End", "Old leader", "Cause", "Gap", "Nearest facts");
         shown.forEach(one -> data.row(DiagnosisFiles.time(one.start()),
                 Table.Cell.of(DiagnosisText.range(one.length()), one.length().shortest()), end(one), one.oldLeader(),
-                one.cause().key(), Table.Cell.of(DiagnosisText.gaps(List.of(one)), one.finding().gap().longest())));
+                one.cause().key(), Table.Cell.of(DiagnosisText.gaps(List.of(one)), one.finding().gap().longest()),
+                FactText.of(diagnosis.facts(one))));
         String title = count > MOST_SHOWN
                 ? "The last " + Numbers.count(MOST_SHOWN) + " periods without a leader"
                 : "Periods without a leader";

@@ -7,6 +7,7 @@ import dev.longhaul.chaos.tool.advice.Statement.Part;
 import dev.longhaul.chaos.tool.advice.Statement.Weight;
 import dev.longhaul.chaos.tool.diagnosis.Bounds;
 import dev.longhaul.chaos.tool.diagnosis.Cause;
+import dev.longhaul.chaos.tool.diagnosis.Fact;
 import dev.longhaul.chaos.tool.diagnosis.History;
 import dev.longhaul.chaos.tool.diagnosis.Period;
 import dev.longhaul.chaos.tool.diagnosis.ProductLogs;
@@ -45,6 +46,8 @@ final class DiagnosisText {
         text.addResult();
         text.addDoubts();
         if (!diagnosis.periods.isEmpty()) {
+            text.addSetup();
+            text.addFacts();
             text.addRemedy();
         }
         if (diagnosis.spurious() > 0 && !text.logs.usesLock()) {
@@ -133,6 +136,32 @@ final class DiagnosisText {
         if (!doubt.isEmpty()) {
             add(Part.WARNING, Weight.ESSENTIAL, doubt);
         }
+        if (!logs.holes().isEmpty()) {
+            add(Part.WARNING, Weight.ESSENTIAL, "Skipped NUL bytes at "
+                    + names(logs.holes().stream().map(hole -> hole.file() + ":" + hole.line()).toList())
+                    + ". Lines may be missing there.");
+        }
+    }
+
+    /** Every leader needs a moment before it serves, which is worth a sentence only if it is much of the outage. */
+    private void addSetup() {
+        long setup = diagnosis.setup();
+        if (setup >= Diagnosis.SECOND && 4 * setup >= diagnosis.total().shortest()) {
+            add(Part.REASON, Weight.ESSENTIAL, "Of that time, " + Numbers.duration(setup) + " passed after the win,"
+                    + " while the new leader did not serve yet. No timeout shortens that.");
+        }
+    }
+
+    private void addFacts() {
+        List<Period> unknown = diagnosis.periods.stream().filter(period -> !period.cause().isKnown()).toList();
+        List<Fact> facts = unknown.isEmpty() ? List.of() : diagnosis.facts(unknown.getLast());
+        if (facts.isEmpty()) {
+            return;
+        }
+        // Where most periods have a cause, its remedy matters more.
+        Weight weight = 2 * unknown.size() >= diagnosis.periods.size() ? Weight.HIGH : Weight.LOW;
+        add(Part.REASON, weight, "The last period without a cause began at " + time(unknown.getLast().start())
+                + ". The nearest facts: " + FactText.of(facts) + ".");
     }
 
     /** Asks only for logs that are known to be missing. */
@@ -181,7 +210,7 @@ final class DiagnosisText {
             return;
         }
         add(Part.ANSWER, Weight.ESSENTIAL, "No election in " + span(diagnosis.coverage.from(), diagnosis.coverage.to())
-                + ". The cluster had a leader throughout.");
+                + (logs.holes().isEmpty() ? ". The cluster had a leader throughout." : ", in the lines that remain."));
         add(Part.CAVEAT, Weight.ESSENTIAL, "Quiet logs do not justify shorter timeouts.");
     }
 
@@ -286,6 +315,8 @@ final class DiagnosisText {
             case ISOLATED -> "look for packet loss or a node that was down at those times. failsafe_mode is on, but"
                     + " keeps a primary only while it reaches all other nodes.";
             case DISK_ERROR -> "free space on the old leaders' disks, and look for I/O errors in their kernel logs.";
+            case SETUP -> "read the errors that each new leader logged after its win, such as those of an audit device"
+                    + " or a mount. No timeout prevents that.";
             case QUORUM -> "find out why those nodes were down. Stop one node at a time, and wait until it is back.";
             case FOLLOWER -> switch (logs.system()) {
                 case "etcd" -> "start every member with --pre-vote, which is the default from etcd 3.5.";

@@ -15,6 +15,7 @@ import dev.longhaul.results.page.document.Words;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.stream.Stream;
 
 /** Writes the lines to paste into a topology, and says why their counts differ from that of the periods. */
@@ -50,8 +51,11 @@ final class DiagnosisTopology {
         long open = observed.stream().filter(one -> one.cause().isDisturbance() && !one.finding().gap().isBounded())
                 .count();
         List<String> omitted = new ArrayList<>();
-        if (covered > observed.size()) {
-            omitted.add(Words.count(covered - observed.size(), "period", "periods") + " without a spurious election");
+        Set<Period> counted = Set.copyOf(observed);
+        long needed = diagnosis.periods.stream().filter(coverage::includes)
+                .filter(period -> period.elections().stream().noneMatch(counted::contains)).count();
+        if (needed > 0) {
+            omitted.add(Words.count(needed, "period", "periods") + " without a spurious election");
         }
         if (open > 0) {
             omitted.add("the length of " + Words.count(open, "gap", "gaps") + " with no known end");

@@ -11,6 +11,7 @@ public enum Cause {
     FOLLOWER("follower", "a follower without pre-vote deposed a healthy leader"),
     UNKNOWN("unknown", "the logs do not show the cause"),
     DISK_ERROR("disk", "the leader could not write to its disk"),
+    SETUP("setup", "a new leader failed to start serving"),
     QUORUM("quorum", "too many other nodes were down or stood still"),
     RESTART("restart", "the leader's process ended without a handover"),
     ENDED("unknown", "the primary was stopped or crashed"),

@@ -58,9 +58,15 @@ record Event(Kind kind, long time, int error, long term, long length, String pee
         /** OpenBao or Vault holds the lock of its storage. */
         ACTIVE,
         UNSEALED,
+        /** The node is preparing to serve. */
+        SETUP,
+        SETUP_FAILED,
+        /** Its setup is complete. A standby of OpenBao logs that too. */
+        SERVING,
         /** Patroni's primary has renewed its lock. */
         RENEWED,
         DCS_ERROR,
+        /** The length is the time since Patroni's previous line of any kind. */
         DCS_LOST,
         /** Patroni recovers a primary that did not shut down cleanly. */
         CRASHED,

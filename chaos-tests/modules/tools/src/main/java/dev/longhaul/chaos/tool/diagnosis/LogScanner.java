@@ -27,6 +27,7 @@ final class LogScanner {
     /** These limits keep the events within a heap of 256 MB. */
     private static final int MOST_EVENTS = 1_000_000;
     private static final int MOST_NAMES = 50_000;
+    private static final int MOST_HOLES = 1000;
     private static final int MOST_NAME = 128;
     /** A stamp may lack its fraction, and threads do not log in the order of their stamps. */
     private static final long DISORDER = 2 * Event.SECOND;
@@ -45,6 +46,9 @@ final class LogScanner {
     final List<Path> foreign = new ArrayList<>();
     /** The products that have a line with the words of an election, but no event for it. */
     final Set<Product> unread = new HashSet<>();
+
+    /** The first runs of NULs within the files. */
+    final List<ProductLogs.Hole> holes = new ArrayList<>();
 
     private final long limit;
     private final Map<String, String> names = new HashMap<>();
@@ -68,12 +72,18 @@ final class LogScanner {
         hosts.clear();
         Wrappers wrappers = new Wrappers();
         int known = pieces.size();
-        if (!LogLines.read(log, limit, text -> line(wrappers.unwrap(text)))) {
+        if (!LogLines.read(log, limit, text -> line(wrappers.unwrap(text)), this::hole)) {
             throw tooLarge("it exceeds " + Numbers.bytes(limit) + " of text");
         }
         sources.values().forEach(Source::close);
         if (pieces.size() == known) {
             foreign.add(log);
+        }
+    }
+
+    private void hole(long line) {
+        if (holes.size() < MOST_HOLES) {
+            holes.add(new ProductLogs.Hole(file, line));
         }
     }
 
@@ -126,6 +136,9 @@ final class LogScanner {
         private NodeLog piece;
         private String previous = "";
         private int previousStart;
+        /** The previous line that is not PostgreSQL's, which has two blanks after its level. */
+        private String previousOwn = "";
+        private int previousOwnStart;
         private boolean showsRoles;
         private int forward;
         private int backward;
@@ -162,6 +175,10 @@ final class LogScanner {
             }
             previous = line;
             previousStart = start;
+            if (!line.contains(":  ")) {
+                previousOwn = line;
+                previousOwnStart = start;
+            }
         }
 
         private List<Rule> mentioned(String lower) {
@@ -229,12 +246,18 @@ final class LogScanner {
             String term = group(fields, "term");
             String length = group(fields, "length");
             try {
+                long nanos = length.isEmpty() ? 0 : Durations.nanos(length, "ns");
                 return Optional.of(new Event(kind, time, (int) message.stamp().error(),
-                        term.isEmpty() ? 0 : Long.parseLong(term), length.isEmpty() ? 0 : Durations.nanos(length, "ns"),
+                        term.isEmpty() ? 0 : Long.parseLong(term), kind == Kind.DCS_LOST ? silenceBefore(time) : nanos,
                         name(group(fields, "peer"))));
             } catch (IllegalArgumentException damaged) {
                 return Optional.empty();
             }
+        }
+
+        /** Returns 0 after a line without a time, such as one of a traceback. */
+        private long silenceBefore(long time) {
+            return Message.of(previousOwn, previousOwnStart, saved).map(line -> time - line.stamp().nanos()).orElse(0L);
         }
 
         void close() {

@@ -23,6 +23,8 @@ final class NodeLog {
     /** What the other nodes may call it. */
     final Set<String> ids = new LinkedHashSet<>();
     final List<Event> events = new ArrayList<>();
+    /** The same with those of setups, which no rule about elections expects between two events. */
+    final List<Event> withSetups = new ArrayList<>();
     long first;
     long last;
     /** Whether the log has level info or finer, at which the products log their roles. */
@@ -128,6 +130,12 @@ final class NodeLog {
                 event.length(), event.peer()));
         first += offset;
         last += offset;
+    }
+
+    /** Leaves the events of setups only in {@link #withSetups}. */
+    void separateSetups() {
+        withSetups.addAll(events);
+        events.removeIf(event -> event.is(Kind.SETUP, Kind.SETUP_FAILED, Kind.SERVING));
     }
 
     Stream<Event> all(Kind kind) {

@@ -120,8 +120,18 @@ record PatroniTenure(NodeLog node, int last, ProductLogs.Timers timers) {
         return node.after(stop, Event.SECOND).anyMatch(event -> event.is(Kind.DCS_LOST, Kind.STEPPED_DOWN));
     }
 
-    /** A resumed primary reads the lock and demotes itself. A request that hung would end with an error instead. */
+    /**
+     * A resumed primary reads the lock or fails to renew it, and demotes itself. A request that hung would have logged
+     * an error within retry_timeout.
+     */
     private Finding afterSilence(int at, long silence) {
+        Event resumed = node.events.get(at);
+        Event before = node.events.get(at - 1);
+        if (resumed.is(Kind.DCS_LOST) && resumed.length() > slowestLoop() && before.is(Kind.LEADER, Kind.RENEWED)) {
+            // A loop that has logged the lock's owner no longer waits for loop_wait.
+            long normal = timers.timeout() - (before.is(Kind.LEADER) ? timers.heartbeat() : 0);
+            return new Finding(Cause.PAUSE, resumed.length() - normal, resumed.length());
+        }
         int next = node.next(at, Kind.START, Kind.STEPPED_DOWN);
         if (!node.events.get(at).is(Kind.LEADER) || next == node.events.size()
                 || node.events.get(next).time() - node.events.get(at).time() > Clocks.WINDOW) {

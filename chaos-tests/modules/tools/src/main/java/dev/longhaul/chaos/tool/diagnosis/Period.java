@@ -8,8 +8,21 @@ import java.util.List;
  * @param start when it had certainly begun
  * @param oldLeader empty if the logs do not name it
  * @param missing the nodes whose logs are needed for its cause or its end
+ * @param setup the part of its length in which a node had won, but did not serve
+ * @param parts its elections, if it has several or outlasts its only one
  */
-public record Period(long start, Bounds length, End end, String oldLeader, List<String> missing, Finding finding) {
+public record Period(long start, Bounds length, End end, String oldLeader, List<String> missing, Finding finding,
+        long setup, List<Period> parts) {
+    /** A period that ends with its election. */
+    Period(long start, Bounds length, End end, String oldLeader, List<String> missing, Finding finding) {
+        this(start, length, end, oldLeader, missing, finding, 0, List.of());
+    }
+
+    /** Returns each loss of a leader within this period, with its own cause. */
+    public List<Period> elections() {
+        return parts.isEmpty() ? List.of(this) : parts;
+    }
+
     /** What the logs show of its end. */
     public enum Outcome {
         ELECTED,

@@ -28,7 +28,11 @@ public final class ProductLogs {
     private final boolean yearless;
     private final boolean unread;
     private final List<Path> skipped;
+    private final List<Hole> holes;
     private final Members members;
+
+    /** A run of NULs within a file, where lines may be missing. */
+    public record Hole(Path file, long line) {}
 
     /**
      * The settings that apply where a node's log does not state them.
@@ -48,6 +52,7 @@ public final class ProductLogs {
                     + " was found. Pass their logs as text, JSON or CSV. Decompress any format other than gzip.");
         }
         skipped = scanner.foreign;
+        holes = scanner.holes;
         List<Product> found = scanner.pieces.stream().map(piece -> piece.product).distinct()
                 .sorted(Comparator.comparing(LogPatterns.SHIPPED.products()::indexOf)).toList();
         product = found.get(0);
@@ -59,6 +64,7 @@ public final class ProductLogs {
         }
         longest = nodes.stream().max(Comparator.comparingLong(node -> node.last - node.first)).orElseThrow();
         Clocks.align(nodes, longest);
+        nodes.forEach(NodeLog::separateSetups);
         members = new Members(nodes, product);
         // The earliest versions of hashicorp/raft log no term, without which a win cannot be placed.
         unread = scanner.unread.contains(product) || "hashicorp".equals(product.rules())
@@ -112,6 +118,10 @@ public final class ProductLogs {
     /** The files without a line of a known product. */
     public List<Path> skipped() {
         return skipped;
+    }
+
+    public List<Hole> holes() {
+        return holes;
     }
 
     /** The nodes without a log, as the others name them. */
@@ -172,7 +182,22 @@ public final class ProductLogs {
                 .map(Event::length).filter(length -> length >= Event.MILLI).distinct();
     }
 
+    /** Returns the periods in which no leader served. */
     public History history(Timers timers) {
+        return new Outages(nodes, product, usesLock()).of(elections(timers));
+    }
+
+    /**
+     * Returns the events nearest to a period's start that a reader would look at first.
+     *
+     * @param previous the time of the previous election, up to which events belong to another period
+     */
+    public List<Fact> factsNear(Period period, long previous, Timers timers) {
+        return Fact.near(nodes, period, previous, timers);
+    }
+
+    /** Returns a period for each change of leader, up to the win. */
+    History elections(Timers timers) {
         if ("patroni".equals(product.rules())) {
             return new PatroniPeriods(members, timers).history();
         }

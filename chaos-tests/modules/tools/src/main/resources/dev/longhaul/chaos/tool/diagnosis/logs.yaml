@@ -96,6 +96,11 @@ rules:
     - {kind: WRITE_FAILED, has: failed to commit logs}
     - {kind: UNSEALED, has: vault is unsealed}
     - {kind: ACTIVE, has: 'acquired lock, enabling active operation'}
+    - {kind: SETUP, has: post-unseal setup starting}
+    - {kind: SERVING, has: post-unseal setup complete}
+    - {kind: SETUP_FAILED, has: post-unseal setup failed}
+    - {kind: SETUP_FAILED, has: leader advertisement setup failed}
+    - {kind: SETUP_FAILED, has: failed to establish leadership}
     - {kind: TRANSFER, has: stepping down from active operation}
     - {kind: TRANSFER, has: attempting to transfer leadership}
     - {kind: BOOTSTRAP, has: attempting bootstrap}
@@ -118,6 +123,8 @@ rules:
 
   patroni:
     - {kind: WON, has: promoted self to}
+    - {kind: SETUP, has: updated leader lock during promote}
+    - {kind: SERVING, has: database system is ready to accept connections, foreign: true}
     - {kind: RENEWED, has: the leader with the lock, fields: 'I am (?:\((?<self>[^\s)]+)\), )?the leader'}
     - {kind: RENEWED, has: the standby leader with the lock}
     - {kind: RENEWED, has: continue to run as a leader because failsafe}

@@ -58,9 +58,9 @@ public record Fixture(String system) {
         return text(files().get(node)).stream().flatMap(text -> parse(text).stream()).toList();
     }
 
-    /** Diagnoses logs of a seeded schedule, with the timeouts that it had. */
+    /** Diagnoses each election in the logs of a seeded schedule, with the timeouts that it had. */
     public static List<Period> diagnose(String system, List<Path> files) {
-        return ProductLogs.read(files).history(timers(system)).periods();
+        return ProductLogs.read(files).elections(timers(system)).periods();
     }
 
     static ProductLogs.Timers timers(String system) {

@@ -71,7 +71,7 @@ class TextLogsTest {
     void everyPeriodIsFoundAndNoCauseIsWrong(String system, int explained) {
         Fixture fixture = new Fixture(system);
         ProductLogs logs = ProductLogs.read(fixture.files());
-        History history = logs.history(Fixture.timers(system));
+        History history = logs.elections(Fixture.timers(system));
 
         assertThat(Truth.check(system, fixture.truth(), history.periods())).isEqualTo(explained);
         assertThat(history.leaderAtEnd()).isEqualTo(History.Leader.ABSENT);
@@ -91,6 +91,22 @@ class TextLogsTest {
         assertThat(history.periods()).hasSize(found).allMatch(period -> period.is(Outcome.UNSEEN));
         assertThat(history.leaderAtEnd()).isEqualTo(History.Leader.UNKNOWN);
         assertThat(logs.coverage(history).limit()).isEqualTo(Coverage.Limit.LEVEL);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"etcd-text", "openbao-text", "patroni-text", "vault", "consul", "patroni"})
+    void aHealthyWinnerServesSoonAndEveryElectionStaysCounted(String system) {
+        ProductLogs logs = ProductLogs.read(new Fixture(system).files());
+        History elections = logs.elections(Fixture.timers(system));
+        History served = logs.history(Fixture.timers(system));
+
+        assertThat(served.periods()).flatMap(Period::elections).isEqualTo(elections.periods());
+        assertThat(served.leaderAtEnd()).isEqualTo(elections.leaderAtEnd());
+        assertThat(served.periods()).allSatisfy(period -> {
+            assertThat(period.setup()).isLessThan(5 * Event.SECOND);
+            assertThat(period.length().shortest())
+                    .isGreaterThanOrEqualTo(period.elections().getFirst().length().shortest() + period.setup());
+        });
     }
 
     @Test
@@ -147,7 +163,7 @@ class TextLogsTest {
 
     private History until(Fixture fixture, long millis) throws IOException {
         return ProductLogs.read(filter(fixture, line -> SeededRun.stamp(line).orElseThrow() / Event.MILLI <= millis))
-                .history(Fixture.timers(fixture.system()));
+                .elections(Fixture.timers(fixture.system()));
     }
 
     @ParameterizedTest
