@@ -70,7 +70,7 @@ class RunSchemaTest {
 
         assertThat(Schemas.checkDirectory(run.directory())).contains("run.json", "probes.ndjson", "metrics.json",
                 "verdicts.json", "findings.json", "record-inputs.json", "summary.csv", "failed-test.json",
-                "documented.json");
+                "documented.json", "distance.json");
         Schemas.check("comparison", ComparisonReport.json(page));
     }
 

@@ -7,6 +7,7 @@ import dev.longhaul.results.page.chart.Picture;
 import dev.longhaul.results.page.document.AtomicFile;
 import dev.longhaul.results.page.document.Document;
 import dev.longhaul.results.page.document.PageFiles;
+import dev.longhaul.results.page.export.DistanceJson;
 import dev.longhaul.results.page.export.JunitXml;
 import dev.longhaul.results.page.export.MetricsJson;
 import dev.longhaul.results.page.export.SummaryCsv;
@@ -99,6 +100,9 @@ public final class Report {
         files.put("report.md", report.markdown());
         files.put("summary.csv", SummaryCsv.of(facts));
         files.put("metrics.json", MetricsJson.of(facts));
+        if (!facts.distances().isEmpty()) {
+            files.put(DistanceJson.FILE, DistanceJson.of(facts.distances()));
+        }
         files.put("junit.xml", JunitXml.of(shared));
         files.putAll(VerdictFiles.of(analysis.run(), analysis.safety()));
         return files;
