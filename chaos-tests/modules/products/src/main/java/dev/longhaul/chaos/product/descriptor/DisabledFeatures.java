@@ -20,7 +20,7 @@ public final class DisabledFeatures {
             off.add(Feature.TLS);
         }
         // A Compose project or a chart has files that its descriptor does not show.
-        boolean hasAllFiles = system.compose().isEmpty();
+        boolean hasAllFiles = system.packaging().services().isEmpty();
         boolean isVault = system.ready().ask().path().text().startsWith("/v1/sys/");
         if (hasAllFiles && isVault && configuration(system).noneMatch(text -> AUDIT.matcher(text.text()).find())) {
             off.add(Feature.AUDIT_DEVICES);
