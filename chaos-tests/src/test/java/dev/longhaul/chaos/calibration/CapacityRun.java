@@ -56,19 +56,19 @@ record CapacityRun(Facts facts, Cell cell, List<TrialRecord> trials, LoadLevel l
         VirtualCase spec = new VirtualCase(1, new Plant(Behavior.DOWN, Plant.Symptom.ERROR, FAILOVER, 0, 0),
                 VirtualCase.Style.LEADER, given.topology, TrialKind.KILL, false, Workload.Kind.MIXED, 1);
         Trials planned = plan.in(spec.world());
-        List<RunLine> loads = new ArrayList<>();
+        List<RunLine> lines = new ArrayList<>();
         LoadLevel level;
-        try (VirtualCluster cluster = open(spec, given, _ -> {})) {
+        try (VirtualCluster cluster = open("c0", spec, given, _ -> {})) {
             SustainedLoad found = new LoadSearch(cluster, planned, () -> CpuTicks.ZERO).run(plan.cell(), 1);
-            loads.add(found);
+            lines.add(found);
             level = LoadLevel.of(found);
         }
         List<TrialRecord> trials = new ArrayList<>();
         while (true) {
-            List<RunLine> lines = new ArrayList<>(loads);
+            int number = trials.size() + 1;
             Trials applied = level.applyTo(planned);
-            try (VirtualCluster cluster = open(spec, given, lines::add)) {
-                TrialRecord trial = kill(cluster, applied, plan.cell(), lines);
+            try (VirtualCluster cluster = open("c" + number, spec, given, lines::add)) {
+                TrialRecord trial = kill(cluster, "t" + number, applied, plan.cell(), lines);
                 trials.add(trial);
                 if (trial.cause() != TrialCause.OWN_LOAD) {
                     Span fault = new Span(trial.phases().from(), trial.phases().to());
@@ -79,24 +79,25 @@ record CapacityRun(Facts facts, Cell cell, List<TrialRecord> trials, LoadLevel l
                             1e9 * requests / fault.length());
                 }
                 level = LoadLevel.lighter(applied).orElseThrow();
-                loads.add(level.record(cluster, plan.cell()));
+                lines.add(level.record(cluster, plan.cell()));
             }
         }
     }
 
-    private static VirtualCluster open(VirtualCase spec, Case given, RunSink sink) {
-        VirtualCluster cluster = new VirtualCluster(spec, sink, _ -> {});
+    private static VirtualCluster open(String id, VirtualCase spec, Case given, RunSink sink) {
+        VirtualCluster cluster = new VirtualCluster(id, spec, sink, _ -> {});
         cluster.plant(given.capacity, 3600, 0);
         cluster.store().limits.plantWhileDown(given.whileDown);
         cluster.store().limits.plantPatience();
         return cluster;
     }
 
-    private static TrialRecord kill(VirtualCluster cluster, Trials trials, Cell cell, List<RunLine> lines) {
-        cluster.trial("t1");
-        TrialResult result = trials.fault(TrialKind.KILL, "t1").run(cluster, new Streams(1));
-        lines.addAll(result.faults(cluster, "t1"));
-        TrialRecord trial = result.record(cluster, "t1", cell, TrialKind.KILL, List.of(), 1,
+    private static TrialRecord kill(VirtualCluster cluster, String name, Trials trials, Cell cell,
+            List<RunLine> lines) {
+        cluster.trial(name);
+        TrialResult result = trials.fault(TrialKind.KILL, name).run(cluster, new Streams(1));
+        lines.addAll(result.faults(cluster, name));
+        TrialRecord trial = result.record(cluster, name, cell, TrialKind.KILL, List.of(), 1,
                 trials.cap(TrialKind.KILL));
         lines.add(trial);
         return trial;

@@ -9,6 +9,7 @@ import dev.longhaul.results.record.TrialCause;
 import dev.longhaul.results.record.TrialRecord;
 import dev.longhaul.results.verdict.Criterion;
 import dev.longhaul.results.verdict.CriterionResult.Outcome;
+import dev.longhaul.results.verdict.Status;
 import java.util.random.RandomGenerator;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -57,6 +58,8 @@ class CapacityTest {
     void anOverloadByTheProbesDoesNotCountAgainstTheStore() {
         CapacityRun run = CapacityRun.of(new Case("three-az", 42, 200, 50));
         assertThat(run.trials()).extracting(TrialRecord::cause).containsExactly(TrialCause.OWN_LOAD, TrialCause.NONE);
+        assertThat(run.facts().evaluation().of(run.cell()).status()).isEqualTo(Status.PROVISIONAL);
+        assertThat(run.summary()).doesNotContain("fail without a fault", "after the heal");
         assertThat(run.result(Criterion.LOAD).met()).isTrue();
         assertThat(run.result(Criterion.RTO).met()).isTrue();
     }

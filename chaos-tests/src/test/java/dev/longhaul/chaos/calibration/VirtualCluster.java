@@ -74,7 +74,11 @@ final class VirtualCluster extends VirtualNodes {
     boolean relays;
 
     VirtualCluster(VirtualCase spec, RunSink sink, Consumer<String> truth) {
-        super(spec, sink);
+        this("c1", spec, sink, truth);
+    }
+
+    VirtualCluster(String id, VirtualCase spec, RunSink sink, Consumer<String> truth) {
+        super(id, spec, sink);
         probes = new Probes(this::site, this::transports, Runnable::run, "", sink::accept);
         store = new CalibrationStore(spec.plant(), clock::now, truth);
         elect(except(List.of()));

@@ -33,9 +33,15 @@ abstract class VirtualNodes implements Cluster {
     ClusterView view;
     ClusterView aimedAt;
     String trial = "";
+    private final String id;
     private final List<Load> loads = new ArrayList<>();
 
     VirtualNodes(VirtualCase spec, RunSink sink) {
+        this("c1", spec, sink);
+    }
+
+    VirtualNodes(String id, VirtualCase spec, RunSink sink) {
+        this.id = id;
         this.spec = spec;
         this.sink = sink;
         world = spec.world();
@@ -106,7 +112,7 @@ abstract class VirtualNodes implements Cluster {
 
     @Override
     public String id() {
-        return "c1";
+        return id;
     }
 
     @Override

@@ -105,6 +105,9 @@ public final class ObjectiveText {
         if (result.outcome() == Outcome.NOT_MEASURED || result.outcome() == Outcome.NOT_APPLICABLE) {
             return result.obstacle().isEmpty() ? "no valid trial measured it" : result.obstacle();
         }
+        if (result.criterion() == Criterion.LOAD && result.finding().isEmpty()) {
+            return result.obstacle();
+        }
         if (result.outcome() == Outcome.UNDECIDED && !result.obstacle().isEmpty()
                 && (run.has(cell, SystemTrait.HIDDEN_ELECTIONS) || result.criterion() == Criterion.RTO)) {
             return result.obstacle();
