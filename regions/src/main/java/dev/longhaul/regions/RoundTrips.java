@@ -101,16 +101,13 @@ final class RoundTrips {
         }
     }
 
-    /** Compares each RTT with an earlier one of the opposite direction, and with the pair's one-way delays. */
+    /** Compares each RTT with an earlier one of the opposite direction, unless one-way delays override both. */
     private void doubtDisagreements() {
         Map<RegionPair, Double> earlier = new LinkedHashMap<>();
         roundTrips.forEach((pair, millis) -> {
             RegionPair back = new RegionPair(pair.to(), pair.from());
             Double other = earlier.get(back);
-            if (oneWay.containsKey(pair) && oneWay.containsKey(back)) {
-                other = oneWay.get(pair) + oneWay.get(back);
-            }
-            if (other != null && millis > 0) {
+            if (other != null && !oneWay.containsKey(pair)) {
                 RttDoubts.disagreement(pair, other, millis).ifPresent(text -> doubts.add(fields.fields("roundTrips")
                         .fields(pair.from()).error(pair.to(), text + " Keep only the right one.")));
             }

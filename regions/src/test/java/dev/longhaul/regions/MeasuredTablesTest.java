@@ -242,8 +242,8 @@ class MeasuredTablesTest {
         assertHas(files.doubt("a, b", "m.csv"), "m.csv:3:", "6 ms", "160 ms", "ambiguous");
         assertHas(files.doubt("a, c", "m.csv\nroundTrips: {a: {c: 6}, c: {a: 160}}"), "roundTrips.c.a:", "6 ms",
                 "160 ms", "ambiguous");
-        assertHas(files.doubt("a, c", "m.csv\nroundTrips: {a: {c: 160}}\noneWay: {a: {c: 2}, c: {a: 4}}"),
-                "roundTrips.a.c:", "6 ms", "160 ms");
+        assertEquals(6,
+                rtt(files.load("a, c", "m.csv\nroundTrips: {a: {c: 160}}\noneWay: {a: {c: 2}, c: {a: 4}}"), 0, 1));
         assertEquals(23, rtt(files.load("a, c", "m.csv"), 0, 1));
         assertEquals(1.15, rtt(files.load("b, c", "m.csv"), 0, 1), 1e-9);
         assertEquals(7, rtt(files.load("a, b", "m.csv\nroundTrips: {a: {b: 6}, b: {a: 8}}"), 0, 1));
