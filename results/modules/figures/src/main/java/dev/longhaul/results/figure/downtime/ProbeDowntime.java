@@ -82,7 +82,10 @@ final class ProbeDowntime {
         if (window.failover.isEmpty() || outage.is(Cause.Type.ISOLATION) || outage.span().to() < heal) {
             return false;
         }
-        return Requests.firstSuccess(probes).orElse(heal) < heal;
+        // Earlier probes can hang behind a cut link until the heal, although the client has long left that node.
+        long served = Requests.firstSuccess(probes).orElse(heal);
+        return probes.stream().filter(probe -> probe.t() >= served && probe.t() < heal - Wait.IN_FLIGHT)
+                .anyMatch(probe -> probe.failed() || probe.end() >= heal);
     }
 
     private boolean lastsUntilHeal(Outage outage, List<Operation> probes) {
