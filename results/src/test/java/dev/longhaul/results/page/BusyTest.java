@@ -54,11 +54,11 @@ class BusyTest {
 
     @Tag("long")
     @Test
-    void whatTheTwinsSayThenIsSaidToBeSimulated() {
+    void theSimulationRecommendsNothingWhereNothingWasMeasured() {
         String report = Report.files(Analysis.of(busy(Runs.WHOLE).withTwins(SyntheticTwins.with(Runs.WHOLE).twins())))
                 .get("report.md");
         String title = report.lines().findFirst().orElseThrow();
-        assertTrue(title.contains("too busy to measure any setting. Use") && title.contains("simulation only"), title);
+        assertEquals("# Longhaul: The host was too busy to measure any setting", title);
         assertFalse(report.contains("disagrees"), "a busy machine is no yardstick for a twin");
     }
 

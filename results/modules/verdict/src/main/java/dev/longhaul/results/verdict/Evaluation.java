@@ -28,6 +28,7 @@ public record Evaluation(CellResult configuration, List<CriterionResult> results
             new Rule(Status.UNKNOWN, one -> one.open() && one.limit().chosen()),
             new Rule(Status.UNKNOWN, one -> one.open() && one.criterion().role() == Role.REQUIREMENT),
             new Rule(Status.UNKNOWN, Evaluation::isUndecidedService),
+            new Rule(Status.UNKNOWN, one -> one.criterion() == Criterion.SAFETY && one.outcome() == Outcome.UNDECIDED),
             new Rule(Status.MISSES_OBJECTIVE, CriterionResult::missed));
 
     public Evaluation {
