@@ -132,7 +132,7 @@ class DecisionPageTest {
     void theFirstScreenSaysWhenProductsRanWithDifferentTimeouts() {
         assertFalse(firstScreen(page(products("wide", 2).run())).contains("timeouts differ"));
         Drill unequal = products("wide", 1).system("slow", "Slow", new Timeouts(5000 * MS, 10_000 * MS, 500 * MS))
-                .trial(TrialKind.KILL).write("eu", 1100, 6000, Outcome.OK);
+                .trial(TrialKind.KILL).write("eu", 1100, 6000, Outcome.OK).readBack("eu", 6200, 6210);
         assertHas(firstScreen(page(unequal.run())), "their election timeouts differ");
         assertHas(text(unequal), "shorter timeouts");
     }
@@ -178,7 +178,8 @@ class DecisionPageTest {
 
     @Test
     void aDeploymentThatPlacesItsOwnNodesBelongsToItsTopology() {
-        Drill drill = new Drill("wide/replica").trial(TrialKind.KILL).write("eu", 1100, 3000, Outcome.OK);
+        Drill drill = new Drill("wide/replica").trial(TrialKind.KILL).write("eu", 1100, 3000, Outcome.OK)
+                .readBack("eu", 3200, 3210);
         assertHas(firstScreen(page(drill.run())), "store provisionally met", "store 2 s leader down");
     }
 
