@@ -321,6 +321,21 @@ public final class Drill {
         return this;
     }
 
+    /** Reads each written key at the end of its trial. Without that, the safety checks are undecided. */
+    public Drill verified() {
+        Map<String, Operation> latest = new TreeMap<>();
+        operations.stream().filter(one -> one.writes() && one.outcome() == Outcome.OK)
+                .forEach(write -> latest.put(write.key(), write));
+        for (Operation write : latest.values()) {
+            long end = trials.stream().filter(one -> one.trial().equals(write.trial())).findFirst().orElseThrow()
+                    .phases().end();
+            operations.add(new Operation(end - 20 * MS, write.cluster(), write.trial(), write.client(),
+                    operations.size(), "get", write.key(), write.value(), Outcome.OK, end - 20 * MS, end - 10 * MS, 1,
+                    1, write.version(), 1));
+        }
+        return this;
+    }
+
     public Run run() {
         List<String> regions = List.of("us", "eu", "ap");
         WorldRecord world = new WorldRecord(this.world, "Three <regions>", regions, regions, List.of(), List.of(),

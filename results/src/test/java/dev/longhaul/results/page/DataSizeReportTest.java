@@ -144,15 +144,14 @@ class DataSizeReportTest {
 
     @Test
     void fillsAreNotRivals() {
-        Analysis analysis = Analysis.of(twoSystems().run());
+        Analysis analysis = Analysis.of(twoSystems().verified().run());
         Ranking ranking = analysis.evaluation().rankings().get(0);
         assertEquals(List.of("store+fill=1MB", "other+fill=1MB", "store+fill=100MB", "other+fill=100MB"),
                 systems(ranking.products()));
         assertTrue(systems(analysis.evaluation().contests().stream()
                 .flatMap(contest -> contest.best().stream()).toList())
                 .containsAll(List.of("store+fill=1MB", "store+fill=100MB")));
-        assertEquals("With a fill of 100MB, catch-up takes 12 s for other and 9 s for store."
-                + " A safety check was inconclusive",
+        assertEquals("With a fill of 100MB, catch-up takes 12 s for other and 9 s for store",
                 Report.headline(analysis));
     }
 

@@ -20,7 +20,7 @@ class DecisionDifferencesTest {
         for (int i = 0; i < trials; i++) {
             drill.trial(TrialKind.KILL, leader.applyAsInt(i)).write("eu", 1100, 1000 + least + 100 * i, Outcome.OK);
         }
-        return drill;
+        return drill.verified();
     }
 
     private static Drill two(int trials, int slower) {

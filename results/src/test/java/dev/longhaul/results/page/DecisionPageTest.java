@@ -180,7 +180,7 @@ class DecisionPageTest {
     void aDeploymentThatPlacesItsOwnNodesBelongsToItsTopology() {
         Drill drill = new Drill("wide/replica").trial(TrialKind.KILL).write("eu", 1100, 3000, Outcome.OK)
                 .readBack("eu", 3200, 3210);
-        assertHas(firstScreen(page(drill.run())), "store provisionally met", "store 2 s leader down");
+        assertHas(firstScreen(page(drill.run())), "store provisionally met", "store 2.21 s leader down");
     }
 
     @Test

@@ -78,7 +78,7 @@ class DecisionTitleTest {
     void theTitleSaysWhenTimeoutsDiffer() {
         Drill drill = tried(new Drill(), "a", "A", 3200)
                 .system("b", "B", new Timeouts(5000 * Drill.MS, 10_000 * Drill.MS, 500 * Drill.MS))
-                .trial(TrialKind.KILL).write("eu", 1100, 9000, Outcome.OK);
+                .trial(TrialKind.KILL).write("eu", 1100, 9000, Outcome.OK).verified();
         assertHas(title(drill), "8 s for B, but their election timeouts differ");
     }
 

@@ -81,9 +81,9 @@ class FourSidesTest {
     void aLeaderThatSlowsWritesIsARiskWithAnAction() {
         Drill drill = new Drill().trial(TrialKind.KILL).write("eu", 1100, 3000, Outcome.OK).trial(TrialKind.WRITES)
                 .leads(0).write("eu", 1100, 1120, Outcome.OK);
-        assertFalse(firstScreen(page(drill.run())).contains("slows the slowest"));
+        assertFalse(firstScreen(page(drill.verified().run())).contains("slows the slowest"));
 
-        drill.trial(TrialKind.WRITES, 2).leads(2).write("eu", 1100, 1220, Outcome.OK);
+        drill.trial(TrialKind.WRITES, 2).leads(2).write("eu", 1100, 1220, Outcome.OK).verified();
         assertHas(firstScreen(page(drill.run())),
                 "A leader in ap slows the slowest site’s writes from 20 ms to 120 ms.",
                 "If a failover leaves it there, move it to us.");

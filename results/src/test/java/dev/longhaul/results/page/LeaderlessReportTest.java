@@ -19,7 +19,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 class LeaderlessReportTest {
-    private static final Map<String, String> FILES = DecisionPageTest.files(LeaderlessTest.drill());
+    private static final Map<String, String> FILES = DecisionPageTest.files(LeaderlessTest.drill().verified());
 
     private static String field(Map<String, String> files, int row, String column) {
         List<String> lines = files.get("summary.csv").lines().toList();

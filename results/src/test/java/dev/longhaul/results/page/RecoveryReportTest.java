@@ -130,16 +130,16 @@ class RecoveryReportTest {
 
     @Test
     void aGoodVerdictNamesASlowRecovery() {
-        Map<String, String> files = DecisionPageTest.files(partitions(passing(), 30, 1000, 2000, 31_000));
+        Map<String, String> files = DecisionPageTest.files(partitions(passing(), 30, 1000, 2000, 31_000).verified());
         for (String page : List.of(PageFiles.REPORT, PageFiles.DECISION)) {
             assertHas(firstScreen(files.get(page)), "provisionally met",
                     ". Slow recovery: store needed up to 31.5 s after a 30 s partition was healed");
         }
         assertHas(new ReportParts(files.get(PageFiles.REPORT)).part("candidates").text(),
                 "No trial missed an objective. Recovery took up to 31.5 s");
-        assertHas(Report.headline(Analysis.of(partitions(passing(), 30, 1000, 1000, -90_000).run())),
+        assertHas(Report.headline(Analysis.of(partitions(passing(), 30, 1000, 1000, -90_000).verified().run())),
                 "needed over 90 s");
-        assertFalse(Report.headline(Analysis.of(partitions(passing(), 30, 9000).run())).contains("Slow"));
+        assertFalse(Report.headline(Analysis.of(partitions(passing(), 30, 9000).verified().run())).contains("Slow"));
     }
 
     private static Drill passing() {
