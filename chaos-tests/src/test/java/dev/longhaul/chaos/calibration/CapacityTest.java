@@ -28,8 +28,8 @@ class CapacityTest {
     void aStoreThatServes89PercentDoesNotCarryTheLoad() {
         CapacityRun run = CapacityRun.of(new Case("three-az", 66, 59, 59));
         assertThat(run.result(Criterion.LOAD).outcome()).isEqualTo(Outcome.MISSED);
-        assertThat(run.summary()).contains("kept growing", "The faults ran at 3 requests a second instead of 66",
-                "at 3/s");
+        assertThat(run.summary()).contains("kept growing", "The faults ran at 15 requests a second instead of 66",
+                "at 15/s");
     }
 
     @Test
@@ -68,7 +68,7 @@ class CapacityTest {
     void faultsAtALowerRateThatTheUserSetLeaveTheLoadUndecided() {
         CapacityRun run = CapacityRun.of(new Case("three-az", 42, 200, 200), "client.rate=2");
         assertThat(run.result(Criterion.LOAD).outcome()).isEqualTo(Outcome.UNDECIDED);
-        assertThat(run.summary()).contains("the faults ran at 6 requests a second", "at 6/s");
+        assertThat(run.summary()).contains("the faults ran at 36 requests a second", "at 36/s");
     }
 
     /** Across continents, 64 connections carry only about 300 requests a second. */

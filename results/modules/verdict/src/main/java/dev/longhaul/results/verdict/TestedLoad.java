@@ -12,8 +12,7 @@ import java.util.OptionalDouble;
 /**
  * The load under which a configuration had its faults.
  *
- * @param rate the lowest that any of them had, in requests per second from all sites together; without the probes,
- *            unless they stood in for requests
+ * @param rate the lowest that any of them had, in requests per second from all sites together, with the probes
  * @param stated the load objective
  */
 public record TestedLoad(double rate, long stated) {
@@ -23,7 +22,7 @@ public record TestedLoad(double rate, long stated) {
     /** Returns the load of a configuration whose faults had less than the stated one. */
     public static Optional<TestedLoad> belowStated(Run run, Cell cell) {
         Long stated = run.header().objectives().get(Criterion.LOAD.key());
-        OptionalDouble perSite = LoadRule.searches(run, cell).stream().mapToDouble(SustainedLoad::clientRate).min();
+        OptionalDouble perSite = LoadRule.searches(run, cell).stream().mapToDouble(TestedLoad::perSite).min();
         if (stated == null || perSite.isEmpty()) {
             return Optional.empty();
         }
@@ -31,6 +30,11 @@ public record TestedLoad(double rate, long stated) {
                 .mapToInt(world -> world.clients().size()).sum();
         double rate = perSite.getAsDouble() * sites;
         return rate + ROUNDING > stated ? Optional.empty() : Optional.of(new TestedLoad(rate, stated));
+    }
+
+    /** Each probe interval has a write and a read. */
+    private static double perSite(SustainedLoad load) {
+        return load.clientRate() + (load.probesStandIn() ? 0 : 2 * load.probeRate());
     }
 
     /** Returns the trials in which the waits kept growing for as long as the fault lasted. */

@@ -26,7 +26,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 class FirstTablesTest {
     private static final Path STORED = Path.of("../results/src/test/resources/stored-runs");
     /** What the console adds to a figure in place of the pages' notes. */
-    private static final String TERSE = "( (n=\\d+|in [\\d.]+ \\w+))?( ?[*^])?$";
+    private static final String TERSE = "( (n=\\d+|at [\\d.]+/s|in [\\d.]+ \\w+))?( ?[*^])?$";
 
     @TempDir
     private Path folder;
