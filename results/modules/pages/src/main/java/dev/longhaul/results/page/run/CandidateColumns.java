@@ -67,11 +67,11 @@ record CandidateColumns(Facts facts, List<Product> products) {
         String note = Stream.of(failures.name(worst), failures.qualifier(worst), "worst of " + all.size())
                 .filter(part -> !part.isEmpty()).collect(Collectors.joining("; "));
         Answer answer = Answer.names(failures.time(worst)).flag(true, failures.status(worst)).brief(note);
-        return lowerLoad(product).map(at -> answer.brief(at + "; " + note).terse(at)).orElse(answer);
+        return lowerLoad(facts, product).map(at -> answer.brief(at + "; " + note).terse(at)).orElse(answer);
     }
 
     /** An outage at a lower load may be shorter than at the stated one. */
-    private Optional<String> lowerLoad(Product product) {
+    static Optional<String> lowerLoad(Facts facts, Product product) {
         return TestedLoad.belowStated(facts.analysis.run(), product.cell()).map(load -> "at " + rate(load.rate()));
     }
 
@@ -119,7 +119,7 @@ record CandidateColumns(Facts facts, List<Product> products) {
         if (load.isEmpty()) {
             return Answer.missing(Answer.NOT_MEASURED);
         }
-        String faults = lowerLoad(product).map(at -> "faults ran " + at).orElse("");
+        String faults = lowerLoad(facts, product).map(at -> "faults ran " + at).orElse("");
         if (!load.get().missed()) {
             return load.get().met() ? Answer.of("Yes") : Answer.missing("Unknown").brief(faults);
         }

@@ -75,7 +75,7 @@ final class FailureGrid {
 
     private Grid grid(List<Product> products) {
         List<Failures> failures = products.stream().map(one -> new Failures(facts, one.cell())).toList();
-        Grid grid = new Grid(Grid.line(Value.of("What fails"), products, one -> Value.of(one.name()))).compact()
+        Grid grid = new Grid(Grid.line(Value.of("What fails"), products, this::head)).compact()
                 .styled("even failures");
         rows(failures).forEach(part -> grid.row(Grid.line(label(part), failures, one -> cell(one, part))));
         if (failures.stream().anyMatch(one -> !others(one).isEmpty())) {
@@ -83,6 +83,11 @@ final class FailureGrid {
                     .map(worst -> cell(one, worst).note(one.name(worst))).orElse(Value.missing("None recorded"))));
         }
         return grid;
+    }
+
+    private Value head(Product product) {
+        return Value.of(product.name())
+                .note(CandidateColumns.lowerLoad(facts, product).map(at -> "faults ran " + at).orElse(""));
     }
 
     private List<FailedPart> rows(List<Failures> failures) {
