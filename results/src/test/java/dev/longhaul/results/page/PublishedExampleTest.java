@@ -51,6 +51,14 @@ class PublishedExampleTest {
     }
 
     @Test
+    void aLowerLoadStandsBesideTheOutagesOnBothSides() throws IOException {
+        String page = Files.readString(EXAMPLE.resolve(PageFiles.DECISION));
+
+        assertTrue(page.contains("at 6.6/s; link"), "beside Barbican's worst outage");
+        assertTrue(page.substring(page.indexOf("What fails")).contains("faults ran at 6.6/s"), "in the grid");
+    }
+
+    @Test
     void theReadmeShowsTheShippedStudy() throws IOException {
         String study = Files.readString(Path.of("../chaos-tests/studies/secrets-managers.yaml"));
 
