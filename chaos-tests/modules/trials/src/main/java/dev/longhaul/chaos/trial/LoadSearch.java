@@ -145,11 +145,9 @@ public final class LoadSearch {
      * Only the probes yield if the product carries the stated load.
      */
     private LoadLevel withRoomFor(int clusters, LoadLevel carried, List<LoadLevel> levels) {
-        List<LoadLevel> choices = new ArrayList<>(levels);
-        if (stated.filter(Attempt::sustained).isPresent()) {
-            choices = new ArrayList<>(List.of(LoadLevel.standingIn(trials),
-                    new LoadLevel(light(levels).probeRate(), carried.clientRate())));
-        }
+        boolean keepsWorkload = stated.filter(Attempt::sustained).isPresent();
+        List<LoadLevel> choices = new ArrayList<>(
+                keepsWorkload ? List.of(new LoadLevel(light(levels).probeRate(), carried.clientRate())) : levels);
         choices.add(carried);
         choices.removeIf(level -> level.requestRate() > carried.requestRate());
         choices.sort(Comparator.comparingDouble(LoadLevel::requestRate));
