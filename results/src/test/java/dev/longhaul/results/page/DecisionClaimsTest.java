@@ -146,6 +146,15 @@ class DecisionClaimsTest {
     }
 
     @Test
+    void aShortOutageWithoutAnEndHidesNoLongerOne() {
+        Drill drill = new Drill().trial(TrialKind.KILL).write("eu", 1100, 9000, Outcome.OK).trial(TrialKind.CUT_OFF)
+                .write("eu", 1100, 1200, Outcome.OK).write("eu", 8000, 11_000, Outcome.UNKNOWN);
+
+        assertThat(screen(drill)).containsPattern("store \\? 8 s [^;]*; [^;]* may be longer; worst of 2");
+        assertThat(plain(page(drill.run()))).contains("another trial: 8 s");
+    }
+
+    @Test
     void aKillTestsNoPowerLoss() {
         assertThat(screen(failover())).containsPattern("Not tested .*power loss");
     }

@@ -64,9 +64,12 @@ record CandidateColumns(Facts facts, List<Product> products) {
             return Answer.missing(Answer.NOT_MEASURED);
         }
         JudgedOutage worst = found.get();
-        String note = Stream.of(failures.name(worst), failures.qualifier(worst), "worst of " + all.size())
+        Optional<JudgedOutage> longer = failures.longerThanUndecided(worst, all);
+        JudgedOutage shown = longer.orElse(worst);
+        String doubt = longer.isPresent() ? failures.name(worst) + " may be longer" : "";
+        String note = Stream.of(failures.name(shown), failures.qualifier(shown), doubt, "worst of " + all.size())
                 .filter(part -> !part.isEmpty()).collect(Collectors.joining("; "));
-        Answer answer = Answer.names(failures.time(worst)).flag(true, failures.status(worst)).brief(note);
+        Answer answer = Answer.names(failures.time(shown)).flag(true, failures.status(worst)).brief(note);
         return lowerLoad(facts, product).map(at -> answer.brief(at + "; " + note).terse(at)).orElse(answer);
     }
 

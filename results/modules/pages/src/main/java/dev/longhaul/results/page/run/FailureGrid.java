@@ -118,7 +118,13 @@ final class FailureGrid {
     private Value cell(Failures failures, FailedPart part) {
         List<JudgedOutage> outages = failures.outages().stream()
                 .filter(outage -> failures.parts(outage).contains(part)).toList();
-        return failures.worst(outages).map(worst -> cell(failures, worst)).orElseGet(() -> gap(failures.gap(part)));
+        Optional<JudgedOutage> worst = failures.worst(outages);
+        if (worst.isEmpty()) {
+            return gap(failures.gap(part));
+        }
+        Value cell = cell(failures, worst.get());
+        return failures.longerThanUndecided(worst.get(), outages)
+                .map(longer -> cell.note("another trial: " + failures.time(longer))).orElse(cell);
     }
 
     private Value gap(FailedParts.Gap gap) {

@@ -87,6 +87,15 @@ final class Failures {
         return outages.stream().max(byOperator.thenComparing(JudgedOutage.SEVERITY));
     }
 
+    /** Returns the longest of some outages, if the worst one is shorter and only worst because its end is unknown. */
+    Optional<JudgedOutage> longerThanUndecided(JudgedOutage worst, List<JudgedOutage> outages) {
+        if (worst.outcome() != Outcome.UNDECIDED) {
+            return Optional.empty();
+        }
+        return outages.stream().filter(other -> other.time().longest() > worst.time().longest())
+                .max(Comparator.comparingLong(other -> other.time().longest()));
+    }
+
     private boolean needsOperator(JudgedOutage outage) {
         return facts.analysis.run().steps().stream().anyMatch(step -> step.trial().equals(outage.trial())
                 && step.needed() && step.purpose() == ManualStep.Purpose.RECOVERY)
