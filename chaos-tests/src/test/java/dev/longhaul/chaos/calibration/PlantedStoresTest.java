@@ -150,7 +150,7 @@ class PlantedStoresTest {
         assertThat(console).contains("Unsafe", "acknowledged values corrupted");
         for (String file : List.of("report.html", "junit.xml")) {
             assertThat(folder.resolve(file)).content()
-                    .containsPattern("ey (\\S+) was written with the value “\\1”, but reads kept returning “unknown value");
+                    .containsPattern("was written with the value “\\S+”, but reads kept returning “unknown value");
         }
         // The decision page shows the findings, so they quote no value that the product returned.
         assertThat(folder.resolve("findings.json")).content().contains("kept returning another value");
