@@ -7,6 +7,7 @@ import dev.longhaul.results.figure.tolerance.Tolerance;
 import dev.longhaul.results.page.document.PageFiles;
 import dev.longhaul.results.page.document.Prose;
 import dev.longhaul.results.page.document.Words;
+import dev.longhaul.results.page.section.VendorQuestions;
 import dev.longhaul.results.page.text.Facts;
 import dev.longhaul.results.page.text.HandoverText;
 import dev.longhaul.results.page.text.LinkText;
@@ -22,6 +23,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** What can still go wrong with the favorite candidates, and what to do about it. The gravest comes first. */
@@ -71,10 +73,17 @@ final class Risks {
         return all;
     }
 
-    /** Returns the surprises of the trials. */
+    /** Returns the surprises of the trials. The gravest question follows the first, whatever its subject. */
     private List<String> observed(Product product) {
         TimelineText timeline = new TimelineText(facts, product.cell());
-        return Stream.concat(HandoverText.of(facts, product.cell()), timeline.cautionsWithoutName()).toList();
+        List<String> all = Stream
+                .concat(HandoverText.of(facts, product.cell()), timeline.cautionsWithoutName())
+                .collect(Collectors.toCollection(ArrayList::new));
+        List<String> questions = VendorQuestions.of(facts, product.cell());
+        if (!all.isEmpty() && !questions.isEmpty()) {
+            all.set(0, all.getFirst() + " Also ask the vendor: " + questions.getFirst());
+        }
+        return all;
     }
 
     private List<String> inherent(Product product) {
