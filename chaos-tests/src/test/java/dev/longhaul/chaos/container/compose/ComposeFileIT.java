@@ -68,7 +68,8 @@ class ComposeFileIT {
         assertThat(plan.world().name()).isEqualTo("us-eu-ap/shop");
         assertThat(plan.world().nodes()).containsExactly("us-east-1", "us-east-1", "eu-west-1", "ap-northeast-1");
         assertThat(plan.cells().get(0).trials()).isEqualTo(
-                Map.of(TrialKind.KILL, 4, TrialKind.CUT_OFF, 5, TrialKind.REGION_LOSS, 3, TrialKind.WRITES, 1));
+                Map.of(TrialKind.KILL, 4, TrialKind.CUT_OFF, 5, TrialKind.REGION_LOSS, 3, TrialKind.WRITES, 1,
+                        TrialKind.ROLE_FAULT, 3));
         assertThat(run.budget()).isEqualTo(RunConfig.NO_BUDGET);
         assertThat(run.systems().get(0).compose().orElseThrow().stack().jobs()).hasToString("[certs]");
     }
