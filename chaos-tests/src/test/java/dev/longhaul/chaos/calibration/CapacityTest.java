@@ -58,6 +58,7 @@ class CapacityTest {
     void anOverloadByTheProbesDoesNotCountAgainstTheStore() {
         CapacityRun run = CapacityRun.of(new Case("three-az", 42, 200, 50));
         assertThat(run.trials()).extracting(TrialRecord::cause).containsExactly(TrialCause.OWN_LOAD, TrialCause.NONE);
+        assertThat(run.trials().getFirst().reason().split(";")[0]).endsWith("so its outage does not count");
         assertThat(run.facts().evaluation().of(run.cell()).status()).isEqualTo(Status.PROVISIONAL);
         assertThat(run.summary()).doesNotContain("fail without a fault", "after the heal");
         assertThat(run.result(Criterion.LOAD).met()).isTrue();

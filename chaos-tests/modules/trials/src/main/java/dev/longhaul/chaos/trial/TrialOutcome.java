@@ -61,8 +61,9 @@ final class TrialOutcome {
     /** The waits kept growing while the fault lasted. The backlog would disturb the next trial. */
     void queueGrew(boolean byOwnLoad) {
         cause = cause.then(byOwnLoad ? TrialCause.OWN_LOAD : TrialCause.QUEUE_GREW);
-        reason("the waits kept growing while the fault lasted"
-                + (byOwnLoad ? ", possibly from Longhaul's own load" : ""));
+        String doubt = byOwnLoad ? ", possibly from Longhaul's own load, so its outage does not count" : "";
+        // The console prints the first reason, and may already have announced a missed RTO.
+        reasons.addFirst("the waits kept growing while the fault lasted" + doubt);
         retireCluster();
     }
 
