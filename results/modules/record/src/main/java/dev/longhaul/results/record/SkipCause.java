@@ -8,6 +8,8 @@ public enum SkipCause {
     NO_TIME,
     /** The time budget ran out during an earlier trial. */
     ABORTED,
+    /** The configuration could no longer be recommended, so the time went to the others. */
+    RULED_OUT,
     /** Only the text says why. */
     OTHER
 }
