@@ -60,7 +60,7 @@ class RequiredFaultsTest {
     static Trials trials(VirtualCase spec, List<ServiceInstance> instances, List<RoleRecord> roles) {
         Trials plain = spec.trials(PROPERTIES);
         return new Trials(plain.timeouts(), plain.world(), plain.clients(), plain.workload(),
-                new Traits(false, false, false, false, true, false, plain.traits().leaderless(),
+                new Traits(Traits.Nodes.PRODUCT, false, false, false, false, true, false, plain.traits().leaderless(),
                         plain.traits().failover(), new Traits.Processes(instances, roles, OptionalInt.empty())),
                 plain.settings());
     }

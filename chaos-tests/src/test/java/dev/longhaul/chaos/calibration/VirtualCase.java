@@ -147,8 +147,9 @@ record VirtualCase(long seed, Plant plant, Style style, String topology, TrialKi
     Trials trials(Map<String, String> properties) {
         // Hundreds of concurrent requests on a few keys would keep the linearizability checker busy.
         Workload load = Workload.of(workload, rate, "").onKeys(rate > 20 ? 300 : rate > 5 ? 30 : 4);
-        return new Trials(TIMEOUTS, world(), Clients.WORKING, load, new Traits(false, false, false, false, true, false,
-                style.leaderless(), style == Style.ENDPOINTS ? FAILOVER : 0),
+        return new Trials(TIMEOUTS, world(), Clients.WORKING, load,
+                new Traits(Traits.Nodes.PRODUCT, false, false, false, false, true, false,
+                        style.leaderless(), style == Style.ENDPOINTS ? FAILOVER : 0, Traits.Processes.UNKNOWN),
                 properties.containsKey("suites")
                         ? Plan.of(config(properties)).cells().get(0).in(world()).settings()
                         : config(properties).values());

@@ -254,17 +254,17 @@ public record SystemChoice(Optional<DescribedSystem> described, List<Timeouts> t
 
     /** What of it shapes its trials. */
     public Traits traits() {
-        return running().map(SystemChoice::traits)
-                .orElse(timer == ElectionTimer.RESET ? Traits.OWN : Traits.OWN_BY_LAST_CONTACT);
+        return running().map(SystemChoice::traits).orElse(Traits.ofBuiltInRaft(timer));
     }
 
     private static Traits traits(DescribedSystem system) {
-        return new Traits(has(system, Share.STALE_GET), system.descriptor().tellsWhenSteady(),
+        Traits.Nodes nodes = system.isOwnNode() ? Traits.Nodes.BUILT_IN_DESCRIBED : Traits.Nodes.PRODUCT;
+        return new Traits(nodes, has(system, Share.STALE_GET), system.descriptor().tellsWhenSteady(),
                 !system.descriptor().setUp().isEmpty(), system.descriptor().isAboutRegions(), true,
                 system.descriptor().timing().filter(timing -> timing.timer() == FollowerTimer.LAST_CONTACT)
                         .isPresent(),
-                system.descriptor().roles().leaderless(),
-                system.descriptor().packaging().failover());
+                system.descriptor().roles().leaderless(), system.descriptor().packaging().failover(),
+                Traits.Processes.UNKNOWN);
     }
 
     private static boolean has(DescribedSystem system, Share share) {

@@ -1,5 +1,6 @@
 package dev.longhaul.chaos.input;
 
+import dev.longhaul.raft.ElectionTimer;
 import dev.longhaul.results.record.RoleRecord;
 import dev.longhaul.results.record.ServiceInstance;
 import java.util.List;
@@ -17,31 +18,42 @@ import java.util.OptionalInt;
  * @param leaderless whether nobody ever leads: what takes a leader away hits each node in turn
  * @param failover of a Compose project, the nanoseconds that it may need to fail over; 0 for every other system
  */
-public record Traits(boolean readsLocally, boolean steadiesLate, boolean isSetUp, boolean isCutByRegion,
+public record Traits(Nodes nodes, boolean readsLocally, boolean steadiesLate, boolean isSetUp, boolean isCutByRegion,
         boolean mayAnswerCutOff, boolean timersRunOn, boolean leaderless, long failover, Processes processes) {
+    /** What runs, and how Longhaul observes it. */
+    public enum Nodes {
+        /** The built-in Raft node, real or simulated, also with a product's timers. */
+        BUILT_IN_RAFT,
+        /** The built-in node behind a descriptor, which is how it runs Paxos. */
+        BUILT_IN_DESCRIBED,
+        /** Any other described system. */
+        PRODUCT
+    }
+
     /**
      * What the faults of a planned product can hit.
      *
      * @param home a node of the region in which the system puts its leader before each trial, if it does
      */
     public record Processes(List<ServiceInstance> instances, List<RoleRecord> roles, OptionalInt home) {
-        static final Processes UNKNOWN = new Processes(List.of(), List.of(), OptionalInt.empty());
+        /** Outside a plan, only the nodes are known. */
+        public static final Processes UNKNOWN = new Processes(List.of(), List.of(), OptionalInt.empty());
 
         public boolean placed() {
             return home.isPresent();
         }
     }
 
-    /** Traits outside a plan, in which only the nodes are known. */
-    public Traits(boolean readsLocally, boolean steadiesLate, boolean isSetUp, boolean isCutByRegion,
-            boolean mayAnswerCutOff, boolean timersRunOn, boolean leaderless, long failover) {
-        this(readsLocally, steadiesLate, isSetUp, isCutByRegion, mayAnswerCutOff, timersRunOn, leaderless, failover,
+    /** Returns the traits of the built-in Raft node. */
+    public static Traits ofBuiltInRaft(ElectionTimer timer) {
+        boolean timersRunOn = timer != ElectionTimer.RESET;
+        return new Traits(Nodes.BUILT_IN_RAFT, true, false, false, false, false, timersRunOn, false, 0,
                 Processes.UNKNOWN);
     }
 
     Traits with(Processes known) {
-        return new Traits(readsLocally, steadiesLate, isSetUp, isCutByRegion, mayAnswerCutOff, timersRunOn, leaderless,
-                failover, known);
+        return new Traits(nodes, readsLocally, steadiesLate, isSetUp, isCutByRegion, mayAnswerCutOff, timersRunOn,
+                leaderless, failover, known);
     }
 
     /** Whether each role of service and each region fails in turn, and only clients judge the outcome. */
@@ -49,20 +61,23 @@ public record Traits(boolean readsLocally, boolean steadiesLate, boolean isSetUp
         return failover > 0;
     }
 
-    /** One that has a leader. */
-    public Traits(boolean readsLocally, boolean steadiesLate, boolean isSetUp, boolean isCutByRegion,
-            boolean mayAnswerCutOff, boolean timersRunOn) {
-        this(readsLocally, steadiesLate, isSetUp, isCutByRegion, mayAnswerCutOff, timersRunOn, false, 0);
+    /** Whether the leader moves to a chosen node in about one RTT. Other systems may need several elections. */
+    public boolean movesLeaderCheaply() {
+        return nodes == Nodes.BUILT_IN_RAFT;
     }
 
-    /** Each heartbeat sets the timers anew. */
-    public Traits(boolean readsLocally, boolean steadiesLate, boolean isSetUp, boolean isCutByRegion,
-            boolean mayAnswerCutOff) {
-        this(readsLocally, steadiesLate, isSetUp, isCutByRegion, mayAnswerCutOff, false);
+    /** Whether Longhaul knows each node's role from its events, without log patterns or polls. */
+    public boolean reportsRoles() {
+        return nodes == Nodes.BUILT_IN_RAFT;
     }
 
-    /** Those of Longhaul's own node. */
-    public static final Traits OWN = new Traits(true, false, false, false, false);
-    /** Those of the same with timers as hashicorp/raft has them. */
-    public static final Traits OWN_BY_LAST_CONTACT = new Traits(true, false, false, false, false, true);
+    /** Whether an overload shows as reported stalls, so that the host's CPU load does not discard a trial. */
+    public boolean showsOverloadAsStalls() {
+        return nodes != Nodes.PRODUCT;
+    }
+
+    /** Whether each restart of a real node needs a JVM of Longhaul's, whose warm-up takes a whole core. */
+    public boolean warmsUpOnRestart() {
+        return nodes != Nodes.PRODUCT;
+    }
 }

@@ -22,6 +22,7 @@ import dev.longhaul.chaos.input.Traits;
 import dev.longhaul.chaos.plan.Plan;
 import dev.longhaul.chaos.random.Streams;
 import dev.longhaul.chaos.workload.Workload;
+import dev.longhaul.raft.ElectionTimer;
 import dev.longhaul.regions.World;
 import dev.longhaul.results.record.RecoveryRecord;
 import dev.longhaul.results.record.Timeouts;
@@ -37,7 +38,8 @@ import org.junit.jupiter.params.provider.ValueSource;
 class RecoveryTrialTest {
     private static final Timeouts TIMEOUTS = new Timeouts(150_000_000, 300_000_000, 75_000_000);
     private static final World WORLD = World.load("three-az");
-    private static final Trials TRIALS = new Trials(TIMEOUTS, WORLD, Clients.WORKING, ClientChoices.USUAL, Traits.OWN,
+    private static final Trials TRIALS = new Trials(TIMEOUTS, WORLD, Clients.WORKING, ClientChoices.USUAL,
+            Traits.ofBuiltInRaft(ElectionTimer.RESET),
             new SettingValues(Map.of("partitions", "2s,12s")));
 
     /** Reports the heal at once, but leaves the links blocked for a while, as TCP's backoff does. */

@@ -7,7 +7,6 @@ import dev.longhaul.chaos.fault.Fault;
 import dev.longhaul.chaos.fault.Target;
 import dev.longhaul.chaos.input.Clients;
 import dev.longhaul.chaos.input.Mode;
-import dev.longhaul.chaos.input.Traits;
 import dev.longhaul.chaos.random.Streams;
 import dev.longhaul.chaos.workload.Workload;
 import dev.longhaul.results.record.FaultNature;
@@ -66,7 +65,7 @@ record FaultTrial(TrialKind kind, Function<Target, Fault> fault, Trials trials, 
 
     /** Whether the two most distant nodes cannot keep a leader, so that a kill trial waits until its time limit. */
     private static boolean losesQuorum(Trials trials) {
-        return trials.traits().equals(Traits.OWN) && trials.clients() == Clients.WORKING
+        return trials.isBuiltIn() && !trials.traits().timersRunOn() && trials.clients() == Clients.WORKING
                 && trials.world().votingNodes().size() == 3 && trials.longestRtt() > trials.timeouts().min();
     }
 

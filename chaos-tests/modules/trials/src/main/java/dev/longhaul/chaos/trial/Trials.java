@@ -72,7 +72,8 @@ public record Trials(Timeouts timeouts, World world, Clients clients, Workload w
 
     /** Clients that write and read. */
     public Trials(Timeouts timeouts, World world, Clients clients) {
-        this(timeouts, world, clients, ClientChoices.USUAL, Traits.OWN, SettingValues.DEFAULTS);
+        this(timeouts, world, clients, ClientChoices.USUAL, Traits.ofBuiltInRaft(ElectionTimer.RESET),
+                SettingValues.DEFAULTS);
     }
 
     /** The same with clients that do something else. */
@@ -87,7 +88,7 @@ public record Trials(Timeouts timeouts, World world, Clients clients, Workload w
 
     /** The same of Longhaul's own nodes with these timers. */
     public Trials timedBy(ElectionTimer timer) {
-        return timer == ElectionTimer.RESET ? this : of(Traits.OWN_BY_LAST_CONTACT);
+        return timer == ElectionTimer.RESET ? this : of(Traits.ofBuiltInRaft(timer));
     }
 
     /** Some of the reads ask the believed leader without the log, if the system can do that. */
@@ -297,7 +298,7 @@ public record Trials(Timeouts timeouts, World world, Clients clients, Workload w
 
     /** Returns the mean nanoseconds to move the leader alone. */
     long leaderMove() {
-        return !rotatesLeader() ? 0 : isBuiltIn() ? longestRtt() : 2 * election();
+        return !rotatesLeader() ? 0 : traits.movesLeaderCheaply() ? longestRtt() : 2 * election();
     }
 
     /** Returns how many targets of a {@link FaultPlan} the trials of a kind fail in turn. */
@@ -305,9 +306,8 @@ public record Trials(Timeouts timeouts, World world, Clients clients, Workload w
         return new FaultPlan(this).targets(kind).size();
     }
 
-    /** Compares identities, because a product can have the same traits as the built-in node. */
     boolean isBuiltIn() {
-        return traits == Traits.OWN || traits == Traits.OWN_BY_LAST_CONTACT;
+        return traits.nodes() == Traits.Nodes.BUILT_IN_RAFT;
     }
 
     /** Whether writes take much the same time whoever leads. */

@@ -72,7 +72,9 @@ class AlteredTrialTest {
         try (Backend backend = BackendFactory.open("simulated", ImageNames.DEFAULTS);
                 Cluster cluster = Cluster.open(backend, world, new NodeOptions(TIMEOUTS, "all"), new Streams(1),
                         line -> {})) {
-            TrialResult result = new Trials(TIMEOUTS, world, true).of(new Traits(true, false, false, true, true))
+            TrialResult result = new Trials(TIMEOUTS, world, true)
+                    .of(new Traits(Traits.Nodes.PRODUCT, true, false, false, true, true, false, false, 0,
+                            Traits.Processes.UNKNOWN))
                     .fault(TrialKind.CUT_OFF, "t1").run(cluster, new Streams(9));
 
             String region = world.nodes().get(result.leader());

@@ -35,7 +35,8 @@ class TrialsTest {
 
     @Test
     void whereNobodyLeadsEachNodeAndEachRegionIsHitInTurn() {
-        Trials equal = LED.of(new Traits(false, false, false, false, true, false, true, 0));
+        Trials equal = LED.of(new Traits(Traits.Nodes.PRODUCT, false, false, false, false, true, false, true, 0,
+                Traits.Processes.UNKNOWN));
 
         assertEquals(List.of(Target.node(0), Target.node(1), Target.node(2), Target.node(0)),
                 targets(equal, TrialKind.KILL));
@@ -56,7 +57,9 @@ class TrialsTest {
     @Test
     void theLeaderOfAProductStaysCutOffUntilEachOtherRegionHasWritten() {
         World world = World.load("us-eu-ap");
-        Trials product = new Trials(LED.timeouts(), world, true).of(new Traits(true, false, false, false, true));
+        Trials product = new Trials(LED.timeouts(), world, true)
+                .of(new Traits(Traits.Nodes.PRODUCT, true, false, false, false, true, false, false, 0,
+                        Traits.Processes.UNKNOWN));
         List<RunLine> lines = new ArrayList<>();
         try (Backend backend = BackendFactory.open("simulated", ImageNames.DEFAULTS);
                 Cluster cluster = Cluster.open(backend, world, new NodeOptions(LED.timeouts(), "all"), new Streams(1),
