@@ -32,6 +32,7 @@ public final class PodSet implements PacketEnds, AutoCloseable {
     private static final int MAX_NODES = 100;
     private static final int FIRST_CLIENT = 9000;
 
+    private final String creator;
     private final Owner owner;
     private final Images images;
     private final PodShape shape;
@@ -48,8 +49,14 @@ public final class PodSet implements PacketEnds, AutoCloseable {
      */
     public PodSet(Engine engine, Images images, String label, String name, PodShape shape) {
         this.owner = new Owner(engine, label, "longhaul-" + label.substring(0, 8) + "-" + name);
+        this.creator = name;
         this.images = images;
         this.shape = shape;
+    }
+
+    /** The name of the cluster that the containers' labels carry, even after another cluster has taken them over. */
+    public String creator() {
+        return creator;
     }
 
     /** Creates the networks, the pods and the gateway. A failure leaves nothing behind. */

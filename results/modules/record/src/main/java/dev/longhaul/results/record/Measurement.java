@@ -22,7 +22,8 @@ import java.util.Optional;
         @JsonSubTypes.Type(value = Measurement.Burst.class, name = "burst"),
         @JsonSubTypes.Type(value = Measurement.Distance.class, name = "distance"),
         @JsonSubTypes.Type(value = Measurement.SimulatedDistance.class, name = "simulated_distance"),
-        @JsonSubTypes.Type(value = Measurement.TrialStart.class, name = "trial_start")})
+        @JsonSubTypes.Type(value = Measurement.TrialStart.class, name = "trial_start"),
+        @JsonSubTypes.Type(value = Measurement.TrialCost.class, name = "trial_cost")})
 public sealed interface Measurement extends RunLine {
 
     /** The name of the load that has all operations of the mix. */
@@ -48,6 +49,14 @@ public sealed interface Measurement extends RunLine {
     /** Says what a trial was, in case it never ends. A simulation writes no such line. */
     record TrialStart(long t, String cluster, String trial, Cell cell, TrialKind kind,
             List<String> suites) implements Measurement {}
+
+    /**
+     * What a trial cost the host.
+     *
+     * @param cpu the CPU time of the cluster's containers, plus its share of the harness and the container engine
+     * @param length the time in which it was used
+     */
+    record TrialCost(long t, String cluster, String trial, long cpu, long length) implements Measurement {}
 
     /** The percentiles are those of the successful requests, from their intended send time. */
     record Requests(long succeeded, long failed, long p50, long p99) {

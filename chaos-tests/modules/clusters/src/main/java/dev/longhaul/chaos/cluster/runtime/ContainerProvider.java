@@ -46,6 +46,8 @@ public final class ContainerProvider implements RuntimeProvider {
 
     private final ContainerSetup setup;
     private final List<PodSet> idle = new CopyOnWriteArrayList<>();
+    /** The cluster that now uses the pods that another has left, by their creator; empty while they are idle. */
+    private final Map<String, Optional<String>> successors = new ConcurrentHashMap<>();
     private final AtomicInteger creating = new AtomicInteger();
     private final AtomicInteger created = new AtomicInteger();
     private final Set<String> killMethods = new ConcurrentSkipListSet<>();
@@ -146,7 +148,8 @@ public final class ContainerProvider implements RuntimeProvider {
 
     @Override
     public Function<String, Optional<String>> containerClusters() {
-        return new ForeignContainers(setup.engine(), run.label())::cluster;
+        ForeignContainers containers = new ForeignContainers(setup.engine(), run.label());
+        return id -> containers.cluster(id).flatMap(creator -> successors.getOrDefault(creator, Optional.of(creator)));
     }
 
     /** Records for {@link #facts()} how a node was started and how it can be killed. */
@@ -217,6 +220,7 @@ public final class ContainerProvider implements RuntimeProvider {
     PodSet acquire(PodShape shape, String cluster) {
         for (PodSet pods : idle) {
             if (pods.fits(shape) && idle.remove(pods)) {
+                successors.put(pods.creator(), Optional.of(cluster));
                 return pods;
             }
         }
@@ -236,6 +240,7 @@ public final class ContainerProvider implements RuntimeProvider {
 
     /** Takes back pods in which no node runs, and whose gateway has no links. */
     void release(PodSet pods) {
+        successors.put(pods.creator(), Optional.empty());
         idle.add(pods);
     }
 

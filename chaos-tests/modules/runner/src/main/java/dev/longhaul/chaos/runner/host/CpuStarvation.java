@@ -10,7 +10,6 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.NavigableMap;
 import java.util.Optional;
-import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.concurrent.locks.LockSupport;
@@ -36,10 +35,6 @@ public final class CpuStarvation implements AutoCloseable {
     private static final double OTHERS = 0.4;
     /** Low-priority programs get some time even on a saturated host. Above this share, the host has time to spare. */
     private static final double SPARE = 0.25;
-    private static final Set<String> ENGINES = Set.of("dockerd", "containerd", "podman");
-    /** At this nice value, a process gets a tenth of the CPU time of a normal one. */
-    private static final int LOW_NICE = 10;
-    private static final int SCHED_IDLE = 5;
     /** A priority holds only within a session or cgroup. With more runnable threads per core, ours are waiting too. */
     private static final int MAX_QUEUE = 3;
     private static final Pattern RUNNABLE = Pattern.compile("procs_running (\\d+)");
@@ -67,19 +62,6 @@ public final class CpuStarvation implements AutoCloseable {
         public Totals since(Totals earlier) {
             return new Totals(saturated - earlier.saturated, starved - earlier.starved,
                     backlogged - earlier.backlogged, overloaded - earlier.overloaded);
-        }
-    }
-
-    /** One {@code /proc/PID/stat}. Times are clock ticks. */
-    private record Task(long pid, String name, long parent, long used, long started, boolean lowPriority) {
-        static Task parse(String stat) {
-            // The name may contain spaces and parentheses. Index 0 is field 3 of proc(5).
-            int nameEnd = stat.lastIndexOf(')');
-            String[] fields = stat.substring(nameEnd + 1).strip().split(" ");
-            return new Task(Long.parseLong(stat.substring(0, stat.indexOf(' '))),
-                    stat.substring(stat.indexOf('(') + 1, nameEnd), Long.parseLong(fields[1]),
-                    Long.parseLong(fields[11]) + Long.parseLong(fields[12]), Long.parseLong(fields[19]),
-                    Integer.parseInt(fields[16]) >= LOW_NICE || Integer.parseInt(fields[38]) == SCHED_IDLE);
         }
     }
 
@@ -223,7 +205,7 @@ public final class CpuStarvation implements AutoCloseable {
     private boolean mayBeOurs(Task task, Task self, Map<Long, Task> running) {
         Task ancestor = task;
         for (int depth = 0; ancestor != null && depth < MAX_ANCESTORS; depth++) {
-            if (ancestor.pid() == self.pid() || ENGINES.contains(ancestor.name())) {
+            if (ancestor.pid() == self.pid() || ancestor.isEngine()) {
                 return true;
             }
             ancestor = running.get(ancestor.parent());
