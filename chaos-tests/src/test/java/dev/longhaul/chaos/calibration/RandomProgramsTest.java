@@ -58,7 +58,7 @@ class RandomProgramsTest {
         return choices.get(random.nextInt(choices.size()));
     }
 
-    private static Episode episode(RandomGenerator random) {
+    static Episode episode(RandomGenerator random) {
         Effect effect = pick(random, List.of(Effect.DOWN, Effect.DOWN, Effect.DOWN, Effect.DOWN, Effect.READS_DOWN,
                 Effect.SHARD_DOWN, Effect.SLOW, Effect.SLOW, Effect.GAP, Effect.OVERLOAD,
                 random.nextBoolean() ? Effect.LOSE : Effect.GARBLE));

@@ -22,7 +22,6 @@ import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -56,8 +55,8 @@ class RpoTest {
     private static LiveFindings live(Run run) {
         LiveFindings findings = new LiveFindings(run.header());
         run.probes().forEach(findings::accept);
-        run.trials().forEach(trial -> findings.accept(trial,
-                run.faults().stream().filter(fault -> fault.trial().equals(trial.trial())).toList(), Optional.empty()));
+        run.faults().forEach(findings::accept);
+        run.trials().forEach(findings::accept);
         return findings;
     }
 
@@ -83,7 +82,7 @@ class RpoTest {
                 .doesNotContain("No acknowledged write lost");
         LiveFindings live = live(run.run());
         assertThat(live.losses()).endsWith(" lost within the RPO");
-        assertThat(live.take()).isEmpty();
+        assertThat(live.found()).isEmpty();
     }
 
     @ParameterizedTest
@@ -106,7 +105,7 @@ class RpoTest {
         assertThat(analysis.exitCode()).isEqualTo(1);
         assertThat(analysis.safety().allowed()).isEmpty();
         assertThat(report(analysis)).contains("Unsafe", reason);
-        assertThat(live(run.run()).take()).hasSize(1);
+        assertThat(live(run.run()).found()).hasSize(1);
     }
 
     @Test
@@ -121,7 +120,7 @@ class RpoTest {
         for (String file : List.of("junit.xml", "findings.json", "report.md")) {
             assertThat(folder.resolve(file)).content().contains(reason);
         }
-        assertThat(live(run.run()).take()).hasSize(1);
+        assertThat(live(run.run()).found()).hasSize(1);
     }
 
     @ParameterizedTest

@@ -2,7 +2,6 @@ package dev.longhaul.chaos.runner;
 
 import dev.longhaul.chaos.cluster.RunSink;
 import dev.longhaul.chaos.runner.console.LiveFindings;
-import dev.longhaul.chaos.runner.console.MissedRto;
 import dev.longhaul.results.figure.downtime.Timelines;
 import dev.longhaul.results.figure.run.FaultRow;
 import dev.longhaul.results.figure.run.Targets;
@@ -31,11 +30,11 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.function.Consumer;
 
 /**
  * Passes one cluster's lines on to the run directory. It keeps only what the console's line for a trial needs: the
  * events since the previous trial, each node's state before them, and the latest writes. So its memory stays bounded.
+ * {@link LiveFindings} has a limit of its own.
  */
 final class ClusterRecorder implements RunSink {
     /** More writes than a window of them has. */
@@ -55,7 +54,6 @@ final class ClusterRecorder implements RunSink {
     private final LiveFindings findings;
     private long lastUp;
     private Optional<TrialResult> latest = Optional.empty();
-    private volatile Consumer<RunLine> observer = line -> {};
     private Optional<Measurement.Burst> burst = Optional.empty();
     private String brief = "";
     private boolean metDespiteHost;
@@ -72,10 +70,9 @@ final class ClusterRecorder implements RunSink {
     public void accept(RunLine line) {
         writer.accept(line);
         cluster = line.cluster();
-        observer.accept(line);
+        findings.accept(line);
         if (line instanceof Probe probe) {
             probeDelays.add(probe);
-            findings.accept(probe);
         }
         synchronized (this) {
             if (line instanceof RunEvent event) {
@@ -99,15 +96,6 @@ final class ClusterRecorder implements RunSink {
     @Override
     public void faultChanged(FaultRecord fault) {
         writer.accept(fault);
-        observer.accept(fault);
-    }
-
-    void watch(MissedRto rto) {
-        observer = rto::accept;
-    }
-
-    void stopWatching() {
-        observer = line -> {};
     }
 
     /** The descriptor reads this cluster correctly, so its lines count even if it fails later. */
@@ -138,8 +126,17 @@ final class ClusterRecorder implements RunSink {
         return lastUp;
     }
 
+    /** Returns all that the cluster has found against its configuration. The console prints each finding once. */
     List<LiveFindings.Finding> takeFindings() {
-        return findings.take();
+        return findings.found();
+    }
+
+    /**
+     * Returns whether this cluster has ruled its configuration out. Ask on the cluster's thread, between trials or
+     * after the last read-back. The lines of a cluster that is not yet confirmed may still be dropped.
+     */
+    boolean ruledOut() {
+        return confirmed && !findings.found().isEmpty();
     }
 
     ProbeDelays probeDelays() {
@@ -168,13 +165,15 @@ final class ClusterRecorder implements RunSink {
         Optional<FaultRow> serviceFault = analysis.flatMap(one -> one.cell(trial.cell()))
                 .map(cell -> cell.targets())
                 .flatMap(hit -> hit.byRole().worst().or(() -> Targets.worst(hit.covered().linkCuts())));
-        findings.accept(trial, faults, serviceFault);
+        faults.forEach(findings::accept);
+        findings.accept(trial);
+        String losses = findings.losses();
         TrialWording wording = new TrialWording(header, leaderless, own, probes, accesses, serviceFault, burst);
         String told = crowded
                 ? "more than " + MOST_EVENTS + " events; see the report for the result"
                 : latest.map(result -> wording.of(result, faults.size())).orElse("nothing measured");
         Optional<Analysis> ofAllProbes = probes.size() < MOST_WRITES ? analysis : Optional.empty();
-        brief = ofAllProbes.flatMap(one -> wording.seenByClients(trial, one, findings.losses()))
+        brief = ofAllProbes.flatMap(one -> wording.seenByClients(trial, one, losses))
                 .orElse(Words.kind(trial.kind(), header, trial.cell()) + ": " + told);
         metDespiteHost = trial.cause().starved() && ofAllProbes.filter(one -> Timelines
                 .of(one.run()).of(trial).meetsDespiteHost(Goals.of(header.objectives()).service())).isPresent();

@@ -8,7 +8,6 @@ import dev.longhaul.chaos.container.EngineException;
 import dev.longhaul.chaos.product.descriptor.DescriptorFailure;
 import dev.longhaul.chaos.product.descriptor.SystemFailure;
 import dev.longhaul.chaos.random.Streams;
-import dev.longhaul.chaos.runner.console.MissedRto;
 import dev.longhaul.chaos.runner.console.Skip;
 import dev.longhaul.chaos.runner.host.CpuStarvation;
 import dev.longhaul.chaos.simulator.Violation;
@@ -20,7 +19,6 @@ import dev.longhaul.results.record.RunHeader;
 import dev.longhaul.results.record.Shard;
 import dev.longhaul.results.record.store.RunWriter;
 import dev.longhaul.results.verdict.Goals;
-import java.util.List;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.Function;
@@ -54,10 +52,6 @@ record ClusterWorker(Backend backend, RunSystems systems, RunWriter writer, RunH
         if (cell.own()) {
             recorder.confirm();
         }
-        if (!cell.yardstick()) {
-            recorder.watch(new MissedRto(Goals.of(header.objectives()).service(), backlog.topology().nodes(),
-                    this::overload, finding -> log.print(cell, List.of(finding))));
-        }
         try (Cluster cluster = systems.open(cell, backlog.topology(), random.named("cluster"), recorder,
                 (fill, loading) -> log.loading(cell, fill, loading))) {
             try {
@@ -83,12 +77,6 @@ record ClusterWorker(Backend backend, RunSystems systems, RunWriter writer, RunH
             recorder.failed(backend.now(), TrialLog.oneLine(String.valueOf(failure.getMessage())));
             throw failure;
         }
-    }
-
-    /** The trial may yet be discarded for any of these, whichever cluster has caused it. */
-    private long overload() {
-        CpuStarvation.Totals host = cpu.apply("").apply(0);
-        return host.starved() + host.backlogged() + host.overloaded();
     }
 
     private void report(Violation violation, Backlog backlog, ClusterRecorder recorder, String cluster) {

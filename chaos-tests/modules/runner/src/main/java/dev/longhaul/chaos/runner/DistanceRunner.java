@@ -30,7 +30,6 @@ record DistanceRunner(Cluster cluster, Slot slot, DistanceTrials trials, Streams
 
     /** Runs the trials from the step's index on. If the cluster must close earlier, another one runs the rest. */
     void run(Step step) {
-        recorder.stopWatching();
         int count = trials.points().size();
         int next = step.index();
         boolean usable = true;

@@ -62,7 +62,7 @@ final class TrialOutcome {
     void queueGrew(boolean byOwnLoad) {
         cause = cause.then(byOwnLoad ? TrialCause.OWN_LOAD : TrialCause.QUEUE_GREW);
         String doubt = byOwnLoad ? ", possibly from Longhaul's own load, so its outage does not count" : "";
-        // The console prints the first reason, and may already have announced a missed RTO.
+        // The console prints the first reason.
         reasons.addFirst("the waits kept growing while the fault lasted" + doubt);
         retireCluster();
     }

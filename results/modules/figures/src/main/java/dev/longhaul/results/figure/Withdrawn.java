@@ -43,7 +43,7 @@ public record Withdrawn(String thing, String client, Meanwhile meanwhile, Sample
     }
 
     /** Whether clients only get it so if they ask for it: nobody who has to withdraw a secret needs to. */
-    boolean optional() {
+    public boolean optional() {
         return thing.equals("local");
     }
 

@@ -81,6 +81,11 @@ public final class Analysis {
         return evaluation().of(configuration).status();
     }
 
+    /** Returns whether a configuration has a miss that further trials cannot undo; false if the run lacks it. */
+    public boolean isRuledOut(Cell configuration) {
+        return cell(configuration).isPresent() && !evaluation().ruledOut(configuration).misses().isEmpty();
+    }
+
     /**
      * Returns what the pages recommend for each topology. A topology has several entries if products tie or do
      * different jobs, and one empty entry if Longhaul recommends nothing.

@@ -49,7 +49,7 @@ public final class RunEvaluation {
                     new Assessment(figures, goals, confidence, criteria.evaluate(figures, confidence),
                             Baseline.of(run, cell)));
         }
-        unmeasuredTopologies = UnmeasuredTopologies.of(analysis, this::isRuledOut);
+        unmeasuredTopologies = UnmeasuredTopologies.of(analysis, this::hasRealMiss);
         assessments.replaceAll((cell, assessment) -> unmeasuredTopologies.contains(cell.world())
                 ? withoutPass(assessment)
                 : assessment);
@@ -80,6 +80,11 @@ public final class RunEvaluation {
 
     public Assessment assessment(Cell cell) {
         return assessments.get(cell);
+    }
+
+    /** Returns what rules a configuration out, whatever further trials show. */
+    public RuledOut ruledOut(Cell cell) {
+        return new RuledOut(analysis, assessment(cell));
     }
 
     /** Returns the configurations in the order of the run, without the controls that Longhaul added. */
@@ -183,7 +188,7 @@ public final class RunEvaluation {
     }
 
     /** Returns whether real trials have missed a service objective, or one that the user has set. */
-    private boolean isRuledOut(Cell cell) {
+    private boolean hasRealMiss(Cell cell) {
         Assessment assessment = assessments.get(cell);
         return assessment != null && assessment.evaluation().objectives().stream()
                 .filter(result -> result.missed() && !result.simulated())
@@ -204,7 +209,7 @@ public final class RunEvaluation {
                 .map(Evaluation::cell).toList();
         List<Cell> aborted = analysis.run().trials().stream().filter(trial -> !trial.cause().finished())
                 .map(TrialRecord::cell).toList();
-        return !open.isEmpty() && aborted.containsAll(open) && open.stream().allMatch(this::isRuledOut);
+        return !open.isEmpty() && aborted.containsAll(open) && open.stream().allMatch(this::hasRealMiss);
     }
 
     private Stream<Evaluation> evaluations() {
