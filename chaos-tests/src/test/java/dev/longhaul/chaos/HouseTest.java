@@ -88,7 +88,7 @@ class HouseTest {
     @ArchTest
     static final ArchRule theStoredExitCodeDecidesNothing = noClasses().that()
             .haveNameNotMatching(
-                    ".*[.](MetricsJson|TestSetup|SparkShards|ShutdownHook|EarlierTrials|Origin|OlderPlans)")
+                    ".*[.](MetricsJson|TestSetup|SparkShards|ShutdownHook|Addition|Origin|OlderPlans)")
             .should().callMethod(RunHeader.class, "exitCode");
 
     /** Other code may read an outage or a wait, but not find one. Split-brain has the same kind of bounds. */

@@ -55,6 +55,10 @@ final class EarlierSettings {
             Map<String, String> defaults = new HashMap<>(TrialSettings.of(run).values());
             defaults.putIfAbsent(Settings.PROBE_RATE.name(), "none");
             defaults.keySet().removeAll(TrialSettings.given(run.command()).keySet());
+            if (values.has(Settings.STUDY)) {
+                // The rate follows from the study's load, which may have changed.
+                defaults.remove(Settings.CLIENT_RATE.name());
+            }
             Stream.of(Settings.CLIENT_RATE, Settings.CLIENT_KEYS, Settings.CLIENT_TIMEOUT, Settings.PROBE_RATE)
                     .filter(setting -> defaults.containsKey(setting.name()))
                     .forEach(setting -> values.defaultTo(setting, defaults.get(setting.name())));

@@ -143,7 +143,15 @@ public record TrialSettings(Map<String, String> values, Set<String> explicit) {
         return values.getOrDefault(setting.name(), setting.defaultText().isEmpty() ? NONE : setting.defaultText());
     }
 
+    /** Returns the name by which runs know a study file, which may be given from any folder. */
+    public static String fileName(String path) {
+        return path.replaceFirst(".*[/\\\\]", "");
+    }
+
     private Object parsed(Setting<?> setting) {
+        if (setting == Settings.STUDY) {
+            return fileName(text(setting));
+        }
         try {
             return setting.parser().parse(setting.name(), text(setting));
         } catch (BadChoice noValue) {

@@ -164,16 +164,13 @@ public final class Experiment {
                     started);
             header.usesImages(systems.digests());
             host.loadAtStart().ifPresent(header::startsOnBusyHost);
-            earlier.ifPresent(header::adding);
-            RunWriter writer = new RunWriter(directory, header.running(), files);
+            earlier.ifPresent(before -> header.adding(before, false));
+            RunWriter writer = header.begin(directory, files);
             backend.keepIn(directory);
             try (writer; ShutdownHook stop = new ShutdownHook(writer)) {
                 boolean failed;
                 Closeable lines = writer::end;
                 try (lines) {
-                    if (earlier.isPresent()) {
-                        earlier.get().copyTo(writer, earlier.get().renaming(header.own()), "");
-                    }
                     failed = trials(backend, host, workers, systems, writer, header,
                             earlier, stop);
                 } catch (IOException | UncheckedIOException lost) {
@@ -309,11 +306,9 @@ public final class Experiment {
         ObjectiveText.warnings(header.own(), unpolled).stream().map(TerminalText::paragraph)
                 .forEach(console::block);
         config.systems().forEach(system -> system.warnings().forEach(config::warn));
-        if (earlier.isPresent()) {
-            for (String note : earlier.get().notes(header.own(), config)) {
-                console.block(TerminalText.paragraph("Warning: " + note));
-                writer.accept(RunEvent.Note.input(note));
-            }
+        for (String note : header.earlierNotes()) {
+            console.block(TerminalText.paragraph("Warning: " + note));
+            writer.accept(RunEvent.Note.input(note));
         }
         config.warnings().stream().limit(Warnings.MAX).map(RunEvent.Note::input).forEach(writer::accept);
         earlier.ifPresent(before -> runner.backlogs().forEach(

@@ -10,6 +10,7 @@ import dev.longhaul.chaos.plan.Plan.WorldPlan;
 import dev.longhaul.chaos.runner.console.Progress;
 import dev.longhaul.chaos.runner.console.TrialWords;
 import dev.longhaul.chaos.runner.host.Machine;
+import dev.longhaul.chaos.runner.merge.Addition;
 import dev.longhaul.chaos.runner.merge.EarlierTrials;
 import dev.longhaul.chaos.runner.merge.RunInputs;
 import dev.longhaul.regions.World;
@@ -29,7 +30,11 @@ import dev.longhaul.results.record.RunHeader.PlannedCell;
 import dev.longhaul.results.record.RunHeader.WorldRecord;
 import dev.longhaul.results.record.SystemRecord;
 import dev.longhaul.results.record.TrialKind;
+import dev.longhaul.results.record.store.RunWriter;
 import dev.longhaul.results.verdict.ExitCode;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Path;
 import java.time.Instant;
 import java.time.ZoneId;
 import java.time.format.DateTimeFormatter;
@@ -56,6 +61,7 @@ public final class Header {
     private final Map<String, String> machine = new ConcurrentSkipListMap<>(Machine.facts());
     private final Map<String, String> versions = new ConcurrentSkipListMap<>(Machine.versions());
     private volatile Optional<EarlierTrials> earlier = Optional.empty();
+    private volatile boolean continues;
     private volatile long wall;
     private volatile double insideTrials;
     private volatile Map<Cell, List<LeftOut>> leftOut = Map.of();
@@ -82,9 +88,47 @@ public final class Header {
                 .filter(one -> one.world().equals(world.name())).map(CompanionRecord::region).toList());
     }
 
-    /** From now on it speaks of the earlier trials, too. */
-    void adding(EarlierTrials before) {
+    /**
+     * From now on it speaks of the earlier trials, too.
+     *
+     * @param onlyMissing whether this run continues the earlier one with the trials that its plan still lacks. Each
+     *            planned trial then counts once. Otherwise the plans add up.
+     */
+    void adding(EarlierTrials before, boolean onlyMissing) {
         earlier = Optional.of(before);
+        continues = onlyMissing;
+    }
+
+    private Optional<Addition> addition(RunHeader own) {
+        return earlier.map(before -> new Addition(before, own, continues));
+    }
+
+    /** Begins the run directory. It appears only once it has all earlier trials, so it can always be continued. */
+    RunWriter begin(Path directory, RunWriter.Opener files) throws IOException {
+        RunWriter writer = RunWriter.hidden(directory, running(), files);
+        Optional<Addition> addition = addition(own());
+        try {
+            return StopSignal.undoing(writer::discard, () -> {
+                if (addition.isPresent()) {
+                    addition.get().copyTo(writer);
+                    writer.flush();
+                }
+                writer.publish();
+                return writer;
+            });
+        } catch (IOException failed) {
+            writer.discard();
+            throw failed;
+        } catch (UncheckedIOException failed) {
+            writer.discard();
+            throw failed.getCause();
+        }
+    }
+
+    /** Returns the warnings about the earlier trials that the run stores for its pages. */
+    List<String> earlierNotes() throws IOException {
+        Optional<Addition> addition = addition(own());
+        return addition.isPresent() ? addition.get().notes(config) : List.of();
     }
 
     void startsOnBusyHost(String load) {
@@ -137,7 +181,7 @@ public final class Header {
 
     private RunHeader header(String status, int exitCode) {
         RunHeader own = own(status, exitCode);
-        return earlier.map(before -> before.with(own)).orElse(own);
+        return addition(own).map(Addition::header).orElse(own);
     }
 
     private RunHeader own(String status, int exitCode) {
@@ -189,7 +233,7 @@ public final class Header {
             probeKeys().map(TerminalText::paragraph).ifPresent(lines::add);
         }
         earlier.ifPresent(before -> lines.add(before.told()));
-        earlier.ifPresent(before -> before.warnings(own()).stream().map(TerminalText::paragraph).forEach(lines::add));
+        addition(own()).ifPresent(both -> both.warnings().stream().map(TerminalText::paragraph).forEach(lines::add));
         LinkNotes.warning(running()).map(TerminalText::paragraph).ifPresent(lines::add);
         ImitatedTimers.notice(running()).map(TerminalText::paragraph).ifPresent(lines::add);
         lines.addAll(ImitatedTimers.settings(running()));

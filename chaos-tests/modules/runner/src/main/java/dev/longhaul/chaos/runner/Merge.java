@@ -1,14 +1,12 @@
 package dev.longhaul.chaos.runner;
 
 import dev.longhaul.chaos.input.TrialSettings;
-import dev.longhaul.results.verdict.ExitCode;
 import dev.longhaul.chaos.runner.console.Summary;
 import dev.longhaul.chaos.runner.console.TrialWords;
 import dev.longhaul.chaos.runner.merge.Attachments;
 import dev.longhaul.chaos.runner.merge.CombinedRuns;
 import dev.longhaul.chaos.runner.merge.EarlierTrials;
 import dev.longhaul.chaos.runner.merge.MergeRules;
-import dev.longhaul.chaos.runner.merge.RunInputs;
 import dev.longhaul.results.measure.Analysis;
 import dev.longhaul.results.page.Report;
 import dev.longhaul.results.page.document.PageFiles;
@@ -21,6 +19,7 @@ import dev.longhaul.results.record.FileFailure;
 import dev.longhaul.results.record.MergedParts;
 import dev.longhaul.results.record.Origin;
 import dev.longhaul.results.record.RunEvent;
+import dev.longhaul.results.record.RunFormatException;
 import dev.longhaul.results.record.RunHeader;
 import dev.longhaul.results.record.RunHeader.EarlierRun;
 import dev.longhaul.results.record.RunReader;
@@ -28,6 +27,7 @@ import dev.longhaul.results.record.Shard;
 import dev.longhaul.results.record.store.RunWriter;
 import dev.longhaul.results.safety.answer.CheckResult;
 import dev.longhaul.results.verdict.CriterionResult;
+import dev.longhaul.results.verdict.ExitCode;
 import java.io.IOException;
 import java.io.PrintStream;
 import java.io.UncheckedIOException;
@@ -82,9 +82,8 @@ public final class Merge {
                             + kept.header().id() + ".");
                 }
             }
-            kept.notes().forEach(this::warn);
+            kept.notes(false).forEach(this::warn);
         }
-        RunInputs.doubt(headers().toList()).ifPresent(this::warn);
         combined().notes().forEach(this::warn);
         combined().versions().forEach((key, ids) -> {
             if (key.startsWith(RunHeader.IMAGE_PREFIX) && ids.contains("; ")) {
@@ -141,8 +140,8 @@ public final class Merge {
         OriginNotes.warning(running).ifPresent(text -> out.println(TerminalText.paragraph("Warning: " + text)));
 
         Analysis ended;
-        try (RunWriter writer = RunWriter.hidden(directory, running)) {
-            ended = StopSignal.undoing(() -> discard(writer), () -> write(writer, directory, baseline));
+        try (RunWriter writer = RunWriter.hidden(directory, running, RunWriter::create)) {
+            ended = StopSignal.undoing(writer::discard, () -> write(writer, directory, baseline));
         } catch (UncheckedIOException failed) {
             throw FileFailure.at(directory, failed.getCause());
         } catch (IOException failed) {
@@ -179,14 +178,6 @@ public final class Merge {
         }
     }
 
-    private static void discard(RunWriter writer) {
-        try {
-            writer.close();
-        } catch (IOException | UncheckedIOException stillWritten) {
-            System.err.println("longhaul: could not remove " + writer.directory());
-        }
-    }
-
     private CombinedRuns combined() {
         return new CombinedRuns(headers().sorted(Comparator.comparing(RunHeader::startedAt)).toList());
     }
@@ -202,17 +193,13 @@ public final class Merge {
         Map<String, String> machine = all.distinct(RunHeader::machine);
         machine.remove(MergedParts.HOST);
         long wall = headers().mapToLong(RunHeader::wall).sum();
-        return new RunHeader(RunHeader.FORMAT, directory.getFileName().toString(),
-                headers().map(RunHeader::startedAt).sorted().findFirst().orElseThrow(),
-                Shard.removeFrom(pooled.command()), pooled.seed(), pooled.backend(), pooled.backendReason(),
-                all.distinct(RunHeader::backendFacts), all.worlds(),
-                CombinedRuns.systems(all.runs().stream().flatMap(CombinedRuns::withSettings)),
-                CombinedRuns.cells(all.runs().stream().flatMap(run -> run.cells().stream())
-                        .map(one -> one.with(one.givenUp(), one.current() || current.test(one.cell())))),
-                pooled.objectives(), machine, all.versions(), status, exitCode, wall,
-                headers().mapToDouble(run -> run.insideTrials() * run.wall()).sum() / Math.max(1, wall), partRecords(),
-                headers().flatMap(run -> run.harnessFailures().stream()).toList(), pooled.backendDescription(),
-                settings, RunInputs.of(all.runs()), origins());
+        double inside = headers().mapToDouble(run -> run.insideTrials() * run.wall()).sum() / Math.max(1, wall);
+        RunHeader merged = all.header(
+                new CombinedRuns.Identity(directory.getFileName().toString(), all.runs().getFirst().startedAt(),
+                        Shard.removeFrom(pooled.command()), pooled.seed(), settings, machine, partRecords(), origins()),
+                new CombinedRuns.Ending(status, exitCode, wall, inside));
+        return merged.withCells(merged.cells().stream()
+                .map(one -> one.with(one.givenUp(), one.current() || current.test(one.cell()))).toList());
     }
 
     private List<Origin> origins() {
@@ -223,7 +210,7 @@ public final class Merge {
             origins.addAll(run.earlierRuns().isEmpty() ? List.of(Origin.of(run, records.get(i))) : Origin.all(run));
         }
         origins.sort(Comparator.comparing(origin -> origin.run().startedAt()));
-        return CombinedRuns.origins(origins);
+        return origins;
     }
 
     private List<EarlierRun> partRecords() {

@@ -136,6 +136,13 @@ public record RunHeader(int format, String id, String startedAt, String command,
                 harnessFailures, backendDescription, settings, inputs, origins);
     }
 
+    /** Returns this header with other systems, and the digests of their inputs. */
+    public RunHeader withSystems(List<SystemRecord> others, Map<String, Map<String, String>> digests) {
+        return new RunHeader(format, id, startedAt, command, seed, backend, backendReason, backendFacts, worlds,
+                others, cells, objectives, machine, versions, status, exitCode, wall, insideTrials, earlierRuns,
+                harnessFailures, backendDescription, settings, digests, origins);
+    }
+
     public RunHeader withHarnessFailures(List<HarnessFailure> others) {
         return new RunHeader(format, id, startedAt, command, seed, backend, backendReason, backendFacts, worlds,
                 systems, cells, objectives, machine, versions, status, exitCode, wall, insideTrials, earlierRuns,
@@ -316,6 +323,11 @@ public record RunHeader(int format, String id, String startedAt, String command,
         /** Returns the name without that of a deployment that places its own nodes. */
         public String topology() {
             return name.replaceFirst("/.*", "");
+        }
+
+        public WorldRecord named(String other) {
+            return new WorldRecord(other, title, nodes, clients, links, clientLinks, sources, nonVoters, witnesses,
+                    packets, disturbances, failures, observed, supportLinks);
         }
 
         /** Returns this topology with another exposure. */

@@ -4,6 +4,7 @@ import dev.longhaul.chaos.input.TrialSettings;
 import dev.longhaul.results.record.Builds;
 import dev.longhaul.results.record.Origin;
 import dev.longhaul.results.record.RunHeader;
+import dev.longhaul.results.record.RunHeader.EarlierRun;
 import dev.longhaul.results.record.RunHeader.LeftOut;
 import dev.longhaul.results.record.RunHeader.PlannedCell;
 import dev.longhaul.results.record.RunHeader.WorldRecord;
@@ -21,6 +22,29 @@ import java.util.stream.Stream;
 
 /** What {@code -Dadd} and {@code merge} both take from several runs, which are given oldest first. */
 public record CombinedRuns(List<RunHeader> runs) {
+    /**
+     * The fields in which {@code -Dadd}, which is the latest run, differs from {@code merge}, which is none of them.
+     *
+     * @param origins of all runs, oldest first
+     */
+    public record Identity(String id, String startedAt, String command, long seed, Map<String, String> settings,
+            Map<String, String> machine, List<EarlierRun> earlierRuns, List<Origin> origins) {}
+
+    /** How the combined run has ended, so far. */
+    public record Ending(String status, int exitCode, long wall, double insideTrials) {}
+
+    /** Returns the header of the directory that has the trials of all runs. The latest objectives apply. */
+    public RunHeader header(Identity identity, Ending ending) {
+        RunHeader main = main();
+        boolean sameSystems = identity.origins().stream().map(Origin::systems).distinct().count() <= 1;
+        return new RunHeader(RunHeader.FORMAT, identity.id(), identity.startedAt(), identity.command(), identity.seed(),
+                main.backend(), main.backendReason(),
+                sameSystems ? distinct(RunHeader::backendFacts) : main.backendFacts(), worlds(), systems(), cells(),
+                runs.getLast().objectives(), identity.machine(), versions(), ending.status(), ending.exitCode(),
+                ending.wall(), ending.insideTrials(), identity.earlierRuns(),
+                runs.stream().flatMap(run -> run.harnessFailures().stream()).toList(), main.backendDescription(),
+                identity.settings(), RunInputs.of(runs), sameSystems ? List.of() : identity.origins());
+    }
 
     /** Returns the run whose backend describes the whole. An existing cluster only stands beside other systems. */
     public RunHeader main() {
@@ -28,7 +52,7 @@ public record CombinedRuns(List<RunHeader> runs) {
                 .reduce((earlier, later) -> later).orElse(runs.get(runs.size() - 1));
     }
 
-    public List<WorldRecord> worlds() {
+    private List<WorldRecord> worlds() {
         Map<String, WorldRecord> first = new LinkedHashMap<>();
         runs.stream().flatMap(run -> run.worlds().stream()).forEach(world -> first.putIfAbsent(world.name(), world));
         return first.values().stream().map(new CombinedExposure(runs)::applyTo).toList();
@@ -48,6 +72,7 @@ public record CombinedRuns(List<RunHeader> runs) {
             notes.add("the runs of older releases had longer and larger latency spikes. To keep their election rates"
                     + " apart, do not combine them with newer runs.");
         }
+        RunInputs.doubt(runs).ifPresent(notes::add);
         return notes;
     }
 
@@ -61,25 +86,17 @@ public record CombinedRuns(List<RunHeader> runs) {
                         TreeMap::new));
     }
 
-    /** Returns the origins that a header must record. */
-    public static List<Origin> origins(List<Origin> all) {
-        return all.stream().map(Origin::systems).distinct().count() > 1 ? all : List.of();
-    }
-
-    /** Returns a run's systems, each with the settings of its trials. */
-    public static Stream<SystemRecord> withSettings(RunHeader run) {
-        return run.systems().stream()
-                .map(one -> one.withTrialSettings(one.name(), TrialSettings.of(run, one).values()));
-    }
-
-    public static List<SystemRecord> systems(Stream<SystemRecord> all) {
+    /** Each system gets the settings of its trials. */
+    private List<SystemRecord> systems() {
+        Stream<SystemRecord> all = runs.stream().flatMap(run -> run.systems().stream()
+                .map(one -> one.withTrialSettings(one.name(), TrialSettings.of(run, one).values())));
         return List.copyOf(all
                 .collect(Collectors.toMap(SystemRecord::name, one -> one, CombinedRuns::both, LinkedHashMap::new))
                 .values());
     }
 
-    public static List<PlannedCell> cells(Stream<PlannedCell> all) {
-        return List.copyOf(all
+    private List<PlannedCell> cells() {
+        return List.copyOf(runs.stream().flatMap(run -> run.cells().stream())
                 .collect(Collectors.toMap(PlannedCell::cell, one -> one, CombinedRuns::both, LinkedHashMap::new))
                 .values());
     }

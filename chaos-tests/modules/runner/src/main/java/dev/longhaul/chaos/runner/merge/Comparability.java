@@ -21,8 +21,12 @@ final class Comparability {
     private Comparability() {
     }
 
-    /** Names the first thing that differs, with the value of each run. */
-    static Optional<String> difference(RunHeader first, RunHeader second) {
+    /**
+     * Names the first thing that differs, with the value of each run.
+     *
+     * @param sameObjectives whether the objectives must agree too
+     */
+    static Optional<String> difference(RunHeader first, RunHeader second, boolean sameObjectives) {
         boolean existing = first.backendDescription().existingCluster()
                 || second.backendDescription().existingCluster();
         Map<String, Function<RunHeader, Object>> shared = new LinkedHashMap<>();
@@ -32,7 +36,7 @@ final class Comparability {
         if (!existing && Collections.disjoint(first.topologies(), second.topologies())) {
             shared.put("the topology", run -> String.join(",", run.topologies()));
         }
-        if (!objectives(first).equals(objectives(second))) {
+        if (sameObjectives && !objectives(first).equals(objectives(second))) {
             shared.put("the set of objectives", Comparability::objectiveFlags);
         }
         // A shard has only some of its plan's kinds.

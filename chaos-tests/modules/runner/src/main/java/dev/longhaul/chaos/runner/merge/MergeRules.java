@@ -71,7 +71,7 @@ public final class MergeRules {
     }
 
     private static Optional<String> difference(RunHeader one, RunHeader other) {
-        return Comparability.difference(one, other)
+        return Comparability.difference(one, other, true)
                 .or(() -> TopologyMatch.of(one, other).flatMap(match -> match.difference().stream()
                         .map(what -> "the topology " + match.now().name() + ": " + what)).findFirst())
                 .or(() -> Routing.difference(one, other)).or(() -> RunInputs.difference(one, other));

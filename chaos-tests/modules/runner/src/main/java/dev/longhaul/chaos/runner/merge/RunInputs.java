@@ -2,15 +2,18 @@ package dev.longhaul.chaos.runner.merge;
 
 import dev.longhaul.chaos.container.compose.Digest;
 import dev.longhaul.chaos.input.RunConfig;
+import dev.longhaul.chaos.input.Settings;
 import dev.longhaul.chaos.input.schedule.Schedule;
 import dev.longhaul.chaos.input.schedule.ScheduleChoice;
 import dev.longhaul.chaos.input.schedule.ScheduleWriter;
 import dev.longhaul.chaos.plan.Plan;
 import dev.longhaul.chaos.product.cluster.SystemInputs;
 import dev.longhaul.chaos.runner.merge.DigestKey.Match;
+import dev.longhaul.results.record.Cell;
 import dev.longhaul.results.record.RunHeader;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
@@ -33,6 +36,12 @@ public final class RunInputs {
                     digests.forEach((name, parts) -> inputs.put(name, stored(parts, shipped)));
                     inputs.putAll(SystemChanges.markers(product.descriptor()));
                 });
+        if (config.find(Settings.STUDY).isPresent()) {
+            // No property has the share of writes in a study's load.
+            Digest writes = Digest.of(String.format(Locale.ROOT, "%.4f", config.workload().mix().writeShare()));
+            config.systems().forEach(system -> inputs.put("the load of " + Cell.withoutFill(system.name()),
+                    Map.of("writes", DigestKey.plain(writes))));
+        }
         config.installation().ifPresent(
                 cluster -> SystemInputs.digests(cluster)
                         .forEach((name, parts) -> inputs.put(name, stored(parts, false))));
@@ -87,8 +96,24 @@ public final class RunInputs {
         return find(Match.DIFFERENT, first.inputs(), second.inputs()).or(() -> SystemChanges.difference(first, second));
     }
 
+    /** Returns whether two runs differ in an input of one system. */
+    static boolean differFor(String system, RunHeader first, RunHeader second) {
+        Map<String, Map<String, String>> own = new TreeMap<>(first.inputs());
+        own.keySet().removeIf(input -> !input.endsWith(" of " + system));
+        return find(Match.DIFFERENT, own, second.inputs()).isPresent();
+    }
+
+    /** Files the inputs of a system under another name. */
+    static void rename(Map<String, Map<String, String>> inputs, String system, String name) {
+        for (String input : List.copyOf(inputs.keySet())) {
+            if (input.endsWith(" of " + system)) {
+                inputs.put(input.substring(0, input.length() - system.length()) + name, inputs.remove(input));
+            }
+        }
+    }
+
     /** Warns if runs without a {@link #difference} may still have had different inputs. */
-    public static Optional<String> doubt(List<RunHeader> runs) {
+    static Optional<String> doubt(List<RunHeader> runs) {
         Map<String, Map<String, String>> all = of(runs);
         return runs.stream().flatMap(run -> find(Match.UNVERIFIED, run.inputs(), all).stream()).findFirst()
                 .map(part -> part + " could not be compared in full, so check that the runs had the same files. A"

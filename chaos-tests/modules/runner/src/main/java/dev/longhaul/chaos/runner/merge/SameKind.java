@@ -40,8 +40,12 @@ public final class SameKind {
     }
 
     /** Says why a later run cannot be added, and what helps. It may have fewer systems, and further ones. */
-    static Optional<String> difference(RunHeader before, RunHeader later) {
-        Optional<String> further = Comparability.difference(before, later)
+    static Optional<String> difference(RunHeader earlier, RunHeader later) {
+        Variants variants = new Variants(earlier, later);
+        RunHeader before = earlier.systems().isEmpty() ? earlier : variants.header();
+        // The objectives of a study apply to all of its candidates, whenever they ran.
+        boolean sameStudy = Origin.systems(before).stream().anyMatch(variants::isCandidate);
+        Optional<String> further = Comparability.difference(before, later, !sameStudy)
                 .filter(any -> !Origin.systems(before).containsAll(Origin.systems(later)))
                 .map(what -> "the earlier run and this run differ in " + what
                         + ". Match the earlier run, or remove -Dadd.");
@@ -75,7 +79,8 @@ public final class SameKind {
             return Optional.of("the earlier run used " + links.orElseThrow().label() + ", but this run uses "
                     + LinkKind.of(later).orElseThrow().label() + ". Use -Dlinks=" + links.orElseThrow().option() + ".");
         }
-        if (origins.stream().anyMatch(origin -> origin.run().seed() == later.seed())) {
+        boolean pooled = before.cells().stream().anyMatch(one -> EarlierVariant.isLatest(one.cell().system(), name));
+        if (pooled && origins.stream().anyMatch(origin -> origin.run().seed() == later.seed())) {
             return Optional.of("the earlier run used the same seed " + later.seed()
                     + ", so this run would repeat its trials. Remove -Dseed.");
         }
@@ -83,8 +88,10 @@ public final class SameKind {
                 .toList();
         boolean own = cells.stream().anyMatch(Cell::own);
         List<String> images = IMAGES.stream().filter(image -> own || !image.equals(NODE_IMAGE)).toList();
-        return later.system(cells.get(0)).flatMap(system -> system(before, system))
-                .or(() -> cells.stream().flatMap(cell -> cell(before, cell).stream()).findFirst())
+        Optional<String> product = pooled
+                ? later.system(cells.get(0)).flatMap(system -> system(before, system))
+                : Optional.empty();
+        return product.or(() -> cells.stream().flatMap(cell -> cell(before, cell, pooled).stream()).findFirst())
                 .or(() -> facts(before.backendFacts(), later.backendFacts(), images))
                 .or(() -> facts(before.backendFacts(), later.backendFacts(), List.of(EngineFacts.CORES)))
                 .or(() -> facts(before.machine(), later.machine(), MACHINE));
@@ -92,7 +99,7 @@ public final class SameKind {
 
     private static Optional<String> system(RunHeader before, SystemRecord now) {
         Optional<SystemRecord> there = before.systems().stream()
-                .filter(one -> EarlierVariant.base(one.name()).equals(now.name()))
+                .filter(one -> EarlierVariant.isLatest(one.name(), now.name()))
                 .findFirst();
         // Format 5 lists no systems, and has only the built-in node.
         if (there.isEmpty()) {
@@ -115,14 +122,18 @@ public final class SameKind {
                         "direct connections between nodes; $1 for clients");
     }
 
-    private static Optional<String> cell(RunHeader before, Cell now) {
+    /** @param pooled whether the earlier run must have the configuration itself, or only its topology */
+    private static Optional<String> cell(RunHeader before, Cell now, boolean pooled) {
         List<Cell> cells = before.cells().stream().map(PlannedCell::cell)
                 .map(cell -> cell.withSystem(EarlierVariant.base(cell.system()))).distinct().toList();
-        if (cells.stream().noneMatch(cell -> cell.world().equals(now.world()))) {
+        boolean sameTopology = pooled
+                ? cells.stream().anyMatch(cell -> cell.world().equals(now.world()))
+                : before.topologies().contains(now.world().split("/")[0]);
+        if (!sameTopology) {
             return Optional.of("the earlier run has no topology " + now.world() + ". Use -Dregions="
                     + String.join(",", before.topologies()));
         }
-        return cells.contains(now)
+        return !pooled || cells.contains(now)
                 ? Optional.empty()
                 : Optional
                         .of("the earlier run has no configuration " + now.label() + ". It has "

@@ -37,6 +37,12 @@ final class SystemChanges {
                 .findFirst();
     }
 
+    /** Returns whether two records of a system differ. The later one may lack a fact, such as its image. */
+    static boolean differ(SystemRecord earlier, SystemRecord later) {
+        return placement(earlier, later).isPresent() || SameKind.SYSTEM.stream().map(Map.Entry::getValue)
+                .anyMatch(fact -> !"".equals(fact.apply(later)) && !fact.apply(later).equals(fact.apply(earlier)));
+    }
+
     /** The first releases stored no digests, and their descriptors set no pool. */
     private static boolean lacksPool(RunHeader old, RunHeader now, String system) {
         return now.inputs().containsKey(POOL + system) && !old.inputs().containsKey("the descriptor of " + system);

@@ -25,6 +25,12 @@ record TopologyMatch(WorldRecord old, WorldRecord now) {
                 .filter(old -> old.topology().equals(now.topology())).map(old -> new TopologyMatch(old, now)));
     }
 
+    /** Returns whether both are the own placement of one deployment, with other nodes. */
+    boolean movesOwnNodes() {
+        return old.name().equals(now.name()) && !now.name().equals(now.topology())
+                && !old.nodesWithRoles().equals(now.nodesWithRoles());
+    }
+
     /** Names the first thing that differs. */
     Optional<String> difference() {
         if (old.name().equals(now.name())

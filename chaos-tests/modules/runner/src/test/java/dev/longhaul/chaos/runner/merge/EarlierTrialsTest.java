@@ -157,14 +157,15 @@ class EarlierTrialsTest {
     void trialsAtTheLeaderAreNotPooledWithTrialsAtTheNearestNode() throws IOException {
         EarlierTrials unrecorded = EarlierTrials.read(first);
         header(run -> ((ObjectNode) run.at("/systems/0")).put("routing", "stay"));
-        assertEquals(1, unrecorded.with(RunReader.header(first)).cells().size());
+        assertEquals(1, new Addition(unrecorded, RunReader.header(first), false).header().cells().size());
         header(run -> ((ObjectNode) run.at("/systems/0")).put("routing", "nearest"));
         EarlierTrials nearest = EarlierTrials.read(first);
 
         assertEquals(List.of("longhaul+earlier+routing=leader", "longhaul"),
-                unrecorded.with(nearest.header()).cells().stream().map(cell -> cell.cell().system()).toList());
+                new Addition(unrecorded, nearest.header(), false).header().cells().stream()
+                        .map(cell -> cell.cell().system()).toList());
         String difference = "the client routing of longhaul (leader and nearest)";
-        assertTrue(unrecorded.warnings(nearest.header()).toString().contains(difference));
+        assertTrue(new Addition(unrecorded, nearest.header(), false).warnings().toString().contains(difference));
         assertTrue(LinkNotes.difference(unrecorded.header(), nearest.header()).orElseThrow().contains(difference));
         assertTrue(assertThrows(IOException.class, () -> MergeRules.check(List.of(unrecorded, nearest)))
                 .getMessage().contains(difference));

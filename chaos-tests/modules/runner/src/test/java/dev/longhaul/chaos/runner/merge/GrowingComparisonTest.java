@@ -141,8 +141,8 @@ class GrowingComparisonTest {
 
     @Test
     void anAddedExistingClusterDoesNotExcuseTheOthers() throws IOException {
-        RunHeader both = EarlierTrials.read(STORED.resolve("compose"))
-                .with(RunReader.header(STORED.resolve("existing-cluster")));
+        RunHeader both = new Addition(EarlierTrials.read(STORED.resolve("compose")),
+                RunReader.header(STORED.resolve("existing-cluster")), false).header();
         assertThat(both.backend()).isEqualTo("containers");
         assertThat(both.cells()).extracting(one -> both.existingCluster(one.cell())).containsExactly(false, true);
     }

@@ -15,6 +15,7 @@ import dev.longhaul.results.page.text.ChoiceNames;
 import dev.longhaul.results.page.text.LinkNotes;
 import dev.longhaul.results.record.BackendDescription;
 import dev.longhaul.results.record.Cell;
+import dev.longhaul.results.record.Run;
 import dev.longhaul.results.record.RunHeader;
 import dev.longhaul.results.record.RunHeader.PlannedCell;
 import dev.longhaul.results.record.SystemRecord;
@@ -54,6 +55,10 @@ class SysctlsTest {
         RunConfig config = new RunProperties(all).decision(1);
         return new Header(config, Plan.of(config), BACKEND, new RunSystems(config, BACKEND).records(), "",
                 Instant.EPOCH).running();
+    }
+
+    private RunHeader added(RunHeader before, RunHeader later) {
+        return new Addition(EarlierTrials.of(Run.of(folder, before)), later, false).header();
     }
 
     private static List<Cell> cells(RunHeader run) {
@@ -111,7 +116,7 @@ class SysctlsTest {
         assertThat(SameKind.difference(first, header("systems", "etcd", "sysctls", "tcp_retries2=5"))).isEmpty();
         RunHeader further = header("systems", "etcd", "sysctls", "tcp_retries2=6");
         assertThat(SameKind.difference(first, further)).isEmpty();
-        assertThat(cells(new EarlierTrials(folder, first, 0, 0, 0, 0, List.of(), List.of()).with(further)))
+        assertThat(cells(added(first, further)))
                 .extracting(Cell::system).containsExactly("etcd", "etcd+tcp_retries2=5", "etcd+tcp_retries2=6");
 
         RunHeader plain = header("options", file("mine", "system: etcd"), "seed", "2");
@@ -125,8 +130,8 @@ class SysctlsTest {
         RunHeader later = header("systems", "etcd");
         RunHeader first = withKernel(later, Map.of("version", "5.15", "tcp_retries2", "15"));
 
-        RunHeader both = new EarlierTrials(folder, first, 0, 0, 0, 0, List.of(), List.of()).with(later);
-        RunHeader three = new EarlierTrials(folder, both, 0, 0, 0, 0, List.of(), List.of()).with(later);
+        RunHeader both = added(first, later);
+        RunHeader three = added(both, later);
 
         assertThat(three.systems().get(0).kernel()).isEqualTo(Map.of("version", "5.15, 6.1", "tcp_retries2", "15"));
     }

@@ -8,6 +8,8 @@ import dev.longhaul.results.figure.statistics.Sample;
 import dev.longhaul.results.page.document.Prose;
 import dev.longhaul.results.page.document.Section;
 import dev.longhaul.results.page.document.Words;
+import dev.longhaul.results.record.Cell;
+import dev.longhaul.results.record.EarlierVariant;
 import dev.longhaul.results.record.EngineFacts;
 import dev.longhaul.results.record.MergedParts;
 import dev.longhaul.results.record.RunEvent;
@@ -156,7 +158,13 @@ public final class RunNotes {
     }
 
     private static void addEarlierSettings(Section top, RunHeader run) {
-        run.cells().stream().map(planned -> planned.cell().earlierSettings()).filter(text -> !text.isEmpty()).distinct()
+        Map<Boolean, List<Cell>> former = run.cells().stream().map(RunHeader.PlannedCell::cell)
+                .collect(Collectors.partitioningBy(cell -> EarlierVariant.isFormerCandidate(cell.system())));
+        former.get(true).stream().map(new ChoiceNames(run)::of).distinct()
+                .reduce((first, second) -> first + "; " + second)
+                .ifPresent(names -> top.warning(new Prose().strong("The study has changed since these ran:")
+                        .text(" " + names + ". They are shown separately, and are not recommended.")));
+        former.get(false).stream().map(Cell::earlierSettings).filter(text -> !text.isEmpty()).distinct()
                 .reduce((first, second) -> first + "; " + second)
                 .ifPresent(settings -> top.warning(new Prose().strong("Earlier trials had other settings:").text(" "
                         + settings + ". These settings change the figures, so those trials are shown separately.")));

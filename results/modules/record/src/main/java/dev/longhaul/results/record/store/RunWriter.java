@@ -92,8 +92,8 @@ public final class RunWriter implements AutoCloseable {
     }
 
     /** Starts a run in a hidden directory, which {@link #close()} removes unless {@link #publish()} has renamed it. */
-    public static RunWriter hidden(Path directory, RunHeader header) throws IOException {
-        return new RunWriter(directory, header, PACK_ABOVE, RunWriter::create, true);
+    public static RunWriter hidden(Path directory, RunHeader header, Opener opener) throws IOException {
+        return new RunWriter(directory, header, PACK_ABOVE, opener, true);
     }
 
     private RunWriter(Path directory, RunHeader header, long packAbove, Opener opener, boolean hidden)
@@ -274,6 +274,15 @@ public final class RunWriter implements AutoCloseable {
             if (!directory.equals(target) && Files.exists(directory)) {
                 RunDirectories.remove(directory);
             }
+        }
+    }
+
+    /** Closes a hidden run that will not be published, after a failure or a signal. */
+    public void discard() {
+        try {
+            close();
+        } catch (IOException | UncheckedIOException stillWritten) {
+            System.err.println("longhaul: could not remove " + directory);
         }
     }
 
