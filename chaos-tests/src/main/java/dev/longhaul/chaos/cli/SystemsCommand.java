@@ -252,7 +252,7 @@ final class SystemsCommand implements Callable<Integer>, Flags.TakesProperties {
     }
 
     private static List<ProcessKind> products(DescribedSystem system) {
-        return system.descriptor().containers().stream().filter(kind -> !kind.isOwnNode()).toList();
+        return system.descriptor().containers().stream().filter(kind -> !kind.isBuiltIn()).toList();
     }
 
     private static String cure(ProcessKind kind) {

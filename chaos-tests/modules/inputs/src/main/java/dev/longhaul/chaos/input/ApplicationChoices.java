@@ -143,7 +143,7 @@ public final class ApplicationChoices {
                 Stream.concat(application.names().stream(), Stream.of(Measurement.MIX)).toList());
         checkNames(values, MIX, system, values.find(MIX).orElse(Map.of()).keySet(),
                 application.names().stream().filter(name -> !application.isWatch(name)).toList());
-        if (values.has(TTL) && application.renewal().isEmpty() && !system.own()) {
+        if (values.has(TTL) && application.renewal().isEmpty() && system.hasDescriptor()) {
             throw values.error(TTL, system.name() + " has no leases. Remove the TTL, or declare"
                     + " 'application.renewal' in the system's file.");
         }

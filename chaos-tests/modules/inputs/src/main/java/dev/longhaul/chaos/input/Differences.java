@@ -41,14 +41,14 @@ public final class Differences {
     /** Reports each chosen setting that a system, a schedule or the backend cannot apply. */
     static void report(SettingValues values, List<SystemChoice> systems, List<ScheduleChoice> schedules) {
         for (SystemChoice system : systems) {
-            if (system.running().isPresent()) {
+            if (!system.isBuiltInRaft()) {
                 unapplied(values, Stream.concat(NodeSettings.all(), Stream.of(Settings.PROTECTION)),
                         system.name() + ". It applies only to the built-in Raft node");
             } else if (system.timersOnly()) {
                 unapplied(values, Stream.of(Settings.NODE_ELECTION_TIMER), system.name() + ", which has its own timer");
                 reportPreVote(values, system);
             }
-            if (system.isOwnNode()) {
+            if (system.isBuiltIn()) {
                 unapplied(values, Stream.of(Settings.SYSCTLS), system.name() + ". It applies only to products");
             }
             if (system.option().isPresent() && values.get(Settings.TIMEOUTS).stream().noneMatch(Terms::is)) {

@@ -97,7 +97,7 @@ public final class DistanceChoices {
         }
         boolean partitions = config.faults().contains(TrialKind.CUT_OFF)
                 && config.suites().contains(Suite.TIME_TO_LEADER);
-        boolean candidate = config.values().has(Settings.STUDY) && !system.isOwnNode() && system.fill().isEmpty();
+        boolean candidate = config.values().has(Settings.STUDY) && !system.isBuiltIn() && system.fill().isEmpty();
         return candidate && partitions ? further(own) : List.of();
     }
 

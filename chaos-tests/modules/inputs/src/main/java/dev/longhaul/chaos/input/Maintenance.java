@@ -92,7 +92,7 @@ public final class Maintenance {
 
     /** Returns the systems with the image of {@link #FROM}. */
     static List<SystemChoice> apply(SettingValues values, List<SystemChoice> systems) {
-        long images = systems.stream().filter(system -> !system.isOwnNode())
+        long images = systems.stream().filter(system -> !system.isBuiltIn())
                 .flatMap(system -> system.described().orElseThrow().images().stream().limit(1)).distinct().count();
         if (images != 1 && (values.has(FROM) || values.has(TO))) {
             throw values.error(values.has(TO) ? TO : FROM,
@@ -102,7 +102,7 @@ public final class Maintenance {
             if (!system.services().isEmpty()) {
                 throw values.error(FROM, "the project's file sets its images. Use its key 'images'.");
             }
-            return system.isOwnNode()
+            return system.isBuiltIn()
                     ? system
                     : new SystemChoice(system.described().map(one -> one.withImage(image)),
                             system.timeouts(), system.option(), system.timer(), system.timersOnly(), system.fill());
@@ -126,7 +126,7 @@ public final class Maintenance {
     }
 
     private static boolean isOperable(SystemChoice system) {
-        return !system.isOwnNode();
+        return !system.isBuiltIn();
     }
 
     /** Checks the operator steps that a run executes, and returns them. */

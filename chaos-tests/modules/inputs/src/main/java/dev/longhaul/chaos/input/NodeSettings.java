@@ -106,7 +106,7 @@ final class NodeSettings {
         NodeTuning tuning = new NodeTuning(
                 all().flatMap(setting -> values.find(setting).stream()).map(NodeParameter.class::cast).toList());
         topologies.forEach(topology -> checkNodeIds(values, tuning, topology));
-        systems.stream().filter(SystemChoice::own).flatMap(system -> system.timeouts().stream())
+        systems.stream().filter(system -> !system.hasDescriptor()).flatMap(system -> system.timeouts().stream())
                 .forEach(timeouts -> checkTimeouts(values, tuning, timeouts));
         return tuning;
     }

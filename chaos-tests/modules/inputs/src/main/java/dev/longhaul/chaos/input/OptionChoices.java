@@ -80,7 +80,7 @@ final class OptionChoices {
                         ? ProfileException.told(() -> UserPaths.find(wanted, folder)).toString()
                         : wanted)
                 .called(name, title).withSysctls(SysctlForms.read(fields));
-        if (system.isOwnNode() && fields.has(SysctlForms.KEY)) {
+        if (system.isBuiltIn() && fields.has(SysctlForms.KEY)) {
             throw fields.error(SysctlForms.KEY, SysctlForms.NOT_BUILT_IN);
         }
         if (system.descriptor().packaging().placesNodes() && fields.has("nodes")) {

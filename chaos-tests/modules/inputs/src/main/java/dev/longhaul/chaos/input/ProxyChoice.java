@@ -80,7 +80,7 @@ final class ProxyChoice {
         if (values.has(Settings.LINKS)) {
             return Optional.of(LinkServer.of(values.get(Settings.LINKS)));
         }
-        return systems.stream().allMatch(SystemChoice::isOwnNode)
+        return systems.stream().noneMatch(SystemChoice::needsContainers)
                 ? Optional.empty()
                 : Optional.of(values.has(Settings.IMAGE_TOXIPROXY) ? LinkServer.TOXIPROXY : LinkServer.LONGHAUL);
     }

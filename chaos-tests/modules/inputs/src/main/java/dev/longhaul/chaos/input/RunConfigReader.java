@@ -117,10 +117,10 @@ final class RunConfigReader {
         earlier.takeLinks().ifPresent(links -> commandWithoutSeed += " -Dlinks=" + links);
         worlds = TopologyChoices.of(values);
         useSystems(chosenSystems);
-        if (systems.stream().anyMatch(SystemChoice::isOwnNode)) {
+        if (systems.stream().anyMatch(SystemChoice::isBuiltIn)) {
             earlier.takeNodeImage();
         }
-        if (systems.stream().allMatch(system -> system.running().isPresent())) {
+        if (systems.stream().noneMatch(SystemChoice::isBuiltInRaft)) {
             values.refuse(Settings.PROTECTION, Settings.BUILT_IN_ONLY);
         }
         FaultChoices chosen = new FaultChoices(values, worlds, systems);
@@ -160,7 +160,7 @@ final class RunConfigReader {
                     + " 'longhaul run' or -Pcross-region, and select faults with -Dfaults.");
         }
         worlds = TopologyChoices.of(values);
-        useSystems(List.of(SystemChoice.own(SystemChoices.of(values).get(0).timeouts())));
+        useSystems(List.of(SystemChoice.builtInRaft(SystemChoices.of(values).get(0).timeouts())));
         useOnlySchedules(new FaultChoices(values, worlds, systems).schedulesOnly());
         values.override(Settings.BUDGET, values.find(Settings.FOR));
         return config(freshSeed, Rounds.ENDLESS);
@@ -185,7 +185,7 @@ final class RunConfigReader {
                 throw missing(file, "the scenario has no topology. Add a 'topology' key or pass -Dregions.");
             }
             useSystems(chosen);
-            if (!values.has(Settings.TIMEOUTS) && systems.stream().anyMatch(SystemChoice::own)) {
+            if (!values.has(Settings.TIMEOUTS) && !systems.stream().allMatch(SystemChoice::hasDescriptor)) {
                 throw missing(file, "the scenario has no election timeouts. Add a key such as"
                         + " 'timeouts: 150-300/50' or pass -Dtimeouts.");
             }
@@ -233,22 +233,22 @@ final class RunConfigReader {
                         + " engine's host: " + String.join(", ", privileges) + ". Pass -Dprivileged if you trust them."
                         + " In a Compose project, you can also list them under 'without'.");
             }
-            if (backend().equals(Backend.SIMULATED) && system.isOwnNode() && !system.isSimulated()) {
+            if (backend().equals(Backend.SIMULATED) && system.isBuiltIn() && !system.isSimulated()) {
                 throw new BadChoice(Settings.CLUSTER.name(), backend(),
                         system.name() + " cannot be simulated. Use -Dcluster=processes.");
             }
-            if (!system.isOwnNode() && !NodeRuntimes.canRunImages(backend())) {
+            if (system.needsContainers() && !NodeRuntimes.canRunImages(backend())) {
                 throw new BadChoice(Settings.CLUSTER.name(), backend(),
                         system.name() + " needs containers. Use -Dcluster=containers.");
             }
-            if (!system.isOwnNode() && backend().equals(Backend.AUTO)) {
+            if (system.needsContainers() && backend().equals(Backend.AUTO)) {
                 values.set(Settings.CLUSTER, Backend.CONTAINERS);
             }
         }
-        if (!systems.stream().allMatch(SystemChoice::own)) {
+        if (systems.stream().anyMatch(SystemChoice::hasDescriptor)) {
             values.enter(Mode.WITH_PRODUCTS);
         }
-        if (systems.stream().noneMatch(SystemChoice::own)) {
+        if (systems.stream().allMatch(SystemChoice::hasDescriptor)) {
             values.enter(Mode.ONLY_PRODUCTS);
         }
         if (backend().equals(Backend.SIMULATED)) {
@@ -270,7 +270,7 @@ final class RunConfigReader {
         }
         images = ProxyChoice.of(values, backend(), systems, worlds, schedules);
         boolean runsAnywhere = images.mayFallBack() && !values.has(Settings.FILL)
-                && systems.stream().allMatch(SystemChoice::isOwnNode);
+                && systems.stream().noneMatch(SystemChoice::needsContainers);
         if (images.choosesPackets() && !runsAnywhere) {
             // 'auto' would fall back to local processes, and with them to a proxy.
             values.set(Settings.CLUSTER, Backend.CONTAINERS);

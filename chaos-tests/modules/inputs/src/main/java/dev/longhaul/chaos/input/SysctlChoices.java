@@ -66,13 +66,13 @@ final class SysctlChoices {
      */
     static List<SystemChoice> apply(SettingValues values, List<SystemChoice> systems) {
         List<Map<String, String>> settings = values.find(Settings.SYSCTLS).orElse(List.of(Map.of()));
-        if (values.has(Settings.SYSCTLS) && systems.stream().allMatch(SystemChoice::isOwnNode)) {
+        if (values.has(Settings.SYSCTLS) && systems.stream().allMatch(SystemChoice::isBuiltIn)) {
             throw values.error(Settings.SYSCTLS, "sysctls apply only to products, and not to the built-in node. Select"
                     + " a product, for example with -Dsystems=etcd.");
         }
         List<SystemChoice> all = new ArrayList<>();
         for (SystemChoice system : systems) {
-            if (system.isOwnNode()) {
+            if (system.isBuiltIn()) {
                 all.add(system);
             } else {
                 settings.forEach(setting -> all.add(setting.isEmpty() ? system : variant(system, setting)));

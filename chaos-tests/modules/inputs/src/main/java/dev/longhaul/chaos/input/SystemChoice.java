@@ -128,8 +128,7 @@ public record SystemChoice(Optional<DescribedSystem> described, List<Timeouts> t
         return described.flatMap(system -> system.descriptor().compose());
     }
 
-    /** Longhaul's own node. */
-    static SystemChoice own(List<Timeouts> timeouts) {
+    static SystemChoice builtInRaft(List<Timeouts> timeouts) {
         return new SystemChoice(Optional.empty(), timeouts);
     }
 
@@ -144,14 +143,24 @@ public record SystemChoice(Optional<DescribedSystem> described, List<Timeouts> t
         return timersOnly ? described.orElseThrow().name() : "";
     }
 
-    /** Whether it is Longhaul's own node. */
-    public boolean own() {
-        return described.isEmpty();
+    /** Whether a descriptor gives its settings. It does for a simulated product too. */
+    public boolean hasDescriptor() {
+        return described.isPresent();
     }
 
-    /** Whether its nodes are Longhaul's own, whatever they agree by. */
-    public boolean isOwnNode() {
-        return running().map(DescribedSystem::isOwnNode).orElse(true);
+    /** Whether the built-in node runs, on Raft or on Paxos. It also stands in for a simulated product. */
+    public boolean isBuiltIn() {
+        return running().map(DescribedSystem::isBuiltIn).orElse(true);
+    }
+
+    /** Whether the built-in node runs on Raft, also with a product's timers. */
+    public boolean isBuiltInRaft() {
+        return running().isEmpty();
+    }
+
+    /** Whether its nodes cannot run as local processes. */
+    boolean needsContainers() {
+        return !isBuiltIn();
     }
 
     /** Whether virtual time has it. */
@@ -174,7 +183,7 @@ public record SystemChoice(Optional<DescribedSystem> described, List<Timeouts> t
 
     /** Returns what the simulation runs for this choice: for a product, the built-in node with the product's timers. */
     public SystemChoice simulated() {
-        return isOwnNode() ? this : new SystemChoice(described, timeouts, option, timing().builtInTimer(), true);
+        return isBuiltIn() ? this : new SystemChoice(described, timeouts, option, timing().builtInTimer(), true);
     }
 
     /** Returns the timeouts that the nodes get for one of its {@link #timeouts()}. */
@@ -184,7 +193,7 @@ public record SystemChoice(Optional<DescribedSystem> described, List<Timeouts> t
 
     /** Raft draws each election timeout from a range. ZooKeeper, for example, does not. */
     boolean hasRaftTimer() {
-        return own() || hasElectionTimer() && timing().spread() > 1;
+        return !hasDescriptor() || hasElectionTimer() && timing().spread() > 1;
     }
 
     private Timing timing() {
@@ -217,8 +226,11 @@ public record SystemChoice(Optional<DescribedSystem> described, List<Timeouts> t
 
     /** Returns the roles of a product's processes; none for built-in nodes. */
     public List<RoleRecord> roles() {
-        if (isOwnNode() || packaging().placesNodes()) {
-            return isOwnNode() ? List.of() : packaging().serviceRoles();
+        if (isBuiltIn()) {
+            return List.of();
+        }
+        if (packaging().placesNodes()) {
+            return packaging().serviceRoles();
         }
         SystemDescriptor system = described.orElseThrow().descriptor();
         List<RoleRecord> roles = new ArrayList<>(
@@ -232,7 +244,7 @@ public record SystemChoice(Optional<DescribedSystem> described, List<Timeouts> t
 
     /** Returns its traits, with its processes in a topology that it has {@link #place placed}. */
     public Traits traits(World placed) {
-        return isOwnNode()
+        return isBuiltIn()
                 ? traits()
                 : traits().with(new Traits.Processes(instances(placed), roles(), home(placed)));
     }
@@ -258,7 +270,7 @@ public record SystemChoice(Optional<DescribedSystem> described, List<Timeouts> t
     }
 
     private static Traits traits(DescribedSystem system) {
-        Traits.Nodes nodes = system.isOwnNode() ? Traits.Nodes.BUILT_IN_DESCRIBED : Traits.Nodes.PRODUCT;
+        Traits.Nodes nodes = system.isBuiltIn() ? Traits.Nodes.BUILT_IN_DESCRIBED : Traits.Nodes.PRODUCT;
         return new Traits(nodes, has(system, Share.STALE_GET), system.descriptor().tellsWhenSteady(),
                 !system.descriptor().setUp().isEmpty(), system.descriptor().isAboutRegions(), true,
                 system.descriptor().timing().filter(timing -> timing.timer() == FollowerTimer.LAST_CONTACT)
@@ -304,7 +316,7 @@ public record SystemChoice(Optional<DescribedSystem> described, List<Timeouts> t
         if (unmodeled.isPresent()) {
             return unmodeled;
         }
-        if (running().isEmpty()) {
+        if (isBuiltInRaft()) {
             return schedule.steps().stream().map(step -> step.fault().kind()).filter(FaultKind::needsProduct)
                     .findFirst().map(kind -> "the built-in node does not support " + kind.text());
         }

@@ -73,7 +73,7 @@ final class SystemChoices {
     /** Two words may be the same timeouts for one system, and different timeouts for the next. */
     private static SystemChoice of(String name, List<String> timeouts) {
         if (name.equals(Cell.OWN)) {
-            return SystemChoice.own(TermChoices.words(Optional.empty(), timeouts).stream()
+            return SystemChoice.builtInRaft(TermChoices.words(Optional.empty(), timeouts).stream()
                     .map(word -> word.equals(SHIPPED) ? SystemChoice.OWN_SHIPPED : timeouts(TIMEOUTS, word)).distinct()
                     .toList());
         }
@@ -113,7 +113,7 @@ final class SystemChoices {
      */
     private static List<SystemChoice> simulated(List<SystemChoice> systems) {
         for (SystemChoice system : systems) {
-            if (!system.isOwnNode() && !system.hasRaftTimer()) {
+            if (!system.isBuiltIn() && !system.hasRaftTimer()) {
                 throw new BadChoice("cluster", Backend.SIMULATED, system.name() + " cannot be simulated. The simulation"
                         + " imitates only configurable Raft election timers, such as those of etcd, openbao, vault and"
                         + " consul. Use -Dcluster=containers.");
@@ -123,7 +123,7 @@ final class SystemChoices {
                         + " has no kernel. Use -Dcluster=containers.");
             }
             String name = system.simulated().name();
-            if (!system.isOwnNode() && systems.stream().anyMatch(one -> one.isOwnNode() && one.name().equals(name))) {
+            if (!system.isBuiltIn() && systems.stream().anyMatch(one -> one.isBuiltIn() && one.name().equals(name))) {
                 throw new BadChoice(PROPERTY, name, "the simulation of " + system.name() + " has the same name as"
                         + " this system. Rename the descriptor file, or test the two in separate runs.");
             }

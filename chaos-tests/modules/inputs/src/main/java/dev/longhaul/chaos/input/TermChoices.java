@@ -79,9 +79,9 @@ final class TermChoices {
         return systems.stream().map(system -> settings(system.described())
                 .map(own -> system.name() + " has no setting '" + name + "'" + Nearest.hint(name, own.names())
                         + ". " + own.hint())
-                .orElse(system.own()
-                        ? "the built-in node takes only MIN-MAX. Choose a product with -Dsystems."
-                        : system.name() + " declares no timing settings."))
+                .orElse(system.hasDescriptor()
+                        ? system.name() + " declares no timing settings."
+                        : "the built-in node takes only MIN-MAX. Choose a product with -Dsystems."))
                 .collect(Collectors.joining(" "));
     }
 }

@@ -71,6 +71,14 @@ public record Traits(Nodes nodes, boolean readsLocally, boolean steadiesLate, bo
         return nodes == Nodes.BUILT_IN_RAFT;
     }
 
+    /**
+     * Whether the leader's log is known to answer every request. Elsewhere, a load balancer or an asynchronous replica
+     * can fail requests long after a failover, or lose writes.
+     */
+    public boolean servesFromOneLog() {
+        return nodes == Nodes.BUILT_IN_RAFT;
+    }
+
     /** Whether an overload shows as reported stalls, so that the host's CPU load does not discard a trial. */
     public boolean showsOverloadAsStalls() {
         return nodes != Nodes.PRODUCT;

@@ -245,7 +245,7 @@ public record Plan(List<WorldPlan> worlds) {
     private static List<WorldPlan> placed(RunConfig config, World world) {
         Map<World, List<CellPlan>> places = new LinkedHashMap<>();
         for (SystemChoice chosen : config.systems()) {
-            SystemChoice system = chosen.own() ? chosen.timedBy(config.tuning().timer()) : chosen;
+            SystemChoice system = chosen.hasDescriptor() ? chosen : chosen.timedBy(config.tuning().timer());
             World place = system.place(world);
             List<CellPlan> cells = places.computeIfAbsent(place, first -> new ArrayList<>());
             for (Timeouts setting : system.timeouts()) {
@@ -327,7 +327,7 @@ public record Plan(List<WorldPlan> worlds) {
     /** Repeats the split-brain suite's failovers without the built-in node's protections, to show what they prevent. */
     private static Optional<CellPlan> unprotected(Configuration configuration, CellPlan plan) {
         RunConfig config = configuration.config();
-        if (!configuration.system().own() || !configuration.middle() || config.systems().size() > 1
+        if (configuration.system().hasDescriptor() || !configuration.middle() || config.systems().size() > 1
                 || plan.fill().isPresent() || config.protection().equals("none")
                 || !config.suites().contains(Suite.SPLIT_BRAIN) || !hasControl(config, configuration.world())) {
             return Optional.empty();

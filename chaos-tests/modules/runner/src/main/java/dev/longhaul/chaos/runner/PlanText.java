@@ -57,7 +57,7 @@ public record PlanText(RunConfig config) {
         boolean named = config.find(Settings.STUDY).isPresent() && cell.system().option().isPresent();
         List<String> lines = new ArrayList<>();
         lines.add(named ? cell.system().described().orElseThrow().descriptor().title() : cell.cell().label());
-        if (!cell.system().isOwnNode()) {
+        if (!cell.system().isBuiltIn()) {
             lines.addAll(processes(cell.system().instances(topology)));
         }
         cell.trials().forEach((kind, n) -> lines.add(String.format(Locale.ROOT, "%5d  %s", n, name(kind, cell))));

@@ -166,7 +166,7 @@ public final class RunSystems {
         used.addAll(images);
         others.put(of.name(), new DescribedSystem(of, images.stream().map(Image::name).toList()));
         records.add(record(system, images.stream().map(Image::productText).distinct().collect(Collectors.joining(", ")),
-                backend.links(system.isOwnNode()), chosen).withSysctls(setsSysctls ? of.file() : "", of.sysctls())
+                backend.links(system.isBuiltIn()), chosen).withSysctls(setsSysctls ? of.file() : "", of.sysctls())
                 .withServices(of.packaging().services()).withDisabled(DisabledFeatures.of(of)));
     }
 
@@ -203,7 +203,7 @@ public final class RunSystems {
                 + (system.packaging().services().isEmpty() ? "the descriptor" : system.file());
         try {
             return Optional
-                    .of(backend.image(kind.isOwnNode() ? kind.images() : earlierFirst(system, kind.images()), cure));
+                    .of(backend.image(kind.isBuiltIn() ? kind.images() : earlierFirst(system, kind.images()), cure));
         } catch (EngineException none) {
             missing.putIfAbsent(system.name(), none.getMessage());
             return Optional.empty();

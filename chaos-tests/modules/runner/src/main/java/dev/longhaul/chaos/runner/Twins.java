@@ -111,9 +111,10 @@ final class Twins {
         List<Integer> rotation = cell.leaderRegions(world).stream().flatMap(region -> world
                 .nodesWith(NodeRole.VOTER).stream().filter(node -> world.nodes().get(node).equals(region)).limit(1))
                 .toList();
-        SimulatedCell result = cell.system().own()
-                ? Twin.measure(world, place, cell.cell(), extent(cell, quiet, FAILOVERS).timedBy(timer), rotation, seed)
-                : Twin.measure(world, place, cell, extent(cell, 0, FAILOVERS), seed);
+        SimulatedCell result = cell.system().hasDescriptor()
+                ? Twin.measure(world, place, cell, extent(cell, 0, FAILOVERS), seed)
+                : Twin.measure(world, place, cell.cell(), extent(cell, quiet, FAILOVERS).timedBy(timer), rotation,
+                        seed);
         List<Tolerance> tolerances = cell.disturbances().stream()
                 .map(kind -> SimulatedTolerance.measure(world, place, cell.cell(), timer,
                         cell.in(world).clients(), cell.workload(), kind, seed))

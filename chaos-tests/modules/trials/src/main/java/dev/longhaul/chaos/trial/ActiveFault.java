@@ -86,8 +86,7 @@ final class ActiveFault {
 
     /** Holds the effect fault until the probes keep succeeding, and returns whether writes did by the deadline. */
     boolean probesResume(long deadline) {
-        // The built-in node has a single log and no load balancer.
-        boolean resumed = probes.awaitResumed(effect, !trials.isBuiltIn(), deadline, trials.rtoWait());
+        boolean resumed = probes.awaitResumed(effect, !trials.traits().servesFromOneLog(), deadline, trials.rtoWait());
         if (resumed && queue.awaitLevel()) {
             // Requests may have begun to time out meanwhile.
             resumed = probes.awaitResumed(effect, true, deadline, trials.rtoWait());

@@ -30,7 +30,7 @@ public record BurstTrial(Trials trials, String name, RunSink sink, Supplier<CpuT
     private static final double CHECK_RATE = 2;
 
     static final TrialType TYPE = new TrialType(TrialKind.BURST, Stage.BURST, Set.of(Need.CLIENTS),
-            configuration -> configuration.system().running().isEmpty()
+            configuration -> configuration.system().isBuiltInRaft()
                     || configuration.config().values().isIn(Mode.SIMULATED) ? 0 : 1,
             _ -> Trials.OVERHEAD + 3 * LENGTH,
             request -> new BurstTrial(request.trials(), request.name(), request.sink(), CpuTicks::read));

@@ -65,7 +65,7 @@ record FaultTrial(TrialKind kind, Function<Target, Fault> fault, Trials trials, 
 
     /** Whether the two most distant nodes cannot keep a leader, so that a kill trial waits until its time limit. */
     private static boolean losesQuorum(Trials trials) {
-        return trials.isBuiltIn() && !trials.traits().timersRunOn() && trials.clients() == Clients.WORKING
+        return trials.isBuiltInRaft() && !trials.traits().timersRunOn() && trials.clients() == Clients.WORKING
                 && trials.world().votingNodes().size() == 3 && trials.longestRtt() > trials.timeouts().min();
     }
 
@@ -139,7 +139,7 @@ record FaultTrial(TrialKind kind, Function<Target, Fault> fault, Trials trials, 
 
     /** Starting a built-in node's JVM takes most of a kill trial and needs the CPUs, but is part of no figure. */
     private boolean heal(Cluster cluster, TrialSteps course) {
-        if (kind != TrialKind.KILL || !trials.isBuiltIn() || trials.clients() != Clients.WORKING
+        if (kind != TrialKind.KILL || !trials.isBuiltInRaft() || trials.clients() != Clients.WORKING
                 || cluster.backend().name().equals(Backend.SIMULATED)) {
             return course.healing().heal();
         }

@@ -40,7 +40,7 @@ final class Healing {
         faults = steps.faults();
         probes = steps.probes();
         service = Service.of(cluster);
-        mustRecover = !trials.isBuiltIn() && !trials.traits().faultsServices();
+        mustRecover = !trials.isBuiltInRaft() && !trials.traits().faultsServices();
     }
 
     /** Sets for how many nanoseconds the probes watch after the rejoin. */
@@ -50,7 +50,7 @@ final class Healing {
 
     /** Requires every product to recover by itself, also a Compose project. */
     void requireRecovery() {
-        mustRecover = !trials.isBuiltIn();
+        mustRecover = !trials.isBuiltInRaft();
     }
 
     /** Returns when the last heal was verified; 0 before that. */
@@ -129,7 +129,7 @@ final class Healing {
         rejoined = cluster.now() > begin + Trials.SECOND / 10 ? cluster.now() : rejoined;
         // Built-in nodes fail to serve because their timeouts are too short, so a new cluster would do no better. The
         // next trial injects no fault until they serve.
-        if (missing.isPresent() && !(failed && trials.isBuiltIn() && !cluster.dropsPackets())) {
+        if (missing.isPresent() && !(failed && trials.isBuiltInRaft() && !cluster.dropsPackets())) {
             outcome.retireCluster();
             outcome.fail(judged && outcome.outcome() == Outcome.OK ? Outcome.NOT_RECOVERED : outcome.outcome(),
                     missing.get() + (cluster.faultsAreCheap()
@@ -165,7 +165,7 @@ final class Healing {
         } else if (!watch.afterHeal(trials, Math.max(live, rejoined), plannedWatch,
                 () -> mayBeHarmless && watch.sawNoFailover(from))) {
             outcome.retireCluster();
-            boolean down = outcome.outcome() == Outcome.OK && !trials.isBuiltIn() && watch.staysDown(trials)
+            boolean down = outcome.outcome() == Outcome.OK && !trials.isBuiltInRaft() && watch.staysDown(trials)
                     && faults.effects().stream().noneMatch(cluster::needsOperator);
             outcome.fail(down ? Outcome.NOT_RECOVERED : outcome.outcome(),
                     "requests still failed when the watch after the heal reached its time limit");

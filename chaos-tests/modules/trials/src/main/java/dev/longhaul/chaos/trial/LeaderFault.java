@@ -73,7 +73,7 @@ final class LeaderFault {
         RunConfig config = configuration.config();
         int usual = DEFAULT_TRIALS;
         if (config.values().isIn(Mode.SIMULATED)) {
-            boolean candidate = config.values().isIn(Mode.DECISION) && !configuration.system().isOwnNode();
+            boolean candidate = config.values().isIn(Mode.DECISION) && !configuration.system().isBuiltIn();
             usual = candidate ? SIMULATED_FOR_DECISION : SIMULATED_TRIALS;
         }
         int nodes = configuration.system().traits().leaderless() ? configuration.world().nodes().size() : 0;

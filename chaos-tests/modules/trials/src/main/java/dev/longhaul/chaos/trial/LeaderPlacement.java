@@ -52,12 +52,12 @@ public final class LeaderPlacement {
         HealWatch.pause(cluster);
         cluster.activity().awaits("the leader to move to " + cluster.world().nodes().get(wanted.get(0)));
         placement.transfer(trials.settle());
-        // A built-in node that cannot take over by a transfer would not win an election either.
-        if (!trials.isBuiltIn() && !placement.elect()) {
+        // Where transfers are reliable, a node that cannot take over by one would not win an election either.
+        if (!trials.traits().movesLeaderCheaply() && !placement.elect()) {
             return Result.DAMAGED;
         }
         // If its RTT to a quorum is near the election timeout, a new leader may fail its first quorum check.
-        if (trials.isBuiltIn() && 2 * trials.longestRtt() > trials.timeouts().least()) {
+        if (trials.isBuiltInRaft() && 2 * trials.longestRtt() > trials.timeouts().least()) {
             cluster.advanceTo(cluster.now() + trials.settle());
         }
         return placement.leads() ? Result.MOVED : Result.NOT_MOVED;
@@ -89,7 +89,8 @@ public final class LeaderPlacement {
         if (agreed) {
             // Some products choose the successor themselves.
             cluster.await(Math.min(deadline, cluster.now() + patience), view -> leads()
-                    || !trials.isBuiltIn() && view.recognisedLeader().isPresent() && view.recognisedTerm() > term);
+                    || !trials.traits().movesLeaderCheaply() && view.recognisedLeader().isPresent()
+                            && view.recognisedTerm() > term);
         }
         return agreed;
     }

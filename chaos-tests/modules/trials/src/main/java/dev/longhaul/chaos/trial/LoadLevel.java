@@ -60,11 +60,16 @@ public record LoadLevel(double probeRate, double clientRate, boolean probesStand
         return levels.reversed().stream().filter(level -> level.requestRate() < of(trials).requestRate()).findFirst();
     }
 
+    /** Returns whether Longhaul may choose the load by what the system can carry. */
+    static boolean mayAdapt(Trials trials) {
+        return ClientChoices.mayAdapt(trials.settings()) && !trials.isBuiltInRaft() && trials.probeRate() > 0;
+    }
+
     /** Returns the levels to choose from, the lowest first. Rates that the user gave are the same in all of them. */
     public static List<LoadLevel> choices(Trials trials) {
         SettingValues values = trials.settings();
         LoadLevel usual = of(trials);
-        if (!ClientChoices.mayAdapt(values) || trials.isBuiltIn() || usual.probeRate == 0) {
+        if (!mayAdapt(trials)) {
             return List.of(usual);
         }
         return CEILINGS.stream().map(ceiling -> new LoadLevel(

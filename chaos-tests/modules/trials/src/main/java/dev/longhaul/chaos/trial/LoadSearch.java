@@ -85,8 +85,7 @@ public final class LoadSearch {
 
     /** Returns whether Longhaul may lower the load, or must check the user's. */
     public static boolean isNeeded(Trials trials) {
-        boolean checks = trials.settings().has(ObjectiveSettings.LOAD) && ClientChoices.mayAdapt(trials.settings())
-                && !trials.isBuiltIn() && trials.probeRate() > 0;
+        boolean checks = trials.settings().has(ObjectiveSettings.LOAD) && LoadLevel.mayAdapt(trials);
         return checks || LoadLevel.choices(trials).size() > 1;
     }
 

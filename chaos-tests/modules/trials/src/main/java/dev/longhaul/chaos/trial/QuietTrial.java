@@ -32,7 +32,7 @@ record QuietTrial(Trials trials, long first, long length, long patience) impleme
     /** A few seconds show whether the cluster keeps a leader, if a simulation supplies the rate of elections. */
     private static long estimate(Trials trials) {
         SettingValues settings = trials.settings();
-        boolean brief = trials.isBuiltIn() && settings.isIn(Mode.RUN) && settings.get(Settings.TWIN) > 0
+        boolean brief = trials.isBuiltInRaft() && settings.isIn(Mode.RUN) && settings.get(Settings.TWIN) > 0
                 && settings.get(Settings.SUITES).size() > 1;
         return (brief ? Trials.LEAST_QUIET : LENGTH) + Trials.SECOND;
     }

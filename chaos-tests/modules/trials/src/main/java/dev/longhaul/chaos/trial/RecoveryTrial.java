@@ -58,7 +58,7 @@ public record RecoveryTrial(Trials trials, String name, int index) implements Tr
     static long estimate(Trials trials, int index) {
         long length = length(trials, index);
         return Trials.OVERHEAD + trials.probing() + length
-                + (trials.isBuiltIn() ? trials.settle() : TcpBackoff.after(length));
+                + (trials.isBuiltInRaft() ? trials.settle() : TcpBackoff.after(length));
     }
 
     @Override

@@ -93,7 +93,7 @@ final class RecoveryWatch {
             return;
         }
         from = cluster.now();
-        awaitsOurStart = trials.isBuiltIn() && !cluster.view().allUp();
+        awaitsOurStart = trials.isBuiltInRaft() && !cluster.view().allUp();
         length = from - faults.get(0).inEffect();
         length = length < chosenLength + PROMPT && chosenLength > 0 ? chosenLength : length;
         backoffEnd = Math.max(backoffEnd, from + TcpBackoff.after(length));
@@ -102,7 +102,7 @@ final class RecoveryWatch {
 
     private Optional<RecoveryProbe> startProbe(String name, Optional<Load> load) {
         RecoveryProbe next = new RecoveryProbe(cluster, returned(), followersReport, trials.traits().readsLocally(),
-                trials.isBuiltIn() || cluster.backend().name().equals(Backend.SIMULATED)
+                trials.isBuiltInRaft() || cluster.backend().name().equals(Backend.SIMULATED)
                         ? OptionalDouble.empty()
                         : OptionalDouble.of(LoadLevel.of(trials).spareRate()));
         return load.filter(clients -> mayWrite)
@@ -230,7 +230,7 @@ final class RecoveryWatch {
     /** A removed member follows briefly between its campaigns, so its present role counts too. */
     private List<String> absent(RecoveryProbe running) {
         return allNodes().filter(node -> running.rejoined(node) == 0
-                || !trials.isBuiltIn() && cluster.view().node(node).role() == Role.PreCandidate)
+                || !trials.isBuiltInRaft() && cluster.view().node(node).role() == Role.PreCandidate)
                 .mapToObj(node -> "n" + node).toList();
     }
 

@@ -58,7 +58,7 @@ public final class RoleFaults {
 
     /** The built-in node and a short run need no more than an enforced RTO does. */
     boolean onlySites() {
-        return trials.isBuiltIn()
+        return trials.isBuiltInRaft()
                 || trials.settings().find(Settings.TRIALS).filter(count -> count < LeaderFault.DEFAULT_TRIALS)
                         .isPresent();
     }

@@ -59,7 +59,7 @@ public record ServiceFaultTrial(TrialKind kind, Function<Target, Fault> fault, T
         boolean losesRegions = config.faults().contains(TrialKind.REGION_LOSS);
         boolean mayLoseRegions = losesRegions || !config.values().has(Settings.FAULTS);
         if (required.onlySites()) {
-            boolean reference = system.isOwnNode() && !config.systems().stream().allMatch(SystemChoice::isOwnNode);
+            boolean reference = system.isBuiltIn() && !config.systems().stream().allMatch(SystemChoice::isBuiltIn);
             return Goals.of(config.objectives()).enforced() && mayLoseRegions && !reference ? required.all().size() : 0;
         }
         boolean allFaults = config.faults().containsAll(List.of(TrialKind.KILL, TrialKind.CUT_OFF))

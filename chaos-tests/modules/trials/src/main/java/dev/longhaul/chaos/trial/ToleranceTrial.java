@@ -68,7 +68,7 @@ public record ToleranceTrial(Trials trials, String name, DisturbanceKind kind, i
         if (settings.isIn(Mode.SIMULATED)) {
             return MAX_INJECTIONS;
         }
-        if (trials.isBuiltIn() && settings.get(Settings.TWIN) > 0) {
+        if (trials.isBuiltInRaft() && settings.get(Settings.TWIN) > 0) {
             return MIN_INJECTIONS;
         }
         // Whoever asks for one trial of each fault wants a quick look.
@@ -87,7 +87,7 @@ public record ToleranceTrial(Trials trials, String name, DisturbanceKind kind, i
     private static long estimate(Trials trials) {
         long first = search(DisturbanceKind.SILENCE, trials).first();
         long each = 2 * first + Math.min(Trials.SECOND, trials.timeouts().max()) + 4 * trials.longestRtt()
-                + (trials.isBuiltIn() ? 0 : 2 * Trials.SECOND + first);
+                + (trials.isBuiltInRaft() ? 0 : 2 * Trials.SECOND + first);
         return Trials.OVERHEAD + Math.max(MIN_INJECTIONS * each, Math.min(limit(trials), injections(trials) * each));
     }
 

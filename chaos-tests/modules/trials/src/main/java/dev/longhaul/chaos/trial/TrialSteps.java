@@ -97,13 +97,13 @@ final class TrialSteps implements SchedulePlayer.Hands {
     /** Probes the links again while the clients and the recovery finish, and returns the result. */
     TrialResult finish() {
         application.finish(healing.healedAt());
-        if (cluster.dropsPackets() || probes.isRunning() && !trials.isBuiltIn()) {
+        if (cluster.dropsPackets() || probes.isRunning() && !trials.traits().servesFromOneLog()) {
             // A connection in backoff would not answer the latency probe. An old primary still has the lost writes.
             awaitRecovery();
         }
         if (probes.isRunning() && healing.healedAt() > 0) {
             healing.rest();
-            if (!trials.isBuiltIn()) {
+            if (!trials.traits().servesFromOneLog()) {
                 probes.awaitLingering(faults.effects());
             }
         }
@@ -201,7 +201,7 @@ final class TrialSteps implements SchedulePlayer.Hands {
             recovery.forbidWrites();
         }
         boolean ready = warm(workload);
-        if (ready && !trials.isBuiltIn() && cluster.takeUnsettled()) {
+        if (ready && !trials.isBuiltInRaft() && cluster.takeUnsettled()) {
             recovery.settleNewCluster(readiness.load()).ifPresent(outcome::reason);
         }
         return ready;

@@ -80,7 +80,7 @@ public record TrialType(TrialKind kind, Stage stage, Set<Need> needs,
                 case SEVERAL_REGIONS -> configuration.world().nodes().stream().distinct().count() > 1;
                 case CLIENTS -> !configuration.world().clients().isEmpty();
                 case LEADER -> !configuration.system().traits().leaderless();
-                case COLD_START -> configuration.system().running().isEmpty()
+                case COLD_START -> configuration.system().traits().reportsRoles()
                         && configuration.system().fill().isEmpty();
                 case THREE_VOTERS -> configuration.world().votingNodes().size() >= 3
                         && configuration.world().nodesWith(NodeRole.VOTER).size() >= 2;

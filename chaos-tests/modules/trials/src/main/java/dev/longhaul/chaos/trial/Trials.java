@@ -154,7 +154,7 @@ public record Trials(Timeouts timeouts, World world, Clients clients, Workload w
     /** Returns how long probes write before a fault. A loss beyond the RPO needs writes that are older than it. */
     long probeLead() {
         long rpo = objective(Goals.RPO).orElse(0L);
-        return isBuiltIn() ? 0 : Math.min(rpo, MAX_PROBE_LEAD) + SECOND / 2;
+        return traits.servesFromOneLog() ? 0 : Math.min(rpo, MAX_PROBE_LEAD) + SECOND / 2;
     }
 
     private Optional<Long> objective(String name) {
@@ -177,7 +177,7 @@ public record Trials(Timeouts timeouts, World world, Clients clients, Workload w
 
     /** Built-in nodes, real or simulated, are compared in many short trials. */
     boolean isRealProduct() {
-        return !isBuiltIn() && !settings.isIn(Mode.SIMULATED) && settings.find(Settings.PROBE_RATE).isPresent();
+        return !isBuiltInRaft() && !settings.isIn(Mode.SIMULATED) && settings.find(Settings.PROBE_RATE).isPresent();
     }
 
     /** Returns the user's RTO, or else the default, in nanoseconds. */
@@ -270,7 +270,7 @@ public record Trials(Timeouts timeouts, World world, Clients clients, Workload w
 
     /** Whether each write latency trial takes a full sample, which can last minutes. */
     public boolean hasLongLatencyWindows() {
-        return settings.isIn(Mode.DEPLOYMENTS) && !hasBudget() && !isBuiltIn();
+        return settings.isIn(Mode.DEPLOYMENTS) && !hasBudget() && !isBuiltInRaft();
     }
 
     /** Whether the run is a decision run, in which the built-in node is only a reference. */
@@ -306,7 +306,8 @@ public record Trials(Timeouts timeouts, World world, Clients clients, Workload w
         return new FaultPlan(this).targets(kind).size();
     }
 
-    boolean isBuiltIn() {
+    /** Whether the built-in Raft node runs, which has shorter trials and simpler rules than other systems. */
+    boolean isBuiltInRaft() {
         return traits.nodes() == Traits.Nodes.BUILT_IN_RAFT;
     }
 

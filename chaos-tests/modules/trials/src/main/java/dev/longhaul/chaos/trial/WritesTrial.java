@@ -66,7 +66,8 @@ record WritesTrial(Trials trials, String name, int leader, long until, long wind
     private static int count(Configuration configuration) {
         SettingValues values = configuration.config().values();
         boolean real = !values.isIn(Mode.SIMULATED);
-        if (real && configuration.system().own() && !values.has(Settings.TIMEOUTS) && !configuration.longest()) {
+        if (real && configuration.system().isBuiltInRaft() && !values.has(Settings.TIMEOUTS)
+                && !configuration.longest()) {
             return 0;
         }
         boolean writesWithoutLeader = Need.CLIENTS.isMet(configuration) && !Need.LEADER.isMet(configuration);
@@ -93,7 +94,7 @@ record WritesTrial(Trials trials, String name, int leader, long until, long wind
     private static long window(Trials trials) {
         long share = ALL_WINDOWS
                 / (trials.traits().faultsServices() ? 1 : trials.world().nodesWith(NodeRole.VOTER).size());
-        if (trials.isDecision() && !trials.isBuiltIn() && !trials.settings().isIn(Mode.SIMULATED)) {
+        if (trials.isDecision() && !trials.isBuiltInRaft() && !trials.settings().isIn(Mode.SIMULATED)) {
             long wanted = (long) (DECISION_WRITES * Trials.SECOND / rate(trials));
             share = Math.max(share, Math.min(ALL_WINDOWS, wanted));
         }

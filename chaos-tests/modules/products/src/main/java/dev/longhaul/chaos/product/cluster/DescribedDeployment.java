@@ -61,7 +61,7 @@ public final class DescribedDeployment extends DescribedNodes {
     @Override
     public void keepLogs(Optional<Path> run, String cluster) {
         // The container of a built-in node outlives its starts, so its output cannot be split by start.
-        if (system.nodes().isOwnNode()) {
+        if (system.nodes().isBuiltIn()) {
             return;
         }
         logs = Optional.of(new ClusterLogs(names,
@@ -129,7 +129,7 @@ public final class DescribedDeployment extends DescribedNodes {
         }
         Map<String, String> environment = filled(kind.environment(), values);
         environment.putAll(filled(role.environment(), values));
-        int program = kind.isOwnNode() ? 0 : 1;
+        int program = kind.isBuiltIn() ? 0 : 1;
         return new Launch(images.get(system.processes().indexOf(kind)), command.subList(0, program),
                 command.subList(program, command.size()),
                 environment, filled(kind.files(), values), kind.user().orElse(""),
@@ -264,7 +264,7 @@ public final class DescribedDeployment extends DescribedNodes {
 
     @Override
     public Optional<OperatorRequests> operatorRequests() {
-        return system.nodes().isOwnNode()
+        return system.nodes().isBuiltIn()
                 ? Optional.empty()
                 : Optional.of(new DescribedOperator(this,
                         IntStream.range(0, nodes.size()).boxed().collect(Collectors.toMap(node -> node, nodes::get))));

@@ -58,19 +58,19 @@ public record DescribedSystem(SystemDescriptor descriptor, List<String> images) 
         return descriptor.name();
     }
 
-    /** Whether its nodes are Longhaul's own, in another mode: they run wherever those do. */
-    public boolean isOwnNode() {
-        return descriptor.processes().stream().allMatch(ProcessKind::isOwnNode);
+    /** Whether it describes the built-in node in another mode, which runs wherever that node does. */
+    public boolean isBuiltIn() {
+        return descriptor.processes().stream().allMatch(ProcessKind::isBuiltIn);
     }
 
     /** Whether the packet router's image is the only one of Longhaul's that the system and its clients need. */
     public boolean needsRouterOnly() {
-        return descriptor.compose().isPresent() && descriptor.containers().stream().noneMatch(ProcessKind::isOwnNode);
+        return descriptor.compose().isPresent() && descriptor.containers().stream().noneMatch(ProcessKind::isBuiltIn);
     }
 
     @Override
     public Optional<Simulated> simulated() {
-        return isOwnNode()
+        return isBuiltIn()
                 ? PaxosCommand.conflicts(descriptor.nodes().command())
                         .map(conflicts -> new Simulated(conflicts, descriptor.stay(), descriptor.readsLocally()))
                 : Optional.empty();
@@ -79,7 +79,7 @@ public record DescribedSystem(SystemDescriptor descriptor, List<String> images) 
     /** Longhaul's own nodes send one way over each connection. */
     @Override
     public boolean answersRideBack() {
-        return !isOwnNode();
+        return !isBuiltIn();
     }
 
     /** What the vendor ships; a cluster that is to have just that gets no setting. Empty if the descriptor does not say. */
@@ -182,7 +182,7 @@ public record DescribedSystem(SystemDescriptor descriptor, List<String> images) 
     public Set<FaultKind> supports() {
         Set<FaultKind> kinds = EnumSet.allOf(FaultKind.class);
         kinds.removeIf(kind -> INSIDE.contains(kind.nature().hits())
-                || isOwnNode() && kind.nature().hits() == FaultNature.Hits.DISK);
+                || isBuiltIn() && kind.nature().hits() == FaultNature.Hits.DISK);
         kinds.removeIf(kind -> kind.needsPods() && !runsInPods());
         return Collections.unmodifiableSet(kinds);
     }

@@ -83,7 +83,7 @@ final class ProcessForms {
                 Forms.optional(kind, "ready", key -> Forms.pattern(kind, key)), Privileges.user(kind),
                 Privileges.capabilities(kind), SysctlForms.read(kind), Forms.templates(kind, "healthy", known),
                 Forms.yes(kind, "quorum"));
-        if (read.isOwnNode()) {
+        if (read.isBuiltIn()) {
             Privileges.refuse(kind);
         }
         return read;

@@ -51,8 +51,8 @@ public record ProcessKind(String name, List<String> images, Optional<String> bui
                 capabilities, all, healthy, quorum);
     }
 
-    /** Whether it is Longhaul's own node: its command has arguments alone, and it needs no container. */
-    public boolean isOwnNode() {
+    /** Whether it is the built-in node: its command has arguments alone, and it needs no container. */
+    public boolean isBuiltIn() {
         return images.equals(List.of(ImageNames.NODE));
     }
 

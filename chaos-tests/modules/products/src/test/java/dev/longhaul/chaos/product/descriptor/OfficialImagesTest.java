@@ -27,7 +27,7 @@ class OfficialImagesTest {
         List<String> table = Files.readAllLines(Path.of("images/build"));
         for (ProcessKind kind : SystemFiles.load(name).processes()) {
             String first = kind.images().get(0);
-            if (!kind.isOwnNode() && !first.equals("longhaul/patroni:4.1.5")) {
+            if (!kind.isBuiltIn() && !first.equals("longhaul/patroni:4.1.5")) {
                 assertFalse(first.startsWith("longhaul/"), first);
                 List<String> row = List.of(kind.build().orElseThrow(), first,
                         kind.images().get(kind.images().size() - 1));

@@ -43,7 +43,7 @@ class SystemReaderTest {
     void theOwnNodeWithoutALeaderNeedsNoImage() throws IOException {
         DescribedSystem paxos = DescribedSystem.load("longhaul-paxos");
 
-        assertTrue(paxos.isOwnNode() && paxos.descriptor().roles().leaderless());
+        assertTrue(paxos.isBuiltIn() && paxos.descriptor().roles().leaderless());
         assertTrue(Files.readString(Path.of("pom.xml")).contains("<version>" + paxos.descriptor().version() + "<"));
     }
 
