@@ -34,7 +34,7 @@ public record Cell(String world, String system, Timeouts timeouts, String protec
         this(world, OWN, timeouts, protection);
     }
 
-    /** Whether its nodes are Longhaul's own, on Raft. */
+    /** Returns whether the built-in Raft node ran, also with a product's timers. The Paxos node does not count. */
     public boolean own() {
         return OWN.equals(withoutFill(system)) || timersOnly();
     }
@@ -44,7 +44,7 @@ public record Cell(String world, String system, Timeouts timeouts, String protec
         return !timersOf.isEmpty();
     }
 
-    /** Whether it shows what a protocol can do, and is no product that anybody could choose. */
+    /** Returns whether the built-in node ran, on Raft or on Paxos. It is a reference for the products. */
     public boolean yardstick() {
         return isYardstick(system) || timersOnly();
     }

@@ -1,7 +1,6 @@
 package dev.longhaul.results.verdict;
 
 import dev.longhaul.results.figure.ScenarioFigures;
-import dev.longhaul.results.figure.run.CellResult;
 import dev.longhaul.results.figure.run.RunFigures;
 import dev.longhaul.results.record.Cell;
 import dev.longhaul.results.record.RunHeader;
@@ -31,10 +30,8 @@ final class Contests {
 
     /** Returns whether a run compares election timeouts of the built-in node, and not products or amounts of data. */
     static boolean comparesTimeouts(RunFigures figures) {
-        List<Cell> configurations = figures.cells().stream().map(CellResult::cell).toList();
-        boolean onlyBuiltIn = configurations.stream().allMatch(Cell::own);
-        boolean comparesFills = configurations.stream().map(Cell::fillLabel).distinct().count() > 1;
-        return onlyBuiltIn && !comparesFills && !ScenarioFigures.onlySchedules(figures);
+        long fills = figures.cells().stream().map(result -> result.cell().fillLabel()).distinct().count();
+        return figures.hasOnlyBuiltInRaft() && fills <= 1 && !ScenarioFigures.onlySchedules(figures);
     }
 
     List<Contest> decide(List<Ranking> rankings) {

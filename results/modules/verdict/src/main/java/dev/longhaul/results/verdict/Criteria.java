@@ -52,8 +52,7 @@ final class Criteria {
         goals = Goals.of(run.objectives());
         plan = new Applicability(run);
         scenario = ScenarioFigures.onlySchedules(analysis);
-        tuning = !scenario && !plan.onlyMeasuresApplication()
-                && analysis.cells().stream().allMatch(result -> result.cell().own());
+        tuning = !scenario && !plan.onlyMeasuresApplication() && analysis.hasOnlyBuiltInRaft();
     }
 
     Evaluation evaluate(FigureSet figures, Confidence confidence) {

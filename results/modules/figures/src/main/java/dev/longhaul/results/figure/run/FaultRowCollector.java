@@ -57,10 +57,9 @@ final class FaultRowCollector {
         nodes = nodes(header.services(cell), topology, cell);
         required = header.has(cell, SystemTrait.SERVICE_FAULTS) ? Targets.KINDS : List.of();
         inTurn = header.leaderless(cell);
-        boolean builtIn = cell.yardstick() || cell.timersOnly();
         boolean losesSites = header.cells().stream()
                 .anyMatch(planned -> planned.cell().equals(cell) && planned.trials().containsKey(TrialKind.ROLE_FAULT));
-        coverage = builtIn && !losesSites
+        coverage = cell.yardstick() && !losesSites
                 ? Optional.empty()
                 : Optional.of(new Coverage.Builder(header, topology, cell, !required.isEmpty()));
     }

@@ -138,6 +138,11 @@ public record RunFigures(Run run, List<CellResult> cells, List<TrialResult> tria
         return cells.stream().filter(c -> c.cell().equals(cell)).findFirst();
     }
 
+    /** Returns whether the run tested neither a product nor the Paxos node. */
+    public boolean hasOnlyBuiltInRaft() {
+        return cells.stream().allMatch(result -> result.cell().own());
+    }
+
     /** Largest error of a node's clock in the run, ns; empty where the nodes' clock is the harness's. */
     public OptionalLong clockError() {
         return ClusterRun.clockError(run.events());

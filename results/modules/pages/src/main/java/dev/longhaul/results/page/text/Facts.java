@@ -161,9 +161,11 @@ public final class Facts {
 
     /** Returns the name of a configuration with its topology, unless that goes without saying. */
     public String label(Cell cell) {
-        return Cell.OWN.equals(EarlierVariant.base(cell.system())) && !products()
-                ? Words.cell(cell)
-                : new ChoiceNames(header()).label(cell);
+        return isNamedByTimeouts(cell) ? Words.cell(cell) : new ChoiceNames(header()).label(cell);
+    }
+
+    private boolean isNamedByTimeouts(Cell cell) {
+        return !products() && Cell.OWN.equals(EarlierVariant.base(cell.system()));
     }
 
     /** Returns the name of a product or deployment, with its topology if the run has several. */
@@ -174,7 +176,7 @@ public final class Facts {
 
     /** Returns whether the run tested any system other than the built-in Raft node. */
     public boolean products() {
-        return analysis.cells().stream().anyMatch(result -> !result.cell().own());
+        return !analysis.figures().hasOnlyBuiltInRaft();
     }
 
     /** Returns whether the configurations differ in their fill. Such configurations are not alternatives. */
@@ -238,8 +240,7 @@ public final class Facts {
 
     /** Returns the name of a configuration within its topology: "150-300 ms", or "etcd". */
     public String text(Cell cell) {
-        boolean onlyTimeouts = !products() && Cell.OWN.equals(EarlierVariant.base(cell.system()));
-        String name = onlyTimeouts ? Setting.of(cell).text() : new ChoiceNames(header()).of(cell);
+        String name = isNamedByTimeouts(cell) ? Setting.of(cell).text() : new ChoiceNames(header()).of(cell);
         return name + (cell.protection().equals(protections.get(0)) ? "" : Words.protection(cell));
     }
 
