@@ -81,7 +81,11 @@ public final class ProbeWatch {
             plan = wanted;
             finished = null;
             running = cluster.probes();
-            running.ifPresent(probes -> probes.start(wanted));
+            running.ifPresent(probes -> {
+                probes.start(wanted);
+                cluster.activity().showFailures(
+                        () -> FailingRequests.of(probes, wanted, cluster.now(), cluster.world().clients()));
+            });
             first = running.filter(probes -> wanted.application() && !probes.history().has(Fact.PREPARED))
                     .map(probes -> new FirstProbes(cluster, probes));
         }
