@@ -72,6 +72,8 @@ final class VirtualCluster extends VirtualNodes {
     boolean forwards = true;
     /** Whether every node serves while a link is cut, by relaying requests through a third one. */
     boolean relays;
+    /** For how long other clusters keep this one from restarting nodes. */
+    long turnWait;
 
     VirtualCluster(VirtualCase spec, RunSink sink, Consumer<String> truth) {
         this("c1", spec, sink, truth);
@@ -198,6 +200,11 @@ final class VirtualCluster extends VirtualNodes {
             publish(new RunEvent.RoleChanged(now(), id(), trial, node, role, term));
             publish(new RunEvent.LeaderChanged(now(), id(), trial, node, leader, term));
         }
+    }
+
+    @Override
+    public void awaitTurnToHeal(Effect effect) {
+        advanceTo(now() + turnWait);
     }
 
     @Override

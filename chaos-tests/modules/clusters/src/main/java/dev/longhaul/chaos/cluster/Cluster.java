@@ -69,6 +69,13 @@ public interface Cluster extends AutoCloseable {
     Effect heal(Effect effect);
 
     /**
+     * Waits briefly until no other cluster is starting processes, if the heal of a fault will start some. The fault
+     * goes on meanwhile, so call it only if no figure depends on the fault's length. {@link #heal} itself never waits.
+     */
+    default void awaitTurnToHeal(Effect effect) {
+    }
+
+    /**
      * Does what whoever runs the system has to do after a fault or after its end, and records that; returns when it is done. Nothing where the
      * system does all by itself.
      *

@@ -95,6 +95,11 @@ final class ActiveFault {
             application.awaitCalm();
             oldLeader.awaitSilence();
         }
+        // A later heal would prolong an outage or a queue that only the heal ends.
+        boolean settled = resumed && cluster.now() < deadline && !queue.keptGrowing();
+        if (settled) {
+            cluster.awaitTurnToHeal(effect);
+        }
         return resumed;
     }
 

@@ -59,7 +59,7 @@ final class QueueWatch {
 
     /** Call it just before the heal. */
     void judge(TrialOutcome outcome) {
-        if (probes.isEmpty() || !keptGrowing()) {
+        if (!keptGrowing()) {
             return;
         }
         // Nothing that came later excuses a failover that has missed the RTO by itself.
@@ -70,7 +70,10 @@ final class QueueWatch {
         }
     }
 
-    private boolean keptGrowing() {
+    boolean keptGrowing() {
+        if (probes.isEmpty()) {
+            return false;
+        }
         WaitGrowth waits = new WaitGrowth(connected());
         if (endsInFailures()) {
             return waits.hasRisen() || waits.hasRisenTo(probes.orElseThrow().plan().timeout());

@@ -92,6 +92,7 @@ public final class ClusterNode implements Life.Listener {
 
     /** Follows a process that an operator step has started. */
     synchronized void adopt(NodeProcess body, LaunchChange launched) {
+        takeTurn();
         change = launched;
         held = false;
         crashed = false;
@@ -135,6 +136,10 @@ public final class ClusterNode implements Life.Listener {
                     ? Optional.empty()
                     : Optional.of(backend.gate().start(cluster, atOnce || together, false));
             try {
+                if (system.rest().isEmpty() && !wasUp) {
+                    backend.turns().await(cluster);
+                }
+                takeTurn();
                 Life born = born();
                 if (born != null) {
                     awaitAnswer(born, permit);
@@ -152,6 +157,12 @@ public final class ClusterNode implements Life.Listener {
             Thread.currentThread().interrupt();
         } finally {
             notStarting();
+        }
+    }
+
+    private void takeTurn() {
+        if (system.rest().isEmpty()) {
+            backend.turns().take(cluster);
         }
     }
 

@@ -31,16 +31,19 @@ final class Companions {
     private final NodeRuntime runtime;
     private final Deployment deployment;
     private final Journal journal;
+    private final StartTurns turns;
     private final Map<Integer, Process> running = new ConcurrentHashMap<>();
     private final Set<Integer> lost = ConcurrentHashMap.newKeySet();
     private volatile boolean closing;
 
-    Companions(String cluster, Layout layout, NodeRuntime runtime, Deployment deployment, Journal journal) {
+    Companions(String cluster, Layout layout, NodeRuntime runtime, Deployment deployment, Journal journal,
+            StartTurns turns) {
         this.cluster = cluster;
         this.layout = layout;
         this.runtime = runtime;
         this.deployment = deployment;
         this.journal = journal;
+        this.turns = turns;
     }
 
     /** One life of a process. */
@@ -116,6 +119,7 @@ final class Companions {
     }
 
     private void begin(int number) {
+        turns.take(cluster);
         running.put(number, new Process(number));
     }
 

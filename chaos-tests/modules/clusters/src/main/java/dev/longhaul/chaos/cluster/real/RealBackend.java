@@ -40,6 +40,7 @@ public final class RealBackend extends RealTimeBackend<RealCluster> {
     private final RuntimeProvider provider;
     private final String reason;
     private final StartGate gate = new StartGate(System::nanoTime);
+    private final StartTurns turns;
     private final LinkStart linkStart = new LinkStart();
     private final NodeRest rest = new NodeRest();
     private final NodeClocks clocks = new NodeClocks(Programs.bootId(), rest);
@@ -60,6 +61,9 @@ public final class RealBackend extends RealTimeBackend<RealCluster> {
         CompletableFuture<Void> warmUp = CompletableFuture.runAsync(LoopbackNetwork::warmUp);
         try {
             provider.open(new RunContext(label, folder, janitor, rest));
+            turns = new StartTurns(System::nanoTime,
+                    provider.remoteEngine().map(remote -> remote.engine().size().cores())
+                            .orElse(Runtime.getRuntime().availableProcessors()));
             // A failed warm-up only makes the first partition slower.
             warmUp.exceptionally(failed -> null).join();
         } catch (RuntimeException | Error e) {
@@ -167,6 +171,10 @@ public final class RealBackend extends RealTimeBackend<RealCluster> {
 
     LinkStart linkStart() {
         return linkStart;
+    }
+
+    StartTurns turns() {
+        return turns;
     }
 
     StartGate gate() {

@@ -13,6 +13,7 @@ import dev.longhaul.chaos.cluster.Journal;
 import dev.longhaul.chaos.cluster.NodeControl;
 import dev.longhaul.chaos.cluster.NodeOptions;
 import dev.longhaul.chaos.cluster.RunSink;
+import dev.longhaul.chaos.cluster.Step;
 import dev.longhaul.chaos.cluster.SystemUnderTest;
 import dev.longhaul.chaos.cluster.aim.Roles;
 import dev.longhaul.chaos.cluster.runtime.ClusterSpec;
@@ -122,7 +123,7 @@ public final class RealCluster extends RealTimeCluster {
     }
 
     private void start() {
-        inTurn(runtime::prepare);
+        openInTurn(runtime::prepare);
         links.connect(runtime.network(), system.clientPort());
         backend.linkStart().begin(id(), world().nodes().size(), backend, system, pool, links,
                 nanos -> advanceTo(now() + nanos));
@@ -133,10 +134,10 @@ public final class RealCluster extends RealTimeCluster {
         if (deployment.asksByPrograms()) {
             inTurn(() -> deployment.begin(backend.notes()));
         }
-        companions = new Companions(id(), layout, runtime, deployment, journal());
+        companions = new Companions(id(), layout, runtime, deployment, journal(), backend.turns());
         companionFaults = new CompanionFaults(layout, companions, backend.origin());
         if (!layout.companions().isEmpty()) {
-            inTurn(companions::start);
+            openInTurn(companions::start);
         }
         for (int node = 0; node < world().nodes().size(); node++) {
             nodes.add(new ClusterNode(node, id(), backend, pool, journal(), system, deployment, nodeFaults));
@@ -165,8 +166,35 @@ public final class RealCluster extends RealTimeCluster {
     /** Starts those of the nodes that do not run yet, and returns whether all of them answer in time. */
     private boolean startAll(List<ClusterNode> some) {
         some.forEach(ClusterNode::start);
-        return journal().await(now() + START_WITHIN + deployment.startsWithin(),
+        boolean up = journal().await(now() + START_WITHIN + deployment.startsWithin(),
                 view -> some.stream().allMatch(node -> view.node(node.id()).up()));
+        backend.turns().release(id());
+        return up;
+    }
+
+    /** Like {@link #inTurn}, and also gives way to other clusters' restarts. */
+    private void openInTurn(Runnable start) {
+        inTurn(() -> {
+            awaitTurn();
+            start.run();
+            backend.turns().release(id());
+        });
+    }
+
+    private void awaitTurn() {
+        ClusterFailure.whileDoing("waiting for other clusters to start their nodes", () -> {
+            backend.turns().await(id());
+            return null;
+        });
+    }
+
+    @Override
+    public void awaitTurnToHeal(Effect effect) {
+        boolean killed = effect.fault() instanceof Fault.Kill || effect.fault() instanceof Fault.RegionLoss;
+        if (system.rest().isEmpty() && killed) {
+            activity().awaits("other clusters to start their nodes");
+            awaitTurn();
+        }
     }
 
     /** Starts processes at a time when they cannot disturb another cluster's election. */
@@ -257,8 +285,11 @@ public final class RealCluster extends RealTimeCluster {
     @Override
     public Optional<String> attend(Effect fault, ManualStep.Purpose purpose) {
         journal().check();
-        Optional<String> undone = new Steps(id(), backend::now, journal()).take(deployment.steps(fault, purpose),
-                purpose);
+        List<Step> steps = deployment.steps(fault, purpose);
+        if (!steps.isEmpty()) {
+            backend.turns().take(id());
+        }
+        Optional<String> undone = new Steps(id(), backend::now, journal()).take(steps, purpose);
         if (purpose == ManualStep.Purpose.RETURN) {
             healer.stepsEnded(fault, now() + START_WITHIN + deployment.startsWithin());
             return undone.or(deployment::restored);
