@@ -38,7 +38,8 @@ class ResumeCommandTest {
             "mvn verify -Pdecision -Dadd='a -Db'\\''s' -Doptions=all -Dseed=1 | mvn verify -Pdecision -Ddeployments=all",
             "longhaul decision -Dauthor='A -Dseed=$1' -Dseed=-1 | longhaul decision -Dauthor='A -Dseed=$1'"})
     void theCommandHasTheNewDirectoryAndNoSeed(String stored, String kept) {
-        assertEquals(Optional.of(kept + " -Dadd='/my runs/Ann'\\''s'"), ResumeCommand.ofStopped(run(stored, "running")));
+        assertEquals(Optional.of(kept + " -Dadd='/my runs/Ann'\\''s'"),
+                ResumeCommand.ofStopped(run(stored, "running")));
         assertEquals(Optional.of(kept + " -Dadd=PATH/TO/id"), ResumeCommand.ofStoppedForPage(run(stored, "running")));
     }
 

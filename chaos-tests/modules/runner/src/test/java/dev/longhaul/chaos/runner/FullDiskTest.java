@@ -9,10 +9,10 @@ import dev.longhaul.chaos.cluster.open.BackendFactory;
 import dev.longhaul.chaos.input.RunConfig;
 import dev.longhaul.chaos.input.RunProperties;
 import dev.longhaul.chaos.runner.Experiment.Finished;
-import dev.longhaul.results.verdict.ExitCode;
 import dev.longhaul.results.record.Run;
 import dev.longhaul.results.record.RunReader;
 import dev.longhaul.results.record.store.RunWriter;
+import dev.longhaul.results.verdict.ExitCode;
 import java.io.ByteArrayOutputStream;
 import java.io.FilterOutputStream;
 import java.io.IOException;
@@ -20,7 +20,9 @@ import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Map;
+import java.util.TreeMap;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -60,6 +62,24 @@ class FullDiskTest {
         Run run = RunReader.read(finished.directory());
         assertEquals("cut_short", run.header().status());
         assertEquals(ExitCode.UNKNOWN.code(), run.header().exitCode());
+    }
+
+    /** Continuing a directory with only some of the earlier trials would lose the others. */
+    @Test
+    void aRunThatStopsWhileItCopiesEarlierTrialsLeavesNoDirectory() throws IOException {
+        Map<String, String> given = new TreeMap<>(Map.of("cluster", "simulated", "regions", "single-zone", "timeouts",
+                "150-300", "suites", "TimeToLeader", "trials", "1"));
+        Path first = run(new RunProperties(given).run(1), RunWriter::create).directory();
+        given.put("add", first.toString());
+        RunWriter.Opener noTrials = file -> file.endsWith("trials.ndjson")
+                ? disk(0).open(file)
+                : RunWriter.create(file);
+
+        assertThrows(IOException.class, () -> run(new RunProperties(given).run(2), noTrials));
+
+        try (Stream<Path> left = Files.list(runs)) {
+            assertEquals(List.of(first), left.toList());
+        }
     }
 
     /** Files that take nothing more once their folder has so much in it. */

@@ -2,6 +2,7 @@ package dev.longhaul.chaos.runner.merge;
 
 import dev.longhaul.chaos.input.TrialSettings;
 import dev.longhaul.results.record.Builds;
+import dev.longhaul.results.record.EarlierVariant;
 import dev.longhaul.results.record.Origin;
 import dev.longhaul.results.record.RunHeader;
 import dev.longhaul.results.record.RunHeader.EarlierRun;
@@ -11,6 +12,7 @@ import dev.longhaul.results.record.RunHeader.WorldRecord;
 import dev.longhaul.results.record.SystemRecord;
 import dev.longhaul.results.record.TrialKind;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.EnumMap;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -95,8 +97,10 @@ public record CombinedRuns(List<RunHeader> runs) {
                 .values());
     }
 
+    /** What a study has changed or removed comes last, in every table. */
     private List<PlannedCell> cells() {
         return List.copyOf(runs.stream().flatMap(run -> run.cells().stream())
+                .sorted(Comparator.comparing(one -> EarlierVariant.isFormerCandidate(one.cell().system())))
                 .collect(Collectors.toMap(PlannedCell::cell, one -> one, CombinedRuns::both, LinkedHashMap::new))
                 .values());
     }

@@ -37,10 +37,11 @@ public final class RunInputs {
                     inputs.putAll(SystemChanges.markers(product.descriptor()));
                 });
         if (config.find(Settings.STUDY).isPresent()) {
-            // No property has the share of writes in a study's load.
-            Digest writes = Digest.of(String.format(Locale.ROOT, "%.4f", config.workload().mix().writeShare()));
-            config.systems().forEach(system -> inputs.put("the load of " + Cell.withoutFill(system.name()),
-                    Map.of("writes", DigestKey.plain(writes))));
+            Map<String, String> load = new TreeMap<>();
+            load.put("rate", DigestKey.plain(Digest.of(config.get(Settings.CLIENT_RATE).toString())));
+            load.put("writes", DigestKey.plain(
+                    Digest.of(String.format(Locale.ROOT, "%.4f", config.workload().mix().writeShare()))));
+            config.systems().forEach(system -> inputs.put("the load of " + Cell.withoutFill(system.name()), load));
         }
         config.installation().ifPresent(
                 cluster -> SystemInputs.digests(cluster)

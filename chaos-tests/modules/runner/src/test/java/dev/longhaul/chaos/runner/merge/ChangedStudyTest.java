@@ -24,10 +24,12 @@ import java.io.IOException;
 import java.lang.reflect.Proxy;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -115,9 +117,9 @@ class ChangedStudyTest {
         run(STUDY.formatted(now));
 
         assertThat(pooled).containsExactly("kept");
-        assertThat(systems()).containsExactly("kept", CHANGED, "mine");
-        assertThat(combined.cells().get(1).trials()).isEqualTo(earlier.trials());
-        assertThat(new ChoiceNames(combined).of(combined.cells().get(1).cell())).contains("Mine", "(before change 1)");
+        assertThat(systems()).containsExactly("kept", "mine", CHANGED);
+        assertThat(combined.cells().getLast().trials()).isEqualTo(earlier.trials());
+        assertThat(new ChoiceNames(combined).of(combined.cells().getLast().cell())).isEqualTo("Mine (before change 1)");
     }
 
     @ParameterizedTest
@@ -133,7 +135,7 @@ class ChangedStudyTest {
         run(STUDY.formatted(file));
 
         assertThat(pooled).containsExactly("kept");
-        assertThat(systems()).containsExactly("kept", CHANGED, "mine");
+        assertThat(systems()).containsExactly("kept", "mine", CHANGED);
     }
 
     @Test
@@ -144,9 +146,9 @@ class ChangedStudyTest {
         run(STUDY.formatted("{system: etcd, nodes: [2, 2, 3]}"));
 
         assertThat(pooled).containsExactly("kept", "mine");
-        assertThat(systems()).containsExactly("kept", CHANGED, "mine+earlier+change=2", "mine");
+        assertThat(systems()).containsExactly("kept", "mine", "mine+earlier+change=2", CHANGED);
         assertThat(combined.worlds()).extracting(WorldRecord::name)
-                .isEqualTo(combined.cells().stream().map(one -> one.cell().world()).toList());
+                .hasSameElementsAs(combined.cells().stream().map(one -> one.cell().world()).toList()).hasSize(4);
         assertThat(combined.worlds()).extracting(WorldRecord::nodes).doesNotHaveDuplicates();
     }
 
@@ -157,7 +159,7 @@ class ChangedStudyTest {
 
         run(STUDY.formatted("etcd"));
 
-        assertThat(systems()).containsExactly("kept+earlier+change=1", CHANGED, "kept", "mine");
+        assertThat(systems()).containsExactly("kept", "mine", "kept+earlier+change=1", CHANGED);
     }
 
     @ParameterizedTest
@@ -168,7 +170,7 @@ class ChangedStudyTest {
         run(STUDY.formatted("etcd").replace("reads: 40/s, writes: 2/s", load));
 
         assertThat(pooled).isEmpty();
-        assertThat(systems()).hasSize(4).endsWith("kept", "mine");
+        assertThat(systems()).hasSize(4).startsWith("kept", "mine");
     }
 
     @Test
@@ -177,11 +179,27 @@ class ChangedStudyTest {
 
         run(STUDY.formatted("etcd").replace("Mine", "Ours") + "objectives: {rto: 5s}\n");
         assertThat(pooled).containsExactly("kept");
-        assertThat(systems()).containsExactly("kept", "mine+earlier+candidate=removed", "ours");
+        assertThat(systems()).containsExactly("kept", "ours", "mine+earlier+candidate=removed");
 
         run(STUDY.formatted("etcd"));
         assertThat(pooled).containsExactly("kept", "mine+earlier+candidate=removed");
         assertThat(systems()).containsExactly("kept", "mine", "ours+earlier+candidate=removed");
+    }
+
+    @Test
+    void aChangeInAComposeProjectCounts() throws IOException {
+        try (Stream<Path> files = Files.list(Path.of("compose/openbao"))) {
+            for (Path file : files.filter(Files::isRegularFile).toList()) {
+                Files.copy(file, folder.resolve(file.getFileName()));
+            }
+        }
+        run(STUDY.formatted("longhaul.yaml"));
+        Files.writeString(folder.resolve("haproxy.cfg"), "    timeout check 9s\n", StandardOpenOption.APPEND);
+
+        run(STUDY.formatted("longhaul.yaml"));
+
+        assertThat(pooled).containsExactly("kept");
+        assertThat(systems()).containsExactly("kept", "mine", CHANGED);
     }
 
     @Test

@@ -137,7 +137,7 @@ public final class ChoiceNames {
             return builtIn(system.name());
         }
         if (isCandidate(system)) {
-            return system.title();
+            return system.title() + EarlierVariant.note(system.name());
         }
         if (isUnnamedDeployment(system)) {
             return DEPLOYMENTS.get(system.name());
@@ -155,7 +155,7 @@ public final class ChoiceNames {
         String study = run.settings().getOrDefault("study", "");
         return !study.isEmpty()
                 && run.settings().getOrDefault("options", "").endsWith(Path.of(study).getFileName().toString())
-                && !system.name().contains("+");
+                && !EarlierVariant.base(system.name()).contains("+");
     }
 
     /** A user who asks for all deployments has named none of them. */
