@@ -110,7 +110,7 @@ record RunConclusion(RunConfig config, Console console, RunWriter writer, Header
     private void keepRecordInputs(Analysis analysis) throws IOException {
         RecordInputs inputs = new RecordInputs("", Instant.now().toString(), List.of())
                 .with(config.find(Settings.AUTHOR), config.find(Settings.BASELINE));
-        if (inputs.requested() || analysis.cells().stream().anyMatch(result -> !result.cell().own())) {
+        if (inputs.requested() || !analysis.figures().hasOnlyBuiltInRaft()) {
             inputs.write(writer.directory());
         }
     }

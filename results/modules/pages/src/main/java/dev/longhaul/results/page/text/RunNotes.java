@@ -130,7 +130,7 @@ public final class RunNotes {
         String load = facts.header().machine().get(RunHeader.BUSY_AT_START);
         // Trials of products do not probe their links, so nothing else shows that other programs slowed them.
         boolean alreadySaid = (starved > 0 || host.busy()) && facts.header().origins().isEmpty();
-        if (load != null && !alreadySaid && facts.analysis.cells().stream().anyMatch(result -> !result.cell().own())) {
+        if (load != null && !alreadySaid && facts.products()) {
             List<String> affected = facts.header().origins().stream()
                     .filter(origin -> origin.run().machine().containsKey(RunHeader.BUSY_AT_START))
                     .flatMap(origin -> origin.view(facts.header()).cells().stream())
