@@ -1,9 +1,9 @@
 package dev.longhaul.chaos.cli;
 
+import dev.longhaul.chaos.scheduler.Estimate;
 import dev.longhaul.chaos.input.BadChoice;
 import dev.longhaul.chaos.input.RunConfig;
 import dev.longhaul.chaos.input.SystemChoice;
-import dev.longhaul.chaos.plan.Plan;
 import dev.longhaul.chaos.runner.Experiment;
 import dev.longhaul.chaos.runner.Experiment.Finished;
 import dev.longhaul.chaos.runner.console.Display;
@@ -50,7 +50,7 @@ final class RealDistances {
             throws IOException {
         try {
             RunConfig config = plan.realRun(system, directory.resolve(SimulatedDistances.WORLDS));
-            Plan.tooShort(config).ifPresent(out::println);
+            Estimate.tooShort(config).ifPresent(out::println);
             Finished run = new Experiment(config, out).aloneInTheJvm().showing(display)
                     .run(directory.resolve(RoundTripPage.RUNS));
             HarnessFailure.summary(run.analysis().run().header()).ifPresent(err::println);

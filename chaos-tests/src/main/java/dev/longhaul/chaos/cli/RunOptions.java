@@ -1,9 +1,9 @@
 package dev.longhaul.chaos.cli;
 
+import dev.longhaul.chaos.scheduler.Estimate;
 import dev.longhaul.chaos.cluster.Operator;
 import dev.longhaul.chaos.input.RunConfig;
 import dev.longhaul.chaos.input.RunProperties;
-import dev.longhaul.chaos.plan.Plan;
 import dev.longhaul.chaos.product.descriptor.ConfigurationFile;
 import dev.longhaul.chaos.runner.Experiment;
 import dev.longhaul.chaos.runner.PlanText;
@@ -87,7 +87,7 @@ abstract class RunOptions implements Callable<Integer>, Flags.TakesProperties {
         Writable.directory("--runs", runs);
         TopologyText.print(run, System.out);
         configuration.ifPresent(file -> ConfigurationRun.compare(file, run, System.out::println));
-        Plan.tooShort(run).ifPresent(run::warn);
+        Estimate.tooShort(run).ifPresent(run::warn);
         try {
             return new Experiment(run, System.out, operator(run)).aloneInTheJvm()
                     .showing(Printable.display(properties.parsed().verbose())).run(runs).exit().code();

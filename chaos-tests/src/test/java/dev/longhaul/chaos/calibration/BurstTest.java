@@ -8,7 +8,8 @@ import dev.longhaul.chaos.client.CpuTicks;
 import dev.longhaul.chaos.input.RunConfig;
 import dev.longhaul.chaos.input.RunProperties;
 import dev.longhaul.chaos.plan.Plan;
-import dev.longhaul.chaos.plan.Priorities;
+import dev.longhaul.chaos.plan.Rank;
+import dev.longhaul.chaos.plan.Steps;
 import dev.longhaul.chaos.random.Streams;
 import dev.longhaul.chaos.trial.BurstTrial;
 import dev.longhaul.chaos.trial.TrialResult;
@@ -129,7 +130,10 @@ class BurstTest {
         given.put("objective.burst", "200");
         given.put("systems", "etcd,longhaul");
 
-        assertThat(Plan.of(new RunProperties(given).decision(1)).upTo(Priorities.VERDICT).cells()).hasSizeGreaterThan(1)
-                .allMatch(cell -> cell.count(TrialKind.BURST) == (cell.cell().yardstick() ? 0 : 1));
+        Plan.WorldPlan world = Plan.of(new RunProperties(given).decision(1)).worlds().getFirst();
+
+        assertThat(world.cells()).hasSizeGreaterThan(1).allMatch(cell -> new Steps(cell, world.world()).all().stream()
+                .filter(step -> step.kind() == TrialKind.BURST && step.rank().equals(Rank.REQUIRED))
+                .count() == (cell.cell().yardstick() ? 0 : 1));
     }
 }

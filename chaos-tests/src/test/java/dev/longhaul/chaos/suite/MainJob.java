@@ -9,11 +9,11 @@ import dev.longhaul.chaos.input.BadChoice;
 import dev.longhaul.chaos.input.RunConfig;
 import dev.longhaul.chaos.input.RunProperties;
 import dev.longhaul.chaos.input.Suite;
-import dev.longhaul.chaos.plan.Plan;
 import dev.longhaul.chaos.runner.Experiment;
 import dev.longhaul.chaos.runner.Experiment.Finished;
 import dev.longhaul.chaos.runner.console.Display;
 import dev.longhaul.chaos.runner.console.TopologyText;
+import dev.longhaul.chaos.scheduler.Estimate;
 import dev.longhaul.results.figure.run.CellResult;
 import dev.longhaul.results.figure.trial.TrialResult;
 import dev.longhaul.results.record.TrialKind;
@@ -118,7 +118,7 @@ final class MainJob {
 
     private static Experiment experiment(RunConfig selection) {
         TopologyText.print(selection, System.out);
-        Plan.tooShort(selection).ifPresent(System.out::println);
+        Estimate.tooShort(selection).ifPresent(System.out::println);
         RunChecks.requireWritable(RUNS);
         return new Experiment(selection, System.out).aloneInTheJvm();
     }

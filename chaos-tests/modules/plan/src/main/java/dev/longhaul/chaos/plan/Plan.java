@@ -1,6 +1,5 @@
 package dev.longhaul.chaos.plan;
 
-import dev.longhaul.chaos.cluster.Backend;
 import dev.longhaul.chaos.cluster.Protections;
 import dev.longhaul.chaos.input.ApplicationChoices;
 import dev.longhaul.chaos.input.BadChoice;
@@ -30,7 +29,6 @@ import dev.longhaul.chaos.trial.Trials;
 import dev.longhaul.chaos.workload.Workload;
 import dev.longhaul.regions.NodeRole;
 import dev.longhaul.regions.World;
-import dev.longhaul.results.figure.statistics.Numbers;
 import dev.longhaul.results.record.Cell;
 import dev.longhaul.results.record.DisturbanceKind;
 import dev.longhaul.results.record.FillRecord;
@@ -50,7 +48,7 @@ import java.util.stream.Collectors;
 /**
  * The table of a run: for each world its cells in order, and how often each kind of trial is to run in each.
  *
- * @param worlds one entry per world; {@link Phase} gives the order of their trials
+ * @param worlds one entry per world; {@link Steps} gives the order of their trials
  */
 public record Plan(List<WorldPlan> worlds) {
     /** Jitter and the links' overhead make a real round trip up to this many times as long as planned. */
@@ -123,6 +121,11 @@ public record Plan(List<WorldPlan> worlds) {
                             .anyMatch(kind -> kind.takesTheLeader() && given < in(world).targets(kind))).isPresent();
         }
 
+        /** Returns whether a decision run judges it. The built-in node is only a reference. */
+        public boolean isCandidate() {
+            return settings.isIn(Mode.DECISION) && !cell.yardstick();
+        }
+
         /** Returns the types of a stage that have planned trials. */
         public List<TrialType> types(Stage stage) {
             return TrialTypes.in(stage).stream().filter(type -> count(type.kind()) > 0).toList();
@@ -192,38 +195,6 @@ public record Plan(List<WorldPlan> worlds) {
         return plan;
     }
 
-    /** Returns a warning if the run is expected to reach its deadline before each configuration has a verdict. */
-    public static Optional<String> tooShort(RunConfig config) {
-        if (config.budget() == RunConfig.NO_BUDGET || config.backend().equals(Backend.SIMULATED)) {
-            return Optional.empty();
-        }
-        Plan plan = of(config).upTo(Priorities.VERDICT);
-        long least = plan.length();
-        if (least <= config.budget()) {
-            return Optional.empty();
-        }
-        String property = plan.endless() ? "-Dfor" : "-Dbudget";
-        return Optional.of("The time (" + Numbers.duration(config.budget()) + ") is too short: a verdict"
-                + (plan.cells().size() == 1 ? "" : " on all " + plan.cells().size() + " configurations")
-                + " takes about " + Numbers.duration(least) + " on two cores. Increase " + property
-                + ", or select fewer systems, topologies, timeouts or suites.");
-    }
-
-    /** Returns the plan's first rounds, up to one of the {@link Priorities}. */
-    public Plan upTo(int priority) {
-        if (endless()) {
-            return this;
-        }
-        return new Plan(worlds.stream().map(world -> new WorldPlan(world.world(), world.cells().stream()
-                .map(cell -> cell.with(new Blocks(cell, world.world()).counts(priority), cell.share().first()))
-                .toList())).toList());
-    }
-
-    /** Returns the expected nanoseconds of the plan on real clusters and two cores. */
-    public long length() {
-        return Phase.real(this).stream().mapToLong(phase -> phase.duration(phase.workers(Phase.REFERENCE_CORES))).sum();
-    }
-
     /** All cells of all worlds. */
     public List<CellPlan> cells() {
         return worlds.stream().flatMap(world -> world.cells().stream()).toList();
@@ -237,9 +208,14 @@ public record Plan(List<WorldPlan> worlds) {
     /** The plans that run one after another: those of one chosen world, also where options place its nodes elsewhere. */
     public List<List<WorldPlan>> inTurn() {
         return List.copyOf(worlds.stream()
-                .collect(Collectors.groupingBy(plan -> plan.world().name().replaceFirst("/.*", ""),
-                        LinkedHashMap::new, Collectors.toList()))
+                .collect(Collectors.groupingBy(plan -> chosenName(plan.world()), LinkedHashMap::new,
+                        Collectors.toList()))
                 .values());
+    }
+
+    /** Returns the name of the topology that the user chose, also if a deployment places its nodes elsewhere. */
+    public static String chosenName(World topology) {
+        return topology.name().replaceFirst("/.*", "");
     }
 
     private static List<WorldPlan> placed(RunConfig config, World world) {

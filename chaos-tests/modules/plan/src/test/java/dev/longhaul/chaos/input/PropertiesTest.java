@@ -8,6 +8,7 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.longhaul.chaos.plan.Plan;
+import dev.longhaul.chaos.scheduler.Estimate;
 import dev.longhaul.chaos.workload.Workload;
 import dev.longhaul.regions.World;
 import dev.longhaul.results.record.Timeouts;
@@ -337,10 +338,10 @@ class PropertiesTest {
         Map<String, String> cell = Map.of("regions", "single-zone", "timeouts", "150-300", "cluster", "processes");
         Map<String, String> shorter = new HashMap<>(cell);
         shorter.put("budget", "20s");
-        String told = Plan.tooShort(selection(shorter)).orElseThrow();
+        String told = Estimate.tooShort(selection(shorter)).orElseThrow();
         assertTrue(told.startsWith("The time (20 s) is too short: a verdict on all 2 configurations takes about "),
                 told);
-        assertEquals(Optional.empty(), Plan.tooShort(selection(cell)));
+        assertEquals(Optional.empty(), Estimate.tooShort(selection(cell)));
     }
 
     private static RunConfig selection(Map<String, String> given) {

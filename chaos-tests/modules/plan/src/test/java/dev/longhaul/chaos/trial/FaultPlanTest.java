@@ -5,11 +5,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.longhaul.chaos.container.EngineException;
 import dev.longhaul.chaos.container.compose.ComposeCli;
 import dev.longhaul.chaos.input.RunProperties;
-import dev.longhaul.chaos.plan.Block;
-import dev.longhaul.chaos.plan.Block.Step;
-import dev.longhaul.chaos.plan.Phase;
 import dev.longhaul.chaos.plan.Plan;
 import dev.longhaul.chaos.plan.Plan.CellPlan;
+import dev.longhaul.chaos.plan.Step;
+import dev.longhaul.chaos.plan.Steps;
+import dev.longhaul.chaos.scheduler.Estimate;
 import dev.longhaul.regions.World;
 import dev.longhaul.results.page.text.CoverageText;
 import dev.longhaul.results.page.text.ServiceText;
@@ -44,15 +44,20 @@ class FaultPlanTest {
         return Plan.of(properties(assignments).decision(1));
     }
 
+    private static List<Step> steps(Plan plan) {
+        Plan.WorldPlan world = plan.worlds().getFirst();
+        return new Steps(world.cells().getFirst(), world.world()).all();
+    }
+
     /** Lists the planned faults other than a descriptor's failovers, in their order. */
     private static List<String> faults(Plan plan) {
-        return Phase.real(plan).get(0).blocks().stream().flatMap(block -> {
-            Trials trials = block.plan().in(block.topology());
-            return block.steps().stream()
-                    .filter(step -> step.is(TrialType.Stage.ROLE_FAULT)
-                            || step.isFault() && trials.traits().faultsServices())
-                    .map(step -> new FaultPlan(trials).target(step.type().kind(), step.index()));
-        }).map(fault -> ServiceText.kind(fault.kind()) + " " + CoverageText.target(fault)).toList();
+        Plan.WorldPlan world = plan.worlds().getFirst();
+        Trials trials = world.cells().getFirst().in(world.world());
+        return steps(plan).stream()
+                .filter(step -> step.is(TrialType.Stage.ROLE_FAULT)
+                        || step.isFault() && trials.traits().faultsServices())
+                .map(step -> new FaultPlan(trials).target(step.kind(), step.index()))
+                .map(fault -> ServiceText.kind(fault.kind()) + " " + CoverageText.target(fault)).toList();
     }
 
     @Test
@@ -61,11 +66,12 @@ class FaultPlanTest {
 
         assertThat(faults).hasSize(21).doesNotHaveDuplicates()
                 .as("only barbican1 creates the schema")
-                .startsWith("loss us-east-1", "kill barbican1", "partition barbican1", "kill the leader")
+                .startsWith("loss us-east-1", "partition the link us-east-1–eu-west-1",
+                        "partition the link us-east-1–ap-northeast-1", "kill the leader", "partition the leader",
+                        "kill barbican1", "partition barbican1")
                 .contains("loss eu-west-1", "partition eu-west-1", "kill one of barbican2/barbican3",
                         "partition one of etcd1/etcd2/etcd3", "kill one of haproxy1/haproxy2/haproxy3")
-                .endsWith("kill a follower", "partition a follower", "partition the link us-east-1–eu-west-1",
-                        "partition the link us-east-1–ap-northeast-1",
+                .endsWith("kill a follower", "partition a follower",
                         "partition the link eu-west-1–ap-northeast-1");
     }
 
@@ -82,13 +88,11 @@ class FaultPlanTest {
 
     @Test
     void aProjectsFaultsAreDividedAmongTheClusters() {
-        Plan four = decision(BARBICAN, "concurrency=4");
-        Phase phase = Phase.real(four).get(0);
+        Estimate four = Estimate.of(decision(BARBICAN, "concurrency=4"));
 
-        assertThat(phase.divided(phase.workers(2)).blocks()).hasSize(4)
-                .allMatch(block -> block.steps().stream().anyMatch(Step::isFault));
-        assertThat(four.length()).isLessThan(decision(BARBICAN).length() * 4 / 5);
-        assertThat(Phase.real(decision(BARBICAN)).get(0).workers(2)).isEqualTo(2);
+        assertThat(four.clusters()).isEqualTo(4);
+        assertThat(four.whole()).isLessThan(Estimate.of(decision(BARBICAN)).whole() * 4 / 5);
+        assertThat(Estimate.of(decision(BARBICAN)).clusters()).isEqualTo(2);
     }
 
     @Test
@@ -112,7 +116,7 @@ class FaultPlanTest {
 
     @Test
     void allLinksAreCutWithTheLeaderInOneSite() {
-        assertThat(Phase.real(decision("systems=etcd")).get(0).blocks()).flatMap(Block::steps)
+        assertThat(steps(decision("systems=etcd")))
                 .filteredOn(step -> step.is(TrialType.Stage.ROLE_FAULT)).map(Step::region)
                 .containsExactly("us-east-1", "us-east-1", "us-east-1", "", "");
     }

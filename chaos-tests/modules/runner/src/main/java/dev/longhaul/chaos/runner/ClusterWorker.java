@@ -8,8 +8,7 @@ import dev.longhaul.chaos.container.EngineException;
 import dev.longhaul.chaos.product.descriptor.DescriptorFailure;
 import dev.longhaul.chaos.product.descriptor.SystemFailure;
 import dev.longhaul.chaos.random.Streams;
-import dev.longhaul.chaos.runner.console.Skip;
-import dev.longhaul.chaos.runner.host.CpuStarvation;
+import dev.longhaul.chaos.scheduler.Skip;
 import dev.longhaul.chaos.simulator.Violation;
 import dev.longhaul.chaos.trial.ProbeWatch;
 import dev.longhaul.links.LinkException;
@@ -19,86 +18,79 @@ import dev.longhaul.results.record.RunHeader;
 import dev.longhaul.results.record.Shard;
 import dev.longhaul.results.record.store.RunWriter;
 import dev.longhaul.results.verdict.Goals;
-import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
-import java.util.function.Function;
-import java.util.function.LongFunction;
 
 /**
- * Opens a cluster for a slot, runs trials on it, closes it, and decides who is to blame if it fails.
+ * Opens a cluster, runs trials on it, closes it, and decides who is to blame if it fails.
  *
  * @param hardEnd when the run aborts the trials that outlast its deadline, in nanoseconds since the run's origin
  */
 record ClusterWorker(Backend backend, RunSystems systems, RunWriter writer, RunHeader header, TrialLog log,
-        Function<String, LongFunction<CpuStarvation.Totals>> cpu, BooleanSupplier hostIsBusy, long hardEnd)
-        implements
-            Consumer<Slot> {
+        HostView host, long hardEnd) implements Consumer<ScheduledCluster> {
     @Override
-    public void accept(Slot slot) {
+    public void accept(ScheduledCluster scheduled) {
         try {
-            run(slot);
+            run(scheduled);
         } catch (ClusterFailure | SystemFailure | EngineException | LinkException | IllegalStateException failure) {
-            handle(slot, failure);
+            handle(scheduled, failure);
         }
     }
 
-    private void run(Slot slot) {
-        Backlog backlog = slot.backlog;
-        Cell cell = backlog.plan().cell();
-        Streams random = new Streams(header.seed()).named(backlog.topology().name())
-                .named(cell.label() + (slot.number == 1 ? "" : " cluster " + slot.number)
+    private void run(ScheduledCluster scheduled) {
+        Cell cell = scheduled.plan().cell();
+        Streams random = new Streams(header.seed()).named(scheduled.topology().name())
+                .named(cell.label() + (scheduled.number() == 1 ? "" : " cluster " + scheduled.number())
                         + Shard.of(header).map(shard -> " shard " + shard).orElse(""));
         ClusterRecorder recorder = new ClusterRecorder(writer, header);
         if (cell.own()) {
             recorder.confirm();
         }
-        try (Cluster cluster = systems.open(cell, backlog.topology(), random.named("cluster"), recorder,
+        try (Cluster cluster = systems.open(cell, scheduled.topology(), random.named("cluster"), recorder,
                 (fill, loading) -> log.loading(cell, fill, loading))) {
             try {
-                // The load of a built-in node is mostly the start of its JVM, which is the harness's doing.
-                TrialRunner runner = new TrialRunner(cluster, slot, random.named("trials"), recorder, log,
-                        Goals.of(header.objectives()).revocation(), cpu.apply(cell.own() ? "" : cluster.id()),
-                        backend.remoteEngine().isPresent());
+                TrialRunner runner = new TrialRunner(cluster, scheduled, random.named("trials"), recorder, log,
+                        Goals.of(header.objectives()).revocation(), host, backend.remoteEngine().isPresent());
                 runner.run();
                 recorder.confirm();
                 ProbeWatch.readAllBack(cluster);
-                log.print(cell, recorder.takeFindings());
+                runner.reportFindings();
                 runner.runDistances();
             } catch (Violation violation) {
-                report(violation, backlog, recorder, cluster.id());
+                report(violation, scheduled, recorder, cluster.id());
             } catch (ClusterFailure | EngineException | LinkException | IllegalStateException failure) {
                 // Unlike a wrong descriptor, these failures leave the earlier measurements valid.
                 recorder.confirm();
                 throw failure;
+            } finally {
+                scheduled.leave();
             }
         } catch (Violation whileOpening) {
-            report(whileOpening, backlog, recorder, "");
+            report(whileOpening, scheduled, recorder, "");
         } catch (RuntimeException failure) {
             recorder.failed(backend.now(), TrialLog.oneLine(String.valueOf(failure.getMessage())));
             throw failure;
         }
     }
 
-    private void report(Violation violation, Backlog backlog, ClusterRecorder recorder, String cluster) {
+    private void report(Violation violation, ScheduledCluster scheduled, ClusterRecorder recorder, String cluster) {
         recorder.accept(new RunEvent.InvariantBroken(backend.now(), cluster, "", violation.node(),
                 violation.invariant(), violation.getMessage()));
-        log.violated(backlog, violation.getMessage());
+        log.violated(scheduled, violation.getMessage());
     }
 
     /** A product that fails by itself would fail again, so only failures of the harness get a second cluster. */
-    private void handle(Slot slot, RuntimeException failure) {
-        Backlog backlog = slot.backlog;
-        boolean ours = backlog.plan().cell().own() || isHarnessFailure(failure);
+    private void handle(ScheduledCluster scheduled, RuntimeException failure) {
+        boolean ours = scheduled.plan().cell().own() || isHarnessFailure(failure);
         if (backend.now() >= hardEnd && !(failure instanceof DescriptorFailure)) {
-            log.skip(backlog, Skip.ABORTED);
-        } else if (failure.getCause() instanceof LateLinks && hostIsBusy.getAsBoolean()) {
-            log.skip(backlog, Skip.HOST_BUSY);
+            scheduled.end(Skip.ABORTED);
+        } else if (failure.getCause() instanceof LateLinks && host.busy().getAsBoolean()) {
+            scheduled.end(Skip.HOST_BUSY);
         } else if (!(ours || isHarnessFailure(failure.getCause())) || Thread.currentThread().isInterrupted()
-                || !log.isWritable() || !log.retries(backlog, failure.getMessage())) {
+                || !log.isWritable() || !log.retries(scheduled, failure.getMessage())) {
             if (ours) {
-                log.failed(backlog, failure.getMessage());
+                log.failed(scheduled, failure.getMessage());
             } else {
-                log.notMeasured(backlog, failure.getMessage());
+                log.notMeasured(scheduled, failure.getMessage());
             }
         }
     }

@@ -12,16 +12,18 @@ import dev.longhaul.chaos.input.BadChoice;
 import dev.longhaul.chaos.input.RunConfig;
 import dev.longhaul.chaos.input.Settings;
 import dev.longhaul.chaos.input.schedule.Schedule;
-import dev.longhaul.chaos.plan.Phase;
 import dev.longhaul.chaos.plan.Plan;
 import dev.longhaul.chaos.plan.Plan.WorldPlan;
 import dev.longhaul.chaos.product.cluster.DescribedSystem;
 import dev.longhaul.chaos.product.descriptor.SystemDescriptor;
 import dev.longhaul.chaos.runner.console.Console;
 import dev.longhaul.chaos.runner.console.Display;
+import dev.longhaul.chaos.runner.host.ClusterCpu;
 import dev.longhaul.chaos.runner.host.HostMonitor;
 import dev.longhaul.chaos.runner.merge.EarlierTrials;
 import dev.longhaul.chaos.runner.simulation.MeasuredPlaces;
+import dev.longhaul.chaos.scheduler.Capacity;
+import dev.longhaul.chaos.scheduler.Estimate;
 import dev.longhaul.chaos.simulator.invariant.Invariants;
 import dev.longhaul.regions.World;
 import dev.longhaul.results.measure.Analysis;
@@ -46,7 +48,6 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Supplier;
-import java.util.function.ToIntFunction;
 
 /** A whole run: plan, trials, run directory, report. */
 public final class Experiment {
@@ -152,7 +153,7 @@ public final class Experiment {
             if (plan.cells().stream().anyMatch(cell -> cell.cell().own())) {
                 backend.expectKills();
             }
-            ToIntFunction<Phase> workers = workers(backend, host);
+            Capacity capacity = capacity(backend, host);
             RunSystems systems = console.stillBusy("building and pulling images", () -> new RunSystems(config, backend,
                     earlier.map(before -> before.header().systems()).orElse(List.of())));
             earlier.ifPresent(before -> {
@@ -164,15 +165,15 @@ public final class Experiment {
                     started);
             header.usesImages(systems.digests());
             host.loadAtStart().ifPresent(header::startsOnBusyHost);
-            earlier.ifPresent(before -> header.adding(before, false));
+            StartingPoint start = StartingPoint.of(config, plan, capacity, earlier, systems.records());
+            earlier.ifPresent(before -> header.adding(before, start.continues()));
             RunWriter writer = header.begin(directory, files);
             backend.keepIn(directory);
             try (writer; ShutdownHook stop = new ShutdownHook(writer)) {
                 boolean failed;
                 Closeable lines = writer::end;
                 try (lines) {
-                    failed = trials(backend, host, workers, systems, writer, header,
-                            earlier, stop);
+                    failed = trials(backend, host, start, systems, writer, header, earlier, stop);
                 } catch (IOException | UncheckedIOException lost) {
                     if (writer.failure().isEmpty()) {
                         throw lost;
@@ -205,18 +206,17 @@ public final class Experiment {
                 : runs.reserve(started);
     }
 
-    /** A host that is busy at the start lowers the number of workers, once. */
-    private ToIntFunction<Phase> workers(Backend backend, HostMonitor host) {
+    /** A host that is busy at the start lowers the number of clusters, once. */
+    private Capacity capacity(Backend backend, HostMonitor host) {
         if (backend.description().simulated()) {
-            return phase -> 1;
+            return Capacity.SIMULATED;
         }
-        boolean sideBySide = backend.sideBySide()
-                && config.systems().stream().allMatch(system -> system.packaging().sideBySide());
-        Optional<EngineSize> remote = backend.remoteEngine().map(one -> one.engine().size());
-        ToIntFunction<Phase> usual = phase -> sideBySide ? HostMonitor.workers(phase, remote) : 1;
-        int carried = host.carries(Phase.real(plan).stream().mapToInt(usual).max().orElse(1),
-                plan.endless() ? config.budget() : Math.min(config.budget(), plan.length()));
-        return phase -> Math.min(carried, usual.applyAsInt(phase));
+        EngineSize size = backend.remoteEngine().map(one -> one.engine().size()).orElseGet(HostMonitor::localSize);
+        Capacity idle = Capacity.of(plan, size).limitedTo(backend.sideBySide() ? Integer.MAX_VALUE : 1);
+        Estimate estimate = Estimate.of(plan, idle);
+        int carried = host.carries(estimate.clusters(),
+                plan.endless() ? config.budget() : Math.min(config.budget(), estimate.whole()));
+        return carried < estimate.clusters() ? idle.limitedTo(carried) : idle;
     }
 
     private Backend backend() {
@@ -290,15 +290,15 @@ public final class Experiment {
         }
     }
 
-    private boolean trials(Backend backend, HostMonitor host, ToIntFunction<Phase> workers, RunSystems systems,
+    private boolean trials(Backend backend, HostMonitor host, StartingPoint start, RunSystems systems,
             RunWriter writer, Header header, Optional<EarlierTrials> earlier, ShutdownHook stop) throws IOException {
         boolean simulated = backend.description().simulated();
         long begun = backend.now();
         long deadline = config.budget() == RunConfig.NO_BUDGET
                 ? Long.MAX_VALUE
                 : plan.endless() ? begun + config.budget() : backend.deadline(config.budget());
-        PlanRunner runner = new PlanRunner(plan, simulated, workers, backend::now, deadline);
-        console.block(header.told(console.verbose(), runner::duration));
+        Dispatcher dispatcher = new Dispatcher(start.scheduler().copy(deadline), backend::now);
+        console.block(header.told(console.verbose(), start));
         List<String> unpolled = config.others().stream().map(DescribedSystem::descriptor)
                 .filter(one -> one.packaging().has(SystemTrait.HIDDEN_ELECTIONS) && one.roles().polls().isEmpty())
                 .map(SystemDescriptor::name)
@@ -311,25 +311,18 @@ public final class Experiment {
             writer.accept(RunEvent.Note.input(note));
         }
         config.warnings().stream().limit(Warnings.MAX).map(RunEvent.Note::input).forEach(writer::accept);
-        earlier.ifPresent(before -> runner.backlogs().forEach(
-                backlog -> before.keepLoad(backlog.plan(), backlog.topology(), header.own(), backlog::settleLoad)));
-        int named = earlier.map(EarlierTrials::trials).orElse(0);
-        TrialLog log = new TrialLog(writer, console, config.suites(), runner::progress);
-        log.goOn(named);
+        TrialLog log = new TrialLog(writer, console, config.suites(), dispatcher::progress);
+        log.goOn(earlier.map(EarlierTrials::trials).orElse(0));
         stop.trialsBegin(() -> stopping(writer.directory()), () -> {
             interrupt(backend, writer, header, begun, log);
             new RunConclusion(config, console, writer, header, stop).afterInterrupt();
         });
-        console.beginPhase(runner::progress, () -> runner.activities(log::name));
-        try {
-            ClusterWorker worker = new ClusterWorker(backend, systems, writer, header.running(), log,
-                    host.watchStarvation(plan, backend), host::isBusy,
-                    hardEnd(backend, deadline));
-            if (config.get(Settings.UNTIL_CONFIDENT)) {
-                new UntilConfident(plan, runner, writer, console).run(named > 0, log, worker);
-            } else {
-                runner.run(plan, log, worker);
-            }
+        console.beginPhase(dispatcher::progress, () -> dispatcher.activities(log::name));
+        try (ClusterCpu costs = ClusterCpu.watch(backend)) {
+            HostView view = new HostView(host.watchStarvation(plan, backend), costs::used, host::isBusy);
+            new PlanExecution(config, dispatcher, writer, console, log).run(
+                    new ClusterWorker(backend, systems, writer, header.running(), log, view,
+                            hardEnd(backend, deadline)));
         } catch (InterruptedException interrupted) {
             Thread.currentThread().interrupt();
         } finally {

@@ -7,12 +7,12 @@ import dev.longhaul.chaos.input.Settings;
 import dev.longhaul.chaos.input.WorldRecords;
 import dev.longhaul.chaos.plan.Plan;
 import dev.longhaul.chaos.plan.Plan.WorldPlan;
-import dev.longhaul.chaos.runner.console.Progress;
 import dev.longhaul.chaos.runner.console.TrialWords;
 import dev.longhaul.chaos.runner.host.Machine;
 import dev.longhaul.chaos.runner.merge.Addition;
 import dev.longhaul.chaos.runner.merge.EarlierTrials;
 import dev.longhaul.chaos.runner.merge.RunInputs;
+import dev.longhaul.chaos.scheduler.Configuration;
 import dev.longhaul.regions.World;
 import dev.longhaul.results.figure.statistics.Numbers;
 import dev.longhaul.results.page.document.TerminalText;
@@ -44,7 +44,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentSkipListMap;
-import java.util.function.ToLongFunction;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -203,9 +202,8 @@ public final class Header {
      * What will run, before it does.
      *
      * @param verbose whether to list the planned trials of each configuration
-     * @param duration the expected nanoseconds of a plan on real clusters
      */
-    String told(boolean verbose, ToLongFunction<Plan> duration) {
+    String told(boolean verbose, StartingPoint start) {
         List<String> lines = new ArrayList<>(List.of(backendLine(), "Seed: " + config.seed()));
         Optional.of(backend.facts()).filter(EngineFacts::isRemote).flatMap(EngineFacts::describe)
                 .ifPresent(engine -> lines.add("Engine: " + engine));
@@ -215,22 +213,22 @@ public final class Header {
         if (plan.endless()) {
             lines.add("Duration: " + seconds + " s" + (simulated ? " of simulated time" : ""));
         }
-        int trials = plan.cells().stream().mapToInt(cell -> TrialWords.total(cell.trials())).sum();
-        lines.add("Plan: " + (plan.endless() ? "fault schedules" : TrialWords.count(trials, "trial")) + " in "
-                + TrialWords.count(plan.cells().size(), "configuration") + " ("
-                + worlds.stream().map(WorldRecord::name).collect(Collectors.joining(", ")) + ")"
-                + (simulated || plan.endless() ? "" : ", about " + Progress.roughly(duration.applyAsLong(plan))));
-        if (!simulated && !plan.endless()) {
-            lines.addAll(new PlanText(config).milestones(plan, duration));
+        if (plan.endless()) {
+            lines.add("Plan: fault schedules in " + TrialWords.count(plan.cells().size(), "configuration")
+                    + topologies());
+        } else {
+            lines.addAll(new PlanText(config).summary(start, topologies(), ""));
         }
         if (verbose && !plan.endless()) {
             RunHeader run = running();
-            plan.cells().forEach(
-                    cell -> lines.add("  planned: " + run.label(cell.cell()) + ": "
-                            + TrialWords.byKind(cell.trials(), kind -> Words.kind(kind, run, cell.cell()))));
+            for (Configuration one : start.scheduler().race().configurations()) {
+                Cell cell = one.plan().cell();
+                lines.add("  planned: " + run.label(cell) + ": "
+                        + TrialWords.byKind(start.trials(one), kind -> Words.kind(kind, run, cell)));
+            }
         }
         if (backend.description().existingCluster()) {
-            probeKeys().map(TerminalText::paragraph).ifPresent(lines::add);
+            probeKeys(start.estimate().whole()).map(TerminalText::paragraph).ifPresent(lines::add);
         }
         earlier.ifPresent(before -> lines.add(before.told()));
         addition(own()).ifPresent(both -> both.warnings().stream().map(TerminalText::paragraph).forEach(lines::add));
@@ -240,11 +238,15 @@ public final class Header {
         return String.join(System.lineSeparator(), lines);
     }
 
+    private String topologies() {
+        return worlds.stream().map(WorldRecord::name).collect(Collectors.joining(", ", " (", ")"));
+    }
+
     /** The owner of an existing cluster has to delete these keys afterwards. */
-    private Optional<String> probeKeys() {
+    private Optional<String> probeKeys(long nanos) {
         World world = plan.worlds().get(0).world();
         double perSecond = world.clients().size() * plan.cells().get(0).in(world).probeRate();
-        long keys = Math.min(Probes.MAX_KEYS, Math.round(perSecond * plan.length() / 1e9));
+        long keys = Math.min(Probes.MAX_KEYS, Math.round(perSecond * nanos / 1e9));
         return Optional.of("Probes will create about " + Numbers.count(keys) + " keys that start with 'longhaul-' ("
                 + Numbers.significant(perSecond) + " per second of a fault trial, at most "
                 + Numbers.count(Probes.MAX_KEYS) + "). They only read if the workload only reads.")

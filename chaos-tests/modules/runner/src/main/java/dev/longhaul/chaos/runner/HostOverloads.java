@@ -12,15 +12,15 @@ import java.util.List;
 /** Records when the host was overloaded during a cluster's trials, and discards those that this may have distorted. */
 final class HostOverloads {
     private final Cluster cluster;
-    private final Slot slot;
+    private final ScheduledCluster scheduled;
     private final ClusterRecorder recorder;
     private final StarvedTrials starved;
     /** Up to when the overloads are recorded. */
     private long overloadsUntil;
 
-    HostOverloads(Cluster cluster, Slot slot, ClusterRecorder recorder, StarvedTrials starved) {
+    HostOverloads(Cluster cluster, ScheduledCluster scheduled, ClusterRecorder recorder, StarvedTrials starved) {
         this.cluster = cluster;
-        this.slot = slot;
+        this.scheduled = scheduled;
         this.recorder = recorder;
         this.starved = starved;
         overloadsUntil = cluster.now();
@@ -28,7 +28,7 @@ final class HostOverloads {
 
     /** Built-in nodes report their own stalls, and the nodes of an existing cluster do not run on this host. */
     private boolean dependsOnHost() {
-        return !slot.block.plan().cell().yardstick() && cluster.faultsAreCheap();
+        return !scheduled.plan().cell().yardstick() && cluster.faultsAreCheap();
     }
 
     synchronized void record(boolean shared) {
@@ -56,7 +56,7 @@ final class HostOverloads {
         if (type.kind() == TrialKind.THROUGHPUT) {
             return result;
         }
-        boolean crowded = shared || slot.sharesHost();
+        boolean crowded = shared || scheduled.sharesHost();
         record(crowded);
         // The overload of the host would leave the rest of an outage to count against the product.
         if (result.cause() == TrialCause.OWN_LOAD) {

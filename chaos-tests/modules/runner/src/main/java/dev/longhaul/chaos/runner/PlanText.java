@@ -4,13 +4,16 @@ import dev.longhaul.chaos.cluster.Backend;
 import dev.longhaul.chaos.input.RunConfig;
 import dev.longhaul.chaos.input.Settings;
 import dev.longhaul.chaos.input.Traits;
-import dev.longhaul.chaos.plan.Phase;
 import dev.longhaul.chaos.plan.Plan;
-import dev.longhaul.chaos.plan.Priorities;
-import dev.longhaul.chaos.plan.Sharding;
 import dev.longhaul.chaos.runner.console.Progress;
 import dev.longhaul.chaos.runner.console.TrialWords;
 import dev.longhaul.chaos.runner.host.HostMonitor;
+import dev.longhaul.chaos.runner.merge.EarlierTrials;
+import dev.longhaul.chaos.scheduler.Capacity;
+import dev.longhaul.chaos.scheduler.Configuration;
+import dev.longhaul.chaos.scheduler.Estimate;
+import dev.longhaul.chaos.scheduler.Race;
+import dev.longhaul.chaos.trial.TrialType.Stage;
 import dev.longhaul.regions.World;
 import dev.longhaul.results.figure.statistics.Numbers;
 import dev.longhaul.results.page.document.Words;
@@ -21,8 +24,6 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
-import java.util.Optional;
-import java.util.function.ToLongFunction;
 import java.util.stream.Collectors;
 
 /** Describes the plan of a run without opening a backend. */
@@ -35,33 +36,34 @@ public record PlanText(RunConfig config) {
                     + TrialWords.count(plan.cells().size(), "configuration");
         }
         boolean simulated = config.backend().equals(Backend.SIMULATED);
+        StartingPoint start = StartingPoint.of(config, plan,
+                simulated ? Capacity.SIMULATED : Capacity.of(plan, HostMonitor.localSize()),
+                config.find(Settings.ADD).map(EarlierTrials::read), List.of());
         List<String> lines = new ArrayList<>();
-        plan.worlds().forEach(world -> world.cells().forEach(cell -> lines.addAll(lines(cell, world.world()))));
+        start.scheduler().race().configurations().forEach(one -> lines.addAll(lines(one, start)));
         config.settings().entrySet().stream().filter(setting -> setting.getKey().startsWith(Settings.OBJECTIVE_PREFIX))
                 .map(setting -> setting.getKey().substring(Settings.OBJECTIVE_PREFIX.length()) + " "
                         + setting.getValue())
                 .reduce((first, next) -> first + ", " + next).ifPresent(text -> lines.add("Objectives: " + text));
-        int trials = plan.cells().stream().mapToInt(cell -> TrialWords.total(cell.trials())).sum();
-        lines.add("Plan: " + TrialWords.count(trials, "trial") + " in "
-                + TrialWords.count(plan.cells().size(), "configuration")
-                + (simulated
-                        ? ", in simulated time"
-                        : ", about " + Progress.roughly(duration(plan)) + " on an idle host"));
-        if (!simulated) {
-            lines.addAll(milestones(plan, this::duration));
-        }
+        lines.addAll(summary(start, simulated ? ", in simulated time" : "", " on an idle host"));
         return String.join(System.lineSeparator(), lines);
     }
 
-    private List<String> lines(Plan.CellPlan cell, World topology) {
+    private List<String> lines(Configuration configuration, StartingPoint start) {
+        Plan.CellPlan cell = configuration.plan();
+        World topology = configuration.topology();
+        boolean stopped = start.scheduler().race().hasStopped(configuration);
         boolean named = config.find(Settings.STUDY).isPresent() && cell.system().option().isPresent();
         List<String> lines = new ArrayList<>();
         lines.add(named ? cell.system().described().orElseThrow().descriptor().title() : cell.cell().label());
         if (!cell.system().isBuiltIn()) {
             lines.addAll(processes(cell.system().instances(topology)));
         }
-        cell.trials().forEach((kind, n) -> lines.add(String.format(Locale.ROOT, "%5d  %s", n, name(kind, cell))));
-        if (!cell.distances().isEmpty()) {
+        start.trials(configuration)
+                .forEach((kind, n) -> lines.add(String.format(Locale.ROOT, "%5d  %s", n, name(kind, cell))));
+        if (stopped) {
+            lines.add("       ruled out, so its other trials get only spare capacity");
+        } else if (configuration.agenda().wanted().stream().anyMatch(step -> step.is(Stage.DISTANCE))) {
             lines.add("       writes and a leader partition at RTTs of "
                     + Words.list(cell.distances().stream().map(rtt -> Long.toString(rtt / 1_000_000)).toList())
                     + " ms");
@@ -94,23 +96,29 @@ public record PlanText(RunConfig config) {
         return traits.faultsServices() ? Words.ofServices(kind) : Words.kind(kind, traits.leaderless());
     }
 
-    private long duration(Plan plan) {
-        boolean sideBySide = config.installation().isEmpty()
-                && config.systems().stream().allMatch(system -> system.packaging().sideBySide());
-        return Phase.real(plan).stream()
-                .mapToLong(phase -> phase.duration(sideBySide ? HostMonitor.workers(phase, Optional.empty()) : 1))
-                .sum();
-    }
-
-    /** Returns when a plan's rounds should end, and its deadline. */
-    List<String> milestones(Plan plan, ToLongFunction<Plan> duration) {
-        List<String> lines = new ArrayList<>();
-        Plan products = new Plan(plan.worlds().stream().map(world -> new Plan.WorldPlan(world.world(),
-                world.cells().stream().filter(cell -> !cell.cell().yardstick()).toList())).toList());
-        Plan first = products.upTo(Priorities.FIRST_RESULT);
-        if (Sharding.trials(first) > 0) {
-            lines.add("Expected: a site loss for each candidate after " + Progress.roughly(duration.applyAsLong(first))
-                    + ", a verdict after " + Progress.roughly(duration.applyAsLong(products.upTo(Priorities.VERDICT))));
+    /**
+     * Returns the number of trials, when the tiers should end, and the deadline.
+     *
+     * @param place follows the number of configurations
+     * @param condition follows the duration
+     */
+    List<String> summary(StartingPoint start, String place, String condition) {
+        Race race = start.scheduler().race();
+        int trials = race.trialsLeft();
+        String plan = "Plan: " + TrialWords.count(trials, start.continues() ? "missing trial" : "trial") + " in "
+                + TrialWords.count(race.configurations().size(), "configuration") + place;
+        if (start.scheduler().capacity().simulated()) {
+            return List.of(plan);
+        }
+        Estimate estimate = start.estimate();
+        List<String> lines = new ArrayList<>(
+                List.of(plan + ", about " + Progress.roughly(estimate.whole()) + condition));
+        boolean mayStop = race.configurations().stream().filter(one -> one.plan().isCandidate()).count() > 1
+                && config.trials().isEmpty() && config.find(Settings.SHARD).isEmpty();
+        if (estimate.siteLosses() > 0 || start.continues() && race.awaitsVerdictsOfProducts()) {
+            String siteLosses = "a site loss for each candidate after " + Progress.roughly(estimate.siteLosses());
+            lines.add("Expected: " + (estimate.siteLosses() > 0 ? siteLosses + ", " : "") + "a verdict after "
+                    + Progress.roughly(estimate.verdicts()) + (mayStop ? ", or sooner if one is ruled out" : ""));
         }
         if (config.budget() != RunConfig.NO_BUDGET) {
             lines.add(

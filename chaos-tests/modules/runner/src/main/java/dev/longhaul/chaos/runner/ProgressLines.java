@@ -1,12 +1,11 @@
 package dev.longhaul.chaos.runner;
 
 import dev.longhaul.chaos.input.Settings;
-import dev.longhaul.chaos.plan.Block;
 import dev.longhaul.chaos.runner.console.Console;
 import dev.longhaul.chaos.runner.console.LiveFindings;
 import dev.longhaul.chaos.runner.console.Progress;
-import dev.longhaul.chaos.runner.console.Skip;
 import dev.longhaul.chaos.runner.console.TrialWords;
+import dev.longhaul.chaos.scheduler.Skip;
 import dev.longhaul.results.figure.statistics.Numbers;
 import dev.longhaul.results.page.document.Words;
 import dev.longhaul.results.page.text.ChoiceNames;
@@ -25,11 +24,11 @@ import java.util.Map;
 import java.util.Set;
 import java.util.function.Supplier;
 
-/** Decides which lines a run prints about its trials: one per trial of a product, and else one per block. */
+/** Decides which lines a run prints about its trials: one per trial of a product, and else one per configuration. */
 final class ProgressLines {
     private static final Set<Outcome> UNRECOVERED = EnumSet.of(Outcome.NOT_HEALED, Outcome.NOT_RECOVERED);
 
-    /** What happened in one block so far. */
+    /** What happened in one configuration so far. */
     private static final class Tally {
         private int trials;
         private int discarded;
@@ -40,10 +39,8 @@ final class ProgressLines {
     private final Console console;
     private final Supplier<Progress> progress;
     private final RunHeader run;
-    private final Map<Block, Tally> tallies = new HashMap<>();
+    private final Map<Cell, Tally> tallies = new HashMap<>();
     private final Set<List<Object>> warned = new HashSet<>();
-    private int blocks;
-    private int ended;
 
     ProgressLines(Console console, Supplier<Progress> progress, RunHeader run) {
         this.run = run;
@@ -56,18 +53,14 @@ final class ProgressLines {
         return run.settings().containsKey(Settings.STUDY.name()) ? new ChoiceNames(run).of(cell) : run.label(cell);
     }
 
-    synchronized void planned(int more) {
-        blocks += more;
-    }
-
     /**
      * A trial has ended. Without verbose output, a built-in node gets a line only for the first problem of a kind.
      *
      * @param repeats whether the trial will be repeated, so that discarding it loses nothing
      */
-    synchronized void trial(Block block, TrialLog.Line line, boolean repeats) {
+    synchronized void trial(TrialLog.Line line, boolean repeats) {
         TrialRecord trial = line.trial();
-        Tally tally = tallies.computeIfAbsent(block, first -> new Tally());
+        Tally tally = tallies.computeIfAbsent(trial.cell(), first -> new Tally());
         boolean unrecovered = trial.valid() && (UNRECOVERED.contains(trial.outcome())
                 || trial.recovery().filter(recovery -> recovery.redundant() == 0).isPresent());
         tally.trials++;
@@ -111,12 +104,11 @@ final class ProgressLines {
                 + (console.verbose() ? "  (" + progress.get().text() + ")" : ""));
     }
 
-    synchronized void blockEnded(Block block) {
-        ended++;
-        Tally tally = tallies.remove(block);
-        if (tally != null && block.plan().cell().yardstick()) {
+    synchronized void ended(Cell cell, int ended, int configurations) {
+        Tally tally = tallies.remove(cell);
+        if (tally != null && cell.yardstick()) {
             long left = progress.get().left();
-            console.progress(ended + "/" + blocks + " " + name(block.plan().cell()) + ": "
+            console.progress(ended + "/" + configurations + " " + name(cell) + ": "
                     + TrialWords.count(tally.trials, "trial") + " run" + some(tally.discarded, "discarded")
                     + some(tally.untimed, "too imprecise to time") + some(tally.unrecovered, "without recovery")
                     + (left < 1_000_000_000L ? "" : " (" + Progress.clock(left) + " left)"));

@@ -4,13 +4,12 @@ import dev.longhaul.chaos.cluster.Cluster;
 import dev.longhaul.chaos.input.Suite;
 import dev.longhaul.chaos.input.schedule.Schedule;
 import dev.longhaul.chaos.input.schedule.ScheduleWriter;
-import dev.longhaul.chaos.plan.Block;
-import dev.longhaul.chaos.plan.Block.Step;
 import dev.longhaul.chaos.plan.Plan.CellPlan;
+import dev.longhaul.chaos.plan.Step;
 import dev.longhaul.chaos.runner.console.Console;
 import dev.longhaul.chaos.runner.console.LiveFindings;
 import dev.longhaul.chaos.runner.console.Progress;
-import dev.longhaul.chaos.runner.console.Skip;
+import dev.longhaul.chaos.scheduler.Skip;
 import dev.longhaul.chaos.trial.Fill;
 import dev.longhaul.chaos.trial.TrialResult;
 import dev.longhaul.results.figure.statistics.Span;
@@ -30,6 +29,7 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.EnumMap;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -41,7 +41,6 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
 import java.util.function.LongConsumer;
-import java.util.function.Predicate;
 import java.util.function.Supplier;
 
 /** Names trials, and records finished and skipped ones in the run directory and on the console. Thread-safe. */
@@ -180,8 +179,8 @@ final class TrialLog {
     }
 
     /** @param repeats whether the trial will be repeated */
-    void print(Block block, Line line, boolean repeats) {
-        lines.trial(block, line, repeats);
+    void print(Line line, boolean repeats) {
+        lines.trial(line, repeats);
     }
 
     void loweredLoad(Measurement.SustainedLoad load, boolean workloadToo) {
@@ -193,42 +192,38 @@ final class TrialLog {
         findings.forEach(finding -> lines.found(cell, finding));
     }
 
-    void planned(int blocks) {
-        lines.planned(blocks);
+    /** A configuration has no further trial or cluster. */
+    void ended(Cell cell, int ended, int configurations) {
+        lines.ended(cell, ended, configurations);
     }
 
-    void blockEnded(Block block) {
-        lines.blockEnded(block);
+    void stopped(Cell cell) {
+        console.line(name(cell) + ": ruled out. It finishes its screening, and then gets only spare capacity.");
     }
 
-    /** Removes all pending trials of a configuration, and records why. */
-    void skip(Backlog backlog, Skip why) {
-        skip(backlog, step -> true, why);
-    }
-
-    /** Removes the matching pending trials of a configuration, and records why. */
-    void skip(Backlog backlog, Predicate<Step> steps, Skip why) {
-        Cell cell = backlog.plan().cell();
-        Map<TrialKind, Integer> skipped = backlog.remove(steps);
-        if (!backlog.plan().rounds().endless() && !skipped.isEmpty()) {
-            leftOut(cell, skipped, why);
-            lines.skipped(cell, skipped, why);
-        } else if (!skipped.isEmpty() && why.cause() != SkipCause.ABORTED) {
+    /** Records that planned trials will not run, and why. */
+    void skipped(CellPlan plan, Skip why, List<Step> steps) {
+        if (!plan.rounds().endless()) {
+            Map<TrialKind, Integer> counts = new EnumMap<>(TrialKind.class);
+            steps.forEach(step -> counts.merge(step.kind(), 1, Integer::sum));
+            leftOut(plan.cell(), counts, why);
+            lines.skipped(plan.cell(), counts, why);
+        } else if (why.cause() != SkipCause.ABORTED) {
             // Endless schedules are meant to end with the run's time.
-            leftOut(cell, Map.of(TrialKind.SCHEDULE, 0), why);
-            console.line(writer.plan().label(cell) + ": skipped all further trials: " + why.text());
+            leftOut(plan.cell(), Map.of(TrialKind.SCHEDULE, 0), why);
+            console.line(writer.plan().label(plan.cell()) + ": skipped all further trials: " + why.text());
         }
     }
 
     /** Ends a simulated configuration that has violated an invariant. */
-    void violated(Backlog backlog, String what) {
-        console.line(writer.plan().label(backlog.plan().cell()) + ": VIOLATED: " + what);
-        skip(backlog, Skip.because("an invariant was violated: " + what));
+    void violated(ScheduledCluster cluster, String what) {
+        console.line(writer.plan().label(cluster.plan().cell()) + ": VIOLATED: " + what);
+        cluster.end(Skip.because("an invariant was violated: " + what));
     }
 
     /** Records and announces a retry on a new cluster; false if this configuration has had its one retry. */
-    synchronized boolean retries(Backlog backlog, String why) {
-        String label = writer.plan().label(backlog.plan().cell());
+    synchronized boolean retries(ScheduledCluster cluster, String why) {
+        String label = writer.plan().label(cluster.plan().cell());
         if (failures.stream().anyMatch(earlier -> earlier.where().equals(label))) {
             return false;
         }
@@ -239,12 +234,12 @@ final class TrialLog {
     }
 
     /** Ends a configuration after an unexpected exception. A full disk is reported elsewhere. */
-    void crashed(Backlog backlog, Throwable failure) {
+    void crashed(ScheduledCluster cluster, Throwable failure) {
         if (isWritable()) {
-            String label = writer.plan().label(backlog.plan().cell());
+            String label = writer.plan().label(cluster.plan().cell());
             failures.add(new HarnessFailure(label, failure.toString(), false));
             console.failure("HARNESS FAILED in " + label + ":", failure);
-            skip(backlog, Skip.because(HarnessFailure.LEFT_OUT + failure));
+            cluster.end(Skip.because(HarnessFailure.LEFT_OUT + failure));
         }
     }
 
@@ -253,21 +248,21 @@ final class TrialLog {
     }
 
     /** Ends a configuration in which the harness has failed. */
-    void failed(Backlog backlog, String why) {
-        String label = writer.plan().label(backlog.plan().cell());
+    void failed(ScheduledCluster cluster, String why) {
+        String label = writer.plan().label(cluster.plan().cell());
         console.line(label + ": HARNESS FAILED: " + why);
         failures.add(new HarnessFailure(label, why, false));
-        skip(backlog, Skip.because(HarnessFailure.LEFT_OUT + why));
+        cluster.end(Skip.because(HarnessFailure.LEFT_OUT + why));
     }
 
     /** Ends a configuration whose product has failed. Its earlier trials stay valid, and the run continues. */
-    void notMeasured(Backlog backlog, String why) {
+    void notMeasured(ScheduledCluster cluster, String why) {
         // Several clusters of a product may fail in the same way.
-        if (givenUp.putIfAbsent(backlog.plan().cell(), oneLine(why)) == null) {
-            console.line(name(backlog.plan().cell()) + ": NOT MEASURED: "
+        if (givenUp.putIfAbsent(cluster.plan().cell(), oneLine(why)) == null) {
+            console.line(name(cluster.plan().cell()) + ": NOT MEASURED: "
                     + why.strip().replaceAll("\\R", "\n            "));
         }
-        skip(backlog, Skip.because(oneLine(why)));
+        cluster.end(Skip.because(oneLine(why)));
     }
 
     /** Keeps only the first of the quoted log lines, which are indented by four spaces under a title. */

@@ -5,22 +5,27 @@ import dev.longhaul.chaos.cluster.Backend;
 import dev.longhaul.chaos.cluster.Cluster;
 import dev.longhaul.chaos.cluster.ClusterFailure;
 import dev.longhaul.chaos.cluster.Service;
+import dev.longhaul.chaos.input.Settings;
 import dev.longhaul.chaos.input.schedule.Schedule;
-import dev.longhaul.chaos.plan.Block.Step;
 import dev.longhaul.chaos.plan.Plan.CellPlan;
-import dev.longhaul.chaos.plan.Priorities;
+import dev.longhaul.chaos.plan.Step;
 import dev.longhaul.chaos.random.Streams;
-import dev.longhaul.chaos.runner.console.Skip;
 import dev.longhaul.chaos.runner.host.CpuStarvation.Totals;
+import dev.longhaul.chaos.scheduler.Agenda;
+import dev.longhaul.chaos.scheduler.Result;
+import dev.longhaul.chaos.scheduler.Result.Fact;
+import dev.longhaul.chaos.scheduler.Skip;
 import dev.longhaul.chaos.trial.DistanceTrials;
-import dev.longhaul.chaos.trial.FaultPlan;
 import dev.longhaul.chaos.trial.HealWatch;
+import dev.longhaul.chaos.trial.LeaderPlacement;
 import dev.longhaul.chaos.trial.LoadLevel;
 import dev.longhaul.chaos.trial.LoadSearch;
 import dev.longhaul.chaos.trial.PlacementWait;
+import dev.longhaul.chaos.trial.Trial;
 import dev.longhaul.chaos.trial.TrialResult;
 import dev.longhaul.chaos.trial.TrialType;
 import dev.longhaul.chaos.trial.TrialType.Stage;
+import dev.longhaul.chaos.trial.TrialTypes;
 import dev.longhaul.chaos.trial.Trials;
 import dev.longhaul.results.record.Cell;
 import dev.longhaul.results.record.Measurement;
@@ -31,25 +36,23 @@ import dev.longhaul.results.record.TrialCause;
 import dev.longhaul.results.record.TrialKind;
 import dev.longhaul.results.record.TrialRecord.Outcome;
 import java.util.Collections;
+import java.util.EnumSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.Set;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Function;
 import java.util.function.LongFunction;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 
-/** Runs a block's trials on one open cluster, and gives up when further trials could not change the result. */
+/** Runs the steps that the scheduler gives to one open cluster, and reports their results. */
 final class TrialRunner {
-    /** The runner gives up after this many consecutive trials without a leader. */
-    private static final int MAX_STREAK = 2;
-    /** A median needs this many samples for its confidence interval. */
-    private static final int SAMPLES_FOR_INTERVAL = 6;
-    private static final String NO_LEADER = MAX_STREAK + " consecutive trials ended without a leader";
-
     private final Cluster cluster;
-    private final Slot slot;
-    private final Backlog backlog;
+    private final ScheduledCluster scheduled;
     private final CellPlan plan;
-    private final TrialChooser chooser;
+    private final LeaderMoves moves;
     private final Cell cell;
     private Trials trials;
     private final Streams random;
@@ -57,44 +60,50 @@ final class TrialRunner {
     private final TrialLog log;
     private final long revocation;
     private final HostOverloads host;
+    private final Function<String, OptionalLong> cpuTime;
     private int started;
+    /** Whether the load check has just left the leader in the worst region, where write latency is measured too. */
+    private boolean afterLoadCheck;
     private boolean sawFailover;
-    private Optional<Step> distances = Optional.empty();
+    private Optional<Step> firstDistance = Optional.empty();
 
     /**
      * Creates a runner.
      *
      * @param revocation the revocation objective in nanoseconds
-     * @param cpu the totals as they were a number of nanoseconds ago
      * @param remote whether the nodes run in a VM or on another machine
      */
-    TrialRunner(Cluster cluster, Slot slot, Streams random, ClusterRecorder recorder, TrialLog log, long revocation,
-            LongFunction<Totals> cpu, boolean remote) {
+    TrialRunner(Cluster cluster, ScheduledCluster scheduled, Streams random, ClusterRecorder recorder, TrialLog log,
+            long revocation, HostView view, boolean remote) {
         this.cluster = cluster;
-        this.slot = slot;
-        this.backlog = slot.backlog;
-        this.plan = slot.block.plan();
-        this.chooser = new TrialChooser(cluster, slot, log);
+        this.scheduled = scheduled;
+        this.plan = scheduled.plan();
+        this.moves = new LeaderMoves(cluster, scheduled);
         this.cell = plan.cell();
         this.trials = plan.in(cluster.world());
         this.random = random;
         this.recorder = recorder;
         this.log = log;
         this.revocation = revocation;
+        this.cpuTime = view.cpuTime();
+        // The load of a built-in node is mostly the start of its JVM, which is the harness's doing.
+        LongFunction<Totals> cpu = view.overloads().apply(cell.own() ? "" : cluster.id());
         StarvedTrials starved = new StarvedTrials(instant -> cpu.apply(cluster.now() - instant), recorder.probeDelays(),
                 cell.timeouts(), cluster.now(), remote);
-        this.host = new HostOverloads(cluster, slot, recorder, starved);
+        this.host = new HostOverloads(cluster, scheduled, recorder, starved);
     }
 
-    /** Returns when the block is done, or when the cluster is unfit for another trial. */
+    /** Returns when the scheduler closes the cluster, when it is unfit for another trial, or when distances follow. */
     void run() {
-        slot.follow(cluster);
+        scheduled.follow(cluster);
         // Without its overloads, an unfinished trial would blame the product for them.
-        Runnable last = () -> host.record(slot.sharesHost());
+        Runnable last = () -> host.record(scheduled.sharesHost());
         log.atInterrupt.add(last);
         try {
-            runTrials();
-            slot.stopBeingAlone();
+            runSteps();
+            if (firstDistance.isEmpty()) {
+                scheduled.leave();
+            }
             HealWatch.close(cluster);
         } finally {
             log.atInterrupt.remove(last);
@@ -104,114 +113,165 @@ final class TrialRunner {
 
     /** Runs the trials at other distances, if they were next. Call it last: the cluster does not come back. */
     void runDistances() {
-        distances.ifPresent(new DistanceRunner(cluster, slot, new DistanceTrials(trials), random.named("distances"),
-                recorder, log, host)::run);
+        StretchedCluster stretched = new StretchedCluster(cluster, scheduled, new DistanceTrials(trials),
+                random.named("distances"), recorder, log, host);
+        Optional<Step> step = firstDistance;
+        while (step.isPresent() && stretched.measure(step.get())) {
+            do {
+                step = scheduled.next(this::pause);
+            } while (step.isPresent() && !scheduled.awaitTurn(this::pause));
+        }
     }
 
-    private void runTrials() {
+    private void pause() {
+        HealWatch.pause(cluster);
+    }
+
+    private void runSteps() {
         if (!cell.own() && !cluster.await(cluster.now() + trials.leaderWait(), Service.of(cluster)::isSeen)) {
-            log.notMeasured(backlog, "no leader was detected within "
+            log.notMeasured(scheduled, "no leader was detected within "
                     + TimeUnit.NANOSECONDS.toSeconds(trials.leaderWait())
                     + " s. Either no node was elected, or no log line matches the descriptor's 'role: Leader' pattern");
             return;
         }
-        while (placeCompanions()) {
-            Optional<Step> first = slot.peek();
-            if (first.isEmpty() || !prepare(first.get())) {
-                return;
-            }
-            Optional<Step> next = chooser.next(first.get(), trials);
-            if (chooser.damagedCluster() || next.isPresent() && !runInTurn(next.get())) {
-                // The remaining trials get a new cluster. An existing cluster has no substitute.
-                if (!cluster.faultsAreCheap()) {
-                    log.skip(backlog, Skip.because("the cluster did not recover from the previous fault"));
-                }
+        for (Optional<Step> step = scheduled.next(this::pause); step.isPresent(); step = scheduled.next(this::pause)) {
+            if (!adoptLoad() || !(step.get().is(Stage.LOAD_CHECK) ? checkLoad(step.get()) : prepareAndRun())) {
                 return;
             }
         }
+        // A move can still speed up the read-back.
+        if (HealWatch.hadSlowReads(cluster)) {
+            PlacementWait.await(cluster, trials, false);
+        }
     }
 
-    /** Returns whether the cluster is still usable. After the last trial, a move can still speed up the read-back. */
-    private boolean placeCompanions() {
-        return cluster.placement().isEmpty() || slot.peek().isEmpty() && !HealWatch.hadSlowReads(cluster)
-                || PlacementWait.await(cluster, trials, started == 0);
-    }
-
-    /** Settles the load, and returns whether it is still usable. A cold start is already under way. */
-    private boolean prepare(Step step) {
-        if (step.is(Stage.START)) {
-            return true;
-        }
-        if (LoadSearch.isNeeded(trials) && backlog.load().isEmpty() && !searchLoad(step.priority())) {
-            return false;
-        }
-        Trials settled = backlog.load().orElse(trials);
-        // A cluster's probes have one rate.
+    /** Takes the load that is settled by now, and returns false if that needs a new cluster: probes have one rate. */
+    private boolean adoptLoad() {
+        Trials settled = scheduled.load();
         if (started > 0 && settled.probeRate() != trials.probeRate()) {
             return false;
         }
         trials = settled;
-        if (cell.yardstick()) {
-            slot.await(step.priority(), step.runsAlone(), () -> HealWatch.pause(cluster));
-        }
         return true;
     }
 
-    /** A product waits after its leader has been placed, which can take a minute and disturbs no other cluster. */
-    private boolean runInTurn(Step step) {
-        if (!cell.yardstick() && !step.is(Stage.START)) {
-            slot.await(step.priority(), step.runsAlone(), () -> HealWatch.pause(cluster));
-        }
-        if (step.is(Stage.DISTANCE)) {
-            distances = Optional.of(step);
+    /** Runs the cluster's step, unless the scheduler takes it back. Returns whether the cluster can take another. */
+    private boolean prepareAndRun() {
+        boolean staysInPlace = afterLoadCheck && scheduled.step().is(Stage.WRITE_LATENCY);
+        afterLoadCheck = false;
+        if (!staysInPlace && !placeCompanions()) {
             return false;
         }
-        if (slot.terms.mayStart().test(step)) {
-            return run(step);
+        int index = moves.choose(trials);
+        Step step = scheduled.step();
+        // After a cheap move, the next election may follow at once. Any other can take a minute, and disturbs nobody.
+        boolean movesInTurn = trials.traits().movesLeaderCheaply();
+        if (movesInTurn && !scheduled.awaitTurn(this::pause)) {
+            return true;
         }
-        backlog.addFirst(slot.block, step);
-        return true;
+        LeaderPlacement.Result placed = moves.place(trials);
+        if (placed != LeaderPlacement.Result.MOVED) {
+            scheduled.accept(new Result.NotMoved(step));
+            return placed == LeaderPlacement.Result.NOT_MOVED || retire();
+        }
+        if (!movesInTurn && !scheduled.awaitTurn(this::pause)) {
+            return true;
+        }
+        if (!adoptLoad()) {
+            return false;
+        }
+        if (step.is(Stage.DISTANCE)) {
+            firstDistance = Optional.of(step);
+            return false;
+        }
+        return run(step, index) || retire();
+    }
+
+    /** The remaining trials get a new cluster. An existing cluster has no substitute. Returns false. */
+    private boolean retire() {
+        if (!cluster.faultsAreCheap()) {
+            scheduled.end(Skip.because("the cluster did not recover from the previous fault"));
+        }
+        return false;
+    }
+
+    /** Returns whether the cluster is still usable. */
+    private boolean placeCompanions() {
+        if (cluster.placement().isEmpty()) {
+            return true;
+        }
+        pause();
+        scheduled.rest();
+        return PlacementWait.await(cluster, trials, started == 0);
     }
 
     /** Finds the load of all the configuration's trials, and returns whether this cluster is still fit for them. */
-    private boolean searchLoad(int priority) {
+    private boolean checkLoad(Step step) {
         LoadSearch search = new LoadSearch(cluster, trials, CpuTicks::read);
-        slot.rest();
+        placeCompanions();
+        scheduled.rest();
         // A product that a move has damaged once is checked wherever its leader is.
-        if (!backlog.wasDamagedBySearch() && !search.placeLeader(() -> backlog.load().isPresent())) {
-            backlog.damagedBySearch();
+        if (step.move() > 0 && !search.placeLeader()) {
+            scheduled.accept(new Result.NotMoved(step));
             return false;
         }
-        if (backlog.load().isEmpty()) {
-            slot.await(priority, true, () -> HealWatch.pause(cluster));
+        if (!scheduled.awaitTurn(this::pause)) {
+            return true;
         }
-        // Another cluster of the configuration may have searched in the meantime.
-        if (backlog.load().isPresent()) {
-            return placeCompanions();
-        }
-        SustainedLoad found = search.run(cell, slot.workers());
+        // Unless the user fixed their number, the clusters make room for the load.
+        int clusters = plan.settings().find(Settings.CONCURRENCY).orElse(1L).intValue();
+        SustainedLoad found = measured("", true, () -> search.run(cell, clusters));
         settle(found);
-        return found.limit().isEmpty() && found.stated().stream().allMatch(Attempt::sustained) && placeCompanions();
+        reportFindings();
+        afterLoadCheck = true;
+        return found.limit().isEmpty() && found.stated().stream().allMatch(Attempt::sustained);
     }
 
     private void settle(SustainedLoad load) {
         recorder.accept(load);
-        backlog.settleLoad(Optional.of(load));
+        scheduled.settleLoad(load);
         if (!LoadLevel.of(trials).equals(LoadLevel.of(load))) {
             log.loweredLoad(load, load.clientRate() < trials.workload().rate());
         }
     }
 
+    /**
+     * Runs a trial or the load check, and records its CPU time.
+     *
+     * @param underLoad whether it is typical of the faults, whose cost the scheduler needs
+     */
+    private <T> T measured(String trial, boolean underLoad, Supplier<T> work) {
+        long begun = cluster.now();
+        OptionalLong before = cpuTime.apply(cluster.id());
+        T result = work.get();
+        OptionalLong after = cpuTime.apply(cluster.id());
+        if (before.isPresent() && after.isPresent()) {
+            long used = after.getAsLong() - before.getAsLong();
+            recorder.accept(new Measurement.TrialCost(begun, cluster.id(), trial, used, cluster.now() - begun));
+            if (underLoad) {
+                scheduled.used(used, cluster.now() - begun);
+            }
+        }
+        return result;
+    }
+
+    /** Prints what the cluster has shown since the last call, and tells the scheduler if that rules it out. */
+    void reportFindings() {
+        log.print(cell, recorder.takeFindings());
+        if (recorder.ruledOut() && scheduled.ruleOut()) {
+            log.stopped(cell);
+        }
+    }
+
     /** Runs one trial, and returns whether the cluster is fit for another. */
-    private boolean run(Step step) {
-        TrialType type = step.type();
+    private boolean run(Step step, int index) {
+        TrialType type = TrialTypes.of(step.kind());
         String name = log.nextName();
         Streams streams = random.named(type.kind() + "-" + started++);
         Optional<Schedule> schedule = Optional.of(step).filter(any -> step.is(Stage.SCHEDULE))
                 .map(any -> plan.rounds().schedule(step.index()));
-        boolean shared = slot.sharesHost();
+        boolean shared = scheduled.sharesHost();
         TrialResult result;
-        backlog.started(step);
         try {
             // Operator steps are not saved, because their requests and configuration may hold secrets.
             schedule.filter(one -> one.procedure().isEmpty()).ifPresent(log::playing);
@@ -224,26 +284,20 @@ final class TrialRunner {
             if (steadiesAfter(type)) {
                 cluster.deferSteady();
             }
-            result = type.create(new TrialType.Request(trials, name, step.index(), slot.granted, recorder.lastUp(),
-                    revocation, schedule, recorder)).run(cluster, streams);
+            Trial trial = type.create(new TrialType.Request(trials, name, index, scheduled.opened(), recorder.lastUp(),
+                    revocation, schedule, recorder));
+            result = measured(name, step.isFault(), () -> trial.run(cluster, streams));
             confirmLeaderDetection(type, result);
-        } catch (RuntimeException | Error failure) {
-            backlog.addFirst(slot.block, step);
-            throw failure;
         } finally {
-            backlog.stopped(step);
             cluster.trial("");
             cluster.activity().awaits("the cluster to settle");
         }
-        result = host.judge(type, result, trials.cap(type.kind()), shared, isLargeSample(step));
-        boolean restartedBefore = backlog.hasTimedFault(
-                kind -> kind == TrialKind.KILL || kind == TrialKind.REGION_LOSS);
-        account(step, result, log.write(cluster, plan, type.kind(), schedule, name, streams.seed(), recorder, result));
-        return isReusable(step, result, restartedBefore);
-    }
-
-    private boolean isLargeSample(Step step) {
-        return plan.share().whole().getOrDefault(step.type().kind(), 0) >= SAMPLES_FOR_INTERVAL;
+        Agenda before = scheduled.agenda();
+        result = host.judge(type, result, trials.cap(type.kind()), shared, before.isLargeSample(step.kind()));
+        TrialLog.Line line = log.write(cluster, plan, type.kind(), schedule, name, streams.seed(), recorder, result);
+        report(step, result, line, shared || scheduled.sharesHost());
+        return isReusable(type, result,
+                before.hasTimed(kind -> kind == TrialKind.KILL || kind == TrialKind.REGION_LOSS));
     }
 
     /** A restarted product can take half a minute to reach its normal timeouts, and clients would only add load. */
@@ -251,20 +305,15 @@ final class TrialRunner {
         return type.stage() == Stage.FAILOVER && trials.traits().steadiesLate() && !trials.traits().faultsServices();
     }
 
-    private boolean isReusable(Step step, TrialResult result, boolean restartedBefore) {
+    private boolean isReusable(TrialType type, TrialResult result, boolean restartedBefore) {
         // An existing cluster has no substitute, so its next trial waits for a node that has stopped.
         boolean reusable = result.reusable() && !mayBeBackingOff(result)
                 && (cell.own() || !cluster.faultsAreCheap() || cluster.view().allUp());
-        if (lostNode(result) || reusable && steadiesAfter(step.type()) && !awaitSteady()) {
+        if (lostNode(result) || reusable && steadiesAfter(type) && !cluster.awaitSteady()) {
             giveUpIfRestartIsBroken(restartedBefore);
             return false;
         }
         return reusable;
-    }
-
-    private boolean awaitSteady() {
-        slot.stopBeingAlone();
-        return cluster.awaitSteady();
     }
 
     /** After a failover that failed, a product may refuse another for minutes, as Valkey's Sentinel does. */
@@ -277,7 +326,7 @@ final class TrialRunner {
     private void confirmLeaderDetection(TrialType type, TrialResult result) {
         if (!sawFailover && type.stage() == Stage.FAILOVER) {
             cluster.compareLeaders();
-            sawFailover = !LeaderlessStreaks.isLeaderless(result.outcome());
+            sawFailover = result.outcome() != Outcome.CENSORED && result.outcome() != Outcome.FAILED_TO_START;
             recorder.confirm();
         } else if (!sawFailover && (type.stage() == Stage.RECOVERY || type.stage() == Stage.TOLERANCE)) {
             // A short partition may end without a failover, so every such trial is checked.
@@ -286,77 +335,25 @@ final class TrialRunner {
         }
     }
 
-    private void account(Step step, TrialResult result, TrialLog.Line line) {
-        boolean precise = result.valid() && !result.late(cell.timeouts()) && !line.imprecise();
-        backlog.finish(step, precise);
+    private void report(Step step, TrialResult result, TrialLog.Line line, boolean shared) {
         Optional<LoadLevel> lighter = result.cause() == TrialCause.OWN_LOAD
                 ? LoadLevel.lighter(trials)
                 : Optional.empty();
         lighter.ifPresent(level -> settle(level.record(cluster, cell)));
-        boolean repeats = lighter.isPresent() || !step.repeat() && needsRepeat(step, result, precise);
-        if (repeats) {
-            repeat(step, result);
-        }
-        if (plan.rounds().endless()
-                && trials.estimate(plan.rounds().schedule(step.index() + 1)) <= slot.terms.until() - cluster.now()) {
-            backlog.addFirst(slot.block, step.withIndex(step.index() + 1));
-        }
-        log.print(slot.block, line, repeats);
-        log.print(cell, recorder.takeFindings());
-        giveUpIfFutile(step, result);
-    }
-
-    private boolean needsRepeat(Step step, TrialResult result, boolean precise) {
-        TrialKind kind = step.type().kind();
-        if (!result.valid()) {
-            return step.isFault() || step.is(Stage.WRITE_LATENCY) || step.is(Stage.RECOVERY)
-                    || kind == TrialKind.WITHDRAWAL && !result.effects().isEmpty()
-                    || result.cause().starved() && !step.is(Stage.START) || result.cause() == TrialCause.NODE_DOWN;
-        }
-        // An existing cluster gets no fault just for precision, and a small sample needs only one precise trial.
-        return step.isFault() && !step.is(Stage.ROLE_FAULT) && !result.effects().isEmpty() && cluster.faultsAreCheap()
-                && (missedRegion(step, result)
-                        || !precise && (isLargeSample(step) || !backlog.hasTimedFault(kind::equals)
-                                && backlog.pending().stream().noneMatch(other -> other.type().kind() == kind)));
-    }
-
-    /** Whether an election has moved the leader to another region just before the fault. */
-    private boolean missedRegion(Step step, TrialResult result) {
-        return !chooser.region(step).isEmpty() && result.leader() != RunEvent.NO_LEADER
-                && !cluster.world().nodes().get(result.leader()).equals(step.region());
-    }
-
-    /** A fault waits for the others, so that a brief overload has passed. */
-    private void repeat(Step step, TrialResult result) {
-        Step repeat = step.repeated(!result.valid());
-        // A verdict need not wait for the figures of a fault that is already covered.
-        backlog.addAfter(slot.block, other -> step.isFault() && other.isFault(), recorder.metDespiteHost()
-                ? repeat.withPriority(Math.max(step.priority(), Priorities.DETAIL))
-                : repeat);
-        // The service that led has lost that role, so its repeat would not fail a leader.
-        if (!result.valid() && trials.traits().faultsServices() && step.is(Stage.FAILOVER)
-                && !new FaultPlan(trials).followsLeader(step.type().kind(), step.index()) && result.effects().stream()
-                        .anyMatch(effect -> !Collections.disjoint(effect.nodes(), cluster.aimedAt().leaders()))) {
-            backlog.addFirst(slot.block, step.withIndex(TrialType.ON_LEADER).repeated(true));
-        }
-    }
-
-    private void giveUpIfFutile(Step step, TrialResult result) {
-        // Role faults and the trials of a Compose project differ in their targets, so one says nothing about the next.
-        boolean telling = !result.cause().starved() && !trials.traits().faultsServices() && !step.is(Stage.ROLE_FAULT);
-        String region = chooser.region(step);
-        LeaderlessStreaks.Streak streak = backlog.streaks.add(step.type().kind(), region,
-                telling ? result.outcome() : Outcome.OK);
-        if (streak.overall() >= MAX_STREAK && (!backlog.hasTimedFault(any -> true)
-                || streak.kinds() >= backlog.plan().types(Stage.FAILOVER).size())) {
-            // The steady-state trial still runs, because it measures how often such a cluster has no leader.
-            log.skip(backlog, other -> !other.is(Stage.STEADY_STATE), Skip.because(NO_LEADER));
-        } else if (streak.alike() >= MAX_STREAK && !step.is(Stage.STEADY_STATE)) {
-            // Losing the region of the only database leaves no leader, but other failovers may still succeed.
-            log.skip(backlog,
-                    other -> other.type() == step.type() && (region.isEmpty() || other.region().equals(region)),
-                    Skip.because(NO_LEADER));
-        }
+        Set<Fact> facts = EnumSet.allOf(Fact.class);
+        facts.removeIf(fact -> !switch (fact) {
+            case INJECTED -> !result.effects().isEmpty();
+            case PRECISE -> result.valid() && !result.late(cell.timeouts()) && !line.imprecise();
+            case SHARED_HOST -> shared;
+            case MISSED_REGION -> !moves.region(step).isEmpty() && result.leader() != RunEvent.NO_LEADER
+                    && !cluster.world().nodes().get(result.leader()).equals(step.region());
+            case HIT_LEADER -> result.effects().stream()
+                    .anyMatch(effect -> !Collections.disjoint(effect.nodes(), cluster.aimedAt().leaders()));
+            case COVERS_FAULT -> recorder.metDespiteHost();
+            case LOWERED_LOAD -> lighter.isPresent();
+        });
+        log.print(line, scheduled.finish(new Result.Trial(step, result.cause(), result.outcome(), facts)));
+        reportFindings();
     }
 
     private boolean lostNode(TrialResult result) {

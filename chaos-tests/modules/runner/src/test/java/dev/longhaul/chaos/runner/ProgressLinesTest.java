@@ -3,12 +3,10 @@ package dev.longhaul.chaos.runner;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.longhaul.chaos.input.RunProperties;
-import dev.longhaul.chaos.plan.Block;
-import dev.longhaul.chaos.plan.Phase;
 import dev.longhaul.chaos.plan.Plan;
 import dev.longhaul.chaos.runner.console.Console;
 import dev.longhaul.chaos.runner.console.Progress;
-import dev.longhaul.chaos.runner.console.Skip;
+import dev.longhaul.chaos.scheduler.Skip;
 import dev.longhaul.results.record.Cell;
 import dev.longhaul.results.record.RunEvent;
 import dev.longhaul.results.record.RunHeader;
@@ -28,8 +26,7 @@ class ProgressLinesTest {
     private final ByteArrayOutputStream bytes = new ByteArrayOutputStream();
     private final Console console = new Console(new PrintStream(bytes, true, StandardCharsets.UTF_8));
     private final Plan plan = Plan.of(new RunProperties(Map.of("regions", "three-az", "suites", "Failover")).run(1));
-    private final Block block = Phase.real(plan).get(0).blocks().get(0);
-    private final Cell cell = block.plan().cell();
+    private final Cell cell = plan.cells().getFirst().cell();
     private final ProgressLines lines = new ProgressLines(console,
             () -> new Progress("trials", 0, 0, 0, Progress.UNKNOWN),
             new RunHeader(RunHeader.FORMAT, "run", "", "", 1, "processes", "", Map.of(), List.of(), List.of(),
@@ -44,7 +41,7 @@ class ProgressLinesTest {
         TrialRecord trial = new TrialRecord(1, "c1", name, cell, "processes", TrialKind.KILL, List.of(), 1, 0,
                 new Phases(1, 2, 3, 4, 5, 6, 7), outcome, valid, "", RunEvent.NO_LEADER, List.of(), List.of(),
                 List.of());
-        lines.trial(block, new TrialLog.Line(trial, "leader kill", "result of " + name, "", imprecise), repeats);
+        lines.trial(new TrialLog.Line(trial, "leader kill", "result of " + name, "", imprecise), repeats);
     }
 
     private List<String> printed() {
@@ -58,8 +55,7 @@ class ProgressLinesTest {
         trial("t3", false, Outcome.OK, false);
         trial("t4", true, Outcome.NOT_RECOVERED, false);
         trial("t5", true, Outcome.OK, true);
-        lines.planned(3);
-        lines.blockEnded(block);
+        lines.ended(cell, 1, 3);
 
         assertThat(printed()).satisfiesExactly(line -> assertThat(line).contains("Warning", "result of t2"),
                 line -> assertThat(line).contains("Warning", "result of t4"), line -> assertThat(line).contains(

@@ -16,6 +16,10 @@ import dev.longhaul.chaos.random.Streams;
 import dev.longhaul.chaos.runner.console.Console;
 import dev.longhaul.chaos.runner.console.Display;
 import dev.longhaul.chaos.runner.host.CpuStarvation.Totals;
+import dev.longhaul.chaos.scheduler.Capacity;
+import dev.longhaul.chaos.scheduler.OpenCluster;
+import dev.longhaul.chaos.scheduler.OpenCluster.State;
+import dev.longhaul.chaos.scheduler.Scheduler;
 import dev.longhaul.regions.World;
 import dev.longhaul.results.record.Run;
 import dev.longhaul.results.record.RunEvent;
@@ -34,6 +38,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.TreeMap;
 import java.util.function.UnaryOperator;
 
@@ -142,16 +147,23 @@ public final class ScheduledRun {
         try (Backend backend = backends.apply(BackendFactory.open("simulated", ImageNames.DEFAULTS))) {
             Header header = new Header(config, plan, backend, List.of(), "run", Instant.EPOCH);
             RunWriter writer = new RunWriter(directory, header.running());
-            PlanRunner runner = new PlanRunner(plan, config.backend().equals(Backend.SIMULATED), phase -> 1,
-                    backend::now, Long.MAX_VALUE);
+            Capacity capacity = config.backend().equals(Backend.SIMULATED)
+                    ? Capacity.SIMULATED
+                    : new Capacity(Double.POSITIVE_INFINITY, 1, false);
+            Dispatcher dispatcher = new Dispatcher(new Scheduler(plan, capacity, Long.MAX_VALUE), backend::now) {
+                /** A simulation runs one cluster at a time, so this stands for neighbors that yield whenever asked. */
+                @Override
+                synchronized boolean sharesHost(OpenCluster cluster) {
+                    return clusters > 1 && (cluster.state() != State.RUNNING || !cluster.step().alone());
+                }
+            };
             Console console = new Console(new PrintStream(out, true, StandardCharsets.UTF_8)).showing(Display.VERBOSE);
-            TrialLog log = new TrialLog(writer, console, config.suites(), runner::progress);
+            TrialLog log = new TrialLog(writer, console, config.suites(), dispatcher::progress);
             ClusterWorker worker = new ClusterWorker(backend, new RunSystems(standIn.orElse(config), backend), writer,
-                    header.running(), log, cluster -> ago -> cpuAt(backend.now() - ago), () -> busy, Long.MAX_VALUE);
-            runner.run(plan, log, clusters == 1
-                    ? worker
-                    : slot -> worker.accept(new Slot(slot.block, slot.backlog, backend::now, slot.terms,
-                            new BusyPool(clusters))));
+                    header.running(), log,
+                    new HostView(_ -> ago -> cpuAt(backend.now() - ago), _ -> OptionalLong.empty(), () -> busy),
+                    Long.MAX_VALUE);
+            new PlanExecution(config, dispatcher, writer, console, log).run(worker);
             if (interruption.isPresent()) {
                 interruption.get().forEach(writer::accept);
                 Experiment.interrupt(backend, writer, header, 0, log);
@@ -167,18 +179,6 @@ public final class ScheduledRun {
     private Totals cpuAt(long instant) {
         return new Totals(Math.min(instant, saturatedUntil), Math.min(instant, starvedUntil),
                 Math.min(instant, backloggedUntil), Math.min(instant, engineOverloadedUntil));
-    }
-
-    /** A simulation runs one cluster at a time, so this stands for neighbors that yield at once whenever asked. */
-    private static final class BusyPool extends WorkerPool {
-        BusyPool(int size) {
-            super(size);
-        }
-
-        @Override
-        synchronized int free() {
-            return 0;
-        }
     }
 
     public String printed() {

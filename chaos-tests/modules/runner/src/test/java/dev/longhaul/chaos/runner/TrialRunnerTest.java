@@ -195,7 +195,7 @@ public class TrialRunnerTest {
     }
 
     @Test
-    void aProductGetsANewClusterForEachBlockAndAfterEachFailedFailover() throws Exception {
+    void aProductGetsANewClusterAfterFifteenFailoversAndAfterEachFailedFailover() throws Exception {
         Run many = ofProduct(new ScheduledRun(Map.of("cluster", "processes", "suites", "TimeToLeader", "faults",
                 "kill,cut-off", "trials", "12"))).run(runs);
         Run failing = ofProduct(new ScheduledRun(Map.of("regions", "single-zone", "suites", "TimeToLeader", "faults",
@@ -206,8 +206,8 @@ public class TrialRunnerTest {
                     }
                 }).run(runs);
 
-        assertThat(many.trials()).filteredOn(trial -> trial.cluster().equals("c1")).hasSize(12);
-        assertThat(many.trials()).filteredOn(trial -> trial.cluster().equals("c2")).hasSize(12);
+        assertThat(many.trials()).filteredOn(trial -> trial.cluster().equals("c1")).hasSize(15);
+        assertThat(many.trials()).filteredOn(trial -> trial.cluster().equals("c2")).hasSize(9);
         assertThat(failing.trials()).extracting(TrialRecord::cluster).containsExactly("c1", "c2");
         assertThat(skipped(failing)).containsExactly(new LeftOut(KILL, 3, NO_LEADER));
     }
@@ -234,10 +234,10 @@ public class TrialRunnerTest {
     }
 
     @Test
-    void aTrialThatOtherClustersCrowdedIsRepeatedAlone() throws Exception {
+    void aTrialThatOtherClustersCrowdedTwiceIsRepeatedAlone() throws Exception {
         Run run = ofProduct(failovers(2)).saturatedBy(2, Long.MAX_VALUE).backloggedUntil(Long.MAX_VALUE).run(runs);
 
-        assertThat(run.trials()).extracting(TrialRecord::cause).filteredOn(TrialCause.CROWDED::equals).hasSize(4);
+        assertThat(run.trials()).extracting(TrialRecord::cause).filteredOn(TrialCause.CROWDED::equals).hasSize(8);
         assertThat(run.trials()).filteredOn(TrialRecord::valid).hasSize(4);
     }
 

@@ -5,7 +5,6 @@ import dev.longhaul.chaos.fault.Fault;
 import dev.longhaul.chaos.fault.Target;
 import dev.longhaul.chaos.input.Settings;
 import dev.longhaul.chaos.input.WorldRecords;
-import dev.longhaul.chaos.trial.TrialType.Stage;
 import dev.longhaul.regions.Distances;
 import dev.longhaul.regions.NodeRole;
 import dev.longhaul.regions.World;
@@ -16,7 +15,6 @@ import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
 import java.util.OptionalInt;
-import java.util.Set;
 import java.util.function.Function;
 import java.util.stream.IntStream;
 import java.util.stream.LongStream;
@@ -29,11 +27,6 @@ import java.util.stream.LongStream;
  * @param own the trials of the cluster's own topology, whose settings list the distances
  */
 public record DistanceTrials(Trials own) {
-
-    /** A request's index is a position in {@link #points()}. This type is in no run's list of planned trials. */
-    public static final TrialType TYPE = new TrialType(TrialKind.WRITES, Stage.DISTANCE, Set.of(), any -> 0,
-            trials -> new DistanceTrials(trials).estimate(0, Integer.MAX_VALUE),
-            request -> new DistanceTrials(request.trials()).create(request.index(), request.name()));
 
     /**
      * One trial.
@@ -101,7 +94,8 @@ public record DistanceTrials(Trials own) {
         return new QuorumRtts(WorldRecords.of(trials.world()));
     }
 
-    private Trial create(int position, String name) {
+    /** Creates the trial at a position in {@link #points()}. */
+    public Trial create(int position, String name) {
         Point point = points().get(position);
         Trials trials = at(point.rtt());
         if (point.kind() == TrialKind.WRITES) {
@@ -127,20 +121,15 @@ public record DistanceTrials(Trials own) {
         return alone ? target : new Target.Region(trials.world().nodes().get(leader.getAsInt()));
     }
 
-    /** Returns the expected nanoseconds of the trials from one position up to, but without, another. */
-    public long estimate(int from, int to) {
+    /** Returns the expected nanoseconds of the trial at a position, with the move of its leader. */
+    public long estimate(int position) {
         List<Point> points = points();
-        long sum = 0;
-        for (int position = from; position < Math.min(to, points.size()); position++) {
-            Point point = points.get(position);
-            Trials trials = at(point.rtt());
-            if (point.kind() == TrialKind.WRITES) {
-                boolean moves = position == 0 || points.get(position - 1).leader() != point.leader();
-                sum += WritesTrial.brief(trials, "", point.leader()).estimate() + (moves ? trials.move() : 0);
-            } else {
-                sum += TrialTypes.of(point.kind()).estimate(trials) + trials.leaderMove();
-            }
+        Point point = points.get(position);
+        Trials trials = at(point.rtt());
+        if (point.kind() != TrialKind.WRITES) {
+            return TrialTypes.of(point.kind()).estimate(trials) + trials.leaderMove();
         }
-        return sum;
+        boolean moves = position == 0 || points.get(position - 1).leader() != point.leader();
+        return WritesTrial.brief(trials, "", point.leader()).estimate() + (moves ? trials.move() : 0);
     }
 }

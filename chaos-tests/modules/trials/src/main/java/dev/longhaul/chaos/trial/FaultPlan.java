@@ -70,13 +70,19 @@ public final class FaultPlan {
         return byRole.size() <= each.size() ? byRole : each;
     }
 
-    RequiredFault target(TrialKind kind, int ordinal) {
+    /** Returns what the trial with this ordinal must hit. */
+    public RequiredFault target(TrialKind kind, int ordinal) {
         List<RequiredFault> targets = targets(kind);
         return targets.get(Math.max(0, ordinal) % targets.size());
     }
 
     static boolean isOnLeader(RequiredFault fault) {
         return fault.scope() == Scope.LEADER;
+    }
+
+    /** Returns whether the role fault with this ordinal cuts a link of the site in which a plan expects the leader. */
+    public boolean cutsLinkOfLeader(int ordinal) {
+        return target(TrialKind.ROLE_FAULT, ordinal).link().contains(standard.links().home());
     }
 
     /** Returns how many failovers of a kind a verdict needs. */

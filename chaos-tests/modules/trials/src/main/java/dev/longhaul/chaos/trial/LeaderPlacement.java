@@ -6,7 +6,6 @@ import dev.longhaul.chaos.fault.Target;
 import dev.longhaul.regions.NodeRole;
 import dev.longhaul.results.record.RunEvent;
 import java.util.List;
-import java.util.function.BooleanSupplier;
 
 /** Moves the leader to one of the wanted nodes: by a transfer if possible, and otherwise by partitioning the leader. */
 public final class LeaderPlacement {
@@ -19,7 +18,6 @@ public final class LeaderPlacement {
     private final List<Integer> wanted;
     private final long deadline;
     private int attempts;
-    private BooleanSupplier needless = () -> false;
 
     /** How a move between two trials ended. */
     public enum Result {
@@ -40,15 +38,8 @@ public final class LeaderPlacement {
 
     /** Moves the leader outside any trial, so that the move is part of no figure. */
     public static Result betweenTrials(Cluster cluster, Trials trials, List<Integer> wanted, long deadline) {
-        return betweenTrials(cluster, trials, wanted, deadline, () -> false);
-    }
-
-    /** @param needless ends the attempts early */
-    static Result betweenTrials(Cluster cluster, Trials trials, List<Integer> wanted, long deadline,
-            BooleanSupplier needless) {
         LeaderPlacement placement = new LeaderPlacement(cluster, trials,
                 new TrialSteps(cluster, trials, cluster.now()), wanted, deadline);
-        placement.needless = needless;
         HealWatch.pause(cluster);
         cluster.activity().awaits("the leader to move to " + cluster.world().nodes().get(wanted.get(0)));
         placement.transfer(trials.settle());
@@ -97,7 +88,7 @@ public final class LeaderPlacement {
 
     /** Partitions each unwanted leader in turn. Returns false if a partition failed, or the cluster did not recover. */
     private boolean elect() {
-        while (attempts < maxAttempts() && cluster.now() < deadline && !leads() && !needless.getAsBoolean()) {
+        while (attempts < maxAttempts() && cluster.now() < deadline && !leads()) {
             attempts++;
             if (awaitLeader(0) && !leads() && !replaceLeader()) {
                 return false;

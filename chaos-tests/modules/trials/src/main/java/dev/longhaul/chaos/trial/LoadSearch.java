@@ -17,7 +17,6 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
-import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 import java.util.stream.DoubleStream;
 
@@ -89,14 +88,10 @@ public final class LoadSearch {
         return checks || LoadLevel.choices(trials).size() > 1;
     }
 
-    /**
-     * Tries to move the leader to the worst region, and returns whether the cluster is still usable.
-     *
-     * @param needless whether another cluster has made the search in the meantime
-     */
-    public boolean placeLeader(BooleanSupplier needless) {
+    /** Tries to move the leader to the worst region, and returns whether the cluster is still usable. */
+    public boolean placeLeader() {
         return !trials.rotatesLeader() || LeaderPlacement.betweenTrials(cluster, trials, worstLeaders(),
-                cluster.now() + MAX_MOVE, needless) != LeaderPlacement.Result.DAMAGED;
+                cluster.now() + MAX_MOVE) != LeaderPlacement.Result.DAMAGED;
     }
 
     /** The worst region is the farthest from the database if Longhaul places one, and else from a quorum. */

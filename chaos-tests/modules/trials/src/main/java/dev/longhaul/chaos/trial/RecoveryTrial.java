@@ -49,7 +49,8 @@ public record RecoveryTrial(Trials trials, String name, int index) implements Tr
                 .orElseGet(() -> TrialOptions.partitions(Settings.PARTITIONS.name(), TrialOptions.DEFAULT_LENGTHS));
     }
 
-    private static long length(Trials trials, int index) {
+    /** Returns the nanoseconds of the partition of the trial with this ordinal. */
+    public static long length(Trials trials, int index) {
         List<Long> lengths = lengths(trials.settings());
         return lengths.get(index % lengths.size());
     }

@@ -25,7 +25,7 @@ import java.util.function.ToLongFunction;
  * Everything that the planner and the scheduler know about one kind of trial. {@link TrialTypes} lists all types.
  *
  * @param kind the key of these trials in result files
- * @param stage the place of these trials in a {@code Block}
+ * @param stage the place of these trials among those of a configuration
  * @param needs what a configuration must have for these trials to run
  * @param count how many trials to plan for a configuration
  * @param duration see {@link #estimate}
@@ -34,10 +34,12 @@ import java.util.function.ToLongFunction;
 public record TrialType(TrialKind kind, Stage stage, Set<Need> needs,
         ToIntFunction<Configuration> count, ToLongFunction<Trials> duration, Function<Request, Trial> factory) {
 
-    /** The groups of trials in a block. */
+    /** The groups of trials. */
     public enum Stage {
         /** The first election of a new cluster. */
         START,
+        /** The {@link LoadSearch}, which is no trial and has no type. */
+        LOAD_CHECK,
         /** Leader failures. The types take turns, so that a short run has some trials of each. */
         FAILOVER,
         /** The faults on followers, supporting processes and regions that the failovers leave to be covered. */
@@ -58,7 +60,7 @@ public record TrialType(TrialKind kind, Stage stage, Set<Need> needs,
         TOLERANCE,
         /** The burst may hang a cluster, so it follows the other trials of its round. */
         BURST,
-        /** All of {@link DistanceTrials} as one step, after which the cluster closes. */
+        /** The {@link DistanceTrials}, which have no type. Their cluster closes after them. */
         DISTANCE
     }
 

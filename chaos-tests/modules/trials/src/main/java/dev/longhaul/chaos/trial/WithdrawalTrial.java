@@ -40,15 +40,15 @@ public record WithdrawalTrial(Trials trials, String name, Meanwhile meanwhile, l
     static final TrialType TYPE = new TrialType(TrialKind.WITHDRAWAL, Stage.OPERATION,
             Set.of(Need.CLIENTS, Need.LEADER), WithdrawalTrial::count,
             trials -> Trials.OVERHEAD + USUAL_LENGTH, request -> new WithdrawalTrial(request.trials(),
-                    request.name(), variant(request), request.revocation() + MARGIN));
+                    request.name(), variant(request.trials(), request.index()), request.revocation() + MARGIN));
 
     /** Only the first trial has no fault, because the connected regions of a partition show the same. */
-    private static Meanwhile variant(TrialType.Request request) {
-        if (request.index() == 0) {
+    public static Meanwhile variant(Trials trials, int index) {
+        if (index == 0) {
             return Meanwhile.NOTHING;
         }
-        return request.index() % 2 == 0 && request.trials().traits().isCutByRegion()
-                && request.trials().world().nodes().stream().distinct().count() > 1
+        return index % 2 == 0 && trials.traits().isCutByRegion()
+                && trials.world().nodes().stream().distinct().count() > 1
                         ? Meanwhile.REGION_LOST
                         : Meanwhile.CUT_OFF;
     }

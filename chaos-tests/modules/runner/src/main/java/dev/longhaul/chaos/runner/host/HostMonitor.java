@@ -1,17 +1,17 @@
 package dev.longhaul.chaos.runner.host;
 
+import com.sun.management.OperatingSystemMXBean;
 import dev.longhaul.chaos.cluster.Backend;
 import dev.longhaul.chaos.container.EngineSize;
 import dev.longhaul.chaos.container.RemoteEngine;
-import dev.longhaul.chaos.plan.Phase;
 import dev.longhaul.chaos.plan.Plan;
 import dev.longhaul.chaos.runner.console.Console;
 import dev.longhaul.results.record.TrialKind;
+import java.lang.management.ManagementFactory;
 import java.nio.file.Path;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.function.LongFunction;
-import java.util.stream.IntStream;
 
 /** Watches the load of the host from before the first trial to after the last one. */
 public final class HostMonitor implements AutoCloseable {
@@ -20,8 +20,6 @@ public final class HostMonitor implements AutoCloseable {
     private static final int MAX_RESAMPLES = 7;
     /** The wait for an idle host takes at most this fraction of the run's length. */
     private static final double MAX_WAIT = 0.1;
-    /** The bytes for a cluster and its share of the engine itself. An engine's VM may have no swap space. */
-    private static final long MEMORY_PER_CLUSTER = 768L << 20;
     /** An idle host delays links by fewer nanoseconds. */
     private static final long MAX_IDLE_LAG = 3_000_000;
 
@@ -48,12 +46,10 @@ public final class HostMonitor implements AutoCloseable {
         active = realTime;
     }
 
-    /** Returns how many clusters a phase runs at once, on the engine's cores and memory if it is remote. */
-    public static int workers(Phase phase, Optional<EngineSize> remote) {
-        int usual = phase.workers(remote.map(EngineSize::cores).orElse(Runtime.getRuntime().availableProcessors()));
-        long room = remote.filter(any -> !phase.hasChosenWorkers()).map(size -> size.memory() / MEMORY_PER_CLUSTER)
-                .orElse(Long.MAX_VALUE);
-        return IntStream.rangeClosed(1, usual).filter(workers -> phase.clusters(workers) <= room).max().orElse(1);
+    /** Returns the cores and the memory of this host, or of its control group. */
+    public static EngineSize localSize() {
+        return new EngineSize(Runtime.getRuntime().availableProcessors(),
+                ManagementFactory.getPlatformMXBean(OperatingSystemMXBean.class).getTotalMemorySize());
     }
 
     /**
@@ -91,7 +87,8 @@ public final class HostMonitor implements AutoCloseable {
      */
     public Function<String, LongFunction<CpuStarvation.Totals>> watchStarvation(Plan plan, Backend backend) {
         Optional<RemoteEngine> remote = backend.remoteEngine();
-        if (!active || remote.isPresent() && plan.cells().stream().allMatch(cell -> cell.cell().yardstick())) {
+        if (!active || remote.isPresent()
+                && plan.cells().stream().allMatch(cell -> cell.system().traits().showsOverloadAsStalls())) {
             return cluster -> ago -> CpuStarvation.Totals.ZERO;
         }
         if (remote.isEmpty()) {

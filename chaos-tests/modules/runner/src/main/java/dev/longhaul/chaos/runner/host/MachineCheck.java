@@ -39,7 +39,7 @@ final class MachineCheck {
             }
         }
         last = load;
-        int carries = Math.min(worlds, load.carries());
+        int carries = load.busy() ? Math.min(worlds, load.carries()) : worlds;
         told.accept((load.busy() ? "The host is busy: " : "The host is idle: ") + load.told()
                 + cost(load, carries, worlds));
         return carries;

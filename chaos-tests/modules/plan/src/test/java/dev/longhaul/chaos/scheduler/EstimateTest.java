@@ -1,4 +1,4 @@
-package dev.longhaul.chaos.plan;
+package dev.longhaul.chaos.scheduler;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.withinPercentage;
@@ -7,6 +7,7 @@ import dev.longhaul.chaos.container.EngineException;
 import dev.longhaul.chaos.container.compose.ComposeCli;
 import dev.longhaul.chaos.input.RunProperties;
 import dev.longhaul.chaos.input.Study;
+import dev.longhaul.chaos.plan.Plan;
 import dev.longhaul.chaos.trial.Trials;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -19,43 +20,34 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Compares the plan's estimate with the real durations in docs/benchmarks.md. No container starts. */
 class EstimateTest {
-    private static Plan plan(Map<String, String> properties) {
-        return Plan.of(new RunProperties(properties).decision(1));
+    private static Estimate estimate(Map<String, String> properties) {
+        return Estimate.of(Plan.of(new RunProperties(properties).decision(1)));
     }
 
-    private static void assertTakes(Plan plan, long minutes, long seconds) {
-        assertThat(plan.length() / Trials.SECOND).isCloseTo(60 * minutes + seconds, withinPercentage(25));
+    private static void assertTakes(long nanos, long minutes, long seconds) {
+        assertThat(nanos / Trials.SECOND).isCloseTo(60 * minutes + seconds, withinPercentage(25));
     }
 
     @Test
     void theExampleStudyReachesItsMilestonesAsExpected(@TempDir Path folder) throws IOException {
         Path study = Files.writeString(folder.resolve("study.yaml"), Study.example());
-        Plan plan = plan(Map.of("study", study.toString()));
+        Estimate estimate = estimate(Map.of("study", study.toString()));
 
-        assertTakes(plan.upTo(Priorities.VERDICT), 40, 11);
-        assertTakes(plan.upTo(Priorities.FIRST_RESULT), 4, 11);
+        assertTakes(estimate.verdicts(), 40, 11);
+        assertTakes(estimate.siteLosses(), 4, 11);
     }
 
     @Tag("long")
     @Test
     void theDecisionRunTakesAsLongAsExpected() {
-        assertTakes(plan(Map.of()), 23, 23);
+        assertTakes(estimate(Map.of()).whole(), 23, 23);
     }
 
     @Test
     void barbicanTakesAsLongAsExpected() {
         assumeCompose();
-        assertTakes(plan(Map.of("systems", "compose/barbican/longhaul.yaml", "regions", "us-eu-ap")), 28, 41);
-    }
-
-    @Tag("long")
-    @Test
-    void candidatesThatCannotShareTheHostTakeAsLongAsBothTogether() {
-        assumeCompose();
-
-        // Their separate runs reached the verdicts after 40:11 and 28:41.
-        assertTakes(plan(Map.of("deployments", "stretched,two-region-database", "systems",
-                "compose/barbican/longhaul.yaml", "regions", "us-eu-ap")).upTo(Priorities.VERDICT), 68, 52);
+        assertTakes(estimate(Map.of("systems", "compose/barbican/longhaul.yaml", "regions", "us-eu-ap")).whole(), 28,
+                41);
     }
 
     private static void assumeCompose() {

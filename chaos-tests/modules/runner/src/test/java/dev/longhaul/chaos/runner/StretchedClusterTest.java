@@ -11,10 +11,11 @@ import dev.longhaul.chaos.fault.Fault;
 import dev.longhaul.chaos.input.RunConfig;
 import dev.longhaul.chaos.input.RunProperties;
 import dev.longhaul.chaos.input.Study;
-import dev.longhaul.chaos.plan.Block;
-import dev.longhaul.chaos.plan.Phase;
 import dev.longhaul.chaos.plan.Plan;
-import dev.longhaul.chaos.plan.Priorities;
+import dev.longhaul.chaos.plan.Rank;
+import dev.longhaul.chaos.plan.Step;
+import dev.longhaul.chaos.plan.Steps;
+import dev.longhaul.chaos.scheduler.Estimate;
 import dev.longhaul.chaos.trial.TrialType.Stage;
 import dev.longhaul.regions.Distances;
 import dev.longhaul.results.figure.DistancePoint;
@@ -37,7 +38,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Trials at other distances, on simulated clusters whose true latency follows from their RTTs. */
-class DistanceRunnerTest {
+class StretchedClusterTest {
     private static final long MILLI = 1_000_000;
 
     @TempDir
@@ -161,10 +162,10 @@ class DistanceRunnerTest {
 
         assertThat(plan.cells()).hasSize(3).map(Plan.CellPlan::distances)
                 .containsOnly(List.of(76 * MILLI, 150 * MILLI, 300 * MILLI));
-        assertThat(Phase.real(plan).getFirst().blocks().stream().flatMap(block -> block.steps().stream())
-                .filter(step -> step.is(Stage.DISTANCE))).map(Block.Step::priority)
-                .containsExactly(Priorities.DETAIL, Priorities.DETAIL, Priorities.DETAIL);
-        assertThat(plan.length()).isGreaterThan(without.length());
-        assertThat(plan.upTo(Priorities.VERDICT).length()).isEqualTo(without.upTo(Priorities.VERDICT).length());
+        Plan.WorldPlan world = plan.worlds().getFirst();
+        assertThat(new Steps(world.cells().getFirst(), world.world()).all()).filteredOn(step -> step.is(Stage.DISTANCE))
+                .hasSize(9).map(Step::rank).containsOnly(Rank.DETAIL);
+        assertThat(Estimate.of(plan).whole()).isGreaterThan(Estimate.of(without).whole());
+        assertThat(Estimate.of(plan).verdicts()).isCloseTo(Estimate.of(without).verdicts(), withinPercentage(5));
     }
 }

@@ -1,4 +1,4 @@
-package dev.longhaul.chaos.runner.console;
+package dev.longhaul.chaos.scheduler;
 
 import dev.longhaul.results.record.RunHeader.LeftOut;
 import dev.longhaul.results.record.SkipCause;
