@@ -7,9 +7,11 @@ import dev.longhaul.chaos.calibration.Program.Effect;
 import dev.longhaul.chaos.calibration.Program.Episode;
 import dev.longhaul.chaos.random.Streams;
 import dev.longhaul.chaos.runner.console.LiveFindings;
+import dev.longhaul.chaos.runner.console.VerdictsSoFar;
 import dev.longhaul.chaos.workload.Workload;
 import dev.longhaul.results.measure.Analysis;
 import dev.longhaul.results.record.Cell;
+import dev.longhaul.results.record.Measurement;
 import dev.longhaul.results.record.Probe;
 import dev.longhaul.results.record.Run;
 import dev.longhaul.results.record.RunLine;
@@ -82,6 +84,8 @@ class RuledOutTest {
             live.accept(line);
             if (line instanceof TrialRecord trial) {
                 steps.add(new Found(trial.cell(), trial.trial(), texts(live)));
+            } else if (line instanceof Measurement.SustainedLoad load) {
+                steps.add(new Found(load.cell(), "load check", texts(live)));
             }
         }
         if (!steps.isEmpty()) {
@@ -208,6 +212,19 @@ class RuledOutTest {
         assertThat(!found.isEmpty()).as(found.toString()).isEqualTo(shownByProbes.contains(behavior));
     }
 
+    @Test
+    void aTrialUnderWayDoesNotChangeTheVerdictsSoFar() {
+        ProgramRun good = kills(FAILOVER, new Episode(Effect.DOWN, Anchor.FAULT, 2, 0, 8 * SECOND));
+        TrialRecord second = good.run().trials().getLast();
+
+        for (long time : List.of(second.t(), second.phases().from() + 7 * SECOND, second.phases().end() - SECOND)) {
+            assertThat(VerdictsSoFar.of(good.stoppedAt(time).ended("running", 1).run()).lines()).as("at " + time)
+                    .satisfiesExactly(first -> assertThat(first).startsWith("Verdicts so far"),
+                            verdict -> assertThat(verdict).endsWith(": Provisional pass"),
+                            last -> assertThat(last).isEqualTo("No recommendation so far."));
+        }
+    }
+
     static LongStream seeds() {
         return LongStream.range(0, Long.getLong("calibration.programs", 12));
     }
@@ -241,13 +258,24 @@ class RuledOutTest {
     }
 
     @Tag("extended")
+    @Test
+    void thePublishedStudyRulesOutThreeCandidatesAndRecommendsOne() throws IOException, InterruptedException {
+        Run run = published("secrets-managers");
+
+        assertThat(replay(run)).map(one -> one.cell().system() + " " + one.trial()).containsExactlyInAnyOrder(
+                "openbao-with-manual-failover h3p3-t10", "openbao-on-postgresql load check",
+                "openbao-on-postgresql h1p1-t5", "barbican-on-postgresql h4p4-t20");
+        assertThat(VerdictsSoFar.of(run).lines()).map(String::strip).hasSize(7).contains(
+                "OpenBao on Raft: Provisional pass", "Barbican on PostgreSQL: Misses an objective: RTO 60 s missed",
+                "Recommendation so far: Run OpenBao on Raft at three sites.");
+    }
+
+    @Tag("extended")
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
-            barbican         | ''
-            openbao          | far-copy h1p1-t17, far-copy h1p1-t74
-            study            | openbao-on-postgresql t17
-            secrets-managers | openbao-with-manual-failover h3p3-t10, openbao-on-postgresql h1p1-t5, \
-            barbican-on-postgresql h4p4-t20
+            barbican | ''
+            openbao  | far-copy h1p1-t17, far-copy h1p1-t74
+            study    | openbao-on-postgresql t17
             """)
     void aPublishedCandidateIsRuledOutAtTheTrialThatShowsItsMiss(String name, String expected)
             throws IOException, InterruptedException {

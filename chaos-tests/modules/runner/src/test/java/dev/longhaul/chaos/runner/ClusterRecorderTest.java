@@ -1,10 +1,14 @@
 package dev.longhaul.chaos.runner;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.longhaul.chaos.input.RunProperties;
 import dev.longhaul.chaos.runner.console.Display;
+import dev.longhaul.results.record.Cell;
+import dev.longhaul.results.record.Measurement.SustainedLoad;
+import dev.longhaul.results.record.Measurement.SustainedLoad.Attempt;
 import dev.longhaul.results.record.Role;
 import dev.longhaul.results.record.Run;
 import dev.longhaul.results.record.RunEvent;
@@ -100,6 +104,27 @@ class ClusterRecorderTest {
         recorder.getInputStream().transferTo(told);
         assertEquals(0, recorder.waitFor(), () -> told.toString(StandardCharsets.UTF_8));
         assertTrue(told.toString(StandardCharsets.UTF_8).contains("2000000 lines"), told::toString);
+    }
+
+    @Test
+    void aMissedLoadRulesOutOnceTheClusterIsConfirmed() throws IOException {
+        RunHeader stored = RunReader.header(Path.of("../results/src/test/resources/golden-run"));
+        Cell builtIn = stored.cells().getFirst().cell();
+        Cell cell = new Cell(builtIn.world(), "store", builtIn.timeouts(), "all");
+        RunHeader plan = stored.withObjectives(Map.of("load", 20L))
+                .withCells(List.of(new RunHeader.PlannedCell(cell, Map.of(), List.of())));
+        try (RunWriter run = new RunWriter(folder.resolve("run"), plan)) {
+            for (boolean hostBusy : List.of(true, false)) {
+                ClusterRecorder recorder = new ClusterRecorder(run, plan);
+                Attempt half = new Attempt(20, 200, 100, hostBusy, List.of());
+                recorder.accept(new SustainedLoad(1, "c1", "", cell, "", 1, 1, List.of(), List.of(half), false));
+                assertFalse(recorder.ruledOut());
+
+                recorder.confirm();
+
+                assertEquals(!hostBusy, recorder.ruledOut());
+            }
+        }
     }
 
     @Test

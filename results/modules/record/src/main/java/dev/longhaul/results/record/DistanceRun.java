@@ -9,8 +9,6 @@ import java.util.EnumMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.function.Predicate;
-import java.util.stream.IntStream;
 
 /**
  * One configuration's trials at another distance. They are a run of their own, so that no figure or verdict of the
@@ -82,7 +80,7 @@ public record DistanceRun(Cell cell, long rtt, long ownRtt, Run lines) {
                         .add(period);
             }
         }
-        return own(all, line -> periods.stream().noneMatch(period -> period.has(line)))
+        return all.only(line -> periods.stream().noneMatch(period -> period.has(line)))
                 .withDistances(byDistance.values().stream().map(same -> of(all, same)).toList());
     }
 
@@ -96,21 +94,6 @@ public record DistanceRun(Cell cell, long rtt, long ownRtt, Run lines) {
             periods.add(new Period(change, end, periods.size() + "/"));
         }
         return periods;
-    }
-
-    private static Run own(Run all, Predicate<RunLine> own) {
-        List<Integer> operations = IntStream.range(0, all.operations().size())
-                .filter(index -> own.test(all.operations().get(index))).boxed().toList();
-        return all.withTrials(all.trials().stream().filter(own).toList())
-                .withEvents(all.events().stream().filter(own).toList())
-                .withFaults(all.faults().stream().filter(own).toList())
-                .withLinks(all.links().stream().filter(own).toList())
-                .withOperations(operations.stream().map(all.operations()::get).toList(),
-                        operations.stream().map(all::operationLine).toList())
-                .withAccesses(all.accesses().stream().filter(own).toList())
-                .withSteps(all.steps().stream().filter(own).toList())
-                .withProbes(all.probes().stream().filter(own).toList())
-                .withMeasurements(all.measurements().stream().filter(own).toList());
     }
 
     private static DistanceRun of(Run all, List<Period> periods) {

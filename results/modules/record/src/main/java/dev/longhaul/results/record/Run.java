@@ -2,6 +2,8 @@ package dev.longhaul.results.record;
 
 import java.nio.file.Path;
 import java.util.List;
+import java.util.function.Predicate;
+import java.util.stream.IntStream;
 
 /**
  * A run as read back: every line of its directory, in the order of the files.
@@ -135,6 +137,22 @@ public record Run(Path directory, RunHeader header, List<TrialRecord> trials, Li
     public Run withDistances(List<DistanceRun> others) {
         return new Run(directory, header, trials, events, faults, links, operations, operationLines, twins, accesses,
                 steps, late, remarks, probes, measurements, others);
+    }
+
+    /** Returns the run with only these lines. Simulations and the trials at other distances stay. */
+    public Run only(Predicate<RunLine> kept) {
+        List<Integer> indexes = IntStream.range(0, operations.size())
+                .filter(index -> kept.test(operations.get(index))).boxed().toList();
+        return withTrials(trials.stream().filter(kept).toList())
+                .withEvents(events.stream().filter(kept).toList())
+                .withFaults(faults.stream().filter(kept).toList())
+                .withLinks(links.stream().filter(kept).toList())
+                .withOperations(indexes.stream().map(operations::get).toList(),
+                        indexes.stream().map(this::operationLine).toList())
+                .withAccesses(accesses.stream().filter(kept).toList())
+                .withSteps(steps.stream().filter(kept).toList())
+                .withProbes(probes.stream().filter(kept).toList())
+                .withMeasurements(measurements.stream().filter(kept).toList());
     }
 
     /** Where in {@code history.ndjson} the operation of this index stands; its number where it comes from no file. */

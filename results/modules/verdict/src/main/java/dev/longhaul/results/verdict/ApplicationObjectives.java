@@ -9,6 +9,7 @@ import dev.longhaul.results.record.Measurement.Latency;
 import dev.longhaul.results.record.Run;
 import dev.longhaul.results.record.TrialKind;
 import dev.longhaul.results.record.TrialRecord;
+import java.util.List;
 import java.util.Optional;
 
 /** Judges the objectives for throughput and latency. */
@@ -50,11 +51,13 @@ final class ApplicationObjectives {
         return met ? Finding.Outcome.MET : missed ? Finding.Outcome.MISSED : Finding.Outcome.NOT_MEASURED;
     }
 
-    /** Returns whether some configuration has no valid trial of a planned application suite. */
-    static boolean lacksTrials(Run run) {
-        return run.header().cells().stream().anyMatch(planned -> planned.trials().keySet().stream()
-                .filter(TrialKind::measuresApplication).anyMatch(kind -> run.trials().stream()
-                        .noneMatch(one -> one.valid() && one.outcome() == TrialRecord.Outcome.OK && one.kind() == kind
-                                && one.cell().equals(planned.cell()))));
+    /** Returns whether a configuration that was not stopped has no valid trial of a planned application suite. */
+    static boolean lacksTrials(Run run, List<Cell> stopped) {
+        return run.header().cells().stream().filter(planned -> !stopped.contains(planned.cell()))
+                .anyMatch(planned -> planned.trials().keySet().stream()
+                        .filter(TrialKind::measuresApplication).anyMatch(kind -> run.trials().stream()
+                                .noneMatch(one -> one.valid() && one.outcome() == TrialRecord.Outcome.OK
+                                        && one.kind() == kind
+                                        && one.cell().equals(planned.cell()))));
     }
 }

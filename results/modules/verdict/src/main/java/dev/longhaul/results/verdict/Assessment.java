@@ -35,6 +35,11 @@ public record Assessment(FigureSet figures, Goals goals, Confidence confidence, 
         return evaluation.cell();
     }
 
+    Assessment with(List<CriterionResult> results) {
+        return new Assessment(figures, goals, confidence,
+                new Evaluation(evaluation.configuration(), results, evaluation.thorough()), baseline);
+    }
+
     public Status status() {
         return evaluation.status();
     }

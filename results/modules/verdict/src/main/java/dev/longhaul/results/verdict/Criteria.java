@@ -161,7 +161,9 @@ final class Criteria {
     private CriterionResult withEvidence(CriterionResult result, FigureSet figures, Cell cell) {
         boolean judged = result.criterion().isObjective() && result.outcome() != Outcome.NOT_APPLICABLE
                 && !result.open() && !result.simulated();
-        return !judged || figures.has(result.criterion().sensor())
+        // The check of the load counts its own requests, and comes before any trial.
+        boolean missedLoad = result.criterion() == Criterion.LOAD && result.missed();
+        return !judged || missedLoad || figures.has(result.criterion().sensor())
                 ? result
                 : applied(CriterionResult.of(result.criterion(), Outcome.NOT_MEASURED).with(result.limit()), cell);
     }

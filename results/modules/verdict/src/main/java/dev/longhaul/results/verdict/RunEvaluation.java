@@ -6,9 +6,11 @@ import dev.longhaul.results.figure.trial.TrialResult;
 import dev.longhaul.results.record.Cell;
 import dev.longhaul.results.record.MergedParts;
 import dev.longhaul.results.record.RunHeader;
+import dev.longhaul.results.record.SkipCause;
 import dev.longhaul.results.record.TrialKind;
 import dev.longhaul.results.record.TrialRecord;
 import dev.longhaul.results.safety.answer.CheckResult;
+import dev.longhaul.results.verdict.CriterionResult.Limit;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
@@ -22,6 +24,7 @@ import java.util.stream.Stream;
 public final class RunEvaluation {
     private final RunFigures analysis;
     private final Map<Cell, Assessment> assessments = new LinkedHashMap<>();
+    private final List<Cell> stopped;
     private final List<String> unmeasuredTopologies;
     private List<Contest> contests;
 
@@ -49,7 +52,11 @@ public final class RunEvaluation {
                     new Assessment(figures, goals, confidence, criteria.evaluate(figures, confidence),
                             Baseline.of(run, cell)));
         }
-        unmeasuredTopologies = UnmeasuredTopologies.of(analysis, this::hasRealMiss);
+        stopped = run.cells().stream()
+                .filter(planned -> planned.leftOut().stream().anyMatch(left -> left.cause() == SkipCause.RULED_OUT))
+                .map(RunHeader.PlannedCell::cell).filter(cell -> !ruledOut(cell).misses().isEmpty()).toList();
+        stopped.forEach(cell -> assessments.put(cell, withGapsExcused(assessment(cell))));
+        unmeasuredTopologies = UnmeasuredTopologies.of(analysis, cell -> hasRealMiss(cell) || wasStopped(cell));
         assessments.replaceAll((cell, assessment) -> unmeasuredTopologies.contains(cell.world())
                 ? withoutPass(assessment)
                 : assessment);
@@ -63,8 +70,24 @@ public final class RunEvaluation {
         }
         List<CriterionResult> results = new ArrayList<>(found.results());
         results.add(CriterionResult.of(Criterion.TOPOLOGY_MEASURED, CriterionResult.Outcome.UNDECIDED));
-        return new Assessment(assessment.figures(), assessment.goals(), assessment.confidence(),
-                new Evaluation(found.configuration(), results, found.thorough()), assessment.baseline());
+        return assessment.with(results);
+    }
+
+    /** What the skipped trials leave open cannot change the verdict, so it does not make the run inconclusive. */
+    private static Assessment withGapsExcused(Assessment assessment) {
+        return assessment.with(assessment.evaluation().results().stream().map(result -> {
+            Criterion criterion = result.criterion();
+            boolean needsMoreTrials = criterion.isObjective() || criterion == Criterion.SINGLE_POINTS
+                    || criterion == Criterion.SITES_TESTED;
+            return result.open() && needsMoreTrials
+                    ? result.with(new Limit(result.limit().value(), result.limit().chosen(), false))
+                    : result;
+        }).toList());
+    }
+
+    /** Returns whether a configuration is ruled out, and Longhaul skipped trials of it for that reason. */
+    public boolean wasStopped(Cell cell) {
+        return stopped.contains(cell);
     }
 
     public Evaluation of(Cell cell) {
@@ -132,6 +155,7 @@ public final class RunEvaluation {
         return evaluations()
                 .flatMap(one -> one.objectives().stream().filter(RunEvaluation::unmet)
                         .map(result -> new Entry(one.cell(), result)))
+                .filter(entry -> entry.result.missed() || !wasStopped(entry.cell))
                 .sorted(Comparator.comparing(entry -> !entry.result.missed())).toList();
     }
 
@@ -166,7 +190,7 @@ public final class RunEvaluation {
             case UNMEASURED_TOPOLOGY -> when(cause, !unmeasuredTopologies().isEmpty());
             case OPEN_CRITERION -> first(cause, CriterionResult::leavesRunOpen);
             case OPEN_SCHEDULE -> first(cause, one -> one.criterion() == Criterion.SCHEDULES && !one.met());
-            case MISSING_TRIAL -> when(cause, ApplicationObjectives.lacksTrials(analysis.run()));
+            case MISSING_TRIAL -> when(cause, ApplicationObjectives.lacksTrials(analysis.run(), stopped));
             case OPEN_SAFETY_CHECK -> when(cause, isSafetyInconclusive());
             case SUCCESS -> when(cause, true);
         };

@@ -70,6 +70,9 @@ final class EvaluationExport {
     static void addTo(ObjectNode node, Facts facts, CellResult configuration) {
         node.put("status", facts.status(configuration).key());
         node.put("deciding", VerdictWords.decided(facts.evaluation(configuration)));
+        if (facts.evaluation().wasStopped(configuration.cell())) {
+            node.put("stopped", true);
+        }
         ArrayNode criteria = node.putArray("criteria");
         for (CriterionResult result : facts.evaluation(configuration).results()) {
             ObjectNode one = criteria.addObject().put("criterion", result.criterion().key())

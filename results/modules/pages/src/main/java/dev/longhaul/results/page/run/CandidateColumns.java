@@ -8,6 +8,7 @@ import dev.longhaul.results.figure.statistics.Numbers;
 import dev.longhaul.results.figure.statistics.Sample;
 import dev.longhaul.results.page.document.Value;
 import dev.longhaul.results.page.document.Words;
+import dev.longhaul.results.page.text.CoverageText;
 import dev.longhaul.results.page.text.Facts;
 import dev.longhaul.results.page.text.FigureText;
 import dev.longhaul.results.page.text.LoadText;
@@ -67,7 +68,9 @@ record CandidateColumns(Facts facts, List<Product> products) {
         Optional<JudgedOutage> longer = failures.longerThanUndecided(worst, all);
         JudgedOutage shown = longer.orElse(worst);
         String doubt = longer.isPresent() ? failures.name(worst) + " may be longer" : "";
-        String note = Stream.of(failures.name(shown), failures.qualifier(shown), doubt, "worst of " + all.size())
+        String basis = "worst of " + all.size()
+                + (CoverageText.mayBeWorse(facts, product.cell()) ? "; further faults could show worse" : "");
+        String note = Stream.of(failures.name(shown), failures.qualifier(shown), doubt, basis)
                 .filter(part -> !part.isEmpty()).collect(Collectors.joining("; "));
         Answer answer = Answer.names(failures.time(shown)).flag(true, failures.status(worst)).brief(note);
         return lowerLoad(facts, product).map(at -> answer.brief(at + "; " + note).terse(at)).orElse(answer);
@@ -113,7 +116,8 @@ record CandidateColumns(Facts facts, List<Product> products) {
 
     private static String yearly(Product product) {
         FigureValue yearly = product.figures().get(Figures.EXPECTED_DOWNTIME);
-        boolean complete = yearly.measured() && yearly.note().isEmpty();
+        boolean complete = yearly.measured() && yearly.note().isEmpty()
+                && !product.facts().evaluation().wasStopped(product.cell());
         return complete ? "; expected " + FigureText.value(Figures.EXPECTED_DOWNTIME, yearly) + " a year" : "";
     }
 

@@ -86,11 +86,14 @@ final class Differences {
     /** @param products in the order of their ranking */
     Differences(Facts facts, List<Product> products) {
         this.facts = facts;
-        rivals = products.stream().collect(Collectors.groupingBy(
-                product -> List.of(product.cell().world().replaceFirst("/.*", ""),
-                        product.cell().fillLabel(),
-                        product.cell().earlierSettings()),
-                LinkedHashMap::new, Collectors.toList())).values();
+        // A candidate that was stopped may have had only its mildest faults.
+        rivals = products.stream().filter(one -> !facts.evaluation().wasStopped(one.cell()))
+                .collect(Collectors.groupingBy(
+                        product -> List.of(product.cell().world().replaceFirst("/.*", ""),
+                                product.cell().fillLabel(),
+                                product.cell().earlierSettings()),
+                        LinkedHashMap::new, Collectors.toList()))
+                .values();
     }
 
     /** Returns one statement on the two best products that pass, by the figures that rank them. */

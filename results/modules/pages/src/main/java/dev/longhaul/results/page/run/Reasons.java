@@ -64,6 +64,7 @@ final class Reasons {
         if (reasons.isEmpty()) {
             reasons.add(product.assessment().passes() ? "No trial missed an objective." : unknown(product));
         }
+        CoverageText.stopped(product.facts(), product.cell()).ifPresent(reasons::add);
         if (allowedLosses(product) > 0) {
             reasons.add("Failovers lost " + Words.count(allowedLosses(product), "acknowledged write",
                     "acknowledged writes") + ", which the RPO allows.");

@@ -15,6 +15,7 @@ import dev.longhaul.results.page.section.Finding;
 import dev.longhaul.results.page.section.FindingList;
 import dev.longhaul.results.page.section.RecordInputs;
 import dev.longhaul.results.page.section.Subject;
+import dev.longhaul.results.page.text.CoverageText;
 import dev.longhaul.results.page.text.Facts;
 import dev.longhaul.results.page.text.HarnessNotes;
 import dev.longhaul.results.page.text.ObjectiveText;
@@ -70,7 +71,8 @@ public final class RecordPage {
         RecordScope scope = new RecordScope(facts, inputs);
         Map<String, String> summary = scope.identity();
         summary.put("Result", subjects.stream()
-                .map(one -> one.name() + ": " + one.assessment().status().label().toLowerCase(Locale.ROOT))
+                .map(one -> one.name() + ": " + one.assessment().status().label().toLowerCase(Locale.ROOT)
+                        + (facts.evaluation().wasStopped(one.cell()) ? " (testing stopped)" : ""))
                 .collect(Collectors.joining("; ")));
         if (!facts.evaluation().unmet().isEmpty()) {
             summary.put("Objectives not met", facts.evaluation().unmet().stream()
@@ -123,6 +125,7 @@ public final class RecordPage {
                 }
             }
             section.grid(grid);
+            CoverageText.stopped(facts, subject.cell()).ifPresent(section::note);
         }
         if (ScenarioFigures.onlySchedules(facts.analysis.figures())) {
             section.note("All faults of this run count under “schedule”. The other RTO rows need trials of a single "

@@ -4,9 +4,11 @@ import dev.longhaul.results.figure.FigureSet;
 import dev.longhaul.results.figure.Figures;
 import dev.longhaul.results.figure.ScenarioFigures;
 import dev.longhaul.results.figure.downtime.Downtime;
+import dev.longhaul.results.figure.run.CellResult;
 import dev.longhaul.results.page.document.Grid;
 import dev.longhaul.results.page.document.Value;
 import dev.longhaul.results.page.document.Words;
+import dev.longhaul.results.page.text.CoverageText;
 import dev.longhaul.results.page.text.Facts;
 import dev.longhaul.results.page.text.LinkText;
 import dev.longhaul.results.page.text.RunNotes;
@@ -67,6 +69,21 @@ public final class SummaryTable {
 
     /** Returns what a reader must know to read the table, or nothing. */
     public static String legend(Facts facts) {
+        return (figuresLegend(facts) + stoppedLegend(facts)).strip();
+    }
+
+    private static String stoppedLegend(Facts facts) {
+        List<Cell> stopped = facts.featured().stream().map(CellResult::cell).filter(facts.evaluation()::wasStopped)
+                .toList();
+        if (stopped.isEmpty()) {
+            return "";
+        }
+        boolean mayBeWorse = stopped.stream().anyMatch(cell -> CoverageText.mayBeWorse(facts, cell));
+        return " Stopped: testing ended after the candidate was ruled out"
+                + (mayBeWorse ? ", and further faults could show worse. " : ". ") + CoverageText.TEST_FULLY;
+    }
+
+    private static String figuresLegend(Facts facts) {
         if (!showsOutages(facts)) {
             return FigureColumns.legend(facts);
         }
@@ -132,6 +149,9 @@ public final class SummaryTable {
         }
         if (isRecommended(product) && status.passes()) {
             return verdict.note("Recommended");
+        }
+        if (facts.evaluation().wasStopped(product.cell())) {
+            return verdict.note("Ruled out; testing stopped").terse("(stopped)");
         }
         // Products have a list of reasons below the table.
         boolean explained = facts.comparesTimeouts() && status != Status.CONTROL

@@ -2,6 +2,7 @@ package dev.longhaul.results.page.section;
 
 import dev.longhaul.results.figure.ScenarioFigures;
 import dev.longhaul.results.page.document.Words;
+import dev.longhaul.results.page.text.CoverageText;
 import dev.longhaul.results.page.text.ObjectiveText;
 import dev.longhaul.results.page.text.ServiceText;
 import dev.longhaul.results.page.text.VerdictWords;
@@ -23,6 +24,10 @@ final class EvidenceGaps {
     }
 
     static List<Check> of(Subject subject) {
+        Optional<String> stopped = CoverageText.stopped(subject.facts(), subject.cell());
+        if (stopped.isPresent()) {
+            return List.of(Check.of("untested", 0).found("Not fully tested", stopped.get(), CoverageText.TEST_FULLY));
+        }
         List<CriterionResult> objectives = subject.assessment().evaluation().objectives();
         List<Claim> claims = objectives.stream().flatMap(one -> one.claims().stream()).toList();
         String untested = Stream.concat(claims.stream().filter(claim -> claim.trials() == 0).map(subject::objective),

@@ -63,6 +63,9 @@ public final class ServiceSummary {
         if (ServiceText.untested(project).isEmpty()) {
             return "";
         }
+        if (facts.evaluation().wasStopped(figures.result().cell())) {
+            return " Testing stopped after the candidate was ruled out.";
+        }
         return discarded
                 ? " Some trials were discarded (see Method). Repeat the run to test every target."
                 : " To test every target, run without -Dtrials, -Dfaults and -Dbudget.";

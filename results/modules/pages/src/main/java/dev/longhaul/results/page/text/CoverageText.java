@@ -6,7 +6,9 @@ import dev.longhaul.results.figure.run.FaultRow;
 import dev.longhaul.results.figure.run.FaultStandard;
 import dev.longhaul.results.figure.run.RequiredFault;
 import dev.longhaul.results.figure.run.Targets;
+import dev.longhaul.results.figure.statistics.Proportion;
 import dev.longhaul.results.page.document.Words;
+import dev.longhaul.results.record.Cell;
 import dev.longhaul.results.record.ServiceInstance;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -18,8 +20,25 @@ import java.util.stream.Collectors;
 public final class CoverageText {
     /** A longer list of untested faults would hide the rest of the page. */
     private static final int MAX_LISTED = 12;
+    /** A run with one candidate never stops it. */
+    public static final String TEST_FULLY = "To test a stopped candidate fully, run it alone.";
 
     private CoverageText() {
+    }
+
+    /** Says that the tests of a candidate stopped, and what that leaves open; empty if they did not. */
+    public static Optional<String> stopped(Facts facts, Cell cell) {
+        if (!facts.evaluation().wasStopped(cell)) {
+            return Optional.empty();
+        }
+        return Optional.of("Testing stopped after it was ruled out"
+                + (mayBeWorse(facts, cell) ? ", and further faults could show worse." : "."));
+    }
+
+    /** Returns whether a candidate was stopped before it had all required faults. */
+    public static boolean mayBeWorse(Facts facts, Cell cell) {
+        Proportion tested = facts.figures(cell).result().targets().coverage();
+        return facts.evaluation().wasStopped(cell) && tested.hits() < tested.n();
     }
 
     /** Returns a paragraph about one configuration; empty for built-in nodes, and without failover trials. */
