@@ -8,6 +8,7 @@ import dev.longhaul.results.record.FaultRecord;
 import dev.longhaul.results.record.FillRecord;
 import dev.longhaul.results.record.FollowerTimer;
 import dev.longhaul.results.record.LateStretch;
+import dev.longhaul.results.record.LinkKind;
 import dev.longhaul.results.record.ManualStep;
 import dev.longhaul.results.record.Operation;
 import dev.longhaul.results.record.Operation.Outcome;
@@ -349,7 +350,7 @@ public final class Drill {
             header = new RunHeader(header.format(), header.id(), header.startedAt(), header.command(), 1, backend, "",
                     Map.of(), header.worlds(), systems, header.cells(), objectives, Map.of(), versions, "complete", 0,
                     1,
-                    1, List.of(), List.of(), header.backendDescription().withPackets(), Map.of());
+                    1, List.of(), List.of(), header.backendDescription().withLinks(LinkKind.PACKETS), Map.of());
         }
         return Run.of(Path.of("drill"), header).withTrials(trials).withEvents(events).withFaults(faults)
                 .withOperations(operations).withAccesses(accesses).withSteps(steps).withLate(late);

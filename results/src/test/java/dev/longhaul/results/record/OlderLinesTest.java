@@ -1,5 +1,6 @@
 package dev.longhaul.results.record;
 
+import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import com.fasterxml.jackson.databind.JsonNode;
@@ -22,6 +23,31 @@ class OlderLinesTest {
                         FollowerTimer.RESET)
                         .withCategory("key-value store"),
                 RunFormat.MAPPER.treeToValue(system, SystemRecord.class));
+    }
+
+    @Test
+    void theImagesOfAnOlderRunFollowFromTheirText() throws IOException {
+        JsonNode header = OlderLines.header(RunFormat.MAPPER.readTree("""
+                {"systems":[{"image":"bao:2 (0123456789ab, a substitute for the official image), \
+                longhaul/etcd:3.6 (ba9876543210), haproxy:3"}]}"""), RunHeader.class);
+        assertThat(RunFormat.MAPPER.treeToValue(header.at("/systems/0/images"), ImageRecord[].class)).containsExactly(
+                new ImageRecord("bao:2", "0123456789ab", true),
+                new ImageRecord("longhaul/etcd:3.6", "ba9876543210", true), new ImageRecord("haproxy:3", "", false));
+    }
+
+    @Test
+    void eachOriginOfAnOlderRunHasTheLinksOfItsOwnSystems() throws IOException {
+        JsonNode header = OlderLines.header(RunFormat.MAPPER.readTree("""
+                {"systems":[{"name":"a","links":"none between nodes, for clients x"},{"name":"b","links":"x"}],
+                 "origins":[
+                  {"systems":["a"],"backend_description":{"kind":"emulated"}},
+                  {"systems":["b"],"backend_description":{"kind":"emulated"}},
+                  {"systems":["b"],"backend_description":{"kind":"emulated"},"backend_facts":{"toxiproxy_image":"x"}},
+                  {"systems":["b"],"backend_description":{"kind":"emulated","packets":true}},
+                  {"systems":["a"],"backend_description":{"kind":"emulated","links":"longhaul"}},
+                  {"systems":["b"],"backend_description":{"kind":"existing"}}]}"""), RunHeader.class);
+        assertThat(header.get("origins").findValuesAsText("links")).containsExactly("none", "longhaul", "toxiproxy",
+                "packets", "longhaul", "null");
     }
 
     @Test

@@ -7,6 +7,7 @@ import dev.longhaul.chaos.fault.FaultKind;
 import dev.longhaul.chaos.random.Streams;
 import dev.longhaul.regions.World;
 import dev.longhaul.results.record.BackendDescription;
+import dev.longhaul.results.record.ImageRecord;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
@@ -106,6 +107,11 @@ public interface Backend extends AutoCloseable {
      * @throws ClusterFailure where there are no containers
      */
     Images.Image image(List<String> names, String cure);
+
+    /** The image of the built-in node, if it runs in containers. */
+    default Optional<ImageRecord> nodeImage() {
+        return Optional.empty();
+    }
 
     /** How much was simulated in all clusters: arrivals, syncs, timers; 0 in real time. */
     long events();

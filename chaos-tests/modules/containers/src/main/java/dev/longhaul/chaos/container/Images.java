@@ -44,19 +44,23 @@ public record Images(Image node, Image toxiproxy) {
             this(name, id, supervisable, false, false, List.of());
         }
 
-        /** Both, for the record of a run; empty where there is none. A substitute under a vendor's name is marked. */
+        /** The text of its {@link #record()}; empty where there is no image. */
         public String text() {
-            return text(substitute && ImageSource.mayPull(name));
+            return name.isEmpty() ? "" : record().text();
+        }
+
+        /** For the record of a run. Only a substitute under a vendor's name is marked. */
+        public ImageRecord record() {
+            return record(substitute && ImageSource.mayPull(name));
         }
 
         /** The same for a product, whose substitute is marked under any name. */
-        public String productText() {
-            return text(substitute);
+        public ImageRecord productRecord() {
+            return record(substitute);
         }
 
-        private String text(boolean marked) {
-            String mark = marked ? ImageRecord.MARK : "";
-            return name.isEmpty() ? "" : name + " (" + id.replace("sha256:", "").substring(0, 12) + mark + ")";
+        private ImageRecord record(boolean marked) {
+            return new ImageRecord(name, id.replace("sha256:", "").substring(0, 12), marked);
         }
     }
 

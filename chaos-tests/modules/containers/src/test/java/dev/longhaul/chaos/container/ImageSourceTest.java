@@ -167,7 +167,7 @@ class ImageSourceTest {
     void aProductsSubstituteIsMarkedUnderItsOwnNameToo() {
         labelsOfPresent.put("longhaul/nats:2", Map.of("dev.longhaul.substitute", "true"));
         assertEquals("longhaul/nats:2 (0123456789ab, a substitute for the official image)",
-                source("longhaul/nats:2").get("").productText());
+                source("longhaul/nats:2").get("").productRecord().text());
     }
 
     private static ImageNames links(LinkServer server) {

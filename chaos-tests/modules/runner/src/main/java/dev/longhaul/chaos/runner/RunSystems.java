@@ -36,6 +36,7 @@ import dev.longhaul.results.record.CompanionRecord;
 import dev.longhaul.results.record.EarlierVariant;
 import dev.longhaul.results.record.FillRecord;
 import dev.longhaul.results.record.FollowerTimer;
+import dev.longhaul.results.record.ImageRecord;
 import dev.longhaul.results.record.LinkKind;
 import dev.longhaul.results.record.RunHeader;
 import dev.longhaul.results.record.SystemRecord;
@@ -50,7 +51,6 @@ import java.util.TreeMap;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.function.LongConsumer;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** The systems of a run as they can be had on a backend: what stands in the nodes' place of each cell. */
@@ -150,9 +150,9 @@ public final class RunSystems {
     private SystemRecord builtIn(String name, String variant, ElectionTimer timer, Timeouts shipped,
             Map<String, String> settings) {
         return new SystemRecord(name, SameKind.OWN_TITLE + variant, Machine.versions().get("longhaul"), "Apache-2.0",
-                backend.facts().getOrDefault("node_image", ""), backend.links(true), shipped, false,
+                "", backend.links(true), shipped, false,
                 timer == ElectionTimer.RESET ? FollowerTimer.RESET : FollowerTimer.LAST_CONTACT, settings, false)
-                .withCategory(SystemRecord.BUILT_IN_CATEGORY);
+                .withCategory(SystemRecord.BUILT_IN_CATEGORY).withImages(backend.nodeImage().stream().toList());
     }
 
     private void described(DescribedSystem system, List<Timeouts> chosen) {
@@ -165,8 +165,10 @@ public final class RunSystems {
                 : of.containers().stream().flatMap(kind -> image(of, kind).stream()).toList();
         used.addAll(images);
         others.put(of.name(), new DescribedSystem(of, images.stream().map(Image::name).toList()));
-        records.add(record(system, images.stream().map(Image::productText).distinct().collect(Collectors.joining(", ")),
-                backend.links(system.isBuiltIn()), chosen).withSysctls(setsSysctls ? of.file() : "", of.sysctls())
+        List<ImageRecord> recorded = images.stream().filter(image -> !image.name().isEmpty()).map(Image::productRecord)
+                .distinct().toList();
+        records.add(record(system, backend.links(system.isBuiltIn()), chosen).withImages(recorded)
+                .withSysctls(setsSysctls ? of.file() : "", of.sysctls())
                 .withServices(of.packaging().services()).withDisabled(DisabledFeatures.of(of)));
     }
 
@@ -175,12 +177,12 @@ public final class RunSystems {
                 .map(why -> "which are unavailable: " + why).orElse("and this run has none. Use -Dlinks=packets");
     }
 
-    private static SystemRecord record(DescribedSystem system, String images, String links, List<Timeouts> chosen) {
+    private static SystemRecord record(DescribedSystem system, String links, List<Timeouts> chosen) {
         SystemDescriptor of = system.descriptor();
         Map<String, String> settings = new TreeMap<>();
         chosen.forEach(timeouts -> settings.put(timeouts.label(), of.timing().orElseThrow().words(timeouts)));
         settings.values().removeIf(String::isEmpty);
-        return new SystemRecord(of.name(), of.title(), of.version(), of.licence(), images, links,
+        return new SystemRecord(of.name(), of.title(), of.version(), of.licence(), "", links,
                 of.timing().orElseThrow().shipped(), of.roles().alone(), of.timing().orElseThrow().timer(), settings,
                 of.roles().leaderless()).withCategory(of.category()).withRouting(of.routing());
     }
@@ -191,7 +193,7 @@ public final class RunSystems {
         // The download must not count against the run's time; starting the cluster reports a failure.
         of.prepare();
         others.put(of.name(), system);
-        records.add(record(system, "", backend.links(false), List.of()));
+        records.add(record(system, backend.links(false), List.of()));
     }
 
     /** Empty if there is none: the other systems run all the same. */
@@ -214,7 +216,7 @@ public final class RunSystems {
     private List<String> earlierFirst(SystemDescriptor system, List<String> listed) {
         Stream<String> used = earlier.stream()
                 .filter(record -> EarlierVariant.base(record.name()).equals(system.name()))
-                .flatMap(record -> Stream.of(record.image().split(" "))).filter(name -> listed.contains(name)
+                .flatMap(record -> record.images().stream()).map(ImageRecord::name).filter(name -> listed.contains(name)
                         || name.matches("longhaul/\\w+:[0-9a-f]{12}")
                                 && listed.stream().anyMatch(other -> other.startsWith(name.split(":")[0] + ":")));
         return Stream.concat(used, listed.stream()).distinct().toList();

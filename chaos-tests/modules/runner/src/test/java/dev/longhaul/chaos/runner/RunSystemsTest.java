@@ -44,6 +44,9 @@ class RunSystemsTest {
                 if (method.getName().equals("facts")) {
                     return Map.of();
                 }
+                if (method.getName().equals("nodeImage")) {
+                    return Optional.empty();
+                }
                 if (method.getName().equals("description")) {
                     return new BackendDescription(BackendDescription.Kind.EMULATED, "", "", "", List.of());
                 }

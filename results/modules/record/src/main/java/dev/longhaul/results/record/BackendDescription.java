@@ -3,6 +3,7 @@ package dev.longhaul.results.record;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
@@ -15,9 +16,11 @@ import java.util.stream.Stream;
  * @param setup sentences that say how the nodes ran and what added the latency between them
  * @param limitations what the figures do not show because of this backend, one item each
  * @param packets whether the emulated links carried IP packets, so that the nodes' own TCP saw every fault
+ * @param links what carried the traffic between the nodes; empty unless the backend is {@link Kind#EMULATED}
  */
 public record BackendDescription(Kind kind, String label, String phrase, String setup, List<String> limitations,
-        @JsonInclude(JsonInclude.Include.NON_DEFAULT) boolean packets) {
+        @JsonInclude(JsonInclude.Include.NON_DEFAULT) boolean packets,
+        @JsonInclude(JsonInclude.Include.NON_EMPTY) Optional<LinkKind> links) {
     /** How a backend provides time and links. */
     public enum Kind {
         /** Longhaul starts real nodes on one host, and emulates the links between them. */
@@ -32,9 +35,10 @@ public record BackendDescription(Kind kind, String label, String phrase, String 
         limitations = List.copyOf(limitations);
     }
 
-    /** A backend without packet links. */
+    /** A backend whose links, if it emulates any, are those of the embedded proxy. */
     public BackendDescription(Kind kind, String label, String phrase, String setup, List<String> limitations) {
-        this(kind, label, phrase, setup, limitations, false);
+        this(kind, label, phrase, setup, limitations, false,
+                kind == Kind.EMULATED ? Optional.of(LinkKind.LONGHAUL) : Optional.empty());
     }
 
     /**
@@ -49,12 +53,13 @@ public record BackendDescription(Kind kind, String label, String phrase, String 
     /** Returns this description of how nodes run, extended by the network that connects the nodes. */
     public BackendDescription withNetwork(String networkSetup, List<String> networkLimitations) {
         return new BackendDescription(kind, label, phrase, setup + " " + networkSetup,
-                Stream.concat(limitations.stream(), networkLimitations.stream()).toList(), packets);
+                Stream.concat(limitations.stream(), networkLimitations.stream()).toList(), packets, links);
     }
 
-    /** Returns this description, marked as one whose links carried packets. */
-    public BackendDescription withPackets() {
-        return new BackendDescription(kind, label, phrase, setup, limitations, true);
+    /** Returns this description with other emulated links. */
+    public BackendDescription withLinks(LinkKind used) {
+        return new BackendDescription(kind, label, phrase, setup, limitations, used == LinkKind.PACKETS,
+                Optional.of(used));
     }
 
     /** Returns whether the trials ran in simulated time. */

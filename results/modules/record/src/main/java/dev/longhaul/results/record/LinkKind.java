@@ -19,18 +19,9 @@ public enum LinkKind {
         this.label = label;
     }
 
-    /** Returns the links of a run of any version; empty for a simulation and for an existing cluster. */
+    /** Returns the links of a run; empty for a simulation and for an existing cluster. */
     public static Optional<LinkKind> of(RunHeader run) {
-        if (run.backendDescription().kind() != BackendDescription.Kind.EMULATED) {
-            return Optional.empty();
-        }
-        if (run.backendDescription().packets()) {
-            return Optional.of(PACKETS);
-        }
-        if (run.systems().stream().anyMatch(system -> system.links().matches("(none|direct connections) between .*"))) {
-            return Optional.of(NONE);
-        }
-        return Optional.of(run.backendFacts().containsKey("toxiproxy_image") ? TOXIPROXY : LONGHAUL);
+        return run.backendDescription().links();
     }
 
     /** Returns the name within a sentence. */

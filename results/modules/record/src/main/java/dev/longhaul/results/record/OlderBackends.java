@@ -21,6 +21,19 @@ final class OlderBackends {
     }
 
     static BackendDescription describe(String name, Map<String, String> facts) {
+        BackendDescription backend = withoutLinks(name, facts);
+        return backend.kind() == Kind.EMULATED ? backend.withLinks(links(facts, List.of())) : backend;
+    }
+
+    /** @param networks the {@link SystemRecord#links()} of the systems of a run without packet links */
+    static LinkKind links(Map<String, String> facts, List<String> networks) {
+        if (networks.stream().anyMatch(text -> text.matches("(none|direct connections) between .*"))) {
+            return LinkKind.NONE;
+        }
+        return facts.containsKey("toxiproxy_image") ? LinkKind.TOXIPROXY : LinkKind.LONGHAUL;
+    }
+
+    private static BackendDescription withoutLinks(String name, Map<String, String> facts) {
         return switch (name) {
             case "processes" -> proxied("local processes", "on local processes",
                     "The nodes ran on one host, each with its own data directory. A proxy on that host"

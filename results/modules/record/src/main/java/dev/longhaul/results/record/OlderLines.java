@@ -2,9 +2,13 @@ package dev.longhaul.results.record;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
+import java.util.function.Predicate;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
@@ -18,6 +22,7 @@ public final class OlderLines {
     private static final String HARNESS_FAILURES = "harness_failures";
     private static final String BACKEND_DESCRIPTION = "backend_description";
 
+    private static final String LINKS = "links";
     private static final String CAUSE = "cause";
     private static final String ALONE = "alone";
     private static final String TIMER = "timer";
@@ -127,15 +132,34 @@ public final class OlderLines {
                 older.path("origins").forEach(origin -> earlierRun(origin.path("run")));
             }
             if (type == RunHeader.class && !older.has(BACKEND_DESCRIPTION)) {
-                older.set(BACKEND_DESCRIPTION, RunFormat.MAPPER.valueToTree(backend(older)));
+                older.set(BACKEND_DESCRIPTION, backend(older));
             }
-            for (JsonNode description : older.findValues(BACKEND_DESCRIPTION)) {
-                if (description instanceof ObjectNode backend) {
-                    backend.putIfAbsent("packets", backend.booleanNode(false));
-                }
+            links(older, older.path(SYSTEMS), name -> true);
+            for (JsonNode origin : older.path("origins")) {
+                Set<String> measured = new HashSet<>();
+                origin.path(SYSTEMS).forEach(name -> measured.add(name.asText()));
+                links(origin, older.path(SYSTEMS), name -> measured.contains(EarlierVariant.base(name)));
             }
         }
         return header;
+    }
+
+    /** @param run a header, or one of its origins */
+    private static void links(JsonNode run, JsonNode systems, Predicate<String> measured) {
+        if (run.path(BACKEND_DESCRIPTION) instanceof ObjectNode backend) {
+            backend.putIfAbsent("packets", backend.booleanNode(false));
+            List<String> networks = new ArrayList<>();
+            for (JsonNode system : systems) {
+                if (measured.test(system.path("name").asText())) {
+                    networks.add(system.path(LINKS).asText());
+                }
+            }
+            LinkKind links = backend.path("packets").asBoolean()
+                    ? LinkKind.PACKETS
+                    : OlderBackends.links(facts(run), networks);
+            boolean emulated = backend.path("kind").asText().equals("emulated");
+            backend.putIfAbsent(LINKS, emulated ? RunFormat.MAPPER.valueToTree(links) : backend.nullNode());
+        }
     }
 
     /** Only the text of its source gave the resolution of a ping log. */
@@ -174,11 +198,17 @@ public final class OlderLines {
         }
     }
 
-    private static BackendDescription backend(JsonNode header) {
+    /** Leaves the links to {@link #links}, which also looks at the systems. */
+    private static JsonNode backend(JsonNode header) {
+        BackendDescription backend = OlderBackends.describe(header.path("backend").asText(), facts(header));
+        return RunFormat.MAPPER.<ObjectNode>valueToTree(backend).without(LINKS);
+    }
+
+    private static Map<String, String> facts(JsonNode run) {
         Map<String, String> facts = new HashMap<>();
-        JsonNode recorded = header.path("backend_facts");
+        JsonNode recorded = run.path("backend_facts");
         recorded.fieldNames().forEachRemaining(key -> facts.put(key, recorded.path(key).asText()));
-        return OlderBackends.describe(header.path("backend").asText(), facts);
+        return facts;
     }
 
     /** A topology's roles, packet effects and exposure are written only where it has some. */
@@ -227,7 +257,9 @@ public final class OlderLines {
             older.putIfAbsent("disabled", older.arrayNode());
             older.putIfAbsent("fill", older.nullNode());
             older.putIfAbsent("routing", older.nullNode());
-            older.putIfAbsent("category", older.textNode(OlderCategories.of(older.path("name").asText())));
+            older.putIfAbsent("category", older.textNode(OlderSystems.category(older.path("name").asText())));
+            older.putIfAbsent("images",
+                    RunFormat.MAPPER.valueToTree(OlderSystems.images(older.path("image").asText())));
         }
     }
 

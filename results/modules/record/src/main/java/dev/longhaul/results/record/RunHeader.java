@@ -186,8 +186,8 @@ public record RunHeader(int format, String id, String startedAt, String command,
     /** Returns whether two configurations run the same software. A deployment gives it another name. */
     public boolean sameProduct(Cell a, Cell b) {
         return Cell.withoutFill(a.system()).equals(Cell.withoutFill(b.system()))
-                || system(a).filter(one -> !one.image().isEmpty()).flatMap(one -> system(b)
-                        .filter(other -> ImageRecord.of(other).equals(ImageRecord.of(one))
+                || system(a).filter(one -> !one.images().isEmpty()).flatMap(one -> system(b)
+                        .filter(other -> other.images().equals(one.images())
                                 && other.shipped().equals(one.shipped())))
                         .isPresent();
     }

@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.stream.Collectors;
 
 /**
  * A system that stood in the nodes' place in a run.
@@ -14,7 +15,7 @@ import java.util.TreeMap;
  * @param title for people
  * @param version of the product
  * @param licence of the product
- * @param image that its nodes were started from; empty where they were no containers
+ * @param image the {@code images}, for people
  * @param links what stood between its nodes, for example "longhaul-links 0.1.0"
  * @param shipped its timeouts when nobody sets any
  * @param alone whether a node leads by its own word, however few others know of it
@@ -34,6 +35,7 @@ import java.util.TreeMap;
  * @param linkFaults whether its required faults include cuts of links; false in older runs
  * @param followerLinks whether those include links that do not end at the leader's site; false in older runs
  * @param disabled the features that its descriptor is known to lack; empty in older runs
+ * @param images those of its nodes and supporting processes; none unless Longhaul started containers
  */
 public record SystemRecord(String name, String title, String version, String licence, String image, String links,
         Timeouts shipped, boolean alone, FollowerTimer timer, Map<String, String> settings, boolean leaderless,
@@ -46,7 +48,7 @@ public record SystemRecord(String name, String title, String version, String lic
         @JsonInclude(JsonInclude.Include.NON_EMPTY) List<RoleRecord> roles,
         @JsonInclude(JsonInclude.Include.NON_DEFAULT) boolean linkFaults,
         @JsonInclude(JsonInclude.Include.NON_DEFAULT) boolean followerLinks,
-        @JsonInclude(JsonInclude.Include.NON_EMPTY) List<Feature> disabled) {
+        @JsonInclude(JsonInclude.Include.NON_EMPTY) List<Feature> disabled, List<ImageRecord> images) {
     /** The category of the built-in Raft and Paxos nodes. */
     public static final String BUILT_IN_CATEGORY = "key-value store";
 
@@ -59,6 +61,7 @@ public record SystemRecord(String name, String title, String version, String lic
 
     public SystemRecord {
         disabled = List.copyOf(disabled);
+        images = List.copyOf(images);
         settings = Map.copyOf(settings);
         sysctls = Collections.unmodifiableSortedMap(new TreeMap<>(sysctls));
         kernel = Collections.unmodifiableSortedMap(new TreeMap<>(kernel));
@@ -68,12 +71,12 @@ public record SystemRecord(String name, String title, String version, String lic
         trialSettings = Collections.unmodifiableSortedMap(new TreeMap<>(trialSettings));
     }
 
-    /** Creates the record of a system without sysctls. */
+    /** Creates the record of a system without sysctls, as older releases did. See {@link #withImages}. */
     public SystemRecord(String name, String title, String version, String licence, String image, String links,
             Timeouts shipped, boolean alone, FollowerTimer timer, Map<String, String> settings, boolean leaderless) {
         this(name, title, version, licence, image, links, shipped, alone, timer, settings, leaderless, "",
                 Map.of(), Map.of(), List.of(), Optional.empty(), "", Map.of(), Optional.empty(), List.of(), List.of(),
-                false, false, List.of());
+                false, false, List.of(), OlderSystems.images(image));
     }
 
     /** One that has leaders. */
@@ -82,80 +85,88 @@ public record SystemRecord(String name, String title, String version, String lic
         this(name, title, version, licence, image, links, shipped, alone, timer, Map.of(), false);
     }
 
+    /** Returns this record with the images of its containers. */
+    public SystemRecord withImages(List<ImageRecord> used) {
+        String text = used.stream().map(ImageRecord::text).collect(Collectors.joining(", "));
+        return new SystemRecord(name, title, version, licence, text, links, shipped, alone, timer, settings,
+                leaderless, descriptor, sysctls, kernel, services, fill, category, trialSettings, routing, companions,
+                roles, linkFaults, followerLinks, disabled, used);
+    }
+
     /** Returns this record with the given descriptor file and sysctls. */
     public SystemRecord withSysctls(String file, Map<String, String> chosen) {
         return new SystemRecord(name, title, version, licence, image, links, shipped, alone, timer, settings,
                 leaderless, file, chosen, kernel, services, fill, category, trialSettings, routing, companions, roles,
-                linkFaults, followerLinks, disabled);
+                linkFaults, followerLinks, disabled, images);
     }
 
     /** Returns this record with the values that were read from the kernel. */
     public SystemRecord withKernel(Map<String, String> read) {
         return new SystemRecord(name, title, version, licence, image, links, shipped, alone, timer, settings,
                 leaderless, descriptor, sysctls, read, services, fill, category, trialSettings, routing, companions,
-                roles, linkFaults, followerLinks, disabled);
+                roles, linkFaults, followerLinks, disabled, images);
     }
 
     /** Returns this record as that of a Compose project whose node {@code i} is the service {@code names.get(i)}. */
     public SystemRecord withServices(List<String> names) {
         return new SystemRecord(name, title, version, licence, image, links, shipped, alone, timer, settings,
                 leaderless, descriptor, sysctls, kernel, names, fill, category, trialSettings, routing, companions,
-                roles, linkFaults, followerLinks, disabled);
+                roles, linkFaults, followerLinks, disabled, images);
     }
 
     /** Returns the record of this system with a fill, under the name that the fill gives it. */
     public SystemRecord withFill(FillRecord data) {
         return new SystemRecord(data.variant(), title + ", filled with " + data.label(), version, licence, image, links,
                 shipped, alone, timer, settings, leaderless, descriptor, sysctls, kernel, services, Optional.of(data),
-                category, trialSettings, routing, companions, roles, linkFaults, followerLinks, disabled);
+                category, trialSettings, routing, companions, roles, linkFaults, followerLinks, disabled, images);
     }
 
     /** Returns this record with the given category. */
     public SystemRecord withCategory(String job) {
         return new SystemRecord(name, title, version, licence, image, links, shipped, alone, timer, settings,
                 leaderless, descriptor, sysctls, kernel, services, fill, job, trialSettings, routing, companions,
-                roles, linkFaults, followerLinks, disabled);
+                roles, linkFaults, followerLinks, disabled, images);
     }
 
     /** Returns this record as a merged run has it: with the settings of its trials, and the name that they give it. */
     public SystemRecord withTrialSettings(String variant, Map<String, String> shared) {
         return new SystemRecord(variant, title, version, licence, image, links, shipped, alone, timer, settings,
                 leaderless, descriptor, sysctls, kernel, services, fill, category, shared, routing, companions, roles,
-                linkFaults, followerLinks, disabled);
+                linkFaults, followerLinks, disabled, images);
     }
 
     /** Returns this record with the routing of its clients. */
     public SystemRecord withRouting(Routing used) {
         return new SystemRecord(name, title, version, licence, image, links, shipped, alone, timer, settings,
                 leaderless, descriptor, sysctls, kernel, services, fill, category, trialSettings, Optional.of(used),
-                companions, roles, linkFaults, followerLinks, disabled);
+                companions, roles, linkFaults, followerLinks, disabled, images);
     }
 
     /** Returns this record with the roles of its processes. */
     public SystemRecord withRoles(List<RoleRecord> found) {
         return new SystemRecord(name, title, version, licence, image, links, shipped, alone, timer, settings,
                 leaderless, descriptor, sysctls, kernel, services, fill, category, trialSettings, routing, companions,
-                found, linkFaults, followerLinks, disabled);
+                found, linkFaults, followerLinks, disabled, images);
     }
 
     /** Returns this record with the processes beside its nodes. */
     public SystemRecord withCompanions(List<CompanionRecord> placed) {
         return new SystemRecord(name, title, version, licence, image, links, shipped, alone, timer, settings,
                 leaderless, descriptor, sysctls, kernel, services, fill, category, trialSettings, routing, placed,
-                roles, linkFaults, followerLinks, disabled);
+                roles, linkFaults, followerLinks, disabled, images);
     }
 
     /** Returns this record as that of a system whose required faults include cuts of links. */
     public SystemRecord withLinkFaults() {
         return new SystemRecord(name, title, version, licence, image, links, shipped, alone, timer, settings,
                 leaderless, descriptor, sysctls, kernel, services, fill, category, trialSettings, routing, companions,
-                roles, true, true, disabled);
+                roles, true, true, disabled, images);
     }
 
     /** Returns this record with the features that were off. */
     public SystemRecord withDisabled(List<Feature> off) {
         return new SystemRecord(name, title, version, licence, image, links, shipped, alone, timer, settings,
                 leaderless, descriptor, sysctls, kernel, services, fill, category, trialSettings, routing, companions,
-                roles, linkFaults, followerLinks, off);
+                roles, linkFaults, followerLinks, off, images);
     }
 }

@@ -1,6 +1,7 @@
 package dev.longhaul.chaos.cluster.network;
 
 import dev.longhaul.chaos.cluster.ClusterFailure;
+import dev.longhaul.chaos.cluster.network.Network.Moment;
 import dev.longhaul.chaos.container.LinkServer;
 import dev.longhaul.chaos.container.PacketEnds;
 import dev.longhaul.chaos.container.PodSet;
@@ -13,6 +14,7 @@ import dev.longhaul.regions.LinkId;
 import dev.longhaul.regions.PacketEffects;
 import dev.longhaul.regions.Site;
 import dev.longhaul.results.record.BackendDescription;
+import dev.longhaul.results.record.LinkKind;
 import java.net.InetSocketAddress;
 import java.util.Collection;
 import java.util.List;
@@ -68,7 +70,7 @@ public final class PacketNetwork implements Network {
 
     /** Extends a runtime's description by this network and its limitations. */
     public static BackendDescription describe(BackendDescription runtime) {
-        return runtime.withPackets().withNetwork(
+        return runtime.withLinks(LinkKind.PACKETS).withNetwork(
                 "Longhaul’s packet router added the latency between regions to every IP packet.",
                 List.of("All nodes share one Linux kernel. A kernel with different TCP behavior may give "
                         + "different results.",

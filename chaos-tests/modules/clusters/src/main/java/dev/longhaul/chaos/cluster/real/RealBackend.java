@@ -23,6 +23,7 @@ import dev.longhaul.chaos.fault.FaultKind;
 import dev.longhaul.chaos.random.Streams;
 import dev.longhaul.regions.World;
 import dev.longhaul.results.record.BackendDescription;
+import dev.longhaul.results.record.ImageRecord;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -132,6 +133,11 @@ public final class RealBackend extends RealTimeBackend<RealCluster> {
     @Override
     public String links(boolean own) {
         return provider.networkDescription(own);
+    }
+
+    @Override
+    public Optional<ImageRecord> nodeImage() {
+        return provider.nodeImage();
     }
 
     @Override

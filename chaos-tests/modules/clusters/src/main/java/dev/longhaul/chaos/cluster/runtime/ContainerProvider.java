@@ -18,6 +18,7 @@ import dev.longhaul.chaos.container.Sweep;
 import dev.longhaul.chaos.fault.FaultKind;
 import dev.longhaul.results.record.BackendDescription;
 import dev.longhaul.results.record.EngineFacts;
+import dev.longhaul.results.record.ImageRecord;
 import dev.longhaul.results.record.LinkKind;
 import java.lang.reflect.Type;
 import java.nio.file.Path;
@@ -96,9 +97,12 @@ public final class ContainerProvider implements RuntimeProvider {
     public BackendDescription description() {
         BackendDescription runtime = new BackendDescription(BackendDescription.Kind.EMULATED, "containers",
                 "in containers", "Each node ran in its own container on one host.", List.of());
-        return setup.gateway(true).server() == LinkServer.PACKETS
-                ? PacketNetwork.describe(runtime)
-                : ToxiproxyNetwork.describe(runtime, usesToxiproxy() ? "Toxiproxy" : "Longhaul’s proxy");
+        if (setup.gateway(true).server() == LinkServer.PACKETS) {
+            return PacketNetwork.describe(runtime);
+        }
+        LinkKind proxy = usesToxiproxy() ? LinkKind.TOXIPROXY : LinkKind.LONGHAUL;
+        return ToxiproxyNetwork.describe(runtime.withLinks(setup.direct() ? LinkKind.NONE : proxy),
+                usesToxiproxy() ? "Toxiproxy" : "Longhaul’s proxy");
     }
 
     private boolean usesToxiproxy() {
@@ -185,6 +189,11 @@ public final class ContainerProvider implements RuntimeProvider {
     @Override
     public Launch builtInNode() {
         return new Launch(setup.images().node().name(), List.of(), List.of(), Map.of(), Map.of());
+    }
+
+    @Override
+    public Optional<ImageRecord> nodeImage() {
+        return Optional.of(setup.images().node()).filter(image -> !image.name().isEmpty()).map(Images.Image::record);
     }
 
     @Override

@@ -8,6 +8,7 @@ import dev.longhaul.chaos.container.Launch;
 import dev.longhaul.chaos.container.RemoteEngine;
 import dev.longhaul.chaos.fault.FaultKind;
 import dev.longhaul.results.record.BackendDescription;
+import dev.longhaul.results.record.ImageRecord;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -52,6 +53,11 @@ public interface RuntimeProvider extends AutoCloseable {
     /** The kernel version and TCP settings of a system's nodes, if they are known. */
     default Map<String, String> kernel(String system) {
         return Map.of();
+    }
+
+    /** The image of the built-in node, if it runs in containers. */
+    default Optional<ImageRecord> nodeImage() {
+        return Optional.empty();
     }
 
     /** The container engine, if the nodes run in a VM or on another machine. */

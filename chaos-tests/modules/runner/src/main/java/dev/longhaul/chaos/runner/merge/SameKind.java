@@ -29,7 +29,7 @@ public final class SameKind {
     static final List<Map.Entry<String, Function<SystemRecord, Object>>> SYSTEM = List.of(
             Map.entry("kind", system -> EarlierText.title(reworded(system.title()))),
             Map.entry("version", SystemRecord::version),
-            Map.entry("image", system -> system.image().replace(ImageRecord.MARK, "")),
+            Map.entry("image", SameKind::images),
             Map.entry("sysctl setting", system -> system.sysctls().isEmpty() ? "default" : system.sysctls()),
             Map.entry("network", system -> reworded(system.links())),
             // Releases stored the built-in node's default for imitated timers.
@@ -111,6 +111,12 @@ public final class SameKind {
                         part.getValue().apply(now)).stream())
                 .findFirst().map(text -> text
                         + (Cell.isYardstick(now.name()) ? "" : " To compare the two, give this one another 'name'."));
+    }
+
+    /** The first releases did not mark substitutes. */
+    private static String images(SystemRecord system) {
+        return system.images().stream().map(image -> new ImageRecord(image.name(), image.id(), false).text())
+                .collect(Collectors.joining(", "));
     }
 
     /** Earlier versions recorded the same node and the same proxies in other words. */

@@ -27,6 +27,7 @@ import java.nio.file.Path;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -38,6 +39,7 @@ class SysctlsTest {
     private static final Backend BACKEND = (Backend) Proxy.newProxyInstance(Backend.class.getClassLoader(),
             new Class<?>[]{Backend.class}, (backend, method, arguments) -> switch (method.getName()) {
                 case "facts" -> Map.of();
+                case "nodeImage" -> Optional.empty();
                 case "kernel" -> Map.of("version", "6.1");
                 case "image" -> new Image("any", "sha256:0123456789abcdef", List.of());
                 case "description" -> BackendDescription.implied(Backend.CONTAINERS, Map.of());

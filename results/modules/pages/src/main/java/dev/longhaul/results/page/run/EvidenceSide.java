@@ -75,7 +75,7 @@ record EvidenceSide(Candidates candidates, RecordInputs inputs) {
     }
 
     private static String images(RunHeader run) {
-        List<ImageRecord> all = run.systems().stream().flatMap(system -> ImageRecord.of(system).stream()).toList();
+        List<ImageRecord> all = run.systems().stream().flatMap(system -> system.images().stream()).toList();
         // A project's own images are named by a hash, which only the full record needs.
         List<String> named = all.stream().filter(image -> !image.name().startsWith(BUILT_FOR_PROJECT))
                 .map(image -> image.name() + (image.substitute() ? "*" : "")).distinct().toList();

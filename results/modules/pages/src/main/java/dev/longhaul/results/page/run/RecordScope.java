@@ -33,14 +33,12 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
-import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 /** The parts of a test record that say what was tested, when, and with which kind of evidence. */
 record RecordScope(Facts facts, RecordInputs inputs) {
     private static final String NOT_RECORDED = "not recorded";
     private static final DateTimeFormatter TIME = DateTimeFormatter.ofPattern("yyyy-MM-dd HH:mm:ss 'UTC'");
-    private static final Pattern IMAGE_ID = Pattern.compile("\\(\\p{XDigit}{12}");
 
     Map<String, String> identity() {
         RunHeader run = facts.header();
@@ -90,12 +88,16 @@ record RecordScope(Facts facts, RecordInputs inputs) {
         }
     }
 
+    private static boolean hasImageId(SystemRecord system) {
+        return system.images().stream().anyMatch(image -> !image.id().isEmpty());
+    }
+
     void tested(Section section) {
         RunHeader run = facts.header();
         Grid systems = Grid.plain("System", "Version", "Images", "Configuration").styled("systems");
         run.systems().forEach(system -> systems.row(system(system)));
         section.grid(systems);
-        if (run.systems().stream().anyMatch(system -> IMAGE_ID.matcher(system.image()).find())) {
+        if (run.systems().stream().anyMatch(RecordScope::hasImageId)) {
             section.note("Each image’s ID is in parentheses, shortened as in “docker images”. "
                     + "The following software emulated the network: " + run.systems().stream()
                             .map(SystemRecord::links).filter(links -> !links.isEmpty()).distinct()
@@ -141,8 +143,8 @@ record RecordScope(Facts facts, RecordInputs inputs) {
                 : Value.of(new ChoiceNames(run).of(system)).note(system.title());
         Value images = Value.of(system.image().isEmpty()
                 ? NOT_RECORDED
-                : ImageRecord.of(system).stream().map(ImageRecord::text).collect(Collectors.joining("\n")))
-                .note(system.image().isEmpty() || IMAGE_ID.matcher(system.image()).find() ? "" : "ID not recorded");
+                : system.images().stream().map(ImageRecord::text).collect(Collectors.joining("\n")))
+                .note(system.image().isEmpty() || hasImageId(system) ? "" : "ID not recorded");
         Value configuration;
         if (existing || !system.services().isEmpty()) {
             configuration = Value.of(existing ? "As configured in the cluster" : "As in its deployment files")

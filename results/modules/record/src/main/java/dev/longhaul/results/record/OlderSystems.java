@@ -1,12 +1,33 @@
 package dev.longhaul.results.record;
 
-/** The categories of the systems and deployments that shipped before runs recorded one. New systems need no entry. */
-final class OlderCategories {
-    private OlderCategories() {
+import java.util.List;
+import java.util.regex.MatchResult;
+import java.util.regex.Pattern;
+
+/** Infers what older runs did not record about a system. New systems need no entry. */
+final class OlderSystems {
+    private static final Pattern IMAGE = Pattern.compile("([^\\s,]+)(?: \\(([^,)]*)([^)]*)\\))?");
+    private static final String SUBSTITUTE = ", a substitute for the official image";
+    /** The first runs did not mark the substitutes with these names. What a run builds has a hash as its tag. */
+    private static final Pattern UNMARKED = Pattern.compile("longhaul/(openbao|vault|consul|etcd|valkey|postgres"
+            + "|patroni|haproxy|galera|zookeeper|nats|cassandra|mongodb|kubernetes):(?!\\p{XDigit}{12}$).+");
+
+    private OlderSystems() {
+    }
+
+    /** Returns the images that a {@link SystemRecord#image()} lists. */
+    static List<ImageRecord> images(String text) {
+        return IMAGE.matcher(text).results().map(OlderSystems::image).toList();
+    }
+
+    private static ImageRecord image(MatchResult entry) {
+        String name = entry.group(1);
+        String id = entry.group(2) == null ? "" : entry.group(2);
+        return new ImageRecord(name, id, SUBSTITUTE.equals(entry.group(3)) || UNMARKED.matcher(name).matches());
     }
 
     /** Returns the category for a name, which may end in sysctls or a fill; empty if no such system shipped. */
-    static String of(String system) {
+    static String category(String system) {
         return switch (system.replaceFirst("\\+\\w+=.*", "")) {
             case "cassandra" -> "wide-column database";
             case "consul", "etcd", "longhaul", "longhaul-paxos", "nats", "node-java", "node-python",
