@@ -15,6 +15,7 @@ import dev.longhaul.chaos.trial.SchedulePlayer;
 import dev.longhaul.chaos.trial.procedure.ProcedurePlayer;
 import dev.longhaul.chaos.trial.procedure.StepFailure;
 import dev.longhaul.results.figure.statistics.Numbers;
+import dev.longhaul.results.record.Reason;
 import dev.longhaul.results.record.Timeouts;
 import dev.longhaul.results.record.TrialKind;
 import dev.longhaul.results.record.TrialRecord.Outcome;
@@ -93,9 +94,9 @@ public final class Faults {
         trials.next(TrialKind.SCHEDULE);
         Effect effect = cluster.apply(fault);
         if (!effect.tookEffect()) {
-            String why = refusal(effect);
+            Reason why = refusal(effect);
             trials.open().faultFailed(why);
-            throw new IllegalStateException(why);
+            throw new IllegalStateException(why.text());
         }
         trials.open().struck(trials.kind(effect), effect.inEffect());
         trials.struck(effect);
@@ -133,17 +134,17 @@ public final class Faults {
             }, this::one), phases).play(trials.inEffect());
         } catch (StepFailure failure) {
             if (failure.isFinding()) {
-                trials.open().outcome(Outcome.NOT_RECOVERED, failure.getMessage());
+                trials.open().outcome(Outcome.NOT_RECOVERED, failure.reason());
                 throw new AssertionError(failure.getMessage(), failure);
             }
-            trials.open().faultFailed(failure.getMessage());
+            trials.open().faultFailed(failure.reason());
             throw new IllegalStateException(failure.getMessage(), failure);
         }
     }
 
-    private String refusal(Effect effect) {
-        return "the fault '" + effect.fault().kind().text() + "' on " + effect.fault().target().text()
-                + " did not take effect: " + effect.proof();
+    private Reason refusal(Effect effect) {
+        return Reason.own("the fault '" + effect.fault().kind().text() + "' on " + effect.fault().target().text()
+                + " did not take effect: ").then(effect.reason());
     }
 
     /**
@@ -163,7 +164,7 @@ public final class Faults {
             loads.start(schedule.workload().get());
         }
         trials.next(TrialKind.SCHEDULE);
-        List<String> failed = new ArrayList<>();
+        List<Reason> failed = new ArrayList<>();
         if (schedule.procedure().isEmpty()) {
             playFaults(schedule, failed);
         } else {
@@ -177,11 +178,11 @@ public final class Faults {
             loads.stop();
         }
         if (!failed.isEmpty()) {
-            throw new IllegalStateException(String.join("; ", failed) + " (schedule " + schedule.name() + ")");
+            throw new IllegalStateException(Reason.join("; ", failed) + " (schedule " + schedule.name() + ")");
         }
     }
 
-    private void playFaults(Schedule schedule, List<String> failed) {
+    private void playFaults(Schedule schedule, List<Reason> failed) {
         List<Effect> effects = new ArrayList<>();
         SchedulePlayer.play(schedule, cluster, timeouts.heartbeat(),
                 random.named("schedule " + played++).generator(), new SchedulePlayer.Hands() {
@@ -265,7 +266,7 @@ public final class Faults {
     private void windowEnds() {
         OpenTrial open = trials.open();
         if (open.kind() != TrialKind.SCHEDULE && open.kind() != TrialKind.QUIET && !nodes.leads()) {
-            open.outcome(Outcome.CENSORED, "the fault was healed before a new leader was elected");
+            open.outcome(Outcome.CENSORED, Reason.own("the fault was healed before a new leader was elected"));
         }
         open.windowEnds(cluster.now());
     }
@@ -274,7 +275,7 @@ public final class Faults {
         Effect after = cluster.heal(effect);
         trials.healed(effect, after);
         if (!after.tookEffect()) {
-            ineffective.add(refusal(after));
+            ineffective.add(refusal(after).text());
             trials.open().faultFailed(refusal(after));
         }
         return after.healed() > 0;
@@ -282,7 +283,7 @@ public final class Faults {
 
     private AssertionError unhealed(Outcome outcome, String why) {
         String told = why + " within " + Numbers.duration(nodes.cap());
-        trials.open().outcome(outcome, told);
+        trials.open().outcome(outcome, Reason.own(told));
         trials.next(TrialKind.SCHEDULE);
         return new AssertionError(told);
     }

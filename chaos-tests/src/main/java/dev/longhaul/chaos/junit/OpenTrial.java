@@ -3,6 +3,7 @@ package dev.longhaul.chaos.junit;
 import dev.longhaul.chaos.cluster.Calibration;
 import dev.longhaul.chaos.cluster.ClusterView;
 import dev.longhaul.chaos.trial.TrialResult;
+import dev.longhaul.results.record.Reason;
 import dev.longhaul.results.record.RunEvent;
 import dev.longhaul.results.record.TrialCause;
 import dev.longhaul.results.record.TrialKind;
@@ -18,7 +19,7 @@ final class OpenTrial {
     boolean ranProcedure;
     private final long begun;
     private final int leader;
-    private final List<String> reasons = new ArrayList<>();
+    private final List<Reason> reasons = new ArrayList<>();
     private TrialKind kind;
     private long from;
     private long to;
@@ -68,12 +69,12 @@ final class OpenTrial {
         live = now;
     }
 
-    void outcome(Outcome how, String why) {
+    void outcome(Outcome how, Reason why) {
         outcome = outcome == Outcome.OK ? how : outcome;
         reasons.add(why);
     }
 
-    void faultFailed(String why) {
+    void faultFailed(Reason why) {
         cause = cause.then(TrialCause.FAULT_FAILED);
         reasons.add(why);
     }
@@ -84,14 +85,14 @@ final class OpenTrial {
 
     /** As it would be if it ended now. */
     TrialResult result(long now, Calibration calibration) {
-        List<String> all = new ArrayList<>(reasons);
+        List<Reason> all = new ArrayList<>(reasons);
         boolean answered = calibration.silent().isEmpty();
         if (!answered) {
-            all.add("the latency probe before the trial got no reply between " + calibration.silent());
+            all.add(Reason.own("the latency probe before the trial got no reply between " + calibration.silent()));
         }
         TrialCause type = answered ? cause : cause.then(TrialCause.PROBE_FAILED);
         return new TrialResult(begun, new Phases(begun, 0, from, to == 0 ? now : to, healed, live, now), outcome,
-                type.valid(), String.join("; ", all), leader, calibration.pairs(), List.of(),
+                type.valid(), Reason.join("; ", all), leader, calibration.pairs(), List.of(),
                 List.of(), List.of(), Optional.empty(), true, Optional.empty(), type);
     }
 }

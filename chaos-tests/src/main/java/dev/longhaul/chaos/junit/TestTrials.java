@@ -7,6 +7,7 @@ import dev.longhaul.chaos.input.Suite;
 import dev.longhaul.chaos.trial.TrialResult;
 import dev.longhaul.chaos.trial.Trials;
 import dev.longhaul.results.record.FaultRecord;
+import dev.longhaul.results.record.Reason;
 import dev.longhaul.results.record.Run;
 import dev.longhaul.results.record.TrialKind;
 import dev.longhaul.results.record.TrialRecord;
@@ -48,7 +49,7 @@ final class TestTrials {
         OpenTrial start = new OpenTrial("t" + ++named, TrialKind.COLD_START, opened, cluster.view());
         start.struck(TrialKind.COLD_START, recording.lastUp());
         if (!led) {
-            start.outcome(Outcome.CENSORED, "no leader was elected");
+            start.outcome(Outcome.CENSORED, Reason.own("no leader was elected"));
         }
         open = start;
         close();

@@ -16,6 +16,7 @@ import dev.longhaul.results.figure.run.Targets;
 import dev.longhaul.results.measure.Analysis;
 import dev.longhaul.results.page.Report;
 import dev.longhaul.results.record.Cell;
+import dev.longhaul.results.record.Reason;
 import dev.longhaul.results.record.RoleRecord;
 import dev.longhaul.results.record.Run;
 import dev.longhaul.results.record.RunHeader;
@@ -205,9 +206,7 @@ class RequiredFaultsTest {
     }
 
     private static TrialRecord discarded(TrialRecord one) {
-        return new TrialRecord(one.t(), one.cluster(), one.trial(), one.cell(), one.backend(), one.kind(), one.suites(),
-                one.seed(), one.cap(), one.phases(), one.outcome(), false, TrialRecord.STARVED + "2 s", one.leader(),
-                one.before(), one.after(), one.traffic(), one.recovery(), one.transfer(), TrialCause.HOST_BUSY);
+        return one.discarded(TrialCause.HOST_BUSY, Reason.own(TrialRecord.STARVED + "2 s"));
     }
 
     @Test

@@ -13,6 +13,7 @@ import dev.longhaul.results.measure.Analysis;
 import dev.longhaul.results.record.Cell;
 import dev.longhaul.results.record.Measurement;
 import dev.longhaul.results.record.Probe;
+import dev.longhaul.results.record.Reason;
 import dev.longhaul.results.record.Run;
 import dev.longhaul.results.record.RunLine;
 import dev.longhaul.results.record.RunReader;
@@ -176,7 +177,8 @@ class RuledOutTest {
     @Test
     void anOutageFromLonghaulsOwnLoadIsNoFinding() {
         Run run = kills(FAILOVER, new Episode(Effect.DOWN, Anchor.FAULT, 2, 0, 14 * SECOND)).run();
-        TrialRecord overloaded = run.trials().getLast().discarded(TrialCause.OWN_LOAD, "the waits kept growing");
+        TrialRecord overloaded = run.trials().getLast().discarded(TrialCause.OWN_LOAD,
+                Reason.own("the waits kept growing"));
 
         assertThat(replay(run.withTrials(List.of(run.trials().getFirst(), overloaded)))).isEmpty();
     }

@@ -19,6 +19,7 @@ import dev.longhaul.chaos.fault.Trouble;
 import dev.longhaul.chaos.workload.Workload;
 import dev.longhaul.results.record.ManualStep;
 import dev.longhaul.results.record.Measurement;
+import dev.longhaul.results.record.Reason;
 import dev.longhaul.results.record.Role;
 import dev.longhaul.results.record.RunEvent;
 import java.util.ArrayList;
@@ -236,8 +237,8 @@ final class VirtualCluster extends VirtualNodes {
     }
 
     @Override
-    public Optional<String> attend(Effect fault, ManualStep.Purpose purpose) {
-        return unrestored.filter(any -> purpose == ManualStep.Purpose.RETURN);
+    public Optional<Reason> attend(Effect fault, ManualStep.Purpose purpose) {
+        return unrestored.filter(any -> purpose == ManualStep.Purpose.RETURN).map(Reason::quoted);
     }
 
     @Override

@@ -67,11 +67,11 @@ class DiskFaultIT {
                 awaitWrite(load);
                 heal(apply(new Fault.Kill(NODE)));
                 Effect error = apply(new Fault.Disk(NODE, new DiskTrouble.IoError()));
-                await(view -> cluster.lastWords(1).contains("input/output error"));
-                String first = cluster.lastWords(1);
+                await(view -> cluster.lastWords(1).text().contains("input/output error"));
+                String first = cluster.lastWords(1).text();
                 apply(new Fault.Restart(NODE));
-                await(view -> !cluster.lastWords(1).equals(first));
-                assertThat(cluster.lastWords(1)).contains("input/output error");
+                await(view -> !cluster.lastWords(1).text().equals(first));
+                assertThat(cluster.lastWords(1).text()).contains("input/output error");
                 heal(error);
                 assertThat(heal(slow)).contains("held");
                 awaitWrite(load);
@@ -97,6 +97,7 @@ class DiskFaultIT {
     }
 
     private void await(Predicate<ClusterView> condition) {
-        assertThat(cluster.await(cluster.now() + 60 * SECOND, condition)).as(() -> cluster.lastWords(1)).isTrue();
+        assertThat(cluster.await(cluster.now() + 60 * SECOND, condition)).as(() -> cluster.lastWords(1).text())
+                .isTrue();
     }
 }

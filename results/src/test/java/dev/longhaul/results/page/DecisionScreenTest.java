@@ -18,6 +18,7 @@ import dev.longhaul.results.record.Measurement.SustainedLoad;
 import dev.longhaul.results.record.Measurement.SustainedLoad.Attempt;
 import dev.longhaul.results.record.Operation.Outcome;
 import dev.longhaul.results.record.Probe;
+import dev.longhaul.results.record.Reason;
 import dev.longhaul.results.record.Run;
 import dev.longhaul.results.record.RunHeader;
 import dev.longhaul.results.record.RunReader;
@@ -209,7 +210,9 @@ class DecisionScreenTest {
     void discardedTrialsGiveNoMedianAndAreNotCalledUnmeasured() {
         Run run = tested(tested(new Drill().system("busy", "busy"), 5000, 5200).system("idle", "idle"), 1000).run();
         String page = page(run.withTrials(run.trials().stream()
-                .map(one -> one.cell().system().equals("busy") ? one.discarded(TrialCause.HOST_BUSY, "busy") : one)
+                .map(one -> one.cell().system().equals("busy")
+                        ? one.discarded(TrialCause.HOST_BUSY, Reason.own("busy"))
+                        : one)
                 .toList()));
         assertHas(new ReportParts(page).row("busy"), "No valid trial leader kill, 2 discarded");
         assertHas(firstScreen(page), "busy: Every leader kill trial was discarded.");

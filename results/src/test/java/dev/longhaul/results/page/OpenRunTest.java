@@ -8,6 +8,7 @@ import dev.longhaul.results.measure.Analysis;
 import dev.longhaul.results.page.export.JunitXml;
 import dev.longhaul.results.page.text.Facts;
 import dev.longhaul.results.record.FaultRecord;
+import dev.longhaul.results.record.Reason;
 import dev.longhaul.results.record.Run;
 import dev.longhaul.results.record.RunReader;
 import dev.longhaul.results.record.TrialKind;
@@ -66,7 +67,8 @@ class OpenRunTest {
     void aProductThatLonghaulGaveUpOnIsAnErrorAndDoesNotPass() {
         Run run = new ComposeRun().everyTarget().run();
         Analysis givenUp = Analysis.of(run.withHeader(
-                run.header().withCells(List.of(run.header().cells().get(0).with("db did not restart", false)))));
+                run.header().withCells(
+                        List.of(run.header().cells().get(0).with(Reason.own("db did not restart"), false)))));
 
         assertEquals(2, givenUp.exitCode());
         assertEquals(Status.UNKNOWN, givenUp.evaluation().assessments().get(0).status());

@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import dev.longhaul.results.page.text.ResumeCommand;
 import dev.longhaul.results.record.Cell;
+import dev.longhaul.results.record.Reason;
 import dev.longhaul.results.record.Run;
 import dev.longhaul.results.record.RunHeader;
 import dev.longhaul.results.record.RunHeader.LeftOut;
@@ -25,7 +26,8 @@ class ResumeCommandTest {
     private static final Path STORED = Path.of("src/test/resources/stored-runs");
 
     private static Run run(String command, String status, SkipCause... skips) {
-        List<LeftOut> skipped = Stream.of(skips).map(cause -> new LeftOut(TrialKind.KILL, 1, "why", cause)).toList();
+        List<LeftOut> skipped = Stream.of(skips).map(cause -> new LeftOut(TrialKind.KILL, 1, Reason.own("why"), cause))
+                .toList();
         Cell cell = new Cell("w", new Timeouts(100, 200, 50), "all");
         return Run.of(Path.of("/my runs/Ann's"), new RunHeader(RunHeader.FORMAT, "id", "", command, 1, "simulated", "",
                 Map.of(), List.of(), List.of(), List.of(new PlannedCell(cell, Map.of(TrialKind.KILL, 2), skipped)),
@@ -60,7 +62,8 @@ class ResumeCommandTest {
     void shardsAndTheirMergeAreNotContinued(String name) throws IOException {
         Run stored = RunReader.read(STORED.resolve(name));
         RunHeader late = stored.header().withCells(stored.header().cells().stream().map(one -> new PlannedCell(
-                one.cell(), one.trials(), List.of(new LeftOut(TrialKind.KILL, 1, "why", SkipCause.NO_TIME)))).toList());
+                one.cell(), one.trials(),
+                List.of(new LeftOut(TrialKind.KILL, 1, Reason.own("why"), SkipCause.NO_TIME)))).toList());
         assertEquals(Optional.empty(), ResumeCommand.ofStopped(stored.withHeader(late)));
     }
 }

@@ -223,6 +223,23 @@ class SharedPagesTest {
         }
     }
 
+    /** A product may print anything, even a sentence that older runs knew as Longhaul's. */
+    @Test
+    void aRunThatStoresItsOwnWordsShowsOnlyThose() throws IOException {
+        copy(STORED.resolve("shard"));
+        header(header -> {
+            giveUp(header, "a reason that no list has: " + MARKER);
+            header.findParents("given_up")
+                    .forEach(cell -> ((ObjectNode) cell).put("own_words", "a reason that no list has"));
+            header.findParents("why")
+                    .forEach(left -> ((ObjectNode) left).put("why", MARKER + " exited").put("own_words", ""));
+        });
+        lines("trials", trial -> trial.put("outcome", "not_recovered").put("reason", MARKER + " did not rejoin")
+                .put("own_words", ""));
+        assertNothingIsQuoted();
+        assertThat(pages()).contains("a reason that no list has; see run.json");
+    }
+
     @Test
     void theFindingOfAnExitNamesTheLogLine() throws IOException {
         copy(STORED.resolve("shard"));

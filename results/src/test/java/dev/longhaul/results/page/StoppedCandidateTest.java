@@ -6,6 +6,8 @@ import dev.longhaul.results.figure.Drill;
 import dev.longhaul.results.measure.Analysis;
 import dev.longhaul.results.page.document.PageFiles;
 import dev.longhaul.results.record.Cell;
+import dev.longhaul.results.record.Operation.Outcome;
+import dev.longhaul.results.record.Reason;
 import dev.longhaul.results.record.Run;
 import dev.longhaul.results.record.RunHeader.LeftOut;
 import dev.longhaul.results.record.RunHeader.PlannedCell;
@@ -14,7 +16,6 @@ import dev.longhaul.results.record.RunReader;
 import dev.longhaul.results.record.SkipCause;
 import dev.longhaul.results.record.TrialKind;
 import dev.longhaul.results.record.TrialRecord;
-import dev.longhaul.results.record.Operation.Outcome;
 import dev.longhaul.results.verdict.Criterion;
 import dev.longhaul.results.verdict.Goals;
 import java.io.IOException;
@@ -46,10 +47,10 @@ class StoppedCandidateTest {
                         .count();
                 if (stopped.contains(planned.cell()) && ran < count) {
                     skipped.add(
-                            new LeftOut(kind, count - (int) ran, "the candidate was ruled out", SkipCause.RULED_OUT));
+                            new LeftOut(kind, count - (int) ran, Reason.own("the candidate was ruled out"), SkipCause.RULED_OUT));
                 }
             });
-            cells.add(new PlannedCell(planned.cell(), planned.trials(), skipped, "", planned.current()));
+            cells.add(new PlannedCell(planned.cell(), planned.trials(), skipped, Reason.NONE, planned.current()));
         }
         return run.withHeader(run.header().withCells(cells)).withTrials(trials)
                 .withFaults(without(dropped, run.faults())).withProbes(without(dropped, run.probes()))

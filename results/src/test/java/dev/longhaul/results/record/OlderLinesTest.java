@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import dev.longhaul.results.record.RunEvent.Resource;
 import java.io.IOException;
 import java.util.List;
 import java.util.Map;
@@ -48,6 +49,35 @@ class OlderLinesTest {
                   {"systems":["b"],"backend_description":{"kind":"existing"}}]}"""), RunHeader.class);
         assertThat(header.get("origins").findValuesAsText("links")).containsExactly("none", "longhaul", "toxiproxy",
                 "packets", "longhaul", "null");
+    }
+
+    private static RunEvent.Note note(String kind, String text) throws IOException {
+        JsonNode line = RunFormat.MAPPER.readTree("""
+                {"event":"note","t":1,"cluster":"c1","trial":"t1","node":-1,"kind":"%s","text":"%s"}"""
+                .formatted(kind, text));
+        RunEvent note = RunFormat.MAPPER.treeToValue(OlderLines.line(line, RunEvent.class, Map.of()), RunEvent.class);
+        JsonNode rewritten = OlderLines.line(RunFormat.MAPPER.readTree(RunFormat.text(note)), RunEvent.class, Map.of());
+        assertEquals(note, RunFormat.MAPPER.treeToValue(rewritten, RunEvent.class));
+        return (RunEvent.Note) note;
+    }
+
+    @Test
+    void theOwnWordsOfAnOlderNoteAreItsKnownClauses() throws IOException {
+        assertEquals("Pod a-0 is not ready on w1", note("change", "Pod a-0 is not ready on w1 (bad key)").ownWords());
+        assertEquals("", note("fact", "bad key").ownWords());
+        assertEquals("Check the file.", note("input", "Check the file.").ownWords());
+    }
+
+    @Test
+    void theResourcesOfAnOlderNoteFollowFromItsText() throws IOException {
+        assertThat(note("fact", "Pods before the first fault: a-0 on w1 (us), a-1 on w2 (no region).").resources())
+                .containsExactly(new Resource.Pod("a-0", "w1", true), new Resource.Pod("a-1", "w2", true));
+        assertThat(note("change", "Pod a-0 is terminating on w1 after restart 2").resources())
+                .containsExactly(new Resource.Pod("a-0", "w1", false));
+        assertThat(note("fact", "The Service a:8200 sets publishNotReadyAddresses.").resources())
+                .containsExactly(new Resource.Service("a", true));
+        assertThat(note("change", "Service a has no endpoint").resources())
+                .containsExactly(new Resource.Endpoints("a", List.of()));
     }
 
     @Test

@@ -7,6 +7,7 @@ import dev.longhaul.results.measure.Analysis;
 import dev.longhaul.results.record.Access;
 import dev.longhaul.results.record.Operation.Outcome;
 import dev.longhaul.results.record.Probe;
+import dev.longhaul.results.record.Reason;
 import dev.longhaul.results.record.Run;
 import dev.longhaul.results.record.TrialCause;
 import dev.longhaul.results.record.TrialKind;
@@ -60,7 +61,7 @@ class RunEvaluationTest {
         Drill first = client(schedule(60_000, "kill").planned(TrialKind.SCHEDULE, planned), "us", t -> false);
         Run run = client(first.trial(TrialKind.SCHEDULE).fault("kill", 0, 2000, 6000), "us", t -> false).run();
         Run repeated = run.withTrials(
-                List.of(run.trials().get(0).discarded(TrialCause.HOST_BUSY, "busy"), run.trials().get(1)));
+                List.of(run.trials().get(0).discarded(TrialCause.HOST_BUSY, Reason.own("busy")), run.trials().get(1)));
 
         assertEquals(exitCode, Analysis.of(repeated).evaluation().ending(false).code());
     }

@@ -1,5 +1,6 @@
 package dev.longhaul.chaos.fault;
 
+import dev.longhaul.results.record.Reason;
 import java.util.List;
 
 /**
@@ -16,16 +17,28 @@ import java.util.List;
  * @param healBegun first call of healing
  * @param healed when healing was verified; 0 with {@code healBegun} set: healing was tried and could not be verified
  * @param proof what showed that it took effect, or why it did not; after healing also what showed that
+ * @param ownWords of {@code proof}; see {@link Reason}
  */
 public record Effect(Fault fault, List<Integer> nodes, long planned, long firstCall, long inEffect, long healBegun,
-        long healed, String proof) {
+        long healed, String proof, String ownWords) {
     public Effect {
         nodes = List.copyOf(nodes);
     }
 
+    /** An effect whose proof may quote a product. */
+    public Effect(Fault fault, List<Integer> nodes, long planned, long firstCall, long inEffect, long healBegun,
+            long healed, String proof) {
+        this(fault, nodes, planned, firstCall, inEffect, healBegun, healed, proof, "");
+    }
+
     /** A fault that found nobody to act on, or that failed. */
-    public static Effect none(Fault fault, List<Integer> nodes, long planned, String why) {
-        return new Effect(fault, nodes, planned, 0, 0, 0, 0, why);
+    public static Effect none(Fault fault, List<Integer> nodes, long planned, Reason why) {
+        return new Effect(fault, nodes, planned, 0, 0, 0, 0, why.text(), why.ownWords());
+    }
+
+    /** Returns why it did not take effect. */
+    public Reason reason() {
+        return new Reason(proof, ownWords);
     }
 
     /** Whether it took effect at all. */
@@ -40,7 +53,7 @@ public record Effect(Fault fault, List<Integer> nodes, long planned, long firstC
 
     /** The same, meant to begin at {@code time}. */
     public Effect planned(long time) {
-        return new Effect(fault, nodes, time, firstCall, inEffect, healBegun, healed, proof);
+        return new Effect(fault, nodes, time, firstCall, inEffect, healBegun, healed, proof, ownWords);
     }
 
     /** The same, healed. */

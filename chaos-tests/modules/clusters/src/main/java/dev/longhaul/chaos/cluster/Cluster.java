@@ -10,6 +10,7 @@ import dev.longhaul.chaos.random.Streams;
 import dev.longhaul.chaos.workload.Workload;
 import dev.longhaul.regions.World;
 import dev.longhaul.results.record.ManualStep;
+import dev.longhaul.results.record.Reason;
 import dev.longhaul.results.record.ServiceInstance;
 import dev.longhaul.results.record.TrialRecord.Traffic;
 import java.net.InetSocketAddress;
@@ -81,7 +82,7 @@ public interface Cluster extends AutoCloseable {
      *
      * @return what was not done, and why; empty if all was
      */
-    default Optional<String> attend(Effect fault, ManualStep.Purpose purpose) {
+    default Optional<Reason> attend(Effect fault, ManualStep.Purpose purpose) {
         return Optional.empty();
     }
 
@@ -119,7 +120,7 @@ public interface Cluster extends AutoCloseable {
     }
 
     /** Waits until the supporting processes pass their health checks. At the deadline, describes one that fails. */
-    default Optional<String> awaitHealthy(long deadline) {
+    default Optional<Reason> awaitHealthy(long deadline) {
         return Optional.empty();
     }
 
@@ -232,8 +233,8 @@ public interface Cluster extends AutoCloseable {
     }
 
     /** With what a node of another system last ended by itself, and what it printed before; empty if it never did. */
-    default String lastWords(int node) {
-        return "";
+    default Reason lastWords(int node) {
+        return Reason.NONE;
     }
 
     /** Messages and bytes sent from each node to each other since the cluster's start, over all lives of the nodes; empty where that is not known. */

@@ -1,18 +1,36 @@
 package dev.longhaul.chaos.cluster;
 
 import dev.longhaul.chaos.container.EngineException;
+import dev.longhaul.results.record.Reason;
 import java.util.function.Supplier;
 
 /** The harness failed, or a node ended by itself: nothing that was measured since can be relied on. The message says what and where. */
-public sealed class ClusterFailure extends RuntimeException permits LateLinks {
+public sealed class ClusterFailure extends RuntimeException implements Reason.Source permits LateLinks {
     private static final long serialVersionUID = 1L;
 
+    private final Reason reason;
+
+    /** Pages show nothing of this message. See {@link Reason}. */
     public ClusterFailure(String message) {
-        super(message);
+        this(Reason.quoted(message), null);
     }
 
     public ClusterFailure(String message, Throwable cause) {
-        super(message, cause);
+        this(Reason.quoted(message), cause);
+    }
+
+    public ClusterFailure(Reason reason) {
+        this(reason, null);
+    }
+
+    public ClusterFailure(Reason reason, Throwable cause) {
+        super(reason.text(), cause);
+        this.reason = reason;
+    }
+
+    @Override
+    public Reason reason() {
+        return reason;
     }
 
     /** Has the container engine do something: where it fails, the harness does. */
@@ -20,7 +38,7 @@ public sealed class ClusterFailure extends RuntimeException permits LateLinks {
         try {
             return call.get();
         } catch (EngineException failed) {
-            throw new ClusterFailure(failed.getMessage(), failed);
+            throw new ClusterFailure(failed.reason(), failed);
         }
     }
 

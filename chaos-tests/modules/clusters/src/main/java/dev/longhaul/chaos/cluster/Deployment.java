@@ -8,6 +8,7 @@ import dev.longhaul.chaos.client.probe.DeclaredKeys;
 import dev.longhaul.chaos.container.Launch;
 import dev.longhaul.chaos.fault.Effect;
 import dev.longhaul.results.record.ManualStep;
+import dev.longhaul.results.record.Reason;
 import dev.longhaul.results.record.RunEvent;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -42,7 +43,7 @@ public interface Deployment {
     /** Takes what a deployment learns about its cluster as a whole. */
     interface Observer {
         /** Records a text without secrets for the report. */
-        void note(RunEvent.Note.Kind kind, String text);
+        void note(RunEvent.Note.Kind kind, Reason text, List<RunEvent.Resource> resources);
 
         /** Records what Longhaul has just done in an operator's place, to bring a restarted node back. */
         default void manualStep(String text, long nanos) {
@@ -185,12 +186,12 @@ public interface Deployment {
     }
 
     /** When a fault is over: waits until all is as it was before it. What is missing then, or empty. */
-    default Optional<String> restored() {
+    default Optional<Reason> restored() {
         return Optional.empty();
     }
 
     /** Runs the health checks of the supporting processes once, and describes the first failure. */
-    default Optional<String> unhealthy() throws InterruptedException {
+    default Optional<Reason> unhealthy() throws InterruptedException {
         return Optional.empty();
     }
 

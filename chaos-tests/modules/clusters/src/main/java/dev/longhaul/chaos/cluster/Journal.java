@@ -4,8 +4,10 @@ import dev.longhaul.chaos.fault.Effect;
 import dev.longhaul.results.record.ManualStep;
 import dev.longhaul.results.record.Operation;
 import dev.longhaul.results.record.Probe;
+import dev.longhaul.results.record.Reason;
 import dev.longhaul.results.record.RunEvent;
 import dev.longhaul.results.record.RunLine;
+import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.Condition;
 import java.util.concurrent.locks.ReentrantLock;
@@ -60,7 +62,8 @@ public final class Journal {
                 changed.signalAll();
             }
         } catch (RuntimeException e) {
-            failed(new ClusterFailure("cannot write a record to the run directory: " + e.getMessage(), e));
+            failed(new ClusterFailure(Reason.own("cannot write a record to the run directory: ")
+                    .quoting(e.getMessage()), e));
         } finally {
             lock.unlock();
         }
@@ -71,7 +74,8 @@ public final class Journal {
         try {
             return FaultRecords.report(effect, cluster, trial, sink);
         } catch (RuntimeException e) {
-            fail(new ClusterFailure("cannot write a record to the run directory: " + e.getMessage(), e));
+            fail(new ClusterFailure(Reason.own("cannot write a record to the run directory: ")
+                    .quoting(e.getMessage()), e));
             return effect;
         }
     }
@@ -98,7 +102,7 @@ public final class Journal {
         lock.lock();
         try {
             if (failure != null) {
-                throw new ClusterFailure(failure.getMessage(), failure);
+                throw new ClusterFailure(failure.reason(), failure);
             }
         } finally {
             lock.unlock();
@@ -141,8 +145,8 @@ public final class Journal {
     public Deployment.Observer observer(String cluster) {
         return new Deployment.Observer() {
             @Override
-            public void note(RunEvent.Note.Kind kind, String text) {
-                publish(new RunEvent.Note(now.getAsLong(), cluster, trial, RunEvent.NO_NODE, kind, text));
+            public void note(RunEvent.Note.Kind kind, Reason text, List<RunEvent.Resource> resources) {
+                publish(new RunEvent.Note(now.getAsLong(), cluster, trial, kind, text, resources));
             }
 
             @Override

@@ -2,6 +2,7 @@ package dev.longhaul.chaos.cluster;
 
 import dev.longhaul.chaos.container.LaunchChange;
 import dev.longhaul.results.record.ManualStep;
+import dev.longhaul.results.record.Reason;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.Set;
@@ -38,7 +39,7 @@ public interface NodeControl {
     boolean isStopped(int node);
 
     /** Returns the exit status and the errors of a node that has exited by itself since its last start. */
-    Optional<String> crash(int node);
+    Optional<Reason> crash(int node);
 
     /** Records the step that the function makes for the current trial. */
     void record(Function<String, ManualStep> step);

@@ -1,19 +1,37 @@
 package dev.longhaul.chaos.container;
 
+import dev.longhaul.results.record.Reason;
 import java.util.concurrent.Callable;
 
 /** The engine cannot do what is needed; the message says what, and the cure where there is one. */
-public final class EngineException extends RuntimeException {
+public final class EngineException extends RuntimeException implements Reason.Source {
     private static final long serialVersionUID = 1L;
+
+    private final Reason reason;
 
     private boolean missingProgram;
 
+    /** Pages show nothing of this message. See {@link Reason}. */
     public EngineException(String message) {
-        super(message);
+        this(Reason.quoted(message), null);
     }
 
     EngineException(String message, Throwable cause) {
-        super(message, cause);
+        this(Reason.quoted(message), cause);
+    }
+
+    public EngineException(Reason reason) {
+        this(reason, null);
+    }
+
+    EngineException(Reason reason, Throwable cause) {
+        super(reason.text(), cause);
+        this.reason = reason;
+    }
+
+    @Override
+    public Reason reason() {
+        return reason;
     }
 
     /** Returns the failure for a program that this host lacks, which is no mistake in the user's files. */

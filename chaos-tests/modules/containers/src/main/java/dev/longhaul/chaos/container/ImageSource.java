@@ -1,6 +1,7 @@
 package dev.longhaul.chaos.container;
 
 import com.github.dockerjava.api.DockerClient;
+import dev.longhaul.results.record.Reason;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -52,9 +53,12 @@ record ImageSource(DockerClient client, List<String> names) {
                     ? name + " and cannot pull it (" + failure + ")"
                     : name + " (" + failure + ")");
         }
+        String start = "the container engine has no image ";
         return BuiltImage.named(names).map(built -> built.on(client, baseOf(built).get(cure)))
-                .orElseThrow(() -> new EngineException("the container engine has no image "
-                        + (failures.isEmpty() ? neverPulled() : String.join(" or ", failures)) + "; " + cure));
+                .orElseThrow(() -> new EngineException(failures.isEmpty()
+                        ? Reason.own(start + neverPulled()).quoting("; " + cure)
+                        : new Reason(start + String.join(" or ", failures) + "; " + cure,
+                                start + pullable().get(0) + " and cannot pull it")));
     }
 
     /** A failed pull is no error: an engine may hold several platforms of an image, and report only its own. */

@@ -2,6 +2,7 @@ package dev.longhaul.chaos.cluster;
 
 import dev.longhaul.chaos.fault.Effect;
 import dev.longhaul.chaos.fault.Fault;
+import dev.longhaul.results.record.Reason;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Proxy;
 import java.util.List;
@@ -30,12 +31,12 @@ public interface Altered {
     }
 
     /** Instead of {@link Cluster#lastWords}. */
-    default String lastWords(int node) {
-        return "";
+    default Reason lastWords(int node) {
+        return Reason.NONE;
     }
 
     /** Instead of {@link Cluster#awaitHealthy}. */
-    default Optional<String> awaitHealthy(Cluster cluster, long deadline) {
+    default Optional<Reason> awaitHealthy(Cluster cluster, long deadline) {
         return cluster.awaitHealthy(deadline);
     }
 

@@ -32,6 +32,7 @@ import dev.longhaul.regions.World;
 import dev.longhaul.results.record.Cell;
 import dev.longhaul.results.record.DisturbanceKind;
 import dev.longhaul.results.record.FillRecord;
+import dev.longhaul.results.record.Reason;
 import dev.longhaul.results.record.RunHeader.LeftOut;
 import dev.longhaul.results.record.SkipCause;
 import dev.longhaul.results.record.Timeouts;
@@ -249,7 +250,8 @@ public record Plan(List<WorldPlan> worlds) {
                 if (counts.containsKey(type.kind()) && type.needs().contains(need) && !need.isMet(configuration)) {
                     int count = counts.remove(type.kind());
                     need.reason(system)
-                            .ifPresent(why -> never.add(new LeftOut(type.kind(), count, why, SkipCause.OTHER)));
+                            .ifPresent(why -> never
+                                    .add(new LeftOut(type.kind(), count, Reason.own(why), SkipCause.OTHER)));
                 }
             }
         }
@@ -284,7 +286,8 @@ public record Plan(List<WorldPlan> worlds) {
                     .or(() -> system.refusal(choice, all.first(choice))
                             .or(() -> FaultChoices.unwanted(config.values(), choice)))
                     .ifPresentOrElse(
-                            why -> never.add(new LeftOut(ScheduleTrial.TYPE.kind(), all.count(), why, SkipCause.OTHER)),
+                            why -> never.add(new LeftOut(ScheduleTrial.TYPE.kind(), all.count(), Reason.own(why),
+                                    SkipCause.OTHER)),
                             () -> possible.add(choice));
         }
         return all.with(possible);

@@ -24,6 +24,7 @@ import dev.longhaul.chaos.random.Streams;
 import dev.longhaul.chaos.workload.Workload;
 import dev.longhaul.raft.ElectionTimer;
 import dev.longhaul.regions.World;
+import dev.longhaul.results.record.Reason;
 import dev.longhaul.results.record.RecoveryRecord;
 import dev.longhaul.results.record.Timeouts;
 import dev.longhaul.results.record.TrialKind;
@@ -108,9 +109,10 @@ class RecoveryTrialTest {
     private static Altered healthyAt(long instant) {
         return new Altered() {
             @Override
-            public Optional<String> awaitHealthy(Cluster cluster, long deadline) {
+            public Optional<Reason> awaitHealthy(Cluster cluster, long deadline) {
                 cluster.advanceTo(Math.min(deadline, instant));
-                return Optional.of("the standby did not become healthy").filter(failure -> cluster.now() < instant);
+                return Optional.of(Reason.own("the standby did not become healthy"))
+                        .filter(failure -> cluster.now() < instant);
             }
         };
     }

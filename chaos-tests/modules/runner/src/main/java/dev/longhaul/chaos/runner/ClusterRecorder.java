@@ -13,6 +13,7 @@ import dev.longhaul.results.record.FaultRecord;
 import dev.longhaul.results.record.Measurement;
 import dev.longhaul.results.record.Operation;
 import dev.longhaul.results.record.Probe;
+import dev.longhaul.results.record.Reason;
 import dev.longhaul.results.record.Run;
 import dev.longhaul.results.record.RunEvent;
 import dev.longhaul.results.record.RunHeader;
@@ -104,9 +105,9 @@ final class ClusterRecorder implements RunSink {
     }
 
     /** Marks the events of an unconfirmed cluster as no evidence. They stay in the raw files. */
-    void failed(long now, String why) {
+    void failed(long now, Reason why) {
         if (!confirmed && !cluster.isEmpty() && writer.failure().isEmpty()) {
-            writer.accept(new RunEvent.Note(now, cluster, "", RunEvent.NO_NODE, RunEvent.Note.Kind.UNCONFIRMED, why));
+            writer.accept(new RunEvent.Note(now, cluster, "", RunEvent.Note.Kind.UNCONFIRMED, why, List.of()));
         }
     }
 

@@ -13,6 +13,7 @@ import dev.longhaul.chaos.simulator.Violation;
 import dev.longhaul.chaos.trial.ProbeWatch;
 import dev.longhaul.links.LinkException;
 import dev.longhaul.results.record.Cell;
+import dev.longhaul.results.record.Reason;
 import dev.longhaul.results.record.RunEvent;
 import dev.longhaul.results.record.RunHeader;
 import dev.longhaul.results.record.Shard;
@@ -67,7 +68,7 @@ record ClusterWorker(Backend backend, RunSystems systems, RunWriter writer, RunH
         } catch (Violation whileOpening) {
             report(whileOpening, scheduled, recorder, "");
         } catch (RuntimeException failure) {
-            recorder.failed(backend.now(), TrialLog.oneLine(String.valueOf(failure.getMessage())));
+            recorder.failed(backend.now(), reason(failure).map(TrialLog::oneLine));
             throw failure;
         }
     }
@@ -86,13 +87,19 @@ record ClusterWorker(Backend backend, RunSystems systems, RunWriter writer, RunH
         } else if (failure.getCause() instanceof LateLinks && host.busy().getAsBoolean()) {
             scheduled.end(Skip.HOST_BUSY);
         } else if (!(ours || isHarnessFailure(failure.getCause())) || Thread.currentThread().isInterrupted()
-                || !log.isWritable() || !log.retries(scheduled, failure.getMessage())) {
+                || !log.isWritable() || !log.retries(scheduled, reason(failure))) {
             if (ours) {
-                log.failed(scheduled, failure.getMessage());
+                log.failed(scheduled, reason(failure));
             } else {
-                log.notMeasured(scheduled, failure.getMessage());
+                log.notMeasured(scheduled, reason(failure));
             }
         }
+    }
+
+    private static Reason reason(RuntimeException failure) {
+        return failure instanceof LinkException
+                ? new Reason(failure.getMessage(), "the emulated links failed")
+                : Reason.of(failure);
     }
 
     static boolean isHarnessFailure(Throwable failure) {

@@ -24,6 +24,7 @@ import dev.longhaul.results.record.CompanionRecord;
 import dev.longhaul.results.record.EngineFacts;
 import dev.longhaul.results.record.HarnessFailure;
 import dev.longhaul.results.record.MergedParts;
+import dev.longhaul.results.record.Reason;
 import dev.longhaul.results.record.RunHeader;
 import dev.longhaul.results.record.RunHeader.LeftOut;
 import dev.longhaul.results.record.RunHeader.PlannedCell;
@@ -64,7 +65,7 @@ public final class Header {
     private volatile long wall;
     private volatile double insideTrials;
     private volatile Map<Cell, List<LeftOut>> leftOut = Map.of();
-    private volatile Map<Cell, String> givenUp = Map.of();
+    private volatile Map<Cell, Reason> givenUp = Map.of();
     private volatile List<HarnessFailure> failures = List.of();
 
     /** @param systems what stands in the nodes' place */
@@ -187,7 +188,7 @@ public final class Header {
         List<PlannedCell> cells = plan.cells().stream()
                 .map(cell -> new PlannedCell(cell.cell(), cell.trials(), Stream.concat(cell.never().stream(),
                         leftOut.getOrDefault(cell.cell(), List.of()).stream()).toList(),
-                        givenUp.getOrDefault(cell.cell(), ""), config.isCurrent(cell.cell())))
+                        givenUp.getOrDefault(cell.cell(), Reason.NONE), config.isCurrent(cell.cell())))
                 .toList();
         List<SystemRecord> withKernels = systems.stream()
                 .map(system -> system.withKernel(backend.kernel(system.name()))).toList();

@@ -199,7 +199,7 @@ public final class Merge {
                         Shard.removeFrom(pooled.command()), pooled.seed(), settings, machine, partRecords(), origins()),
                 new CombinedRuns.Ending(status, exitCode, wall, inside));
         return merged.withCells(merged.cells().stream()
-                .map(one -> one.with(one.givenUp(), one.current() || current.test(one.cell()))).toList());
+                .map(one -> one.with(one.whyGivenUp(), one.current() || current.test(one.cell()))).toList());
     }
 
     private List<Origin> origins() {

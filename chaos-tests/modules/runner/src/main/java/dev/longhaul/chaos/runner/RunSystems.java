@@ -38,6 +38,7 @@ import dev.longhaul.results.record.FillRecord;
 import dev.longhaul.results.record.FollowerTimer;
 import dev.longhaul.results.record.ImageRecord;
 import dev.longhaul.results.record.LinkKind;
+import dev.longhaul.results.record.Reason;
 import dev.longhaul.results.record.RunHeader;
 import dev.longhaul.results.record.SystemRecord;
 import dev.longhaul.results.record.Timeouts;
@@ -68,7 +69,7 @@ public final class RunSystems {
     private final Map<String, ElectionTimer> imitated = new HashMap<>();
     private final List<SystemRecord> records = new ArrayList<>();
     /** What keeps a system from being started, by its name. */
-    private final Map<String, String> missing = new LinkedHashMap<>();
+    private final Map<String, Reason> missing = new LinkedHashMap<>();
 
     /** @throws BadChoice if there is no system that can be started */
     public RunSystems(RunConfig config, Backend backend) {
@@ -100,7 +101,7 @@ public final class RunSystems {
         }
         if (missing.size() == config.systems().size()) {
             missing.forEach((system, why) -> {
-                throw new BadChoice("systems", system, why);
+                throw new BadChoice("systems", system, why.text());
             });
         }
         config.operatorSteps().forEach(step -> step.text(Action.IMAGE).ifPresent(image -> pull(config, step, image)));
@@ -158,8 +159,10 @@ public final class RunSystems {
     private void described(DescribedSystem system, List<Timeouts> chosen) {
         SystemDescriptor of = system.descriptor();
         boolean lacksPackets = of.needsPackets() && !backend.description().packets();
-        (lacksPackets ? Optional.of(withoutPackets()) : of.prepare().or(of.packaging()::build))
-                .ifPresent(lacking -> missing.put(of.name(), of.name() + " " + lacking));
+        (lacksPackets
+                ? Optional.of(withoutPackets())
+                : of.prepare().or(() -> of.packaging().build().map(Reason::quoted)))
+                .ifPresent(lacking -> missing.put(of.name(), Reason.own(of.name() + " ").then(lacking)));
         List<Image> images = lacksPackets
                 ? List.of()
                 : of.containers().stream().flatMap(kind -> image(of, kind).stream()).toList();
@@ -172,9 +175,10 @@ public final class RunSystems {
                 .withServices(of.packaging().services()).withDisabled(DisabledFeatures.of(of)));
     }
 
-    private String withoutPackets() {
-        return "needs packet links, " + Optional.ofNullable(backend.facts().get(LinkKind.FALLBACK_FACT))
-                .map(why -> "which are unavailable: " + why).orElse("and this run has none. Use -Dlinks=packets");
+    private Reason withoutPackets() {
+        return Optional.ofNullable(backend.facts().get(LinkKind.FALLBACK_FACT))
+                .map(Reason.own("needs packet links, which are unavailable: ")::quoting)
+                .orElse(Reason.own("needs packet links, and this run has none. Use -Dlinks=packets"));
     }
 
     private static SystemRecord record(DescribedSystem system, String links, List<Timeouts> chosen) {
@@ -207,7 +211,7 @@ public final class RunSystems {
             return Optional
                     .of(backend.image(kind.isBuiltIn() ? kind.images() : earlierFirst(system, kind.images()), cure));
         } catch (EngineException none) {
-            missing.putIfAbsent(system.name(), none.getMessage());
+            missing.putIfAbsent(system.name(), none.reason());
             return Optional.empty();
         }
     }

@@ -7,6 +7,7 @@ import dev.longhaul.chaos.runner.host.CpuStarvation.Totals;
 import dev.longhaul.chaos.trial.TrialResult;
 import dev.longhaul.chaos.trial.TrialType.Stage;
 import dev.longhaul.results.figure.statistics.Span;
+import dev.longhaul.results.record.Reason;
 import dev.longhaul.results.record.RecoveryRecord;
 import dev.longhaul.results.record.Timeouts;
 import dev.longhaul.results.record.TrialCause;
@@ -180,7 +181,7 @@ record StarvedTrials(LongFunction<Totals> cpu, ProbeDelays probeDelays, Timeouts
     }
 
     private static TrialResult discard(TrialResult result, TrialCause cause, String why) {
-        String reason = why + (result.reason().isEmpty() ? "" : "; " + result.reason());
+        Reason reason = Reason.own(why + (result.why().isEmpty() ? "" : "; ")).then(result.why());
         return new TrialResult(result.begun(), result.phases(), result.outcome(), false, reason, result.leader(),
                 result.before(), result.after(), result.traffic(), result.effects(), result.recovery(),
                 result.reusable() && result.outcome() != Outcome.NOT_HEALED, result.transfer(), cause);

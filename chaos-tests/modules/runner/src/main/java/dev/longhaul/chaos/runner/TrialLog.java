@@ -19,6 +19,7 @@ import dev.longhaul.results.record.FaultRecord;
 import dev.longhaul.results.record.FillRecord;
 import dev.longhaul.results.record.HarnessFailure;
 import dev.longhaul.results.record.Measurement;
+import dev.longhaul.results.record.Reason;
 import dev.longhaul.results.record.RunHeader.LeftOut;
 import dev.longhaul.results.record.RunLines;
 import dev.longhaul.results.record.SkipCause;
@@ -65,7 +66,7 @@ final class TrialLog {
     private final List<Span> inside = new ArrayList<>();
     private final Map<Cell, List<LeftOut>> leftOut = new HashMap<>();
     private final List<HarnessFailure> failures = new CopyOnWriteArrayList<>();
-    private final Map<Cell, String> givenUp = new ConcurrentHashMap<>();
+    private final Map<Cell, Reason> givenUp = new ConcurrentHashMap<>();
 
     TrialLog(RunWriter writer, Console console, Set<Suite> suites, Supplier<Progress> progress) {
         this.writer = writer;
@@ -218,11 +219,11 @@ final class TrialLog {
     /** Ends a simulated configuration that has violated an invariant. */
     void violated(ScheduledCluster cluster, String what) {
         console.line(writer.plan().label(cluster.plan().cell()) + ": VIOLATED: " + what);
-        cluster.end(Skip.because("an invariant was violated: " + what));
+        cluster.end(Skip.because(Reason.own("an invariant was violated: ").quoting(what)));
     }
 
     /** Records and announces a retry on a new cluster; false if this configuration has had its one retry. */
-    synchronized boolean retries(ScheduledCluster cluster, String why) {
+    synchronized boolean retries(ScheduledCluster cluster, Reason why) {
         String label = writer.plan().label(cluster.plan().cell());
         if (failures.stream().anyMatch(earlier -> earlier.where().equals(label))) {
             return false;
@@ -237,9 +238,10 @@ final class TrialLog {
     void crashed(ScheduledCluster cluster, Throwable failure) {
         if (isWritable()) {
             String label = writer.plan().label(cluster.plan().cell());
-            failures.add(new HarnessFailure(label, failure.toString(), false));
+            Reason why = new Reason(failure.toString(), failure.getClass().getName());
+            failures.add(new HarnessFailure(label, why, false));
             console.failure("HARNESS FAILED in " + label + ":", failure);
-            cluster.end(Skip.because(HarnessFailure.LEFT_OUT + failure));
+            cluster.end(Skip.because(HarnessFailure.prevented(why)));
         }
     }
 
@@ -248,21 +250,21 @@ final class TrialLog {
     }
 
     /** Ends a configuration in which the harness has failed. */
-    void failed(ScheduledCluster cluster, String why) {
+    void failed(ScheduledCluster cluster, Reason why) {
         String label = writer.plan().label(cluster.plan().cell());
         console.line(label + ": HARNESS FAILED: " + why);
         failures.add(new HarnessFailure(label, why, false));
-        cluster.end(Skip.because(HarnessFailure.LEFT_OUT + why));
+        cluster.end(Skip.because(HarnessFailure.prevented(why)));
     }
 
     /** Ends a configuration whose product has failed. Its earlier trials stay valid, and the run continues. */
-    void notMeasured(ScheduledCluster cluster, String why) {
+    void notMeasured(ScheduledCluster cluster, Reason why) {
         // Several clusters of a product may fail in the same way.
-        if (givenUp.putIfAbsent(cluster.plan().cell(), oneLine(why)) == null) {
+        if (givenUp.putIfAbsent(cluster.plan().cell(), why.map(TrialLog::oneLine)) == null) {
             console.line(name(cluster.plan().cell()) + ": NOT MEASURED: "
-                    + why.strip().replaceAll("\\R", "\n            "));
+                    + why.text().strip().replaceAll("\\R", "\n            "));
         }
-        cluster.end(Skip.because(oneLine(why)));
+        cluster.end(Skip.because(why.map(TrialLog::oneLine)));
     }
 
     /** Keeps only the first of the quoted log lines, which are indented by four spaces under a title. */
@@ -272,14 +274,14 @@ final class TrialLog {
     }
 
     /** Returns why Longhaul stopped testing each such configuration. */
-    Map<Cell, String> givenUp() {
+    Map<Cell, Reason> givenUp() {
         return Map.copyOf(givenUp);
     }
 
     private void leftOut(Cell cell, Map<TrialKind, Integer> trials, Skip why) {
         synchronized (leftOut) {
             trials.forEach((kind, count) -> leftOut.computeIfAbsent(cell, c -> new ArrayList<>())
-                    .add(new LeftOut(kind, count, why.text(), why.cause())));
+                    .add(new LeftOut(kind, count, why.reason(), why.cause())));
         }
     }
 

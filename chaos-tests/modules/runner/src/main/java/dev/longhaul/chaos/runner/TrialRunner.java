@@ -31,6 +31,7 @@ import dev.longhaul.results.record.Cell;
 import dev.longhaul.results.record.Measurement;
 import dev.longhaul.results.record.Measurement.SustainedLoad;
 import dev.longhaul.results.record.Measurement.SustainedLoad.Attempt;
+import dev.longhaul.results.record.Reason;
 import dev.longhaul.results.record.RunEvent;
 import dev.longhaul.results.record.TrialCause;
 import dev.longhaul.results.record.TrialKind;
@@ -45,7 +46,6 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 import java.util.function.LongFunction;
 import java.util.function.Supplier;
-import java.util.stream.Collectors;
 
 /** Runs the steps that the scheduler gives to one open cluster, and reports their results. */
 final class TrialRunner {
@@ -129,9 +129,10 @@ final class TrialRunner {
 
     private void runSteps() {
         if (!cell.own() && !cluster.await(cluster.now() + trials.leaderWait(), Service.of(cluster)::isSeen)) {
-            log.notMeasured(scheduled, "no leader was detected within "
+            log.notMeasured(scheduled, Reason.own("no leader was detected within "
                     + TimeUnit.NANOSECONDS.toSeconds(trials.leaderWait())
-                    + " s. Either no node was elected, or no log line matches the descriptor's 'role: Leader' pattern");
+                    + " s. Either no node was elected, or no log line matches the descriptor's"
+                    + " 'role: Leader' pattern"));
             return;
         }
         for (Optional<Step> step = scheduled.next(this::pause); step.isPresent(); step = scheduled.next(this::pause)) {
@@ -368,11 +369,13 @@ final class TrialRunner {
     private void giveUpIfRestartIsBroken(boolean restartedBefore) {
         if (!restartedBefore || cluster.view().nodes().stream()
                 .anyMatch(node -> !node.up() && !cluster.lastWords(node.id()).isEmpty())) {
-            throw new ClusterFailure("a node of " + cell.system() + " exited unexpectedly or did not restart: "
-                    + cluster.view().nodes().stream().filter(node -> !node.up()).map(node -> {
-                        String output = cluster.lastWords(node.id());
-                        return plan.system().nodeName(node.id()) + (output.isEmpty() ? "" : " with " + output);
-                    }).collect(Collectors.joining(", ")));
+            List<Reason> down = cluster.view().nodes().stream().filter(node -> !node.up()).map(node -> {
+                Reason output = cluster.lastWords(node.id());
+                return Reason.own(plan.system().nodeName(node.id()) + (output.isEmpty() ? "" : " with ")).then(output);
+            }).toList();
+            throw new ClusterFailure(
+                    Reason.own("a node of " + cell.system() + " exited unexpectedly or did not restart: ")
+                            .then(Reason.join(", ", down)));
         }
     }
 }

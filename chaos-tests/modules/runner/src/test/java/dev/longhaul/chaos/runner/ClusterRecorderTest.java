@@ -9,6 +9,7 @@ import dev.longhaul.chaos.runner.console.Display;
 import dev.longhaul.results.record.Cell;
 import dev.longhaul.results.record.Measurement.SustainedLoad;
 import dev.longhaul.results.record.Measurement.SustainedLoad.Attempt;
+import dev.longhaul.results.record.Reason;
 import dev.longhaul.results.record.Role;
 import dev.longhaul.results.record.Run;
 import dev.longhaul.results.record.RunEvent;
@@ -137,7 +138,7 @@ class ClusterRecorderTest {
                 if (cluster.equals("confirmed")) {
                     lines.confirm();
                 }
-                lines.failed(2, "no leader was read");
+                lines.failed(2, Reason.own("no leader was read"));
             }
         }
 

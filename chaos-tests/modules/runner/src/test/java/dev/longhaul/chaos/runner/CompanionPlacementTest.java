@@ -8,6 +8,7 @@ import dev.longhaul.chaos.cluster.Cluster;
 import dev.longhaul.chaos.cluster.CompanionPlacement;
 import dev.longhaul.chaos.fault.Effect;
 import dev.longhaul.chaos.fault.Fault;
+import dev.longhaul.results.record.Reason;
 import dev.longhaul.results.record.Run;
 import dev.longhaul.results.record.TrialRecord;
 import java.nio.file.Path;
@@ -99,12 +100,12 @@ class CompanionPlacementTest implements Altered, CompanionPlacement {
     }
 
     @Override
-    public Optional<String> attempt() {
-        return attemptsLeft-- > 0 ? Optional.of("elsewhere") : Optional.empty();
+    public Optional<Reason> attempt() {
+        return attemptsLeft-- > 0 ? Optional.of(Reason.own("elsewhere")) : Optional.empty();
     }
 
     @Override
-    public void giveUp(String why) {
-        warnings.add(why);
+    public void giveUp(Reason why) {
+        warnings.add(why.text());
     }
 }

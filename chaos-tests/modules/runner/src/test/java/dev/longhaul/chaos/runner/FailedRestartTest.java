@@ -8,12 +8,13 @@ import dev.longhaul.chaos.fault.Effect;
 import dev.longhaul.chaos.input.RunProperties;
 import dev.longhaul.chaos.input.SystemChoice;
 import dev.longhaul.chaos.plan.Plan.CellPlan;
-import dev.longhaul.results.verdict.ExitCode;
 import dev.longhaul.results.measure.Analysis;
 import dev.longhaul.results.page.Report;
+import dev.longhaul.results.record.Reason;
 import dev.longhaul.results.record.Run;
 import dev.longhaul.results.record.TrialRecord;
 import dev.longhaul.results.record.TrialRecord.Outcome;
+import dev.longhaul.results.verdict.ExitCode;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
@@ -38,8 +39,8 @@ class FailedRestartTest {
                     }
 
                     @Override
-                    public String lastWords(int node) {
-                        return output;
+                    public Reason lastWords(int node) {
+                        return Reason.quoted(output);
                     }
                 }).withCells(TrialRunnerTest::asProduct);
     }

@@ -8,6 +8,7 @@ import dev.longhaul.chaos.fault.Effect;
 import dev.longhaul.chaos.fault.Fault;
 import dev.longhaul.chaos.plan.Plan.CellPlan;
 import dev.longhaul.results.record.Cell;
+import dev.longhaul.results.record.Reason;
 import dev.longhaul.results.record.Timeouts;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -51,7 +52,7 @@ class LeaderFirstTest implements Altered {
         targets.add(effect.nodes().get(0));
         onLeader.add(effect.nodes().contains(leader));
         return spoilsFirst && targets.size() == 1
-                ? Effect.none(fault, cluster.heal(effect).nodes(), cluster.now(), "not confirmed")
+                ? Effect.none(fault, cluster.heal(effect).nodes(), cluster.now(), Reason.own("not confirmed"))
                 : effect;
     }
 

@@ -12,6 +12,7 @@ import dev.longhaul.chaos.fault.Target;
 import dev.longhaul.chaos.plan.Plan.CellPlan;
 import dev.longhaul.results.record.Cell;
 import dev.longhaul.results.record.FaultRecord;
+import dev.longhaul.results.record.Reason;
 import dev.longhaul.results.record.Run;
 import dev.longhaul.results.record.RunHeader.LeftOut;
 import dev.longhaul.results.record.Timeouts;
@@ -119,7 +120,7 @@ class LeaderRegionsTest {
                 if (!(fault.target() instanceof Target.Node) || !(fault instanceof Fault.CutOff)) {
                     return cluster.apply(fault);
                 }
-                return Effect.none(fault, List.of(), cluster.now(), "refused");
+                return Effect.none(fault, List.of(), cluster.now(), Reason.own("refused"));
             }
         }).run(runs);
 

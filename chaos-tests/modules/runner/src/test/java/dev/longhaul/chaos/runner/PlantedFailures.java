@@ -8,6 +8,7 @@ import dev.longhaul.chaos.fault.Fault;
 import dev.longhaul.chaos.input.RunConfig;
 import dev.longhaul.chaos.input.RunProperties;
 import dev.longhaul.chaos.runner.Experiment.Finished;
+import dev.longhaul.results.record.Reason;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.PrintStream;
@@ -28,6 +29,7 @@ public final class PlantedFailures {
     private final Set<Integer> failing;
     private final RunConfig selection;
     private final ByteArrayOutputStream out = new ByteArrayOutputStream();
+    private Reason reason = Reason.own(CAUSE);
     private int kills;
     private int clusters;
 
@@ -42,6 +44,11 @@ public final class PlantedFailures {
                 "TimeToLeader", "faults", "kill", "trials", "3"));
         properties.putAll(more);
         selection = new RunProperties(properties).run(1);
+    }
+
+    PlantedFailures saying(Reason other) {
+        reason = other;
+        return this;
     }
 
     /** Runs to the end. */
@@ -62,7 +69,7 @@ public final class PlantedFailures {
                 (self, method, arguments) -> {
                     if (method.getName().equals("apply") && arguments[0] instanceof Fault.Kill
                             && failing.contains(++kills)) {
-                        throw new ClusterFailure(CAUSE);
+                        throw new ClusterFailure(reason);
                     }
                     return call(cluster, method, arguments);
                 });

@@ -4,13 +4,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.longhaul.chaos.cluster.ClusterFailure;
 import dev.longhaul.chaos.runner.Experiment.Finished;
-import dev.longhaul.results.verdict.ExitCode;
 import dev.longhaul.links.LinkException;
 import dev.longhaul.results.page.Report;
 import dev.longhaul.results.page.document.PageFiles;
 import dev.longhaul.results.record.HarnessFailure;
+import dev.longhaul.results.record.Reason;
 import dev.longhaul.results.record.RunReader;
 import dev.longhaul.results.record.TrialKind;
+import dev.longhaul.results.verdict.ExitCode;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -36,7 +37,7 @@ class RetryTest {
         assertThat(RunReader.read(run.directory()).trials()).filteredOn(trial -> trial.kind() == TrialKind.KILL)
                 .extracting(trial -> trial.cluster()).containsExactly("c1", "c2", "c2");
         assertThat(RunReader.header(run.directory()).harnessFailures())
-                .containsExactly(new HarnessFailure(WHERE, PlantedFailures.CAUSE, true));
+                .containsExactly(new HarnessFailure(WHERE, Reason.own(PlantedFailures.CAUSE), true));
         List<String> report = Files.readAllLines(run.directory().resolve("report.md"));
         assertThat(report.get(0)).doesNotContain("harness");
         assertThat(report)
@@ -56,6 +57,17 @@ class RetryTest {
         assertThat(Files.readString(run.report())).contains("<h1>" + TITLE + "</h1>");
         assertThat(Files.readString(run.directory().resolve("report.md"))).startsWith("# Longhaul: " + TITLE + "\n")
                 .containsOnlyOnce(PlantedFailures.CAUSE);
+    }
+
+    @Test
+    void noPageQuotesAFailureOfUnknownOrigin() throws IOException {
+        // Older runs knew this wording as Longhaul's own.
+        Finished run = new PlantedFailures(Set.of(2, 3)).saying(Reason.quoted("hunter2 exited")).run(runs);
+
+        assertThat(run.directory().resolve("run.json")).content().contains("hunter2 exited");
+        for (String page : List.of(PageFiles.REPORT, "report.md", "junit.xml")) {
+            assertThat(run.directory().resolve(page)).content().doesNotContain("hunter2");
+        }
     }
 
     @Test

@@ -14,6 +14,7 @@ import dev.longhaul.chaos.runner.console.Summary;
 import dev.longhaul.results.figure.tolerance.Forecast;
 import dev.longhaul.results.measure.Analysis;
 import dev.longhaul.results.record.DisturbanceKind;
+import dev.longhaul.results.record.Reason;
 import dev.longhaul.results.record.Run;
 import dev.longhaul.results.record.RunHeader;
 import dev.longhaul.results.record.RunReader;
@@ -83,7 +84,8 @@ class ToleranceRunTest {
         Run run = RunReader.read(finished.directory());
         List<RunHeader.PlannedCell> planned = run.header().cells();
         Run fromFile = run.withHeader(
-                run.header().withCells(planned.stream().map(one -> one.with("", one == planned.get(0))).toList()));
+                run.header()
+                        .withCells(planned.stream().map(one -> one.with(Reason.NONE, one == planned.get(0))).toList()));
         assertThat(Summary.ending(Analysis.of(fromFile), finished.report())).as("the user's own timeouts")
                 .contains("Result: Use 400-600/50 ms").doesNotContain("would save");
     }

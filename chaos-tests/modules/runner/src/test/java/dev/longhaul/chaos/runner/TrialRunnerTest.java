@@ -20,6 +20,7 @@ import dev.longhaul.chaos.runner.console.Unmeasured;
 import dev.longhaul.results.measure.Analysis;
 import dev.longhaul.results.record.Cell;
 import dev.longhaul.results.record.HarnessFailure;
+import dev.longhaul.results.record.Reason;
 import dev.longhaul.results.record.Role;
 import dev.longhaul.results.record.Run;
 import dev.longhaul.results.record.RunEvent;
@@ -49,7 +50,7 @@ public class TrialRunnerTest {
     private static final Altered NOTHING_TAKES_EFFECT = new Altered() {
         @Override
         public Effect apply(Cluster cluster, Fault fault) {
-            return Effect.none(fault, List.of(), cluster.now(), "no link obeys");
+            return Effect.none(fault, List.of(), cluster.now(), Reason.own("no link obeys"));
         }
 
         @Override

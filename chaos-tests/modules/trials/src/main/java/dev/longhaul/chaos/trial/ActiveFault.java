@@ -4,6 +4,7 @@ import dev.longhaul.chaos.cluster.Cluster;
 import dev.longhaul.chaos.cluster.ClusterView;
 import dev.longhaul.chaos.cluster.Service;
 import dev.longhaul.chaos.fault.Effect;
+import dev.longhaul.results.record.Reason;
 import dev.longhaul.results.record.TrialCause;
 import java.util.Optional;
 
@@ -51,9 +52,9 @@ final class ActiveFault {
         boolean there = cluster.await(deadline, view -> service.isBack(view, before, readiness.load(), effect));
         if (!there) {
             readiness.censored();
-            servingSuccessor().ifPresent(node -> outcome.invalid(TrialCause.OTHER, "n" + node.id()
+            servingSuccessor().ifPresent(node -> outcome.invalid(TrialCause.OTHER, Reason.own("n" + node.id()
                     + " took over and served clients without a majority of the nodes. If a lock decides who leads,"
-                    + " set 'majority: no' under 'roles' in the descriptor"));
+                    + " set 'majority: no' under 'roles' in the descriptor")));
         }
         return there;
     }

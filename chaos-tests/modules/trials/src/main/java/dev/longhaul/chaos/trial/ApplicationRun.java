@@ -18,6 +18,7 @@ import dev.longhaul.results.record.Measurement;
 import dev.longhaul.results.record.Measurement.Latency;
 import dev.longhaul.results.record.Measurement.LoadStep;
 import dev.longhaul.results.record.Measurement.Requests;
+import dev.longhaul.results.record.Reason;
 import dev.longhaul.results.record.RunEvent;
 import java.util.Collection;
 import java.util.Comparator;
@@ -63,7 +64,7 @@ final class ApplicationRun implements AutoCloseable {
         application = settings.get(ApplicationChoices.APPLICATION);
         List<String> needed = application.withSources(operations);
         host = cluster.clientHost(needed, ApplicationChoices.cap(settings))
-                .orElseThrow(() -> new Session.Unusable("an application needs real nodes"));
+                .orElseThrow(() -> new Session.Unusable(Reason.own("an application needs real nodes")));
         session = new Session(host, application, ApplicationChoices.cap(settings));
         try {
             needed.stream().filter(name -> !application.isWatch(name)).forEach(name -> await(session.prime(name)));
@@ -132,8 +133,9 @@ final class ApplicationRun implements AutoCloseable {
         host.record(step);
         session.logOutages();
         if (!step.passed() && !recovers(mix.keySet())) {
-            throw new Session.Unusable("the cluster did not recover from " + rate + " requests per second of " + load
-                    + ", so the search ended early");
+            throw new Session.Unusable(
+                    Reason.quoted("the cluster did not recover from " + rate + " requests per second of " + load
+                            + ", so the search ended early"));
         }
         session.ignoreOutages();
         return step;
@@ -156,8 +158,9 @@ final class ApplicationRun implements AutoCloseable {
         List<LoadStep> earlier = measured(LoadStep.class).filter(step -> step.load().equals(Measurement.MIX)).toList();
         long capacity = !earlier.isEmpty() ? Capacity.rate(earlier) : measureCapacity(Measurement.MIX);
         if (capacity == 0) {
-            throw new Session.Unusable("no rate met the limits, so there is no capacity to take a share of. Increase"
-                    + " -Dapp.p99 or -Dapp.errors");
+            throw new Session.Unusable(
+                    Reason.own("no rate met the limits, so there is no capacity to take a share of. Increase"
+                            + " -Dapp.p99 or -Dapp.errors"));
         }
         return capacity;
     }

@@ -11,6 +11,7 @@ import dev.longhaul.chaos.trial.TrialType.Need;
 import dev.longhaul.chaos.trial.TrialType.Stage;
 import dev.longhaul.regions.NodeRole;
 import dev.longhaul.results.record.Measurement;
+import dev.longhaul.results.record.Reason;
 import dev.longhaul.results.record.TrialCause;
 import dev.longhaul.results.record.TrialKind;
 import java.util.Comparator;
@@ -73,7 +74,7 @@ record ApplicationTrial(TrialKind kind, Trials trials) implements Trial {
             measure(run, steps);
             steps.end();
         } catch (Session.Unusable unusable) {
-            steps.outcome().invalid(TrialCause.OPERATION_FAILED, unusable.getMessage());
+            steps.outcome().invalid(TrialCause.OPERATION_FAILED, Reason.of(unusable));
         }
         return steps.finish();
     }
@@ -83,7 +84,7 @@ record ApplicationTrial(TrialKind kind, Trials trials) implements Trial {
         List<Integer> first = cluster.world().nodesWith(NodeRole.VOTER).subList(0, 1);
         if (trials.rotatesLeader() && LeaderPlacement.betweenTrials(cluster, trials, first,
                 cluster.now() + 3 * trials.leaderWait()) == LeaderPlacement.Result.DAMAGED) {
-            steps.outcome().abandonCluster("the cluster did not recover after its leader was moved");
+            steps.outcome().abandonCluster(Reason.own("the cluster did not recover after its leader was moved"));
             return false;
         }
         return true;
@@ -94,7 +95,7 @@ record ApplicationTrial(TrialKind kind, Trials trials) implements Trial {
             try {
                 loads().forEach(run::measureCapacity);
             } catch (Session.Unusable collapsed) {
-                steps.outcome().collapsed(collapsed.getMessage());
+                steps.outcome().collapsed(Reason.of(collapsed));
             }
             return;
         }
@@ -105,7 +106,7 @@ record ApplicationTrial(TrialKind kind, Trials trials) implements Trial {
                 .ifPresent(name -> run.measureLatency(name, true));
         if (run.await(run.session.isDown()) && !run.recovers(operations().stream()
                 .map(name -> run.application.isWatch(name) ? Application.WRITE : name).toList())) {
-            steps.outcome().collapsed("it stopped serving under a light load");
+            steps.outcome().collapsed(Reason.own("it stopped serving under a light load"));
         }
 
     }

@@ -10,6 +10,7 @@ import dev.longhaul.chaos.input.ApplicationSettings;
 import dev.longhaul.chaos.input.Clients;
 import dev.longhaul.chaos.input.SettingValues;
 import dev.longhaul.results.record.FaultRecord;
+import dev.longhaul.results.record.Reason;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -40,7 +41,7 @@ final class ApplicationWatch {
     }
 
     /** Starts the load, and returns why the trial cannot go on. */
-    Optional<String> start() {
+    Optional<Reason> start() {
         SettingValues settings = trials.settings();
         Application application = settings.get(ApplicationChoices.APPLICATION);
         ApplicationSettings.Rate rate = settings.get(ApplicationSettings.RATE);
@@ -52,12 +53,12 @@ final class ApplicationWatch {
                     Math.max(Trials.SECOND, settings.get(ApplicationSettings.P99)),
                     settings.get(ApplicationSettings.TTL), run.grantedTtl)));
         } catch (Session.Unusable unusable) {
-            return Optional.of(unusable.getMessage());
+            return Optional.of(unusable.reason());
         }
         cluster.advanceTo(cluster.now() + load.renewalInterval());
         return await(PATIENCE, () -> load.obstacle().isEmpty())
                 ? Optional.empty()
-                : run.await(run.session.call(load::obstacle));
+                : run.await(run.session.call(load::obstacle)).map(Reason::quoted);
     }
 
     void faultBegan(Effect effect) {

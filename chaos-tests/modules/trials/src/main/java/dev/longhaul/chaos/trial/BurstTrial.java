@@ -13,6 +13,7 @@ import dev.longhaul.chaos.workload.Workload;
 import dev.longhaul.results.record.Measurement;
 import dev.longhaul.results.record.Measurement.LoadStep;
 import dev.longhaul.results.record.Measurement.Period;
+import dev.longhaul.results.record.Reason;
 import dev.longhaul.results.record.TrialCause;
 import dev.longhaul.results.record.TrialKind;
 import java.util.Set;
@@ -54,7 +55,8 @@ public record BurstTrial(Trials trials, String name, RunSink sink, Supplier<CpuT
     private void measure(Cluster cluster, TrialSteps steps) {
         try (Load reads = cluster.start(check(false))) {
             if (!cluster.await(cluster.now() + trials.leaderWait(), _ -> hasWritten(reads))) {
-                steps.outcome().invalid(TrialCause.OPERATION_FAILED, "the key to read after the burst was not written");
+                steps.outcome().invalid(TrialCause.OPERATION_FAILED,
+                        Reason.own("the key to read after the burst was not written"));
                 return;
             }
             steps.begin();
@@ -82,11 +84,11 @@ public record BurstTrial(Trials trials, String name, RunSink sink, Supplier<CpuT
         CpuTicks spent = cpu.get().since(before);
         sink.accept(new Measurement.Burst(begun, cluster.id(), name, readers.mostOpen(), readers.served(), recovery));
         if (recovery.nanos() > trials.rto() && spent.total() > 0 && spent.busy() > LoadStep.SATURATED) {
-            steps.outcome().invalid(TrialCause.HOST_BUSY, "the host's CPUs were saturated after the burst");
+            steps.outcome().invalid(TrialCause.HOST_BUSY, Reason.own("the host's CPUs were saturated after the burst"));
             steps.outcome().retireCluster();
         } else if (recovery.open()) {
-            steps.outcome().collapsed("it served nothing for " + TrialSteps.seconds(recovery.nanos())
-                    + " after a burst of " + readers.mostOpen() + " readers");
+            steps.outcome().collapsed(Reason.own("it served nothing for " + TrialSteps.seconds(recovery.nanos())
+                    + " after a burst of " + readers.mostOpen() + " readers"));
         }
     }
 

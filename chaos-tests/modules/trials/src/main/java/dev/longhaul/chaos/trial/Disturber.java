@@ -20,6 +20,7 @@ import dev.longhaul.results.record.DisturbanceKind;
 import dev.longhaul.results.record.Measurement.Injection;
 import dev.longhaul.results.record.Measurement.Injection.Winner;
 import dev.longhaul.results.record.Probe;
+import dev.longhaul.results.record.Reason;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
@@ -82,7 +83,7 @@ final class Disturber {
             return injectOnce(kind, size, Optional.empty());
         }
         if (kind.sparesLeader()) {
-            steps.outcome().reason("no " + kind.label() + " was injected, because the leader is not known");
+            steps.outcome().reason(Reason.own("no " + kind.label() + " was injected, because the leader is not known"));
             healthy = false;
         }
         Optional<Injection> worst = Optional.empty();
@@ -235,7 +236,8 @@ final class Disturber {
             }
             if (cluster.now() >= deadline) {
                 steps.outcome().collapsed(
-                        "the cluster did not serve steadily within " + TrialSteps.seconds(trials.recoveryWait()));
+                        Reason.own("the cluster did not serve steadily within "
+                                + TrialSteps.seconds(trials.recoveryWait())));
                 return false;
             }
             cluster.await(cluster.now() + Math.max(POLL, interval() / 2), view -> {

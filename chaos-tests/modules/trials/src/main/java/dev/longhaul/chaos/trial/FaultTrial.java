@@ -11,6 +11,7 @@ import dev.longhaul.chaos.random.Streams;
 import dev.longhaul.chaos.workload.Workload;
 import dev.longhaul.results.record.FaultNature;
 import dev.longhaul.results.record.ManualStep;
+import dev.longhaul.results.record.Reason;
 import dev.longhaul.results.record.TrialKind;
 import java.util.List;
 import java.util.Optional;
@@ -188,7 +189,7 @@ record FaultTrial(TrialKind kind, Function<Target, Fault> fault, Trials trials, 
             cluster.advanceTo(cluster.now() + DEGRADED);
         }
         if (!active.probesResume(deadline)) {
-            course.outcome().reason("probes still failed when the fault reached its time limit");
+            course.outcome().reason(Reason.own("probes still failed when the fault reached its time limit"));
         }
     }
 

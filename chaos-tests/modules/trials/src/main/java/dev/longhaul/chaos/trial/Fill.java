@@ -6,6 +6,7 @@ import dev.longhaul.chaos.cluster.DataStore;
 import dev.longhaul.chaos.cluster.FilledCluster;
 import dev.longhaul.chaos.cluster.Service;
 import dev.longhaul.results.record.FillRecord;
+import dev.longhaul.results.record.Reason;
 import dev.longhaul.results.record.TransferRecord;
 import java.io.IOException;
 import java.math.BigInteger;
@@ -84,8 +85,10 @@ public final class Fill {
     }
 
     private void fail(String objects, String why) {
-        throw new ClusterFailure("cannot load the " + objects + " of -Dfill=" + fill.label() + " into " + fill.system()
-                + ": " + why + ". Use a smaller fill or smaller values, or raise the system's limits.");
+        throw new ClusterFailure(Reason
+                .own("cannot load the " + objects + " of -Dfill=" + fill.label() + " into " + fill.system()
+                        + ": ")
+                .quoting(why + ". Use a smaller fill or smaller values, or raise the system's limits."));
     }
 
     /** Makes so many writes, each a log entry of its own. Returns the failure, if there was one. */

@@ -13,6 +13,7 @@ import dev.longhaul.results.figure.statistics.Numbers;
 import dev.longhaul.results.figure.statistics.Sample;
 import dev.longhaul.results.page.text.ProbeText;
 import dev.longhaul.results.record.Probe;
+import dev.longhaul.results.record.Reason;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
@@ -109,11 +110,14 @@ public final class FirstProbes {
         boolean busy = busyPolls > MAX_BUSY_SHARE * polls || probes.isHostBusy();
         if (!works() && worst.isPresent() && stable && !busy) {
             Probe first = worst.get().get(0);
-            throw new DescriptorFailure("requests fail without a fault, so Longhaul injected none. Of "
-                    + worst.get().size() + " probe " + ProbeText.requests(first.kind().series()) + " from "
-                    + first.client() + ", " + failures(worst.get()) + " failed, mostly with '"
-                    + FailureReasons.commonest(worst.get().stream()) + "'. Check the file's requests and token, or"
-                    + " lower -Dprobe.rate, -Dclient.rate or -Dconcurrency. If a new key is costly, add 'declare'");
+            throw new DescriptorFailure(Reason.own("requests fail without a fault, so Longhaul injected none. ")
+                    .quoting("Of "
+                            + worst.get().size() + " probe " + ProbeText.requests(first.kind().series()) + " from "
+                            + first.client() + ", " + failures(worst.get()) + " failed, mostly with '"
+                            + FailureReasons.commonest(worst.get().stream())
+                            + "'. Check the file's requests and token, or"
+                            + " lower -Dprobe.rate, -Dclient.rate or -Dconcurrency. If a new key is costly,"
+                            + " add 'declare'"));
         }
     }
 

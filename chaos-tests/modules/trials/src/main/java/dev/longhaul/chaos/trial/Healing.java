@@ -5,6 +5,7 @@ import dev.longhaul.chaos.cluster.Cluster;
 import dev.longhaul.chaos.cluster.Service;
 import dev.longhaul.chaos.fault.Effect;
 import dev.longhaul.chaos.input.Settings;
+import dev.longhaul.results.record.Reason;
 import dev.longhaul.results.record.TrialRecord.Outcome;
 import java.util.List;
 import java.util.Optional;
@@ -77,7 +78,8 @@ final class Healing {
         }
         boolean node = left.stream().anyMatch(effect -> !effect.fault().kind().nature().onLinks());
         if (up) {
-            outcome.fail(Outcome.NOT_HEALED, node ? "a node did not recover in time" : "a link was not restored");
+            outcome.fail(Outcome.NOT_HEALED,
+                    Reason.own(node ? "a node did not recover in time" : "a link was not restored"));
         } else {
             outcome.notRestarted();
         }
@@ -105,9 +107,9 @@ final class Healing {
         }
         lifeless = true;
         if (outcome.outcome() == Outcome.OK) {
-            outcome.unfinished("after the fault was healed, there was " + service.wanting()
+            outcome.unfinished(Reason.own("after the fault was healed, there was " + service.wanting()
                     + (load.isEmpty() ? "" : " or no acknowledged write") + " within "
-                    + TrialSteps.seconds(deadline - healed));
+                    + TrialSteps.seconds(deadline - healed)));
         }
     }
 
@@ -124,7 +126,7 @@ final class Healing {
         boolean failed = outcome.outcome() == Outcome.NOT_HEALED || lifeless;
         long begin = cluster.now();
         boolean judged = isRecoveryJudged();
-        Optional<String> missing = recovery.await(healed == 0 ? begin : healed, !failed,
+        Optional<Reason> missing = recovery.await(healed == 0 ? begin : healed, !failed,
                 judged ? trials.recoveryWait() : 0);
         rejoined = cluster.now() > begin + Trials.SECOND / 10 ? cluster.now() : rejoined;
         // Built-in nodes fail to serve because their timeouts are too short, so a new cluster would do no better. The
@@ -132,9 +134,9 @@ final class Healing {
         if (missing.isPresent() && !(failed && trials.isBuiltInRaft() && !cluster.dropsPackets())) {
             outcome.retireCluster();
             outcome.fail(judged && outcome.outcome() == Outcome.OK ? Outcome.NOT_RECOVERED : outcome.outcome(),
-                    missing.get() + (cluster.faultsAreCheap()
+                    missing.get().then(Reason.own(cluster.faultsAreCheap()
                             ? ", so further trials get a new cluster"
-                            : ", so no further trial runs"));
+                            : ", so no further trial runs")));
         }
         return outcome.reusable();
     }
@@ -168,7 +170,7 @@ final class Healing {
             boolean down = outcome.outcome() == Outcome.OK && !trials.isBuiltInRaft() && watch.staysDown(trials)
                     && faults.effects().stream().noneMatch(cluster::needsOperator);
             outcome.fail(down ? Outcome.NOT_RECOVERED : outcome.outcome(),
-                    "requests still failed when the watch after the heal reached its time limit");
+                    Reason.own("requests still failed when the watch after the heal reached its time limit"));
         }
         watch.timeline().outages().stream().filter(outage -> outage.writes() && outage.cause().planned()
                 && outage.length().least() >= Trials.SECOND).forEach(recovery::extendBy);

@@ -4,6 +4,7 @@ import dev.longhaul.chaos.cluster.Cluster;
 import dev.longhaul.chaos.fault.Fault;
 import dev.longhaul.chaos.fault.Target;
 import dev.longhaul.regions.NodeRole;
+import dev.longhaul.results.record.Reason;
 import dev.longhaul.results.record.RunEvent;
 import java.util.List;
 
@@ -62,9 +63,10 @@ public final class LeaderPlacement {
         }
         if (!leads()) {
             steps.outcome()
-                    .reason("not measured: node " + wanted.get(0) + " could not be made leader in " + attempts + " of "
-                            + maxAttempts() + " attempts"
-                            + (attempts < maxAttempts() ? " before the time ran out" : ""));
+                    .reason(Reason.own(
+                            "not measured: node " + wanted.get(0) + " could not be made leader in " + attempts + " of "
+                                    + maxAttempts() + " attempts"
+                                    + (attempts < maxAttempts() ? " before the time ran out" : "")));
         }
         return leads();
     }

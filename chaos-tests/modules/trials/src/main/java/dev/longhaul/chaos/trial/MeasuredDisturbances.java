@@ -12,6 +12,7 @@ import dev.longhaul.chaos.input.WorldRecords;
 import dev.longhaul.chaos.trial.TrialType.Configuration;
 import dev.longhaul.results.figure.tolerance.Effects;
 import dev.longhaul.results.record.DisturbanceKind;
+import dev.longhaul.results.record.Reason;
 import dev.longhaul.results.record.RunHeader.LeftOut;
 import dev.longhaul.results.record.SkipCause;
 import dev.longhaul.results.record.TrialKind;
@@ -37,7 +38,7 @@ public final class MeasuredDisturbances {
         }
         return wanted(configuration).stream()
                 .flatMap(kind -> obstacle(kind, configuration).map(why -> kind.label() + ": " + why).stream())
-                .map(why -> new LeftOut(TrialKind.TOLERANCE, 1, why, SkipCause.OTHER)).toList();
+                .map(why -> new LeftOut(TrialKind.TOLERANCE, 1, Reason.own(why), SkipCause.OTHER)).toList();
     }
 
     private static List<DisturbanceKind> wanted(Configuration configuration) {

@@ -4,6 +4,7 @@ import dev.longhaul.chaos.cluster.Cluster;
 import dev.longhaul.chaos.cluster.CompanionPlacement;
 import dev.longhaul.chaos.cluster.Service;
 import dev.longhaul.regions.NodeRole;
+import dev.longhaul.results.record.Reason;
 import java.util.List;
 import java.util.Optional;
 
@@ -19,7 +20,7 @@ public final class PlacementWait {
     public static boolean await(Cluster cluster, Trials trials, boolean isNew) {
         return cluster.placement().map(placement -> {
             HealWatch.pause(cluster);
-            Optional<String> failure = place(cluster, trials, placement)
+            Optional<Reason> failure = place(cluster, trials, placement)
                     .or(() -> moveLeader(cluster, trials, placement.region()));
             failure.filter(any -> isNew).ifPresent(placement::giveUp);
             return isNew || failure.isEmpty();
@@ -27,19 +28,19 @@ public final class PlacementWait {
     }
 
     /** Far from its database, a leader may be overloaded before the fault, which would be Longhaul's doing. */
-    private static Optional<String> moveLeader(Cluster cluster, Trials trials, String region) {
+    private static Optional<Reason> moveLeader(Cluster cluster, Trials trials, String region) {
         List<Integer> near = cluster.world().nodesWith(NodeRole.VOTER).stream()
                 .filter(node -> cluster.world().nodes().get(node).equals(region)).toList();
         boolean placed = near.isEmpty() || !trials.rotatesLeader()
                 || LeaderPlacement.betweenTrials(cluster, trials, near, Long.MAX_VALUE) == LeaderPlacement.Result.MOVED;
-        return placed ? Optional.empty() : Optional.of("no node in " + region + " became leader");
+        return placed ? Optional.empty() : Optional.of(Reason.own("no node in " + region + " became leader"));
     }
 
     /** Places only the supporting processes, and describes a failure. */
-    static Optional<String> place(Cluster cluster, Trials trials, CompanionPlacement placement) {
+    static Optional<Reason> place(Cluster cluster, Trials trials, CompanionPlacement placement) {
         long deadline = cluster.now() + TIMEOUT;
         cluster.activity().awaits("the primary to return to " + placement.region(), deadline);
-        Optional<String> missing = placement.attempt();
+        Optional<Reason> missing = placement.attempt();
         if (missing.isEmpty()) {
             return missing;
         }
@@ -51,11 +52,11 @@ public final class PlacementWait {
     }
 
     /** The leader may lose its role only when it notices the move. */
-    private static Optional<String> settle(Cluster cluster, Trials trials) {
+    private static Optional<Reason> settle(Cluster cluster, Trials trials) {
         cluster.advanceTo(cluster.now() + trials.settle());
         long deadline = cluster.now() + trials.leaderWait();
         return cluster.await(deadline, Service.of(cluster)::isWhole)
                 ? cluster.awaitHealthy(deadline)
-                : Optional.of("the cluster did not recover from the move");
+                : Optional.of(Reason.own("the cluster did not recover from the move"));
     }
 }

@@ -7,6 +7,7 @@ import dev.longhaul.chaos.random.Streams;
 import dev.longhaul.chaos.trial.procedure.ProcedurePlayer;
 import dev.longhaul.chaos.trial.procedure.StepFailure;
 import dev.longhaul.chaos.workload.Workload;
+import dev.longhaul.results.record.Reason;
 import dev.longhaul.results.record.TrialCause;
 import dev.longhaul.results.record.TrialKind;
 import java.util.List;
@@ -35,9 +36,9 @@ record ProcedureTrial(Trials trials, Schedule schedule, String name, int index) 
             }
         } catch (StepFailure failure) {
             if (failure.isFinding()) {
-                course.outcome().unfinished(failure.getMessage());
+                course.outcome().unfinished(Reason.of(failure));
             } else {
-                course.outcome().invalid(TrialCause.FAULT_FAILED, failure.getMessage());
+                course.outcome().invalid(TrialCause.FAULT_FAILED, Reason.of(failure));
             }
         } finally {
             course.readiness().stopClients();

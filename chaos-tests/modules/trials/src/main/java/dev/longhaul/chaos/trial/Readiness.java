@@ -8,6 +8,7 @@ import dev.longhaul.chaos.cluster.Service;
 import dev.longhaul.results.figure.downtime.LiveProbes;
 import dev.longhaul.results.figure.downtime.PartialOutage;
 import dev.longhaul.results.record.Probe;
+import dev.longhaul.results.record.Reason;
 import dev.longhaul.results.record.TrialCause;
 import dev.longhaul.results.record.TrialRecord.Outcome;
 import java.util.Collection;
@@ -143,8 +144,8 @@ final class Readiness {
             waiting = cluster.notVotingYet();
         }
         waiting.forEach(node -> outcome.invalid(TrialCause.NOT_READY,
-                "node " + node + " started without data and did not become a voter within "
-                        + TrialSteps.seconds(trials.leaderWait())));
+                Reason.own("node " + node + " started without data and did not become a voter within "
+                        + TrialSteps.seconds(trials.leaderWait()))));
         return waiting.isEmpty();
     }
 
@@ -161,7 +162,7 @@ final class Readiness {
         List<String> down = cluster.view().nodes().stream().filter(node -> !node.up()).map(node -> "n" + node.id())
                 .toList();
         if (!down.isEmpty()) {
-            outcome.invalid(TrialCause.NODE_DOWN, String.join(", ", down) + " stopped before the fault");
+            outcome.invalid(TrialCause.NODE_DOWN, Reason.own(String.join(", ", down) + " stopped before the fault"));
             outcome.retireCluster();
         }
         return down.isEmpty();
@@ -182,10 +183,10 @@ final class Readiness {
 
     /** The system did not serve within the cap. */
     void censored() {
-        outcome.censored(service.wanting() + " within " + TrialSteps.seconds(trials.faultLimit()));
+        outcome.censored(Reason.own(service.wanting() + " within " + TrialSteps.seconds(trials.faultLimit())));
     }
 
     private void fail(Outcome how, String missing) {
-        outcome.fail(how, missing + " within " + TrialSteps.seconds(trials.leaderWait()));
+        outcome.fail(how, Reason.own(missing + " within " + TrialSteps.seconds(trials.leaderWait())));
     }
 }

@@ -10,6 +10,7 @@ import dev.longhaul.chaos.fault.Effect;
 import dev.longhaul.results.figure.downtime.Outage;
 import dev.longhaul.results.figure.statistics.Span;
 import dev.longhaul.results.page.document.Words;
+import dev.longhaul.results.record.Reason;
 import dev.longhaul.results.record.RecoveryRecord;
 import dev.longhaul.results.record.Role;
 import java.util.ArrayList;
@@ -33,7 +34,7 @@ final class RecoveryWatch {
     /** A wait this short only confirms a state. */
     private static final long PROMPT = Trials.SECOND;
     private static final long JUST_AFTER = 5 * Trials.SECOND;
-    private static final String NOT_RESTORED = "the cluster was not restored";
+    private static final Reason NOT_RESTORED = Reason.own("the cluster was not restored");
 
     private final Cluster cluster;
     private final Trials trials;
@@ -120,14 +121,15 @@ final class RecoveryWatch {
      *
      * @return what is still not ready at the time limit
      */
-    Optional<String> settleNewCluster(Optional<Load> load) {
+    Optional<Reason> settleNewCluster(Optional<Load> load) {
         long deadline = cluster.now() + limit();
-        Optional<String> unhealthy = cluster.awaitHealthy(deadline);
+        Optional<Reason> unhealthy = cluster.awaitHealthy(deadline);
         List<String> absent = startProbe("start", load).map(running -> awaitRejoined(running, deadline))
                 .orElse(List.of());
         cluster.advanceTo(cluster.now() + trials.rest());
-        return unhealthy.or(() -> absent.stream().findFirst().map(any -> String.join(", ", absent) + " did not join"))
-                .map(what -> what + " before the first fault");
+        return unhealthy.or(
+                () -> absent.stream().findFirst().map(any -> Reason.own(String.join(", ", absent) + " did not join")))
+                .map(what -> what.then(Reason.own(" before the first fault")));
     }
 
     /** Returns the nodes that are still absent at the deadline. */
@@ -163,14 +165,14 @@ final class RecoveryWatch {
      * @param patience the least wait before the cluster counts as not recovered
      * @return what has not recovered; empty if the cluster has
      */
-    Optional<String> await(long healed, boolean mayWait, long patience) {
+    Optional<Reason> await(long healed, boolean mayWait, long patience) {
         if (from == 0) {
             return Optional.empty();
         }
         long deadline = mayWait ? Math.max(healed, restored) + Math.max(limit(), patience) : 0;
         cluster.activity().awaits("every node to rejoin", deadline);
-        Optional<String> unhealthy = awaitHealthy(deadline);
-        Optional<String> missing = probe.isPresent()
+        Optional<Reason> unhealthy = awaitHealthy(deadline);
+        Optional<Reason> missing = probe.isPresent()
                 ? measure(probe.get(), healed, deadline)
                 : awaitFollowers(deadline);
         if (missing.isEmpty()) {
@@ -180,31 +182,31 @@ final class RecoveryWatch {
         long waited = cluster.now() - from;
         reset();
         return Stream.concat(missing.filter(what -> unhealthy.isEmpty() || !what.equals(NOT_RESTORED)).stream(),
-                unhealthy.stream()).reduce((nodes, check) -> nodes + ", and " + check)
-                .map(what -> what + " within " + TrialSteps.seconds(waited) + " of the heal");
+                unhealthy.stream()).reduce((nodes, check) -> Reason.join(", and ", List.of(nodes, check)))
+                .map(what -> what.then(Reason.own(" within " + TrialSteps.seconds(waited) + " of the heal")));
     }
 
     /** Redundancy is restored only when the supporting processes, such as database standbys, are healthy too. */
-    private Optional<String> awaitHealthy(long deadline) {
+    private Optional<Reason> awaitHealthy(long deadline) {
         if (cluster.awaitHealthy(0).isEmpty()) {
             return Optional.empty();
         }
         long begun = cluster.now();
-        Optional<String> failure = cluster.awaitHealthy(deadline);
+        Optional<Reason> failure = cluster.awaitHealthy(deadline);
         restoreEnded(begun, failure.isEmpty());
         return failure;
     }
 
-    private Optional<String> awaitFollowers(long deadline) {
+    private Optional<Reason> awaitFollowers(long deadline) {
         Service service = Service.of(cluster);
         return cluster.await(deadline, followersReport && !cluster.view().isLeaderless()
                 ? ClusterView::allFollow
                 : service::isWhole) && restoreFailed == 0
                         ? Optional.empty()
-                        : Optional.of("not every node rejoined");
+                        : Optional.of(Reason.own("not every node rejoined"));
     }
 
-    private Optional<String> measure(RecoveryProbe running, long healed, long deadline) {
+    private Optional<Reason> measure(RecoveryProbe running, long healed, long deadline) {
         List<String> absent = awaitRejoined(running, deadline);
         List<Integer> returned = returned();
         long voters = last(cluster.world().votingNodes(), running::rejoined);
@@ -218,7 +220,7 @@ final class RecoveryWatch {
                 redundant != 0 && returned.stream().allMatch(running::caughtUp)));
         return absent.isEmpty()
                 ? Optional.of(NOT_RESTORED).filter(text -> restoreFailed != 0)
-                : Optional.of(Words.list(absent) + " did not rejoin");
+                : Optional.of(Reason.own(Words.list(absent) + " did not rejoin"));
     }
 
     /** Returns the nodes that the faults hit, or all nodes if the faults name none. */

@@ -5,6 +5,7 @@ import dev.longhaul.chaos.input.schedule.Schedule;
 import dev.longhaul.chaos.random.Streams;
 import dev.longhaul.chaos.trial.TrialType.Stage;
 import dev.longhaul.chaos.workload.Workload;
+import dev.longhaul.results.record.Reason;
 import dev.longhaul.results.record.TrialKind;
 import java.util.Set;
 
@@ -37,7 +38,7 @@ public record ScheduleTrial(Trials trials, Schedule schedule, String name, int i
                     // Other systems may lack only their manual steps, which a schedule does not run.
                     if (!course.awaitRecovery() && trials.traits().faultsServices()
                             && cluster.awaitHealthy(0).isPresent()) {
-                        course.outcome().unfinished("a service stayed down");
+                        course.outcome().unfinished(Reason.own("a service stayed down"));
                     }
                 }
             }

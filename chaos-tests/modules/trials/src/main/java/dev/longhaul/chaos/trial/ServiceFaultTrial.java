@@ -15,6 +15,7 @@ import dev.longhaul.results.figure.run.RequiredFault;
 import dev.longhaul.results.figure.run.Targets;
 import dev.longhaul.results.record.FaultRecord;
 import dev.longhaul.results.record.ManualStep;
+import dev.longhaul.results.record.Reason;
 import dev.longhaul.results.record.TrialKind;
 import dev.longhaul.results.verdict.Goals;
 import java.util.List;
@@ -123,7 +124,8 @@ public record ServiceFaultTrial(TrialKind kind, Function<Target, Fault> fault, T
                     steps.healing().rest();
                 }
             } else {
-                steps.outcome().abandonCluster("no fault was injected, so the trial is repeated on a new cluster");
+                steps.outcome()
+                        .abandonCluster(Reason.own("no fault was injected, so the trial is repeated on a new cluster"));
             }
             return steps.finish();
         } finally {
@@ -157,7 +159,7 @@ public record ServiceFaultTrial(TrialKind kind, Function<Target, Fault> fault, T
         if (!cluster.await(deadline, served) && !cluster.await(active.extend(deadline), served)) {
             steps.readiness().censored();
         } else if (!active.probesResume(deadline)) {
-            steps.outcome().censored("some writes still failed when the fault reached its time limit");
+            steps.outcome().censored(Reason.own("some writes still failed when the fault reached its time limit"));
         }
     }
 

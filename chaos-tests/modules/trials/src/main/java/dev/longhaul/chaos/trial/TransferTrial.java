@@ -15,6 +15,7 @@ import dev.longhaul.chaos.trial.TrialType.Stage;
 import dev.longhaul.chaos.workload.Workload;
 import dev.longhaul.regions.NodeRole;
 import dev.longhaul.results.record.FillRecord;
+import dev.longhaul.results.record.Reason;
 import dev.longhaul.results.record.TransferRecord;
 import dev.longhaul.results.record.TrialCause;
 import dev.longhaul.results.record.TrialKind;
@@ -138,12 +139,13 @@ final class TransferTrial implements Trial {
             return Optional.of(conclude(true, follower));
         } catch (IOException failed) {
             if (from != 0 && cluster.now() >= deadline) {
-                steps.outcome().unfinished("the " + kind.label() + " did not finish within "
-                        + TrialSteps.seconds(deadline - from) + ": " + BulkRequests.cause(failed));
+                steps.outcome().unfinished(Reason.own("the " + kind.label() + " did not finish within "
+                        + TrialSteps.seconds(deadline - from) + ": ").quoting(BulkRequests.cause(failed)));
                 return Optional.of(conclude(false, node));
             }
             steps.outcome().invalid(TrialCause.OPERATION_FAILED,
-                    "the " + kind.label() + " could not be carried out: " + BulkRequests.cause(failed));
+                    Reason.own("the " + kind.label() + " could not be carried out: ")
+                            .quoting(BulkRequests.cause(failed)));
             return Optional.empty();
         }
     }
@@ -271,8 +273,8 @@ final class TransferTrial implements Trial {
         if (finished && kind == TrialKind.CATCH_UP
                 && snapshots.orElse(bytes >= filled.fill().bytes() / 2 ? 1 : 0) < 1) {
             steps.outcome().invalid(TrialCause.OPERATION_FAILED,
-                    "n" + node + " caught up, but nothing shows that it received a snapshot. Check"
-                            + " 'snapshots.catchUp' in the descriptor");
+                    Reason.own("n" + node + " caught up, but nothing shows that it received a snapshot. Check"
+                            + " 'snapshots.catchUp' in the descriptor"));
         }
         return new TransferRecord(node, from, finished ? until : 0, until, bandwidth, bytes, snapshots.orElse(-1),
                 backupBytes, backupNanos, keys);

@@ -5,6 +5,7 @@ import dev.longhaul.chaos.cluster.Cluster;
 import dev.longhaul.chaos.fault.Effect;
 import dev.longhaul.chaos.trial.procedure.ProcedurePlayer;
 import dev.longhaul.results.record.ManualStep;
+import dev.longhaul.results.record.Reason;
 import dev.longhaul.results.record.TrialCause;
 import java.util.ArrayList;
 import java.util.List;
@@ -42,7 +43,8 @@ final class TrialFaults {
             recovery.faultBegan(applied);
             application.faultBegan(applied);
         } else {
-            outcome.invalid(TrialCause.FAULT_FAILED, name + " did not take effect: " + applied.proof());
+            outcome.invalid(TrialCause.FAULT_FAILED,
+                    Reason.own(name + " did not take effect: ").then(applied.reason()));
         }
         return effects.size() - 1;
     }
@@ -80,7 +82,7 @@ final class TrialFaults {
         effects.set(number, ended);
         if (!ended.tookEffect() && !mayGoUnnoticed) {
             outcome.invalid(TrialCause.FAULT_FAILED,
-                    ended.fault().kind().text() + " did not take effect: " + ended.proof());
+                    Reason.own(ended.fault().kind().text() + " did not take effect: ").then(ended.reason()));
         }
     }
 
@@ -97,7 +99,7 @@ final class TrialFaults {
         for (Effect effect : effects) {
             if (effect.tookEffect()) {
                 long begin = cluster.now();
-                Optional<String> undone = cluster.attend(effect, purpose);
+                Optional<Reason> undone = cluster.attend(effect, purpose);
                 undone.ifPresent(outcome::reason);
                 if (purpose == ManualStep.Purpose.RETURN) {
                     recovery.restoreEnded(begin, undone.isEmpty());

@@ -2,6 +2,7 @@ package dev.longhaul.chaos.trial;
 
 import dev.longhaul.chaos.cluster.Calibration;
 import dev.longhaul.chaos.cluster.Cluster;
+import dev.longhaul.results.record.Reason;
 import dev.longhaul.results.record.TrialCause;
 import dev.longhaul.results.record.TrialRecord.PairProbe;
 import dev.longhaul.results.record.TrialRecord.Traffic;
@@ -35,7 +36,8 @@ final class TrialLinks {
         Calibration calibration = cluster.calibrate();
         if (!calibration.silent().isEmpty()) {
             outcome.invalid(TrialCause.PROBE_FAILED,
-                    "the latency probe " + when + " the trial got no response between nodes " + calibration.silent());
+                    Reason.own("the latency probe " + when + " the trial got no response between nodes "
+                            + calibration.silent()));
         }
         return calibration.pairs();
     }

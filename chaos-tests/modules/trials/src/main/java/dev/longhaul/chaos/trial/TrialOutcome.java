@@ -1,5 +1,6 @@
 package dev.longhaul.chaos.trial;
 
+import dev.longhaul.results.record.Reason;
 import dev.longhaul.results.record.TrialCause;
 import dev.longhaul.results.record.TrialRecord;
 import dev.longhaul.results.record.TrialRecord.Outcome;
@@ -8,43 +9,43 @@ import java.util.List;
 
 /** How a trial is going: its outcome, whether it counts, and whether its cluster can take another fault. */
 final class TrialOutcome {
-    private final List<String> reasons = new ArrayList<>();
+    private final List<Reason> reasons = new ArrayList<>();
     private TrialCause cause = TrialCause.NONE;
     private Outcome outcome = Outcome.OK;
     private boolean reusable = true;
 
     /** Says what keeps a figure from being measured, or why the outcome is what it is. */
-    void reason(String why) {
+    void reason(Reason why) {
         reasons.add(why);
     }
 
-    void fail(Outcome how, String why) {
+    void fail(Outcome how, Reason why) {
         outcome = how;
         reason(why);
     }
 
-    void censored(String why) {
+    void censored(Reason why) {
         fail(Outcome.CENSORED, why);
     }
 
     /** An operation has not finished in its time, which is a result. */
-    void unfinished(String why) {
+    void unfinished(Reason why) {
         fail(Outcome.NOT_RECOVERED, why);
     }
 
     /** The cluster has not recovered from a load, which is a result. Further trials need a new one. */
-    void collapsed(String why) {
+    void collapsed(Reason why) {
         unfinished(why);
         retireCluster();
     }
 
-    void invalid(TrialCause type, String why) {
+    void invalid(TrialCause type, Reason why) {
         cause = cause.then(type);
         reason(why);
     }
 
     /** Discards this trial, and has the next one run on a new cluster. */
-    void abandonCluster(String why) {
+    void abandonCluster(Reason why) {
         invalid(TrialCause.NOT_READY, why);
         retireCluster();
     }
@@ -55,7 +56,7 @@ final class TrialOutcome {
 
     void notRestarted() {
         cause = cause.then(TrialCause.NO_RESTART);
-        fail(Outcome.NOT_HEALED, TrialRecord.NO_RESTART);
+        fail(Outcome.NOT_HEALED, Reason.own(TrialRecord.NO_RESTART));
     }
 
     /** The waits kept growing while the fault lasted. The backlog would disturb the next trial. */
@@ -63,13 +64,14 @@ final class TrialOutcome {
         cause = cause.then(byOwnLoad ? TrialCause.OWN_LOAD : TrialCause.QUEUE_GREW);
         String doubt = byOwnLoad ? ", possibly from Longhaul's own load, so its outage does not count" : "";
         // The console prints the first reason.
-        reasons.addFirst("the waits kept growing while the fault lasted" + doubt);
+        reasons.addFirst(Reason.own("the waits kept growing while the fault lasted" + doubt));
         retireCluster();
     }
 
     void clientLimited(long unsent) {
         cause = cause == TrialCause.NONE ? TrialCause.CLIENT_LIMITED : cause;
-        reason("the workload reached Longhaul's limit of open requests: " + unsent + " requests expired unsent");
+        reason(Reason
+                .own("the workload reached Longhaul's limit of open requests: " + unsent + " requests expired unsent"));
     }
 
     Outcome outcome() {
@@ -80,8 +82,8 @@ final class TrialOutcome {
         return cause;
     }
 
-    String reasons() {
-        return String.join("; ", reasons);
+    Reason reasons() {
+        return Reason.join("; ", reasons);
     }
 
     boolean reusable() {

@@ -6,6 +6,7 @@ import dev.longhaul.chaos.fault.Effect;
 import dev.longhaul.results.figure.trial.TrialError;
 import dev.longhaul.results.record.Cell;
 import dev.longhaul.results.record.FaultRecord;
+import dev.longhaul.results.record.Reason;
 import dev.longhaul.results.record.RecoveryRecord;
 import dev.longhaul.results.record.Timeouts;
 import dev.longhaul.results.record.TransferRecord;
@@ -28,7 +29,7 @@ import java.util.Optional;
  * @param reusable false if the cluster has not recovered, so that it must get no further fault
  * @param transfer what a trial measured that moved the fill
  */
-public record TrialResult(long begun, Phases phases, Outcome outcome, boolean valid, String reason, int leader,
+public record TrialResult(long begun, Phases phases, Outcome outcome, boolean valid, Reason why, int leader,
         List<PairProbe> before,
         List<PairProbe> after, List<Traffic> traffic, List<Effect> effects, Optional<RecoveryRecord> recovery,
         boolean reusable, Optional<TransferRecord> transfer, TrialCause cause) {
@@ -37,8 +38,8 @@ public record TrialResult(long begun, Phases phases, Outcome outcome, boolean va
     public TrialResult(long begun, Phases phases, Outcome outcome, boolean valid, String reason, int leader,
             List<PairProbe> before, List<PairProbe> after, List<Traffic> traffic, List<Effect> effects,
             Optional<RecoveryRecord> recovery, boolean reusable, Optional<TransferRecord> transfer) {
-        this(begun, phases, outcome, valid, reason, leader, before, after, traffic, effects, recovery, reusable,
-                transfer, valid ? TrialCause.NONE : TrialCause.OTHER);
+        this(begun, phases, outcome, valid, Reason.quoted(reason), leader, before, after, traffic, effects, recovery,
+                reusable, transfer, valid ? TrialCause.NONE : TrialCause.OTHER);
     }
 
     /** The result of a trial that moved no data. */
@@ -54,6 +55,10 @@ public record TrialResult(long begun, Phases phases, Outcome outcome, boolean va
         this(begun, phases, outcome, valid, reason, leader, before, after, traffic, effects, Optional.empty(), true);
     }
 
+    public String reason() {
+        return why.text();
+    }
+
     /**
      * As the run directory keeps it.
      *
@@ -65,18 +70,19 @@ public record TrialResult(long begun, Phases phases, Outcome outcome, boolean va
     public TrialRecord record(Cluster cluster, String name, Cell cell, TrialKind kind, List<String> suites, long seed,
             long cap) {
         return new TrialRecord(begun, cluster.id(), name, cell, cluster.backend().name(), kind, suites, seed, cap,
-                phases, outcome, valid, reason, leader, before, after, traffic, recovery, transfer, cause);
+                phases, outcome, valid, reason(), leader, before, after, traffic, recovery, transfer, cause,
+                why.ownWords());
     }
 
     /** Returns this result with a transfer, after which the cluster may be unfit for further trials. */
     TrialResult withTransfer(Optional<TransferRecord> measured, boolean intact) {
-        return new TrialResult(begun, phases, outcome, valid, reason, leader, before, after, traffic, effects, recovery,
+        return new TrialResult(begun, phases, outcome, valid, why, leader, before, after, traffic, effects, recovery,
                 reusable && intact, measured, cause);
     }
 
     /** Returns this result without a recovery time, for a trial whose faults differ too much to share one. */
     TrialResult withoutRecovery() {
-        return new TrialResult(begun, phases, outcome, valid, reason, leader, before, after, traffic, effects,
+        return new TrialResult(begun, phases, outcome, valid, why, leader, before, after, traffic, effects,
                 Optional.empty(), reusable, transfer, cause);
     }
 

@@ -11,6 +11,7 @@ import dev.longhaul.chaos.trial.TrialType.Need;
 import dev.longhaul.chaos.trial.TrialType.Stage;
 import dev.longhaul.results.figure.Withdrawn.Meanwhile;
 import dev.longhaul.results.record.ManualStep;
+import dev.longhaul.results.record.Reason;
 import dev.longhaul.results.record.TrialCause;
 import dev.longhaul.results.record.TrialKind;
 import java.util.Optional;
@@ -76,7 +77,8 @@ public record WithdrawalTrial(Trials trials, String name, Meanwhile meanwhile, l
                 course.healing().live();
             }
         } else {
-            course.outcome().invalid(TrialCause.OPERATION_FAILED, "the system has no token or secret to revoke");
+            course.outcome().invalid(TrialCause.OPERATION_FAILED,
+                    Reason.own("the system has no token or secret to revoke"));
         }
         return course.finish();
     }
@@ -85,7 +87,7 @@ public record WithdrawalTrial(Trials trials, String name, Meanwhile meanwhile, l
         int leader = cluster.view().leader();
         if (!things.grant(leader, cluster.now() + trials.leaderWait())) {
             course.outcome().invalid(TrialCause.OPERATION_FAILED,
-                    "the leader did not create the token or secret to revoke");
+                    Reason.own("the leader did not create the token or secret to revoke"));
             return;
         }
         cluster.advanceTo(cluster.now() + (meanwhile == Meanwhile.REGION_LOST ? SHIPPED : USED));
@@ -95,7 +97,8 @@ public record WithdrawalTrial(Trials trials, String name, Meanwhile meanwhile, l
             return;
         }
         if (!things.withdraw(leader, cluster.now() + trials.leaderWait())) {
-            course.outcome().invalid(TrialCause.OPERATION_FAILED, "the leader did not acknowledge the revocation");
+            course.outcome().invalid(TrialCause.OPERATION_FAILED,
+                    Reason.own("the leader did not acknowledge the revocation"));
         } else if (meanwhile == Meanwhile.REGION_LOST && !recovered(cluster, course)) {
             return;
         }

@@ -11,6 +11,7 @@ import dev.longhaul.chaos.trial.TrialType.Need;
 import dev.longhaul.chaos.trial.TrialType.Stage;
 import dev.longhaul.chaos.workload.Workload;
 import dev.longhaul.regions.NodeRole;
+import dev.longhaul.results.record.Reason;
 import dev.longhaul.results.record.TrialCause;
 import dev.longhaul.results.record.TrialKind;
 import java.util.List;
@@ -149,7 +150,7 @@ record WritesTrial(Trials trials, String name, int leader, long until, long wind
                 course.end();
                 if (cluster.view().leader() != node) {
                     course.outcome().invalid(TrialCause.LEADER_CHANGED,
-                            "node " + node + " lost leadership during the measurement");
+                            Reason.own("node " + node + " lost leadership during the measurement"));
                 }
             }
         } finally {

@@ -17,6 +17,7 @@ import dev.longhaul.chaos.fault.Target;
 import dev.longhaul.chaos.input.Traits;
 import dev.longhaul.chaos.random.Streams;
 import dev.longhaul.regions.World;
+import dev.longhaul.results.record.Reason;
 import dev.longhaul.results.record.Timeouts;
 import dev.longhaul.results.record.TrialKind;
 import dev.longhaul.results.record.TrialRecord.Outcome;
@@ -170,7 +171,7 @@ class AlteredTrialTest {
         TrialResult result = writes(new ByCuts() {
             @Override
             public Effect apply(Cluster cluster, Fault fault) {
-                return Effect.none(fault, List.of(), cluster.now(), "no link obeys");
+                return Effect.none(fault, List.of(), cluster.now(), Reason.own("no link obeys"));
             }
         }, Long.MAX_VALUE);
         assertTrue(!result.valid() && result.reason().contains("no link obeys"), result.reason());

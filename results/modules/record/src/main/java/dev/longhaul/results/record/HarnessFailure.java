@@ -9,15 +9,32 @@ import java.util.Optional;
  * @param where the configuration, or the topology if no configuration is known
  * @param cause what failed, on one line
  * @param retried whether a new cluster or a run with {@code -Dadd} followed; if not, the failure fails the run
+ * @param ownWords of {@code cause}; see {@link Reason}
  */
-public record HarnessFailure(String where, String cause, boolean retried) {
-    /** What {@link RunHeader.LeftOut#why()} begins with for the trials that a failure prevented. */
-    public static final String LEFT_OUT = "the harness failed: ";
+public record HarnessFailure(String where, String cause, boolean retried, String ownWords) {
     private static final int LONGEST_CAUSE = 2_000;
 
     /** Puts the cause on one line of limited length. */
     public HarnessFailure {
-        cause = cut(String.valueOf(cause).strip().replaceAll("\\s*\\R\\s*", " | "), LONGEST_CAUSE);
+        cause = oneLine(cause);
+        ownWords = oneLine(ownWords);
+    }
+
+    public HarnessFailure(String where, Reason cause, boolean retried) {
+        this(where, cause.text(), retried, cause.ownWords());
+    }
+
+    private static String oneLine(String text) {
+        return cut(text.strip().replaceAll("\\s*\\R\\s*", " | "), LONGEST_CAUSE);
+    }
+
+    /** Returns the reason of the trials that a failure prevented. */
+    public static Reason prevented(Reason cause) {
+        return Reason.own("the harness failed: ").then(cause);
+    }
+
+    public Reason reason() {
+        return new Reason(cause, ownWords);
     }
 
     /** One sentence that says where and why the harness failed the run; empty if it did not. */
@@ -40,7 +57,7 @@ public record HarnessFailure(String where, String cause, boolean retried) {
         }
         return run.cells().stream().flatMap(planned -> planned.leftOut().stream().map(RunHeader.LeftOut::why)
                 .flatMap(why -> OlderReasons.harnessFailure(why).stream()).limit(1)
-                .map(why -> new HarnessFailure(planned.cell().label(), why, false)))
+                .map(why -> new HarnessFailure(planned.cell().label(), Reason.quoted(why), false)))
                 .toList();
     }
 

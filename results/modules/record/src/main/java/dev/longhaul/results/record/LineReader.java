@@ -129,7 +129,7 @@ public final class LineReader<T> {
 
     private T parse(byte[] line) throws RunFormatException {
         try {
-            T value = type.cast(OlderLines.concern(type)
+            T value = type.cast(OlderLines.concern(type, line)
                     ? reader.readValue(OlderLines.line(RunFormat.MAPPER.readTree(line), type, imitated))
                     : withSharedText(line));
             if (value == null) {

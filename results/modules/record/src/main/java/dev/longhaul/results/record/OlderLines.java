@@ -2,6 +2,7 @@ package dev.longhaul.results.record;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -36,8 +37,11 @@ public final class OlderLines {
     private OlderLines() {
     }
 
-    /** Whether lines of this type have had fields added. */
-    static boolean concern(Class<?> type) {
+    /** Whether a line may lack fields. Of the many events, only notes do. */
+    static boolean concern(Class<?> type, byte[] line) {
+        if (type == RunEvent.class) {
+            return new String(line, StandardCharsets.ISO_8859_1).contains("\"note\"");
+        }
         return type == TrialRecord.class || type == TwinRecord.class || type == SimulatedCell.class
                 || type == FaultRecord.class || type == ManualStep.class || type == Probe.class
                 || type == Measurement.class;
@@ -54,11 +58,14 @@ public final class OlderLines {
             if (type == ManualStep.class) {
                 older.putIfAbsent("procedure", older.textNode(""));
                 older.putIfAbsent("result", older.textNode(""));
+            } else if (type == RunEvent.class) {
+                note(older);
             } else if (type == Probe.class) {
                 older.putIfAbsent("value", older.textNode(""));
                 older.putIfAbsent("reason", older.textNode(""));
             } else if (type == TrialRecord.class) {
                 trialCause(older);
+                OlderReasons.addOwnWords(older, "reason");
                 older.putIfAbsent("recovery", older.nullNode());
                 older.putIfAbsent("transfer", older.nullNode());
             } else if (type == FaultRecord.class) {
@@ -108,6 +115,7 @@ public final class OlderLines {
             older.path(CELLS).forEach(cell -> cell.path("left_out").forEach(OlderLines::skipCause));
             if (type == RunHeader.class) {
                 older.path(CELLS).forEach(cell -> OlderPlans.complete(cell, older.path("exit_code").asInt()));
+                older.path(HARNESS_FAILURES).forEach(failure -> OlderReasons.addOwnWords(failure, CAUSE));
             }
             older.path(SYSTEMS).forEach(OlderLines::system);
             older.path(EARLIER_RUNS).forEach(OlderLines::earlierRun);
@@ -182,6 +190,21 @@ public final class OlderLines {
             older.putIfAbsent("prefix", older.textNode(""));
             older.putIfAbsent("machine", older.objectNode());
         }
+    }
+
+    private static void note(ObjectNode event) {
+        if (!event.path("event").asText().equals("note")) {
+            return;
+        }
+        if (!event.has(OlderReasons.OWN_WORDS)) {
+            String text = event.path("text").asText();
+            // Warnings about inputs precede the first cluster.
+            String own = event.path("kind").asText().equals("input") ? text : OlderReasons.ownWords(text);
+            event.put(OlderReasons.OWN_WORDS, own);
+            OlderSystems.resources(own)
+                    .forEach(one -> event.withArray("resources").add(RunFormat.MAPPER.<JsonNode>valueToTree(one)));
+        }
+        event.putIfAbsent("resources", event.arrayNode());
     }
 
     private static void trialCause(ObjectNode trial) {

@@ -15,12 +15,18 @@ final class OlderPlans {
     private OlderPlans() {
     }
 
-    /** Adds both keys to a planned configuration, as far as {@code run.json} alone shows them. */
+    /** Adds the missing keys to a planned configuration, as far as {@code run.json} alone shows them. */
     static void complete(JsonNode planned, int exitCode) {
         if (planned instanceof ObjectNode older) {
             for (JsonNode skipped : older.path("left_out")) {
                 String kind = skipped.path("kind").asText();
                 String why = skipped.path("why").asText();
+                // A kind of trial that was never planned was ruled out before any product ran.
+                if (skipped instanceof ObjectNode left && left.path("trials").asInt() > 0
+                        && !older.path("trials").has(kind)) {
+                    left.putIfAbsent(OlderReasons.OWN_WORDS, left.textNode(why));
+                }
+                OlderReasons.addOwnWords(skipped, "why");
                 // The plan itself leaves out some tolerance searches and schedules beside those that it runs.
                 boolean alsoPlanned = kind.equals("tolerance") || kind.equals("schedule");
                 if (older.path("trials").has(kind) && OlderReasons.gaveUp(why, exitCode == INCONCLUSIVE
@@ -29,6 +35,7 @@ final class OlderPlans {
                 }
             }
             older.putIfAbsent("given_up", older.textNode(""));
+            OlderReasons.addOwnWords(older, "given_up");
             older.putIfAbsent("current", older.booleanNode(false));
         }
     }
@@ -39,8 +46,8 @@ final class OlderPlans {
                 .map(event -> ((RunEvent.Note) event).text()).filter(text -> text.startsWith(FILE_NOTE)).toList();
         return run.withCells(run.cells().stream().map(planned -> planned.with(
                 planned.givenUp().isEmpty() && neverRestarted(run, planned.cell(), trials)
-                        ? "a node of " + planned.cell().system() + " did not restart"
-                        : planned.givenUp(),
+                        ? Reason.own("a node of " + planned.cell().system() + " did not restart")
+                        : planned.whyGivenUp(),
                 planned.current() || notes.stream().anyMatch(note -> names(note, run, planned.cell())))).toList());
     }
 

@@ -1,17 +1,23 @@
 package dev.longhaul.results.record;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.UncheckedIOException;
+import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
-import com.fasterxml.jackson.databind.node.ObjectNode;
-
-/** Interprets the English reasons of releases that recorded no cause. No other class parses a reason. */
+/** Interprets the English reasons of releases that recorded less about them. No other class parses a reason. */
 final class OlderReasons {
+    static final String OWN_WORDS = "own_words";
+
     private static final String VALID = "valid";
     private static final String REASON = "reason";
     private static final String BETWEEN = "; ";
@@ -40,7 +46,58 @@ final class OlderReasons {
             TrialCause.OPERATION_FAILED, "the leader did not |nothing can be withdrawn|the system has no token"
                     + "|[^:]* could not be carried out|n\\d+ caught up, but");
 
+    /** Loaded on first use, because newer runs do not need them. */
+    private static final class Clauses {
+        static final String NAME = "[\\w+=/@.-]{0,200}\\w";
+        static final Pattern SEPARATOR = Pattern.compile("[;,.]? (and )?");
+        static final List<Pattern> ALL = read();
+
+        private static List<Pattern> read() {
+            try (InputStream list = Clauses.class.getResourceAsStream("older-words.txt")) {
+                return new String(list.readAllBytes(), StandardCharsets.UTF_8).lines()
+                        .filter(line -> !line.isEmpty() && !line.startsWith("#"))
+                        .map(line -> line.replace("NAMES", "NAME((, | and )NAME){0,50}").replace("NAME", NAME)
+                                .replace("WORDS", "[a-z-]+( [a-z-]+){0,2}")
+                                .replace("TIME", "[\\d.,]+ ?(ms|s|min|h)( \\d+ (s|min))?")
+                                .replace("PLACE", "\\S+\\.ya?ml(:\\d+){0,2}: [\\w.\\[\\]-]+"))
+                        .map(clause -> Pattern.compile("(?:" + clause + ")(?!\\w)")).toList();
+            } catch (IOException damaged) {
+                throw new UncheckedIOException(damaged);
+            }
+        }
+
+        /** Returns 0 if no clause begins here. */
+        static int end(String text, int from) {
+            return ALL.stream().map(clause -> clause.matcher(text).region(from, text.length()))
+                    .filter(Matcher::lookingAt).mapToInt(Matcher::end).max().orElse(0);
+        }
+    }
+
     private OlderReasons() {
+    }
+
+    /** Adds {@link Reason#ownWords()} to a record that has only the whole text, under {@code key}. */
+    static void addOwnWords(JsonNode record, String key) {
+        if (record instanceof ObjectNode older && !older.has(OWN_WORDS)) {
+            older.put(OWN_WORDS, ownWords(older.path(key).asText()));
+        }
+    }
+
+    /** Returns the known clauses with which a text begins. Whatever the list lacks counts as a product's. */
+    static String ownWords(String text) {
+        if (text.isEmpty()) {
+            return text;
+        }
+        int known = Clauses.end(text, 0);
+        Matcher separator = Clauses.SEPARATOR.matcher(text);
+        while (known > 0 && separator.region(known, text.length()).lookingAt()) {
+            int next = Clauses.end(text, separator.end());
+            if (next == 0) {
+                break;
+            }
+            known = next;
+        }
+        return text.substring(known).matches("\\.?") ? text : text.substring(0, known).replaceFirst(":$", "");
     }
 
     static TrialCause ofTrial(boolean valid, String reason) {

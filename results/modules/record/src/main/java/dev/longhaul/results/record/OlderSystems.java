@@ -1,7 +1,9 @@
 package dev.longhaul.results.record;
 
+import dev.longhaul.results.record.RunEvent.Resource;
 import java.util.List;
 import java.util.regex.MatchResult;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /** Infers what older runs did not record about a system. New systems need no entry. */
@@ -12,7 +14,37 @@ final class OlderSystems {
     private static final Pattern UNMARKED = Pattern.compile("longhaul/(openbao|vault|consul|etcd|valkey|postgres"
             + "|patroni|haproxy|galera|zookeeper|nats|cassandra|mongodb|kubernetes):(?!\\p{XDigit}{12}$).+");
 
+    private static final Pattern SERVICE = Pattern.compile("Clients connect to the Service ([\\w-]+)");
+    private static final Pattern PUBLISHES = Pattern
+            .compile("The Service ([\\w-]+)(:\\S+)? sets publishNotReadyAddresses");
+    private static final Pattern ENDPOINTS = Pattern.compile("Service (\\S+) (?:leads to (.*)|has no endpoint)");
+    private static final Pattern POD = Pattern.compile("Pod (\\S+) is (ready|not ready|terminating) on (\\S+)");
+    private static final Pattern PLACED = Pattern.compile("(\\S+) on (\\S+) \\(");
+
     private OlderSystems() {
+    }
+
+    /** Returns the Kubernetes resources that a note describes. */
+    static List<Resource> resources(String note) {
+        if (note.startsWith("Pods before the first fault")) {
+            return PLACED.matcher(note).results()
+                    .<Resource>map(pod -> new Resource.Pod(pod.group(1), pod.group(2), true)).toList();
+        }
+        Matcher match = POD.matcher(note);
+        if (match.lookingAt()) {
+            return List.of(new Resource.Pod(match.group(1), match.group(3), match.group(2).equals("ready")));
+        }
+        if (match.usePattern(SERVICE).lookingAt()) {
+            return List.of(new Resource.Service(match.group(1), false));
+        }
+        if (match.usePattern(PUBLISHES).lookingAt()) {
+            return List.of(new Resource.Service(match.group(1), true));
+        }
+        if (match.usePattern(ENDPOINTS).lookingAt()) {
+            List<String> pods = match.group(2) == null ? List.of() : List.of(match.group(2).split(", "));
+            return List.of(new Resource.Endpoints(match.group(1), pods));
+        }
+        return List.of();
     }
 
     /** Returns the images that a {@link SystemRecord#image()} lists. */

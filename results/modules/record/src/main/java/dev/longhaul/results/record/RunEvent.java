@@ -1,5 +1,11 @@
 package dev.longhaul.results.record;
 
+import com.fasterxml.jackson.annotation.JsonInclude;
+import com.fasterxml.jackson.annotation.JsonSubTypes;
+import com.fasterxml.jackson.annotation.JsonTypeInfo;
+import java.util.List;
+import java.util.function.UnaryOperator;
+
 /**
  * What happened to a node, stamped at the moment it happened. Role, leader, term, first commit, being active and refused pre-vote come from the
  * node itself; down, up, paused, resumed and clock offset from the harness (a dead node reports nothing).
@@ -77,8 +83,39 @@ public sealed interface RunEvent extends RunLine {
      */
     record Recovered(long t, String cluster, String trial, int node, boolean serves) implements RunEvent {}
 
-    /** What a system has reported about its cluster as a whole. No figure depends on it. */
-    record Note(long t, String cluster, String trial, int node, Kind kind, String text) implements RunEvent {
+    /** The state of a Kubernetes resource. */
+    @JsonTypeInfo(use = JsonTypeInfo.Id.NAME, property = "type")
+    @JsonSubTypes({@JsonSubTypes.Type(value = Resource.Pod.class, name = "pod"),
+            @JsonSubTypes.Type(value = Resource.Service.class, name = "service"),
+            @JsonSubTypes.Type(value = Resource.Endpoints.class, name = "endpoints")})
+    sealed interface Resource {
+        /** A pod on a worker. A terminating pod is not ready. */
+        record Pod(String name, String worker, boolean ready) implements Resource {}
+
+        /** The Service to which the clients connect. */
+        record Service(String name, boolean publishesUnready) implements Resource {}
+
+        /** The pods to which any Service leads. */
+        record Endpoints(String service, List<String> pods) implements Resource {}
+
+        /** Returns this with each name edited, as in hiding secrets. */
+        default Resource map(UnaryOperator<String> edit) {
+            return switch (this) {
+                case Pod pod -> new Pod(edit.apply(pod.name), edit.apply(pod.worker), pod.ready);
+                case Service service -> new Service(edit.apply(service.name), service.publishesUnready);
+                case Endpoints ends -> new Endpoints(edit.apply(ends.service), ends.pods.stream().map(edit).toList());
+            };
+        }
+    }
+
+    /**
+     * What a system has reported about its cluster as a whole. No figure depends on it.
+     *
+     * @param ownWords see {@link Reason}
+     * @param resources what the text says about Kubernetes; code reads these, and never the text
+     */
+    record Note(long t, String cluster, String trial, int node, Kind kind, String text, String ownWords,
+            @JsonInclude(JsonInclude.Include.NON_EMPTY) List<Resource> resources) implements RunEvent {
         /** Starts an input note that pages never collapse. */
         public static final String DIFFERENCE = "The test differs from your configuration: ";
 
@@ -98,9 +135,22 @@ public sealed interface RunEvent extends RunLine {
             INPUT
         }
 
-        /** Returns a warning about a doubtful input. */
+        public Note(long t, String cluster, String trial, Kind kind, Reason text, List<Resource> resources) {
+            this(t, cluster, trial, NO_NODE, kind, text.text(), text.ownWords(), resources);
+        }
+
+        /** A note as older releases recorded it: the rest follows from their wording. */
+        public Note(long t, String cluster, String trial, int node, Kind kind, String text) {
+            this(t, cluster, trial, node, kind, text, OlderReasons.ownWords(text), OlderSystems.resources(text));
+        }
+
+        /** Returns a warning about a doubtful input. It precedes the first cluster, so it quotes no product. */
         public static Note input(String text) {
-            return new Note(0, "", "", NO_NODE, Kind.INPUT, text);
+            return new Note(0, "", "", Kind.INPUT, Reason.own(text), List.of());
+        }
+
+        public Reason reason() {
+            return new Reason(text, ownWords);
         }
     }
 

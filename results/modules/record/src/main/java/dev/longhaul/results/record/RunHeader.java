@@ -258,26 +258,44 @@ public record RunHeader(int format, String id, String startedAt, String command,
      * @param leftOut planned trials that did not run, known when the cell has ended
      * @param givenUp why Longhaul stopped testing the configuration, whether or not trials remained; otherwise empty
      * @param current whether its timeouts are the user's own
+     * @param ownWords of {@code givenUp}; see {@link Reason}
      */
     public record PlannedCell(Cell cell, Map<TrialKind, Integer> trials, List<LeftOut> leftOut, String givenUp,
-            boolean current) {
-        public PlannedCell(Cell cell, Map<TrialKind, Integer> trials, List<LeftOut> leftOut) {
-            this(cell, trials, leftOut, "", false);
+            boolean current, String ownWords) {
+        public PlannedCell(Cell cell, Map<TrialKind, Integer> trials, List<LeftOut> leftOut, Reason givenUp,
+                boolean current) {
+            this(cell, trials, leftOut, givenUp.text(), current, givenUp.ownWords());
         }
 
-        public PlannedCell with(String whyGivenUp, boolean isCurrent) {
+        public PlannedCell(Cell cell, Map<TrialKind, Integer> trials, List<LeftOut> leftOut) {
+            this(cell, trials, leftOut, Reason.NONE, false);
+        }
+
+        public PlannedCell with(Reason whyGivenUp, boolean isCurrent) {
             return new PlannedCell(cell, trials, leftOut, whyGivenUp, isCurrent);
+        }
+
+        public Reason whyGivenUp() {
+            return new Reason(givenUp, ownWords);
         }
     }
 
     /** Trials of one kind that were planned and did not run, and why; 0 trials: all further ones, where as many as time allows were planned. */
-    public record LeftOut(TrialKind kind, int trials, String why, SkipCause cause) {
+    public record LeftOut(TrialKind kind, int trials, String why, SkipCause cause, String ownWords) {
         /** Why, where other programs left too little of the machine. */
         public static final String BUSY = "the machine was too busy for it";
 
-        /** Skipped trials as older releases recorded them: the cause follows from their wording. */
+        public LeftOut(TrialKind kind, int trials, Reason why, SkipCause cause) {
+            this(kind, trials, why.text(), cause, why.ownWords());
+        }
+
+        /** Skipped trials as older releases recorded them: the rest follows from their wording. */
         public LeftOut(TrialKind kind, int trials, String why) {
-            this(kind, trials, why, OlderReasons.ofSkipped(why));
+            this(kind, trials, why, OlderReasons.ofSkipped(why), OlderReasons.ownWords(why));
+        }
+
+        public Reason reason() {
+            return new Reason(why, ownWords);
         }
     }
 

@@ -23,24 +23,26 @@ import java.util.Optional;
  * @param recovery from the trial's last heal; empty if it was not measured
  * @param transfer of a trial that {@link TrialKind#movesData() moves data}; empty if its operation never began
  * @param cause the type of {@code reason}; code reads this, and never the text
+ * @param ownWords of {@code reason}; see {@link Reason}
  */
 public record TrialRecord(long t, String cluster, String trial, Cell cell, String backend, TrialKind kind,
         List<String> suites, long seed,
         long cap, Phases phases, Outcome outcome, boolean valid, String reason, int leader, List<PairProbe> before,
         List<PairProbe> after, List<Traffic> traffic, Optional<RecoveryRecord> recovery,
-        Optional<TransferRecord> transfer, TrialCause cause) implements RunLine {
+        Optional<TransferRecord> transfer, TrialCause cause, String ownWords) implements RunLine {
     /** Begins the reason of a trial that is invalid because other programs starved its nodes of CPU time. */
     public static final String STARVED = "the host was busy: other programs saturated its CPUs for ";
     /** Part of the reason of a trial whose node was not ready in time after its restart. */
     public static final String NO_RESTART = "a node did not restart";
 
-    /** A trial as older releases recorded it: its cause follows from their wording of the reason. */
+    /** A trial as older releases recorded it: its cause and own words follow from their wording of the reason. */
     public TrialRecord(long t, String cluster, String trial, Cell cell, String backend, TrialKind kind,
             List<String> suites, long seed, long cap, Phases phases, Outcome outcome, boolean valid, String reason,
             int leader, List<PairProbe> before, List<PairProbe> after, List<Traffic> traffic,
             Optional<RecoveryRecord> recovery, Optional<TransferRecord> transfer) {
         this(t, cluster, trial, cell, backend, kind, suites, seed, cap, phases, outcome, valid, reason, leader, before,
-                after, traffic, recovery, transfer, OlderReasons.ofTrial(valid, reason));
+                after, traffic, recovery, transfer, OlderReasons.ofTrial(valid, reason),
+                OlderReasons.ownWords(reason));
     }
 
     /** A trial that measured no recovery. */
@@ -54,13 +56,13 @@ public record TrialRecord(long t, String cluster, String trial, Cell cell, Strin
     /** Returns this trial with a measured recovery. */
     public TrialRecord withRecovery(RecoveryRecord measured) {
         return new TrialRecord(t, cluster, trial, cell, backend, kind, suites, seed, cap, phases, outcome, valid,
-                reason, leader, before, after, traffic, Optional.of(measured), transfer, cause);
+                reason, leader, before, after, traffic, Optional.of(measured), transfer, cause, ownWords);
     }
 
     /** Returns this trial with a measured transfer. */
     public TrialRecord withTransfer(TransferRecord measured) {
         return new TrialRecord(t, cluster, trial, cell, backend, kind, suites, seed, cap, phases, outcome, valid,
-                reason, leader, before, after, traffic, recovery, Optional.of(measured), cause);
+                reason, leader, before, after, traffic, recovery, Optional.of(measured), cause, ownWords);
     }
 
     /** Returns the reasons, without what Longhaul did about them. */
@@ -69,20 +71,25 @@ public record TrialRecord(long t, String cluster, String trial, Cell cell, Strin
     }
 
     /** Returns this trial as a discarded one. */
-    public TrialRecord discarded(TrialCause type, String why) {
-        return new TrialRecord(t, cluster, trial, cell, backend, kind, suites, seed, cap, phases, outcome, false, why,
-                leader, before, after, traffic, recovery, transfer, type);
+    public TrialRecord discarded(TrialCause type, Reason why) {
+        return new TrialRecord(t, cluster, trial, cell, backend, kind, suites, seed, cap, phases, outcome, false,
+                why.text(),
+                leader, before, after, traffic, recovery, transfer, type, why.ownWords());
     }
 
-    public TrialRecord withReason(String why) {
-        return new TrialRecord(t, cluster, trial, cell, backend, kind, suites, seed, cap, phases, outcome, valid, why,
-                leader, before, after, traffic, recovery, transfer, cause);
+    public Reason why() {
+        return new Reason(reason, ownWords);
+    }
+
+    public TrialRecord withReason(Reason why) {
+        return new TrialRecord(t, cluster, trial, cell, backend, kind, suites, seed, cap, phases, outcome, valid,
+                why.text(), leader, before, after, traffic, recovery, transfer, cause, why.ownWords());
     }
 
     /** The same with no more of its links than those that were not as configured. */
     public TrialRecord withoutLinks() {
         return new TrialRecord(t, cluster, trial, cell, backend, kind, suites, seed, cap, phases, outcome, valid,
-                reason, leader, off(before), off(after), List.of(), recovery, transfer, cause);
+                reason, leader, off(before), off(after), List.of(), recovery, transfer, cause, ownWords);
     }
 
     private static List<PairProbe> off(List<PairProbe> pairs) {

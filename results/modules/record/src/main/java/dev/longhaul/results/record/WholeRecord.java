@@ -40,7 +40,8 @@ public final class WholeRecord {
         }
         return run.faults().stream().filter(fault -> fault.trial().equals(trial.trial())).findFirst()
                 .flatMap(this::downBefore)
-                .map(node -> trial.discarded(TrialCause.NODE_DOWN, "n" + node + " was down before the fault"))
+                .map(node -> trial.discarded(TrialCause.NODE_DOWN,
+                        Reason.own("n" + node + " was down before the fault")))
                 .orElse(trial);
     }
 
@@ -101,21 +102,23 @@ public final class WholeRecord {
                 .mapToLong(line -> line instanceof FaultRecord fault ? fault.inEffect() : line.t()).min().orElse(0);
         boolean healed = start.kind().takesTheLeader() && faults.stream().allMatch(fault -> fault.healBegun() > 0);
         long to = healed ? faults.stream().mapToLong(FaultRecord::healBegun).max().orElse(0) : end;
-        Optional<String> failure = failure(start);
+        Optional<Reason> failure = failure(start);
+        Reason why = failure.orElse(Reason.own("the trial did not finish"));
         return new TrialRecord(start.t(), start.cluster(), start.trial(), start.cell(), run.header().backend(),
                 start.kind(), start.suites(), 0, 0,
                 new TrialRecord.Phases(start.t(), warm, from, from == 0 ? 0 : to, 0, 0, end), TrialRecord.Outcome.OK,
-                false, failure.orElse("the trial did not finish"), RunEvent.NO_LEADER, List.of(), List.of(), List.of(),
-                Optional.empty(), Optional.empty(), failure.isPresent() ? TrialCause.ABORTED : TrialCause.UNFINISHED);
+                false, why.text(), RunEvent.NO_LEADER, List.of(), List.of(), List.of(),
+                Optional.empty(), Optional.empty(), failure.isPresent() ? TrialCause.ABORTED : TrialCause.UNFINISHED,
+                why.ownWords());
     }
 
-    private Optional<String> failure(TrialStart start) {
+    private Optional<Reason> failure(TrialStart start) {
         return Stream.concat(
                 only(RunEvent.Note.class, run.events()).filter(note -> note.kind() == RunEvent.Note.Kind.UNCONFIRMED
-                        && note.cluster().equals(start.cluster())).map(RunEvent.Note::text),
+                        && note.cluster().equals(start.cluster())).map(RunEvent.Note::reason),
                 run.header().harnessFailures().stream()
                         .filter(failure -> failure.where().equals(run.header().label(start.cell())))
-                        .map(HarnessFailure::cause))
+                        .map(HarnessFailure::reason))
                 .findFirst();
     }
 

@@ -2,6 +2,7 @@ package dev.longhaul.chaos.client.application;
 
 import dev.longhaul.results.record.Measurement;
 import dev.longhaul.results.record.Measurement.Requests;
+import dev.longhaul.results.record.Reason;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
@@ -33,12 +34,20 @@ public final class Session implements AutoCloseable {
     private long nextPermit;
 
     /** An operation does not work on a healthy cluster, which is no finding about the product. */
-    public static final class Unusable extends RuntimeException {
+    public static final class Unusable extends RuntimeException implements Reason.Source {
 
         private static final long serialVersionUID = 1;
 
-        public Unusable(String message) {
-            super(message);
+        private final Reason reason;
+
+        public Unusable(Reason reason) {
+            super(reason.text());
+            this.reason = reason;
+        }
+
+        @Override
+        public Reason reason() {
+            return reason;
         }
     }
 
@@ -193,12 +202,17 @@ public final class Session implements AutoCloseable {
             if (ended.succeeded()) {
                 result.complete(ended);
             } else {
-                result.completeExceptionally(new Unusable(ended.client.application().declared(ended.operation).place()
-                        + ": the operation failed before the measurement"
-                        + (ended.answer().body().isEmpty() ? "" : " with " + ended.answer().body())));
+                result.completeExceptionally(
+                        new Unusable(Reason.own(ended.client.application().declared(ended.operation).place()
+                                + ": the operation failed before the measurement").then(body(ended.answer().body()))));
             }
         });
         return result;
+    }
+
+    private static Reason body(String body) {
+        Reason with = body.isEmpty() ? Reason.NONE : Reason.quoted(" with " + body);
+        return body.matches("status \\d+") ? Reason.own(with.text()) : with;
     }
 
     static CompletableFuture<Void> all(Stream<? extends CompletableFuture<?>> tasks) {

@@ -17,6 +17,7 @@ import dev.longhaul.chaos.fault.FaultKind;
 import dev.longhaul.chaos.random.Streams;
 import dev.longhaul.regions.World;
 import dev.longhaul.results.record.ManualStep;
+import dev.longhaul.results.record.Reason;
 import dev.longhaul.results.record.TrialRecord.Traffic;
 import java.net.InetSocketAddress;
 import java.util.ArrayList;
@@ -58,10 +59,10 @@ final class InstalledCluster extends RealTimeCluster {
         }
         if (!await(now() + ANSWER_WITHIN, ClusterView::allUp)) {
             ClusterView seen = view();
-            throw new ClusterFailure("these nodes of " + installation.system().name() + " do not respond: "
-                    + IntStream.range(0, polls.size()).filter(node -> !seen.node(node).up())
+            throw new ClusterFailure(Reason.own("these nodes of " + installation.system().name() + " do not respond: ")
+                    .quoting(IntStream.range(0, polls.size()).filter(node -> !seen.node(node).up())
                             .mapToObj(node -> installation.nodes().get(node))
-                            .map(node -> node.name() + " at " + node.text()).collect(Collectors.joining(", ")));
+                            .map(node -> node.name() + " at " + node.text()).collect(Collectors.joining(", "))));
         }
         deployment.setUp();
         deployment.rehearse();
@@ -89,15 +90,15 @@ final class InstalledCluster extends RealTimeCluster {
     }
 
     @Override
-    public Optional<String> attend(Effect fault, ManualStep.Purpose purpose) {
+    public Optional<Reason> attend(Effect fault, ManualStep.Purpose purpose) {
         journal().check();
         return faults.take(fault.fault().kind(), purpose, fault.nodes());
     }
 
     @Override
-    public Optional<String> awaitHealthy(long deadline) {
+    public Optional<Reason> awaitHealthy(long deadline) {
         return ClusterFailure.whileDoing("checking the health of cluster " + id(), () -> {
-            Optional<String> failure = deployment.unhealthy();
+            Optional<Reason> failure = deployment.unhealthy();
             while (failure.isPresent() && now() < deadline) {
                 advanceTo(now() + HEALTH_POLL);
                 failure = deployment.unhealthy();

@@ -16,6 +16,7 @@ import dev.longhaul.chaos.fault.FaultKind;
 import dev.longhaul.chaos.fault.Target;
 import dev.longhaul.regions.World;
 import dev.longhaul.results.record.ManualStep.Purpose;
+import dev.longhaul.results.record.Reason;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -68,27 +69,29 @@ final class RunbookFaults {
         long planned = now.getAsLong();
         aimedAt = journal.view();
         if (fault.target() instanceof Target.Between) {
-            return Effect.none(fault, List.of(), planned, "the runbooks of an existing cluster act on nodes, not on"
-                    + " the links between two sites");
+            return Effect.none(fault, List.of(), planned,
+                    Reason.own("the runbooks of an existing cluster act on nodes, not on"
+                            + " the links between two sites"));
         }
         Aim aim = roles.aim(fault, aimedAt);
         FaultKind kind = fault.kind();
         if (aim.hitsNobody() || !installation.runbooks().containsKey(kind)) {
-            return Effect.none(fault, aim.nodes(), planned, aim.hitsNobody()
+            return Effect.none(fault, aim.nodes(), planned, Reason.own(aim.hitsNobody()
                     ? aim.missing()
-                    : "the existing cluster's file has no runbook for the fault '" + kind.text() + "'");
+                    : "the existing cluster's file has no runbook for the fault '" + kind.text() + "'"));
         }
         List<Integer> hit = aim.nodes();
         lasting(kind, hit);
         long begun = now.getAsLong();
-        Optional<String> undone = take(kind, Purpose.FAULT, hit);
+        Optional<Reason> undone = take(kind, Purpose.FAULT, hit);
         long done = now.getAsLong();
         boolean silent = undone.isEmpty() && journal.await(done + SILENT_WITHIN,
                 view -> hit.stream().noneMatch(node -> view.node(node).up()));
         if (undone.isPresent() || !silent && kind != FaultKind.CUT_OFF) {
             take(kind, Purpose.HEALING, hit);
             over(kind);
-            return Effect.none(fault, hit, planned, undone.orElse(names(hit) + " kept responding after the fault"));
+            return Effect.none(fault, hit, planned,
+                    undone.orElse(Reason.own(names(hit) + " kept responding after the fault")));
         }
         List<Contact> last = hit.stream().map(contacts::apply).toList();
         return silent && last.stream().allMatch(contact -> contact.since() >= begun)
@@ -104,13 +107,14 @@ final class RunbookFaults {
         }
         FaultKind kind = effect.fault().kind();
         long begun = now.getAsLong();
-        Optional<String> undone = take(kind, Purpose.HEALING, effect.nodes());
+        Optional<Reason> undone = take(kind, Purpose.HEALING, effect.nodes());
         long done = now.getAsLong();
         boolean up = undone.isEmpty() && journal.await(done + UP_WITHIN,
                 view -> effect.nodes().stream().allMatch(node -> view.node(node).up()));
         if (!up) {
-            return effect.healed(begun, 0, undone.orElse(names(effect.nodes()) + " did not respond in time after the"
-                    + " fault was healed"));
+            return effect.healed(begun, 0,
+                    undone.map(Reason::text).orElse(names(effect.nodes()) + " did not respond in time after the"
+                            + " fault was healed"));
         }
         over(kind);
         return effect.healed(byHand(kind) ? returned(effect.nodes(), begun, done) : begun, now.getAsLong(),
@@ -129,7 +133,7 @@ final class RunbookFaults {
     }
 
     /** Does what the runbook says; what was not done, and why, or empty. */
-    Optional<String> take(FaultKind kind, Purpose purpose, List<Integer> hit) {
+    Optional<Reason> take(FaultKind kind, Purpose purpose, List<Integer> hit) {
         Runbook runbook = installation.runbooks().get(kind);
         List<Step> actions = runbook == null
                 ? List.of()

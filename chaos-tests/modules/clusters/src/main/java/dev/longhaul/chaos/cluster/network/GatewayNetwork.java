@@ -5,6 +5,7 @@ import dev.longhaul.chaos.cluster.ClusterFailure;
 import dev.longhaul.chaos.container.PodSet;
 import dev.longhaul.links.LinkException;
 import dev.longhaul.regions.LinkId;
+import dev.longhaul.results.record.Reason;
 import java.net.InetSocketAddress;
 import java.time.Duration;
 import java.util.List;
@@ -44,8 +45,10 @@ public final class GatewayNetwork extends ToxiproxyNetwork {
             Awaitility.await().atMost(START_TIMEOUT).pollDelay(Duration.ZERO).pollInterval(Duration.ofMillis(10))
                     .ignoreExceptions().until(() -> client(control()).version() != null);
         } catch (ConditionTimeoutException silent) {
-            throw new ClusterFailure("the proxy does not respond at " + control() + ". If the container engine"
-                    + " publishes ports on another address, set TESTCONTAINERS_HOST_OVERRIDE to that address.", silent);
+            throw new ClusterFailure(
+                    Reason.own("the proxy does not respond").quoting(" at " + control() + ". If the container engine"
+                            + " publishes ports on another address, set TESTCONTAINERS_HOST_OVERRIDE to that address."),
+                    silent);
         }
     }
 

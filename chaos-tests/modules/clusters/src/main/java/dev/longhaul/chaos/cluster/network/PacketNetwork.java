@@ -1,7 +1,6 @@
 package dev.longhaul.chaos.cluster.network;
 
 import dev.longhaul.chaos.cluster.ClusterFailure;
-import dev.longhaul.chaos.cluster.network.Network.Moment;
 import dev.longhaul.chaos.container.LinkServer;
 import dev.longhaul.chaos.container.PacketEnds;
 import dev.longhaul.chaos.container.PodSet;
@@ -15,6 +14,7 @@ import dev.longhaul.regions.PacketEffects;
 import dev.longhaul.regions.Site;
 import dev.longhaul.results.record.BackendDescription;
 import dev.longhaul.results.record.LinkKind;
+import dev.longhaul.results.record.Reason;
 import java.net.InetSocketAddress;
 import java.util.Collection;
 import java.util.List;
@@ -58,7 +58,7 @@ public final class PacketNetwork implements Network {
             router.clear(settings.seed());
             watch = new RouterWatch(router, settings.stallThreshold(), settings.stallListener());
         } catch (LinkException silent) {
-            throw new ClusterFailure(silent.getMessage(), silent);
+            throw new ClusterFailure(new Reason(silent.getMessage(), "the packet router failed"), silent);
         }
     }
 

@@ -8,6 +8,7 @@ import dev.longhaul.chaos.cluster.Watch;
 import dev.longhaul.chaos.cluster.runtime.NodeInHarness;
 import dev.longhaul.chaos.cluster.runtime.NodeProcess;
 import dev.longhaul.chaos.container.LaunchChange;
+import dev.longhaul.results.record.Reason;
 import dev.longhaul.results.record.RunEvent.ClockOffset;
 import dev.longhaul.results.record.RunEvent.Down;
 import dev.longhaul.results.record.RunEvent.Exited;
@@ -40,7 +41,7 @@ public final class ClusterNode implements Life.Listener {
     private volatile boolean wasUp;
     private volatile boolean held;
     private volatile LaunchChange change = LaunchChange.NONE;
-    private volatile String lastWords = "";
+    private volatile Reason lastWords = Reason.NONE;
 
     ClusterNode(int id, String cluster, RealBackend backend, WarmPool runtime, Journal journal,
             SystemUnderTest system, Deployment deployment, NodeFaults faults) {
@@ -151,8 +152,8 @@ public final class ClusterNode implements Life.Listener {
         } catch (ClusterFailure e) {
             journal.fail(e);
         } catch (RuntimeException e) {
-            journal.fail(new ClusterFailure("node " + id + " of cluster " + cluster + " did not start: "
-                    + deployment.shown(String.valueOf(e.getMessage())), e));
+            journal.fail(new ClusterFailure(Reason.own("node " + id + " of cluster " + cluster + " did not start: ")
+                    .quoting(deployment.shown(String.valueOf(e.getMessage()))), e));
         } catch (InterruptedException interrupted) {
             Thread.currentThread().interrupt();
         } finally {
@@ -174,8 +175,9 @@ public final class ClusterNode implements Life.Listener {
             settle(born);
         } else if (born.body().alive() && !isTheSystems()) {
             journal.fail(new ClusterFailure(
-                    "node " + id + " of cluster " + cluster + " did not respond within "
-                            + deployment.startsWithin() / 1_000_000_000 + " s" + output()));
+                    Reason.own("node " + id + " of cluster " + cluster + " did not respond within "
+                            + deployment.startsWithin() / 1_000_000_000 + " s")
+                            .quoting(output())));
         }
     }
 
@@ -279,7 +281,7 @@ public final class ClusterNode implements Life.Listener {
     }
 
     /** With what it last ended by itself, where that is a result; empty if it never did. */
-    String lastWords() {
+    Reason lastWords() {
         return lastWords;
     }
 
@@ -328,12 +330,12 @@ public final class ClusterNode implements Life.Listener {
         String error = deployment.lastError(id);
         dead(ended, at);
         String status = "an unknown status";
-        String how;
+        Reason how;
         try {
             status = ended.body().end();
-            how = status + output();
+            how = Reason.own(status).quoting(output());
         } catch (RuntimeException unknown) {
-            how = "an unknown status (" + unknown.getMessage() + ")";
+            how = Reason.own("an unknown status").quoting(" (" + unknown.getMessage() + ")");
         }
         if (isTheSystems()) {
             lastWords = how;
@@ -343,10 +345,11 @@ public final class ClusterNode implements Life.Listener {
             journal.publish(new Exited(at - backend.origin(), cluster, journal.trial(), id, status, error));
             return;
         }
-        if (faults.mayEnd(id, ended) && how.contains(NodeFaults.NO_SPACE)) {
+        if (faults.mayEnd(id, ended) && how.text().contains(NodeFaults.NO_SPACE)) {
             return;
         }
-        journal.fail(new ClusterFailure("node " + id + " of cluster " + cluster + " exited unexpectedly with " + how));
+        journal.fail(new ClusterFailure(
+                Reason.own("node " + id + " of cluster " + cluster + " exited unexpectedly with ").then(how)));
     }
 
     @Override

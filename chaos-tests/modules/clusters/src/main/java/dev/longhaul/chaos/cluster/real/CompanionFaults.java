@@ -7,6 +7,7 @@ import dev.longhaul.chaos.cluster.runtime.NodeProcess;
 import dev.longhaul.chaos.fault.Effect;
 import dev.longhaul.chaos.fault.Fault;
 import dev.longhaul.chaos.fault.Target;
+import dev.longhaul.results.record.Reason;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Collectors;
@@ -38,7 +39,7 @@ final class CompanionFaults {
         List<Integer> running = layout.hitBy(fault, List.of()).stream().filter(companions::isRunning).toList();
         if (running.isEmpty()) {
             return Effect.none(fault, List.of(), planned,
-                    aim.hitsNobody() ? aim.missing() : "no target process was running");
+                    Reason.own(aim.hitsNobody() ? aim.missing() : "no target process was running"));
         }
         return fault instanceof Fault.Kill ? kill(fault, running, planned) : pause(fault, running, planned);
     }
@@ -65,7 +66,7 @@ final class CompanionFaults {
             }
         }
         return paused.isEmpty()
-                ? Effect.none(fault, List.of(), planned, names(targets) + " did not pause")
+                ? Effect.none(fault, List.of(), planned, Reason.own(names(targets) + " did not pause"))
                 : new Effect(fault, List.of(), planned, begun, now(), 0, 0, "paused " + names(paused));
     }
 

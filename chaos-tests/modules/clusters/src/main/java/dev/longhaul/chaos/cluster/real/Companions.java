@@ -7,6 +7,7 @@ import dev.longhaul.chaos.cluster.Journal;
 import dev.longhaul.chaos.cluster.runtime.Layout;
 import dev.longhaul.chaos.cluster.runtime.NodeProcess;
 import dev.longhaul.chaos.cluster.runtime.NodeRuntime;
+import dev.longhaul.results.record.Reason;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
@@ -76,14 +77,14 @@ final class Companions {
             } catch (InterruptedException nobodyDoes) {
                 Thread.currentThread().interrupt();
             } catch (RuntimeException unread) {
-                fail(() -> "cannot be monitored: " + unread.getMessage());
+                fail(() -> Reason.own("cannot be monitored: ").quoting(unread.getMessage()));
             }
-            fail(() -> "exited unexpectedly" + output(number));
+            fail(() -> Reason.own("exited unexpectedly").quoting(output(number)));
         }
 
-        private void fail(Supplier<String> how) {
+        private void fail(Supplier<Reason> how) {
             if (!killed && !closing) {
-                journal.fail(new ClusterFailure(name(number) + " " + how.get()));
+                journal.fail(new ClusterFailure(Reason.own(name(number) + " ").then(how.get())));
             }
         }
 
@@ -128,8 +129,10 @@ final class Companions {
                 () -> process.ready.await(100, TimeUnit.MILLISECONDS))) {
             journal.check();
             if (System.nanoTime() > deadline) {
-                throw new ClusterFailure(name(process.number) + " did not log a line that matches its 'ready' pattern"
-                        + " within " + READY_WITHIN / 1_000_000_000 + " s" + output(process.number));
+                throw new ClusterFailure(Reason
+                        .own(name(process.number) + " did not log a line that matches its 'ready' pattern"
+                                + " within " + READY_WITHIN / 1_000_000_000 + " s")
+                        .quoting(output(process.number)));
             }
         }
     }
@@ -137,15 +140,16 @@ final class Companions {
     /** Fails unless the processes of a new cluster pass their health checks in time. */
     void requireHealthy() {
         awaitHealthy(READY_WITHIN).ifPresent(failure -> {
-            throw new ClusterFailure(failure + " within " + READY_WITHIN / 1_000_000_000 + " s of the setup");
+            throw new ClusterFailure(
+                    failure.then(Reason.own(" within " + READY_WITHIN / 1_000_000_000 + " s of the setup")));
         });
     }
 
     /** Repeats the health checks for up to {@code nanos}, and returns the last failure unless they have passed. */
-    Optional<String> awaitHealthy(long nanos) {
+    Optional<Reason> awaitHealthy(long nanos) {
         long start = System.nanoTime();
         return ClusterFailure.whileDoing("checking the health of cluster " + cluster, () -> {
-            Optional<String> failure = unhealthy();
+            Optional<Reason> failure = unhealthy();
             while (failure.isPresent() && System.nanoTime() - start < nanos) {
                 Thread.sleep(HEALTH_POLL_MILLIS);
                 journal.check();
@@ -158,10 +162,10 @@ final class Companions {
         });
     }
 
-    private Optional<String> unhealthy() throws InterruptedException {
+    private Optional<Reason> unhealthy() throws InterruptedException {
         Optional<String> starting = running.values().stream().filter(one -> one.awaited && one.ready.getCount() > 0)
                 .map(one -> layout.instances().get(one.number).name() + " did not become ready").sorted().findFirst();
-        return starting.isPresent() ? starting : deployment.unhealthy();
+        return starting.isPresent() ? starting.map(Reason::own) : deployment.unhealthy();
     }
 
     boolean isRunning(int number) {

@@ -12,6 +12,7 @@ import dev.longhaul.chaos.random.Streams;
 import dev.longhaul.links.LinkException;
 import dev.longhaul.regions.LinkId;
 import dev.longhaul.regions.Overhead;
+import dev.longhaul.results.record.Reason;
 import dev.longhaul.results.record.Timeouts;
 import java.net.InetSocketAddress;
 import java.time.Duration;
@@ -115,7 +116,8 @@ final class GaugeNodes implements OverheadGauge.Bench {
 
     private ClusterFailure failed(int node, String how) {
         return new ClusterFailure(
-                "node " + node + " of cluster " + cluster + " " + how + ". Last output: " + runtime.logs(node));
+                Reason.own("node " + node + " of cluster " + cluster + " " + how)
+                        .quoting(". Last output: " + runtime.logs(node)));
     }
 
     @Override

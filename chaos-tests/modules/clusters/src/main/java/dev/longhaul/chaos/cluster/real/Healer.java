@@ -9,6 +9,7 @@ import dev.longhaul.chaos.fault.Effect;
 import dev.longhaul.chaos.fault.Fault;
 import dev.longhaul.links.LinkException;
 import dev.longhaul.regions.LinkId;
+import dev.longhaul.results.record.Reason;
 import dev.longhaul.results.record.RunEvent.Resumed;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -105,7 +106,7 @@ final class Healer {
         if (crashed.isEmpty()) {
             return ended;
         }
-        long up = startAgain(Effect.none(ended.fault(), crashed, 0, ""), now()).healed();
+        long up = startAgain(Effect.none(ended.fault(), crashed, 0, Reason.NONE), now()).healed();
         return ended.healed(ended.healBegun(), up, up > 0 ? "restarted after an exit" : "the restart failed");
     }
 

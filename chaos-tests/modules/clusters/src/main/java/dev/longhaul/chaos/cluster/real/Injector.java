@@ -10,6 +10,7 @@ import dev.longhaul.chaos.cluster.runtime.NodeProcess;
 import dev.longhaul.chaos.cluster.runtime.NodeProcess.Death;
 import dev.longhaul.chaos.fault.Effect;
 import dev.longhaul.chaos.fault.Fault;
+import dev.longhaul.results.record.Reason;
 import dev.longhaul.results.record.RunEvent.Paused;
 import java.util.ArrayList;
 import java.util.List;
@@ -62,7 +63,7 @@ final class Injector {
     Effect apply(Fault fault, long planned) {
         Aim aim = aim(fault);
         if (aim.hitsNobody()) {
-            return Effect.none(fault, aim.nodes(), planned, aim.missing());
+            return Effect.none(fault, aim.nodes(), planned, Reason.own(aim.missing()));
         }
         List<Integer> targets = aim.nodes();
         if (fault instanceof Fault.Kill || fault instanceof Fault.KillAll) {
@@ -106,7 +107,7 @@ final class Injector {
             });
         }
         if (killed.isEmpty()) {
-            return Effect.none(fault, targets, planned, "no target process was running");
+            return Effect.none(fault, targets, planned, Reason.own("no target process was running"));
         }
         List<Death> deaths = new ArrayList<>();
         List<String> proofs = new ArrayList<>();
@@ -155,7 +156,7 @@ final class Injector {
             });
         }
         return deaths.isEmpty()
-                ? Effect.none(fault, targets, planned, "no target process was running")
+                ? Effect.none(fault, targets, planned, Reason.own("no target process was running"))
                 : ended(fault, hit, planned, deaths, proofs);
     }
 
@@ -179,7 +180,7 @@ final class Injector {
     private Effect restart(Fault fault, List<Integer> targets, long planned) {
         List<Integer> down = targets.stream().filter(id -> nodes.get(id).life().isEmpty()).toList();
         if (down.isEmpty()) {
-            return Effect.none(fault, targets, planned, "the target is already running");
+            return Effect.none(fault, targets, planned, Reason.own("the target is already running"));
         }
         long begun = now();
         down.forEach(id -> nodes.get(id).start());
@@ -207,7 +208,7 @@ final class Injector {
         }
         String proof = String.join(", ", proofs);
         return inEffect == 0
-                ? Effect.none(fault, targets, planned, proof)
+                ? Effect.none(fault, targets, planned, Reason.own(proof))
                 : new Effect(fault, hit, planned, begun, inEffect, 0, 0, proof);
     }
 

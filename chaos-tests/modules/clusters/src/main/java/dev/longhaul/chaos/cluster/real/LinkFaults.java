@@ -18,6 +18,7 @@ import dev.longhaul.chaos.fault.Which;
 import dev.longhaul.chaos.random.Streams;
 import dev.longhaul.links.LinkException;
 import dev.longhaul.regions.LinkId;
+import dev.longhaul.results.record.Reason;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
@@ -65,7 +66,7 @@ final class LinkFaults {
     Effect begin(Fault fault, Aim aim, long planned) {
         List<LinkId> which = concerned(fault, aim);
         if (which.isEmpty() && !(fault instanceof Fault.RegionLoss)) {
-            return Effect.none(fault, aim.nodes(), planned, "the fault affects no link");
+            return Effect.none(fault, aim.nodes(), planned, Reason.own("the fault affects no link"));
         }
         Trouble trouble = fault instanceof Fault.OnLinks on ? on.trouble() : new Trouble.Cut();
         Iterator<Move> moves = LinkMoves.of(trouble,
@@ -91,7 +92,7 @@ final class LinkFaults {
             } catch (LinkException also) {
                 e.addSuppressed(also);
             }
-            return Effect.none(fault, aim.nodes(), planned, e.getMessage());
+            return Effect.none(fault, aim.nodes(), planned, Reason.quoted(e.getMessage()));
         }
     }
 

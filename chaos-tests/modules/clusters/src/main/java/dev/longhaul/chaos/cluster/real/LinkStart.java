@@ -9,6 +9,7 @@ import dev.longhaul.chaos.cluster.network.Network;
 import dev.longhaul.chaos.cluster.runtime.NodeRuntime;
 import dev.longhaul.regions.DelaySchedule;
 import dev.longhaul.regions.Overhead;
+import dev.longhaul.results.record.Reason;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
@@ -81,9 +82,12 @@ final class LinkStart {
                 return added;
             } catch (LateLinks late) {
                 if (look == PAUSES.length) {
-                    throw new ClusterFailure("the host is too busy to emulate link latency: " + late.getMessage()
-                            + ". All " + (look + 1) + " attempts failed, so no node was started. Run again when the"
-                            + " host is idle.", late);
+                    throw new ClusterFailure(Reason.own("the host is too busy to emulate link latency: ")
+                            .quoting(late.getMessage()
+                                    + ". All " + (look + 1)
+                                    + " attempts failed, so no node was started. Run again when the"
+                                    + " host is idle."),
+                            late);
                 }
                 pause.accept(PAUSES[look]);
                 overhead = Optional.empty();

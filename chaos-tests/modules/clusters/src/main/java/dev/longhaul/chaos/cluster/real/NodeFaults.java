@@ -10,6 +10,7 @@ import dev.longhaul.chaos.cluster.aim.LastingFaults;
 import dev.longhaul.chaos.fault.DiskTrouble;
 import dev.longhaul.chaos.fault.Effect;
 import dev.longhaul.chaos.fault.Fault;
+import dev.longhaul.results.record.Reason;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -89,7 +90,7 @@ final class NodeFaults {
         }
         String proof = told(fault) + ": " + String.join(", ", proofs);
         return hit.isEmpty()
-                ? Effect.none(fault, targets, planned, proof)
+                ? Effect.none(fault, targets, planned, Reason.quoted(proof))
                 : new Effect(fault, hit, planned, begun, inEffect, 0, 0, proof);
     }
 

@@ -6,20 +6,21 @@ import dev.longhaul.chaos.container.EngineException;
 import dev.longhaul.chaos.container.compose.RunningPlatform;
 import dev.longhaul.chaos.fault.Effect;
 import dev.longhaul.chaos.fault.Fault;
+import dev.longhaul.results.record.Reason;
 import java.util.function.LongSupplier;
 
 /** Injects the faults that a cluster's platform applies to the pods of a node. */
 record PodFaults(RunningPlatform platform, Deployment deployment, LongSupplier now) {
     Effect begin(Fault fault, Aim aim, long planned) {
         if (aim.hitsNobody()) {
-            return Effect.none(fault, aim.nodes(), planned, aim.missing());
+            return Effect.none(fault, aim.nodes(), planned, Reason.own(aim.missing()));
         }
         long begun = now.getAsLong();
         try {
             String proof = platform.inject(fault.kind(), aim.nodes());
             return new Effect(fault, aim.nodes(), planned, begun, now.getAsLong(), 0, 0, deployment.shown(proof));
         } catch (EngineException refused) {
-            return Effect.none(fault, aim.nodes(), planned, deployment.shown(refused.getMessage()));
+            return Effect.none(fault, aim.nodes(), planned, Reason.quoted(deployment.shown(refused.getMessage())));
         }
     }
 

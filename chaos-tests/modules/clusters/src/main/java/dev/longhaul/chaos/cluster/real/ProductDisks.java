@@ -6,6 +6,7 @@ import dev.longhaul.chaos.cluster.runtime.NodeRuntime;
 import dev.longhaul.chaos.fault.Effect;
 import dev.longhaul.chaos.fault.Fault;
 import dev.longhaul.chaos.fault.FaultKind;
+import dev.longhaul.results.record.Reason;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -39,7 +40,7 @@ final class ProductDisks implements AutoCloseable {
     Effect begin(Fault fault, List<Integer> targets, long planned) {
         List<Integer> running = targets.stream().filter(node -> journal.view().node(node).up()).toList();
         if (running.isEmpty()) {
-            return Effect.none(fault, targets, planned, "no target process was running");
+            return Effect.none(fault, targets, planned, Reason.own("no target process was running"));
         }
         Map<Integer, ProductDisk.Active> begun = new LinkedHashMap<>();
         try {
@@ -50,7 +51,7 @@ final class ProductDisks implements AutoCloseable {
             return new Effect(fault, running, planned, firstCall, now(), 0, 0, "the disk injector is attached");
         } catch (ClusterFailure unavailable) {
             begun.forEach((node, one) -> disks.get(node).end(one));
-            return Effect.none(fault, targets, planned, unavailable.getMessage());
+            return Effect.none(fault, targets, planned, Reason.quoted(unavailable.getMessage()));
         }
     }
 
@@ -71,7 +72,7 @@ final class ProductDisks implements AutoCloseable {
                     view -> !view.node(node).up()));
         }
         return hit.isEmpty() || ended.values().stream().anyMatch(one -> !one.lapse.isEmpty())
-                ? Effect.none(effect.fault(), effect.nodes(), effect.planned(), proof)
+                ? Effect.none(effect.fault(), effect.nodes(), effect.planned(), Reason.quoted(proof))
                 : new Effect(effect.fault(), hit, effect.planned(), effect.firstCall(), effect.inEffect(), begun,
                         healed, proof);
     }

@@ -31,6 +31,7 @@ import dev.longhaul.regions.Distances;
 import dev.longhaul.regions.LinkId;
 import dev.longhaul.regions.World;
 import dev.longhaul.results.record.ManualStep;
+import dev.longhaul.results.record.Reason;
 import dev.longhaul.results.record.RunEvent;
 import dev.longhaul.results.record.ServiceInstance;
 import dev.longhaul.results.record.TrialRecord.Traffic;
@@ -155,10 +156,11 @@ public final class RealCluster extends RealTimeCluster {
         if (!up || !nodes.stream().allMatch(node -> node.awaitSettled(deadline))) {
             List<Integer> down = IntStream.range(0, nodes.size()).filter(node -> !view().node(node).up()).boxed()
                     .toList();
-            throw new ClusterFailure("these nodes of cluster " + id() + " did not respond or did not finish starting"
-                    + " within " + (START_WITHIN + deployment.startsWithin()) / 1_000_000_000 + " s: "
-                    + down.stream().map(node -> "node " + node).collect(Collectors.joining(", "))
-                    + down.stream().findFirst().flatMap(deployment::explain).orElse(""));
+            throw new ClusterFailure(Reason
+                    .own("these nodes of cluster " + id() + " did not respond or did not finish starting"
+                            + " within " + (START_WITHIN + deployment.startsWithin()) / 1_000_000_000 + " s: "
+                            + down.stream().map(node -> "node " + node).collect(Collectors.joining(", ")))
+                    .quoting(down.stream().findFirst().flatMap(deployment::explain).orElse("")));
         }
         companions.requireHealthy();
     }
@@ -229,7 +231,7 @@ public final class RealCluster extends RealTimeCluster {
         long planned = now();
         Optional<String> refusal = availableFaults().refusal(fault);
         if (refusal.isPresent()) {
-            return Effect.none(fault, List.of(), planned, refusal.get());
+            return Effect.none(fault, List.of(), planned, Reason.own(refusal.get()));
         }
         quiet.before(fault, () -> view().recognisedTerm());
         Effect effect = inject(fault, planned);
@@ -283,13 +285,13 @@ public final class RealCluster extends RealTimeCluster {
     }
 
     @Override
-    public Optional<String> attend(Effect fault, ManualStep.Purpose purpose) {
+    public Optional<Reason> attend(Effect fault, ManualStep.Purpose purpose) {
         journal().check();
         List<Step> steps = deployment.steps(fault, purpose);
         if (!steps.isEmpty()) {
             backend.turns().take(id());
         }
-        Optional<String> undone = new Steps(id(), backend::now, journal()).take(steps, purpose);
+        Optional<Reason> undone = new Steps(id(), backend::now, journal()).take(steps, purpose);
         if (purpose == ManualStep.Purpose.RETURN) {
             healer.stepsEnded(fault, now() + START_WITHIN + deployment.startsWithin());
             return undone.or(deployment::restored);
@@ -350,7 +352,7 @@ public final class RealCluster extends RealTimeCluster {
     }
 
     @Override
-    public Optional<String> awaitHealthy(long deadline) {
+    public Optional<Reason> awaitHealthy(long deadline) {
         return companions.awaitHealthy(deadline - now());
     }
 
@@ -436,7 +438,7 @@ public final class RealCluster extends RealTimeCluster {
     }
 
     @Override
-    public String lastWords(int node) {
+    public Reason lastWords(int node) {
         return nodes.get(node).lastWords();
     }
 

@@ -14,6 +14,7 @@ import dev.longhaul.chaos.container.LaunchChange;
 import dev.longhaul.chaos.container.compose.RunningPlatform;
 import dev.longhaul.chaos.container.compose.RunningProject;
 import dev.longhaul.results.record.ManualStep;
+import dev.longhaul.results.record.Reason;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -114,7 +115,7 @@ record RealControl(RealCluster cluster, Journal journal, Deployment deployment,
     }
 
     @Override
-    public Optional<String> crash(int node) {
+    public Optional<Reason> crash(int node) {
         return Optional.of(cluster.nodes().get(node)).filter(ClusterNode::crashed).map(ClusterNode::lastWords);
     }
 

@@ -6,6 +6,7 @@ import dev.longhaul.chaos.container.Ran;
 import dev.longhaul.chaos.fault.Strain;
 import dev.longhaul.regions.LinkId;
 import dev.longhaul.results.record.FillRecord;
+import dev.longhaul.results.record.Reason;
 import dev.longhaul.results.record.TrialRecord.Traffic;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -82,7 +83,7 @@ record RealFilledCluster(RealCluster cluster, EmulatedLinks links, FillRecord fi
 
     /** Any response will do, because a node that joins may become ready only after further steps. */
     private void awaitAnswer(ClusterNode node, long deadline) throws IOException {
-        String earlierExit = node.lastWords();
+        Reason earlierExit = node.lastWords();
         while (!cluster.view().node(node.id()).up() && !node.answers(ANSWER_TIMEOUT)) {
             if (!node.lastWords().equals(earlierExit)) {
                 throw new IOException("n" + node.id() + " exited with " + node.lastWords());

@@ -5,6 +5,7 @@ import dev.longhaul.chaos.cluster.Journal;
 import dev.longhaul.chaos.cluster.Step;
 import dev.longhaul.results.record.ManualStep;
 import dev.longhaul.results.record.ManualStep.Purpose;
+import dev.longhaul.results.record.Reason;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.LongSupplier;
@@ -22,7 +23,7 @@ public final class Steps {
     }
 
     /** Takes them until one is not done; what that was and why, or empty if all were. */
-    public Optional<String> take(List<Step> steps, Purpose purpose) {
+    public Optional<Reason> take(List<Step> steps, Purpose purpose) {
         for (Step step : steps) {
             long begun = now.getAsLong();
             Optional<String> undone = ClusterFailure.whileDoing("performing the manual step '" + step.text() + "'",
@@ -30,7 +31,7 @@ public final class Steps {
             journal.publish(new ManualStep(begun, cluster, journal.trial(), step.text(), purpose, step.by(),
                     now.getAsLong(), undone.isEmpty()));
             if (undone.isPresent()) {
-                return undone.map(why -> "the manual step '" + step.text() + "' failed: " + why);
+                return undone.map(Reason.own("the manual step '" + step.text() + "' failed: ")::quoting);
             }
         }
         return Optional.empty();

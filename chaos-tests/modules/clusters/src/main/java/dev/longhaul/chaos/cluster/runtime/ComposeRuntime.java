@@ -27,6 +27,7 @@ import dev.longhaul.chaos.container.compose.RunningProject;
 import dev.longhaul.chaos.container.compose.RunningProject.State;
 import dev.longhaul.links.LinkException;
 import dev.longhaul.regions.LinkId;
+import dev.longhaul.results.record.Reason;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -213,8 +214,8 @@ final class ComposeRuntime implements NodeRuntime, RunningProject {
         HostCommand.Result ended = up().exceptionally(cancelled -> null).getNow(null);
         Optional<NodeContainer> container = status(service).map(ServiceContainers.Status::container);
         if (container.isEmpty() && ended != null) {
-            throw new ClusterFailure("Docker Compose did not start " + service.name() + ": "
-                    + ComposeCli.reason(ended).replace(pods.container(""), ""));
+            throw new ClusterFailure(Reason.own("Docker Compose did not start " + service.name() + ": ")
+                    .quoting(ComposeCli.reason(ended).replace(pods.container(""), "")));
         }
         return container;
     }

@@ -7,6 +7,7 @@ import dev.longhaul.chaos.container.NodeContainer;
 import dev.longhaul.chaos.container.PodHelper;
 import dev.longhaul.chaos.container.PodHelper.Reply;
 import dev.longhaul.chaos.container.PodHelper.Signal;
+import dev.longhaul.results.record.Reason;
 import java.net.InetSocketAddress;
 import java.time.Duration;
 import java.util.Optional;
@@ -308,7 +309,7 @@ public abstract class ContainerProcess implements NodeProcess {
             } catch (ClusterFailure failed) {
                 String refusal = kill.handle((done, error) -> error == null ? "" : ": " + error.getMessage())
                         .getNow("");
-                throw new ClusterFailure(failed.getMessage() + refusal, failed);
+                throw new ClusterFailure(Reason.of(failed).quoting(refusal), failed);
             } finally {
                 signaled.cancel(false);
             }

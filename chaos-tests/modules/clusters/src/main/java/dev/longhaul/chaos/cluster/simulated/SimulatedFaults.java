@@ -13,6 +13,7 @@ import dev.longhaul.chaos.random.Streams;
 import dev.longhaul.chaos.simulator.Host;
 import dev.longhaul.chaos.simulator.Simulation;
 import dev.longhaul.results.record.FaultNature;
+import dev.longhaul.results.record.Reason;
 import dev.longhaul.results.record.RunEvent;
 import java.util.ArrayList;
 import java.util.List;
@@ -47,12 +48,12 @@ final class SimulatedFaults {
         Aim aim = roles.aim(fault, aimedAt);
         long now = cluster.now();
         if (aim.hitsNobody()) {
-            return Effect.none(fault, aim.nodes(), now, aim.missing());
+            return Effect.none(fault, aim.nodes(), now, Reason.own(aim.missing()));
         }
         List<Integer> hit = hit(fault, aim);
         String refusal = refusal(fault, aim, hit);
         if (!refusal.isEmpty()) {
-            return Effect.none(fault, aim.nodes(), now, refusal);
+            return Effect.none(fault, aim.nodes(), now, Reason.own(refusal));
         }
         String proof = carryOut(fault, aim, hit);
         return new Effect(fault, hit, now, now, now, 0, 0, proof);

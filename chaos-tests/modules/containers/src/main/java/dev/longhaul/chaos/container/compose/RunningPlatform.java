@@ -1,6 +1,7 @@
 package dev.longhaul.chaos.container.compose;
 
 import dev.longhaul.chaos.fault.FaultKind;
+import dev.longhaul.results.record.Reason;
 import dev.longhaul.results.record.RunEvent;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -12,7 +13,7 @@ import java.util.function.BooleanSupplier;
 public interface RunningPlatform {
     /** Is called on the platform's threads. */
     interface Listener {
-        void note(RunEvent.Note.Kind kind, String text);
+        void note(RunEvent.Note.Kind kind, Reason text, List<RunEvent.Resource> resources);
 
         /** Tells the user at once. */
         void warn(String text);
@@ -87,10 +88,10 @@ public interface RunningPlatform {
     boolean forwards(int node);
 
     /** Names a node or pod that is not ready. */
-    Optional<String> unready();
+    Optional<Reason> unready();
 
     /** Like {@link #unready()}, without the product's own pods. */
-    Optional<String> broken();
+    Optional<Reason> broken();
 
     /** Gives the platform's reason why a pod will never start. */
     Optional<String> stuck();

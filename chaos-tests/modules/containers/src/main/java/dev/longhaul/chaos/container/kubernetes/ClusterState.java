@@ -8,7 +8,9 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.longhaul.chaos.container.compose.RunningPlatform;
 import dev.longhaul.chaos.container.compose.Secrets;
+import dev.longhaul.results.record.Reason;
 import dev.longhaul.results.record.RunEvent;
+import dev.longhaul.results.record.RunEvent.Resource;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -39,7 +41,7 @@ final class ClusterState {
     private final Map<String, Boolean> nodes = new TreeMap<>();
     private final Map<String, PodState> pods = new TreeMap<>();
     private final Map<String, Long> firstSeen = new HashMap<>();
-    private final Map<String, String> described = new HashMap<>();
+    private final Map<String, Reason> described = new HashMap<>();
     private final Set<String> started = new HashSet<>();
     /** Containers that Longhaul has ended. The API server learns of that only later. */
     private final Set<String> ended = new HashSet<>();
@@ -81,8 +83,10 @@ final class ClusterState {
         switch (kind(object)) {
             case "Node" -> {
                 nodes.put(name(object), !deleted && PodState.isReady(object));
-                describe(key, "Node " + name(object) + " is " + (nodes.get(name(object)) ? "Ready" : "NotReady")
-                        + (object.at("/spec/unschedulable").asBoolean() ? " and cordoned" : ""));
+                describe(key,
+                        Reason.own("Node " + name(object) + " is " + (nodes.get(name(object)) ? "Ready" : "NotReady")
+                                + (object.at("/spec/unschedulable").asBoolean() ? " and cordoned" : "")),
+                        List.of());
             }
             case "Pod" -> {
                 firstSeen.putIfAbsent(key, now);
@@ -99,7 +103,9 @@ final class ClusterState {
     private void pod(String key, PodState pod, boolean deleted, long now) {
         pods.compute(key, (same, old) -> deleted ? null : pod);
         if (isOfRelease(pod)) {
-            describe(key, "Pod " + pod.name() + " is " + (deleted ? "deleted" : pod.state()));
+            Reason state = deleted ? Reason.own("deleted") : pod.state();
+            describe(key, Reason.own("Pod " + pod.name() + " is ").then(state),
+                    deleted ? List.of() : pod.resource().toList());
             if (started.addAll(pod.containers())) {
                 // Only now is it certain that the pod's ConfigMaps exist.
                 withConfiguration(pod).secrets().forEach(listener::secret);
@@ -138,9 +144,8 @@ final class ClusterState {
         List<String> ready = items(slice.path("endpoints"))
                 .filter(one -> !deleted && one.at("/conditions/ready").asBoolean(true))
                 .map(one -> one.at("/targetRef/name").asText(one.at("/addresses/0").asText())).sorted().toList();
-        describe(key,
-                "Service " + service
-                        + (ready.isEmpty() ? " has no endpoint" : " leads to " + String.join(", ", ready)));
+        String targets = ready.isEmpty() ? " has no endpoint" : " leads to " + String.join(", ", ready);
+        describe(key, Reason.own("Service " + service + targets), List.of(new Resource.Endpoints(service, ready)));
         servers().stream().filter(pod -> ready.contains(pod.name()))
                 .forEach(pod -> backends.computeIfAbsent(service, any -> new HashSet<>()).add(pod.workload()));
     }
@@ -165,9 +170,9 @@ final class ClusterState {
         return Optional.ofNullable(secretValues.get(name));
     }
 
-    private void describe(String key, String text) {
+    private void describe(String key, Reason text, List<Resource> resources) {
         if (!text.equals(described.put(key, text)) && noting) {
-            listener.note(RunEvent.Note.Kind.CHANGE, text);
+            listener.note(RunEvent.Note.Kind.CHANGE, text, resources);
         }
     }
 
@@ -239,21 +244,22 @@ final class ClusterState {
      *
      * @param whole false while a step keeps pods from being scheduled
      */
-    synchronized List<String> unready(int nodeCount, boolean whole) {
-        List<String> missing = new ArrayList<>();
+    synchronized List<Reason> unready(int nodeCount, boolean whole) {
+        List<Reason> missing = new ArrayList<>();
         nodes.keySet().stream().filter(node -> !nodes.get(node))
-                .forEach(node -> missing.add("node " + node + " is NotReady"));
+                .forEach(node -> missing.add(Reason.own("node " + node + " is NotReady")));
         // The status of the control plane's static pods lags, and this report proves that they work.
         pods.values().stream().filter(pod -> pod.isServer() && !kind(pod.owner()).equals("Node"))
                 .filter(pod -> whole || !pod.node().isEmpty())
                 .filter(pod -> !pod.isReady() || !Collections.disjoint(pod.containers(), ended))
                 .forEach(pod -> missing
-                        .add("pod " + pod.name() + " is " + (pod.isReady() ? "restarting" : pod.state())));
+                        .add(Reason.own("pod " + pod.name() + " is ")
+                                .then(pod.isReady() ? Reason.own("restarting") : pod.state())));
         if (nodes.size() < nodeCount) {
-            missing.add("only " + nodes.size() + " of " + nodeCount + " nodes have joined");
+            missing.add(Reason.own("only " + nodes.size() + " of " + nodeCount + " nodes have joined"));
         }
         if (whole) {
-            missing.addAll(rollouts());
+            rollouts().forEach(text -> missing.add(Reason.own(text)));
         }
         return missing;
     }

@@ -8,6 +8,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.longhaul.chaos.container.EngineException;
 import dev.longhaul.chaos.container.compose.RunningPlatform;
+import dev.longhaul.results.record.Reason;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -235,7 +236,7 @@ final class Installer {
     private void awaitPods(String failure) throws InterruptedException {
         AtomicLong lastUnready = new AtomicLong(System.nanoTime());
         await(failure, READY_TIMEOUT, () -> {
-            Optional<String> unready = state.unready(0, true).stream().findFirst();
+            Optional<String> unready = state.unready(0, true).stream().findFirst().map(Reason::text);
             if (unready.isEmpty() && hasOperator()
                     && System.nanoTime() - lastUnready.get() < OPERATOR_PAUSE.toNanos()) {
                 return Optional.of("an operator is still changing the pods");

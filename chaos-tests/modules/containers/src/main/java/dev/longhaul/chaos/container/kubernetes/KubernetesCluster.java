@@ -8,7 +8,9 @@ import dev.longhaul.chaos.container.EngineException;
 import dev.longhaul.chaos.container.compose.Platform;
 import dev.longhaul.chaos.container.compose.RunningPlatform;
 import dev.longhaul.chaos.fault.FaultKind;
-import dev.longhaul.results.record.RunEvent;
+import dev.longhaul.results.record.Reason;
+import dev.longhaul.results.record.RunEvent.Note.Kind;
+import dev.longhaul.results.record.RunEvent.Resource;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.nio.file.Files;
@@ -173,17 +175,23 @@ final class KubernetesCluster implements RunningPlatform {
     @Override
     public void beginNotes() {
         PodPlacement placement = new PodPlacement(sites, state.orElseThrow().servers());
-        placement.facts().forEach(fact -> listener.note(RunEvent.Note.Kind.FACT, fact));
-        listener.note(RunEvent.Note.Kind.FACT, "Clients connect to the Service " + name(service)
-                + ". Images of the pods: " + String.join(", ", supplies.images()) + ".");
-        if (service.at("/spec/publishNotReadyAddresses").asBoolean()) {
-            listener.note(RunEvent.Note.Kind.FACT, "The Service " + name(service) + " sets publishNotReadyAddresses.");
+        note(Kind.FACT, placement.text(), placement.pods().stream().flatMap(PodState::resource).toList());
+        note(Kind.FACT, placement.controlPlane(), List.of());
+        boolean publishes = service.at("/spec/publishNotReadyAddresses").asBoolean();
+        note(Kind.FACT, "Clients connect to the Service " + name(service) + ". Images of the pods: "
+                + String.join(", ", supplies.images()) + ".", List.of(new Resource.Service(name(service), publishes)));
+        if (publishes) {
+            note(Kind.FACT, "The Service " + name(service) + " sets publishNotReadyAddresses.", List.of());
         }
-        placement.warnings().forEach(warning -> listener.note(RunEvent.Note.Kind.WARNING, warning));
-        inotifyWarning.ifPresent(warning -> listener.note(RunEvent.Note.Kind.WARNING, warning));
-        listener.note(RunEvent.Note.Kind.ACCESS, "Kubeconfig: " + kubeconfig);
+        placement.warnings().forEach(warning -> note(Kind.WARNING, warning, List.of()));
+        inotifyWarning.ifPresent(warning -> note(Kind.WARNING, warning, List.of()));
+        listener.note(Kind.ACCESS, Reason.quoted("Kubeconfig: " + kubeconfig), List.of());
         measuring = true;
         state.orElseThrow().beginNotes();
+    }
+
+    private void note(Kind kind, String ownWords, List<Resource> resources) {
+        listener.note(kind, Reason.own(ownWords), resources);
     }
 
     private Path writeKubeconfig() {
@@ -279,24 +287,24 @@ final class KubernetesCluster implements RunningPlatform {
         return state.filter(seen -> seen.forwards(plan.nodes().get(node), System.nanoTime())).isPresent();
     }
 
-    private Stream<String> missing() {
+    private Stream<Reason> missing() {
         return state.stream().flatMap(seen -> {
             boolean whole = actions.stopped().isEmpty();
             return Stream.concat(seen.unready(plan.workers().size() + 1, whole).stream(), Stream.of(seen.operated())
                     .filter(count -> whole && count < operated)
-                    .map(count -> "only " + count + " of the operator's " + operated + " pods exist"));
+                    .map(count -> Reason.own("only " + count + " of the operator's " + operated + " pods exist")));
         });
     }
 
     @Override
-    public Optional<String> unready() {
+    public Optional<Reason> unready() {
         return missing().findFirst();
     }
 
     @Override
-    public Optional<String> broken() {
-        return missing().filter(what -> what.matches("(node |pod (kube-proxy|coredns)-).*")).findFirst()
-                .or(() -> supplies.failures().stream().findFirst());
+    public Optional<Reason> broken() {
+        return missing().filter(what -> what.text().matches("(node |pod (kube-proxy|coredns)-).*")).findFirst()
+                .or(() -> supplies.failures().stream().findFirst().map(Reason::quoted));
     }
 
     @Override

@@ -27,13 +27,17 @@ record PodPlacement(Map<String, String> sites, List<PodState> pods) {
         return sites.getOrDefault(pod.node(), "no region");
     }
 
-    List<String> facts() {
-        String controlPlane = sites.get(Kubernetes.CONTROL_PLANE);
-        return List.of(pods.stream().map(pod -> pod.name() + " on " + pod.node() + " (" + site(pod) + ")")
-                .collect(Collectors.joining(", ", "Pods before the first fault: ", ".")),
-                "The Kubernetes control plane and DNS are " + (controlPlane == null
+    String text() {
+        return pods.stream().map(pod -> pod.name() + " on " + pod.node() + " (" + site(pod) + ")")
+                .collect(Collectors.joining(", ", "Pods before the first fault: ", "."));
+    }
+
+    String controlPlane() {
+        String site = sites.get(Kubernetes.CONTROL_PLANE);
+        return "The Kubernetes control plane and DNS are "
+                + (site == null
                         ? "outside the regions, and survive every fault."
-                        : "in " + controlPlane + ", and fail with it."));
+                        : "in " + site + ", and fail with it.");
     }
 
     List<String> warnings() {

@@ -3,6 +3,8 @@ package dev.longhaul.chaos.container.kubernetes;
 import static dev.longhaul.chaos.container.kubernetes.Documents.items;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import dev.longhaul.results.record.Reason;
+import dev.longhaul.results.record.RunEvent.Resource;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -88,13 +90,20 @@ record PodState(JsonNode object) {
     }
 
     /** Completes "Pod NAME is". */
-    String state() {
+    Reason state() {
         int restarts = items(object.at("/status/containerStatuses")).mapToInt(one -> one.path("restartCount").asInt())
                 .sum();
-        return (node().isEmpty()
+        return Reason.own((node().isEmpty()
                 ? "pending"
                 : (isTerminating() ? "terminating" : isReady() ? "ready" : "not ready") + " on " + node())
-                + (restarts == 0 ? "" : " after restart " + restarts)
-                + (reason().isEmpty() ? "" : " (" + reason() + ")");
+                + (restarts == 0 ? "" : " after restart " + restarts))
+                .quoting(reason().isEmpty() ? "" : " (" + reason() + ")");
+    }
+
+    /** Returns nothing for a pod without a worker. */
+    Stream<Resource> resource() {
+        return node().isEmpty()
+                ? Stream.empty()
+                : Stream.of(new Resource.Pod(name(), node(), isReady() && !isTerminating()));
     }
 }

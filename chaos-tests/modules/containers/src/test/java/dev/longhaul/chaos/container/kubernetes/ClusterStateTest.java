@@ -3,6 +3,7 @@ package dev.longhaul.chaos.container.kubernetes;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.longhaul.chaos.container.compose.RunningPlatform;
+import dev.longhaul.results.record.Reason;
 import dev.longhaul.results.record.RunEvent;
 import java.util.ArrayList;
 import java.util.List;
@@ -16,6 +17,7 @@ class ClusterStateTest implements RunningPlatform.Listener {
     private static final long MINUTE = 60_000_000_000L;
 
     private final List<String> heard = new ArrayList<>();
+    private final List<RunEvent.Resource> noted = new ArrayList<>();
     private final ClusterState state = new ClusterState(this);
 
     private void report(String object, Object... values) {
@@ -42,11 +44,25 @@ class ClusterStateTest implements RunningPlatform.Listener {
         running("db-0", "a", "1");
         running("kube-proxy-a", "a", "2");
         assertThat(state.forwards("a", MINUTE)).isFalse();
-        assertThat(state.unready(0, true)).contains("pod db-0 is restarting");
+        assertThat(state.unready(0, true)).contains(Reason.own("pod db-0 is restarting"));
         running("db-0", "a", "3");
         running("kube-proxy-a", "a", "4");
         assertThat(state.unready(0, true)).isEmpty();
         assertThat(heard).containsExactly("started db-0", "started db-0");
+    }
+
+    @Test
+    void aNoteCarriesTheStateOfItsResource() {
+        state.beginNotes();
+        running("db-0", "a", "1");
+        report("{kind: Pod, metadata: {name: db-0, namespace: default}, spec: {nodeName: a}}");
+        report("""
+                kind: EndpointSlice
+                metadata: {labels: {kubernetes.io/service-name: db}}
+                endpoints: [{targetRef: {name: db-0}}]
+                """);
+        assertThat(noted).containsExactly(new RunEvent.Resource.Pod("db-0", "a", true),
+                new RunEvent.Resource.Pod("db-0", "a", false), new RunEvent.Resource.Endpoints("db", List.of("db-0")));
     }
 
     @Test
@@ -114,7 +130,8 @@ class ClusterStateTest implements RunningPlatform.Listener {
                 spec: {replicas: 3, updateStrategy: {type: %s}}
                 status: {observedGeneration: %d, readyReplicas: %d, updatedReplicas: %d}
                 """, strategy, observed, ready, updated);
-        assertThat(String.join("", state.unready(0, true)).replace("the StatefulSet db ", "")).isEqualTo(problem);
+        assertThat(Reason.join("", state.unready(0, true)).ownWords().replace("the StatefulSet db ", ""))
+                .isEqualTo(problem);
     }
 
     @Test
@@ -124,13 +141,14 @@ class ClusterStateTest implements RunningPlatform.Listener {
         PodPlacement crowded = new PodPlacement(Map.of("a", "x", "b", "x", "c", "z", "control-plane", "z"),
                 state.servers());
         assertThat(crowded.warnings()).singleElement().asString().contains("quorum of db", "x has 2 of its 3 pods");
-        assertThat(crowded.facts().toString()).contains("db-b on b (x)", "DNS are in z");
+        assertThat(crowded.text() + crowded.controlPlane()).contains("db-b on b (x)", "DNS are in z");
         assertThat(PodPlacement.labels("eu-west-3a")).containsEntry("topology.kubernetes.io/region", "eu-west-3");
     }
 
     @Override
-    public void note(RunEvent.Note.Kind kind, String text) {
-        heard.add(text);
+    public void note(RunEvent.Note.Kind kind, Reason text, List<RunEvent.Resource> resources) {
+        heard.add(text.text());
+        noted.addAll(resources);
     }
 
     @Override

@@ -12,6 +12,7 @@ import dev.longhaul.chaos.product.log.Shape;
 import dev.longhaul.chaos.product.request.ClusterNames;
 import dev.longhaul.chaos.product.request.Dialect;
 import dev.longhaul.chaos.product.request.Heard;
+import dev.longhaul.results.record.Reason;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.Base64;
@@ -51,26 +52,29 @@ public record Blame(SystemDescriptor system, Function<HttpAnswer, String> shown,
 
     /** The system may be to blame: it is not held against the descriptor. */
     SystemFailure nobodyServes(Optional<Heard> last) {
-        return new SystemFailure(system.name() + " is not serving clients: no node reported that it is the leader"
-                + last.map(heard -> ", and n" + heard.node() + " answered " + heard.asked() + " with "
-                        + shown.apply(heard.answer())).orElse("")
-                + " ("
-                + system.spots().at("clients.operations." + Kind.STATUS.text()) + "). Check the 'setup' steps, the"
-                + " secrets and the member list in the descriptor.");
+        return new SystemFailure(
+                Reason.own(system.name() + " is not serving clients: no node reported that it is the leader")
+                        .quoting(last.map(heard -> ", and n" + heard.node() + " answered " + heard.asked() + " with "
+                                + shown.apply(heard.answer())).orElse("")
+                                + " ("
+                                + system.spots().at("clients.operations." + Kind.STATUS.text())
+                                + "). Check the 'setup' steps, the"
+                                + " secrets and the member list in the descriptor."));
     }
 
     SystemFailure silent(int node, IOException silence) {
-        return new SystemFailure(system.name() + " is not serving clients: the leader n" + node + " did not respond ("
-                + silence.getMessage() + ")");
+        return new SystemFailure(Reason.own(system.name() + " is not serving clients: the leader n" + node
+                + " did not respond (").quoting(silence.getMessage() + ")"));
     }
 
     SystemFailure notWritten(Heard heard) {
         boolean refused = heard.answer().status() >= GOOD;
-        return wrong(heard, "is", "a test write was not recognized as successful. The leader n" + heard.node()
-                + " answered " + heard.asked() + " with "
-                + (refused ? shown.apply(heard.answer()) : Shape.of(heard.answer())) + (refused
-                        ? ". Check the request, the secrets and the 'setup' steps in the descriptor."
-                        : ", " + taken(heard)));
+        return wrong(heard, "is", "a test write was not recognized as successful. ",
+                "The leader n" + heard.node()
+                        + " answered " + heard.asked() + " with "
+                        + (refused ? shown.apply(heard.answer()) : Shape.of(heard.answer())) + (refused
+                                ? ". Check the request, the secrets and the 'setup' steps in the descriptor."
+                                : ", " + taken(heard)));
     }
 
     SystemFailure notRead(Heard heard, String wanted) {
@@ -78,11 +82,12 @@ public record Blame(SystemDescriptor system, Function<HttpAnswer, String> shown,
         Optional<String> cure = Shape.place(heard.answer().json(), wanted::equals)
                 .or(() -> Shape.place(heard.answer().json(), isCoded(wanted)).map(place -> place
                         + ", encoded in base64"));
-        return wrong(heard, heard.done() ? "value" : "is", "reading back a value that was just written " + found + ". n"
-                + heard.node() + " answered " + heard.asked() + " with " + Shape.of(heard.answer())
-                + (heard.done() ? "" : ", " + taken(heard))
-                + cure.map(place -> ". The response has the written value at " + place)
-                        .orElseGet(() -> whole(heard.answer(), wanted)));
+        return wrong(heard, heard.done() ? "value" : "is", "reading back a value that was just written " + found + ". ",
+                "n"
+                        + heard.node() + " answered " + heard.asked() + " with " + Shape.of(heard.answer())
+                        + (heard.done() ? "" : ", " + taken(heard))
+                        + cure.map(place -> ". The response has the written value at " + place)
+                                .orElseGet(() -> whole(heard.answer(), wanted)));
     }
 
     private static String whole(HttpAnswer answer, String wanted) {
@@ -128,8 +133,12 @@ public record Blame(SystemDescriptor system, Function<HttpAnswer, String> shown,
 
     /** @param key of the answer that held */
     private SystemFailure wrong(Heard heard, String key, String what) {
-        return new DescriptorFailure(system.spots().at(path(heard, key)) + ": "
-                + what);
+        return wrong(heard, key, "", what);
+    }
+
+    private SystemFailure wrong(Heard heard, String key, String ownWords, String details) {
+        String place = system.spots().at(path(heard, key));
+        return new DescriptorFailure(Reason.own(place + ": " + ownWords).quoting(details));
     }
 
     /** Of an answer in the list of its operation, or of those for all. */

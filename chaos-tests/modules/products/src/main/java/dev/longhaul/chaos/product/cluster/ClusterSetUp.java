@@ -8,6 +8,7 @@ import dev.longhaul.chaos.product.descriptor.Template;
 import dev.longhaul.chaos.product.log.HttpAnswer;
 import dev.longhaul.chaos.product.request.ClusterNames;
 import dev.longhaul.chaos.product.request.Connector;
+import dev.longhaul.results.record.Reason;
 import java.io.IOException;
 import java.math.BigDecimal;
 import java.net.InetSocketAddress;
@@ -193,7 +194,7 @@ public final class ClusterSetUp {
                 }
             }
             if (!goesOn.getAsBoolean()) {
-                throw new SystemFailure(system.name() + " " + trouble + ": a node exited unexpectedly");
+                throw new SystemFailure(Reason.own(system.name() + " " + trouble + ": a node exited unexpectedly"));
             }
             if (names.givesUp(begun, status)) {
                 limit = Duration.ofNanos(System.nanoTime() - begun).withNanos(0).toNanos();
@@ -202,11 +203,11 @@ public final class ClusterSetUp {
             node = candidates.get((candidates.indexOf(node) + 1) % candidates.size());
             Thread.sleep(step.every() > 0 ? LOGIN_PAUSE_MILLIS : PAUSE_MILLIS);
         }
-        throw new SystemFailure(system.name() + " " + trouble + ": " + labels.apply(node)
-                + " did not give the expected response to " + shown(step, asked) + " within "
-                + BigDecimal.valueOf(limit, 9).stripTrailingZeros().toPlainString() + " s. Last response: "
-                + names.withoutSecrets(last)
-                + (limit < step.within() ? ". If the step only needs more time, try again." : ""));
+        throw new SystemFailure(Reason.own(system.name() + " " + trouble + ": " + labels.apply(node)
+                + " did not give the expected response").quoting(" to " + shown(step, asked) + " within "
+                        + BigDecimal.valueOf(limit, 9).stripTrailingZeros().toPlainString() + " s. Last response: "
+                        + names.withoutSecrets(last)
+                        + (limit < step.within() ? ". If the step only needs more time, try again." : "")));
     }
 
     /** The start of a command may not identify its step. */

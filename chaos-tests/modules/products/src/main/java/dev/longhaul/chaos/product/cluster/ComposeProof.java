@@ -13,6 +13,7 @@ import dev.longhaul.chaos.product.descriptor.SystemFailure;
 import dev.longhaul.chaos.product.log.HttpAnswer;
 import dev.longhaul.chaos.product.log.Shape;
 import dev.longhaul.chaos.product.request.Heard;
+import dev.longhaul.results.record.Reason;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
@@ -105,12 +106,14 @@ final class ComposeProof {
         long timeout = Math.max(FIRST_WRITE, 2 * file.failover());
         long begun = System.nanoTime();
         if (!eventually(timeout, this::writesSteadily)) {
-            throw new SystemFailure(place("write") + "the cluster did not accept " + ROUNDS + " writes in a row within "
-                    + TimeUnit.NANOSECONDS.toSeconds(Math.min(timeout, System.nanoTime() - begun))
-                    + " s, although no fault was active. " + last + ". Check 'write', 'clients' and 'setup'."
-                    + (List.of(401, 403).contains(lastAnswer.status())
-                            ? " If the token expires, add 'every' to the login step."
-                            : ""));
+            throw new SystemFailure(Reason
+                    .own(place("write") + "the cluster did not accept " + ROUNDS + " writes in a row within "
+                            + TimeUnit.NANOSECONDS.toSeconds(Math.min(timeout, System.nanoTime() - begun))
+                            + " s, although no fault was active. ")
+                    .quoting(last + ". Check 'write', 'clients' and 'setup'."
+                            + (List.of(401, 403).contains(lastAnswer.status())
+                                    ? " If the token expires, add 'every' to the login step."
+                                    : "")));
         }
     }
 
@@ -251,6 +254,6 @@ final class ComposeProof {
     }
 
     private DescriptorFailure wrong(String path, String what) {
-        return new DescriptorFailure(place(path) + what);
+        return new DescriptorFailure(cluster.system.spots().at(path), what);
     }
 }

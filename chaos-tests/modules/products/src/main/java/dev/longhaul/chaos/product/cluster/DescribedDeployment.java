@@ -21,6 +21,7 @@ import dev.longhaul.chaos.product.request.ClusterNames;
 import dev.longhaul.chaos.simulator.Observer;
 import dev.longhaul.results.record.FaultNature;
 import dev.longhaul.results.record.ManualStep;
+import dev.longhaul.results.record.Reason;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -100,8 +101,8 @@ public final class DescribedDeployment extends DescribedNodes {
     /** Adds what the logs say. A mistake in the descriptor only gets their location: its cause is not in them. */
     private SystemFailure explained(SystemFailure failure) {
         return logs.map(kept -> failure instanceof DescriptorFailure
-                ? new DescriptorFailure(failure.getMessage() + kept.location())
-                : new SystemFailure(failure.getMessage() + cause(kept), failure.getCause())).orElse(failure);
+                ? new DescriptorFailure(failure.reason().quoting(kept.location()))
+                : new SystemFailure(failure.reason().quoting(cause(kept)), failure.getCause())).orElse(failure);
     }
 
     private String cause(ClusterLogs kept) {
@@ -244,12 +245,12 @@ public final class DescribedDeployment extends DescribedNodes {
     }
 
     @Override
-    public Optional<String> restored() {
+    public Optional<Reason> restored() {
         try {
             setUp.restored(() -> running.stream().anyMatch(Watch.Running::alive));
             return Optional.empty();
         } catch (SystemFailure missing) {
-            return Optional.of(missing.getMessage());
+            return Optional.of(missing.reason());
         } catch (InterruptedException interrupted) {
             Thread.currentThread().interrupt();
             throw new SystemFailure("interrupted while waiting for " + system.name() + " to recover", interrupted);
@@ -257,7 +258,7 @@ public final class DescribedDeployment extends DescribedNodes {
     }
 
     @Override
-    public Optional<String> unhealthy() throws InterruptedException {
+    public Optional<Reason> unhealthy() throws InterruptedException {
         return new HealthChecks(names, ground).firstFailure()
                 .or(() -> VoterCount.of(this).flatMap(VoterCount::shortfall));
     }

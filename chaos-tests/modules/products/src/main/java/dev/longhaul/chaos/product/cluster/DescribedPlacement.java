@@ -7,16 +7,21 @@ import dev.longhaul.chaos.cluster.Ground;
 import dev.longhaul.chaos.container.Ran;
 import dev.longhaul.chaos.product.descriptor.Procedures;
 import dev.longhaul.chaos.product.request.ClusterNames;
+import dev.longhaul.results.record.Reason;
 import dev.longhaul.results.record.RunEvent;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 
 /** Runs a descriptor's {@code placement} command in one cluster. */
 final class DescribedPlacement implements CompanionPlacement {
+    /** What the shipped descriptors' command prints. Any other output may hold a secret. */
+    private static final Pattern SHIPPED_OUTPUT = Pattern.compile(
+            "Trials began with the PostgreSQL primary in [\\w.-]+(, and a synchronous standby in [\\w.-]+)?");
     private static final Duration TIMEOUT = Duration.ofSeconds(30);
     private static final int MAX_NOTE_LENGTH = 300;
 
@@ -56,15 +61,18 @@ final class DescribedPlacement implements CompanionPlacement {
     }
 
     @Override
-    public Optional<String> attempt() {
+    public Optional<Reason> attempt() {
         Map<String, String> values = names.of(home);
         Ran ran = ClusterFailure.whileDoing("placing " + placement.kind(),
                 () -> ground.run(home, placement.run().stream().map(word -> word.with(values)).toList(), TIMEOUT));
         if (!ran.good()) {
-            return Optional.of("the 'placement' command " + DescribedStep.told(ran, names));
+            return Optional.of(new Reason("the 'placement' command " + DescribedStep.told(ran, names),
+                    "the 'placement' command " + DescribedStep.ending(ran)));
         }
         if (!ran.printed().isBlank()) {
-            observer.note(RunEvent.Note.Kind.FACT, withRegions(ran.printed()));
+            String text = withRegions(ran.printed());
+            boolean harmless = SHIPPED_OUTPUT.matcher(text).matches();
+            observer.note(RunEvent.Note.Kind.FACT, harmless ? Reason.own(text) : Reason.quoted(text), List.of());
         }
         return Optional.empty();
     }
@@ -79,9 +87,11 @@ final class DescribedPlacement implements CompanionPlacement {
     }
 
     @Override
-    public void giveUp(String why) {
+    public void giveUp(Reason why) {
         givenUp = true;
         observer.note(RunEvent.Note.Kind.WARNING,
-                "Longhaul could not place " + placement.kind() + ", so latencies may not be comparable: " + why);
+                Reason.own("Longhaul could not place " + placement.kind() + ", so latencies may not be comparable: ")
+                        .then(why),
+                List.of());
     }
 }

@@ -88,7 +88,11 @@ record DescribedStep(ManualTask task, ClusterNames names, Ground ground, Set<Int
 
     static String told(Ran ran, ClusterNames names) {
         String printed = names.redaction().quote(ran.printed()).strip().replaceAll("\\s+", " ");
-        return (ran.status().isPresent() ? "exited with status " + ran.status().getAsLong() : "timed out")
+        return ending(ran)
                 + (printed.isEmpty() ? "" : ": " + printed.substring(Math.max(0, printed.length() - MOST_SHOWN)));
+    }
+
+    static String ending(Ran ran) {
+        return ran.status().isPresent() ? "exited with status " + ran.status().getAsLong() : "timed out";
     }
 }

@@ -20,6 +20,7 @@ import dev.longhaul.regions.NodeRole;
 import dev.longhaul.regions.SpareSites;
 import dev.longhaul.regions.World;
 import dev.longhaul.results.record.FaultNature;
+import dev.longhaul.results.record.Reason;
 import dev.longhaul.results.record.Timeouts;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -223,7 +224,7 @@ public record DescribedSystem(SystemDescriptor descriptor, List<String> images) 
     /** Fetches the client libraries, and creates the variables and secrets of a new cluster. */
     ClusterNames names(Ground ground, NodeOptions options, Streams random) {
         descriptor.prepare().ifPresent(missing -> {
-            throw new SystemFailure(name() + " " + missing);
+            throw new SystemFailure(Reason.own(name() + " ").then(missing));
         });
         Optional<Timeouts> chosen = Optional.of(options.timeouts())
                 .filter(wanted -> !usual().equals(Optional.of(wanted)))

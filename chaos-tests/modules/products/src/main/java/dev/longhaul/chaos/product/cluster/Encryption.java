@@ -7,6 +7,7 @@ import dev.longhaul.chaos.product.descriptor.SystemDescriptor;
 import dev.longhaul.chaos.product.descriptor.SystemFailure;
 import dev.longhaul.chaos.product.descriptor.Template;
 import dev.longhaul.chaos.product.request.Trust;
+import dev.longhaul.results.record.Reason;
 import dev.longhaul.text.UserPaths;
 import dev.longhaul.text.yaml.Fields;
 import dev.longhaul.text.yaml.ProfileException;
@@ -195,6 +196,7 @@ final class Encryption {
             }
         }
         throw new SystemFailure(
-                "these nodes of " + system.name() + " do not respond: " + node.name() + " at " + node.text());
+                Reason.own("these nodes of " + system.name() + " do not respond: ")
+                        .quoting(node.name() + " at " + node.text()));
     }
 }

@@ -4,6 +4,7 @@ import dev.longhaul.chaos.cluster.Ground;
 import dev.longhaul.chaos.container.Ran;
 import dev.longhaul.chaos.product.descriptor.ProcessKind;
 import dev.longhaul.chaos.product.request.ClusterNames;
+import dev.longhaul.results.record.Reason;
 import java.time.Duration;
 import java.util.Map;
 import java.util.Optional;
@@ -13,7 +14,7 @@ record HealthChecks(ClusterNames names, Ground ground) {
     private static final Duration TIMEOUT = Duration.ofSeconds(10);
 
     /** Describes the first process whose command fails; empty if all succeed. */
-    Optional<String> firstFailure() throws InterruptedException {
+    Optional<Reason> firstFailure() throws InterruptedException {
         for (int process = 0; process < names.size(); process++) {
             ProcessKind kind = names.kind(process);
             if (kind.healthy().isEmpty()) {
@@ -22,8 +23,9 @@ record HealthChecks(ClusterNames names, Ground ground) {
             Map<String, String> values = names.of(process);
             Ran ran = ground.run(process, kind.healthy().stream().map(word -> word.with(values)).toList(), TIMEOUT);
             if (!ran.good()) {
-                return Optional.of(kind.name() + " " + ClusterNames.node(process) + " did not become healthy (its"
-                        + " 'healthy' command " + DescribedStep.told(ran, names) + ")");
+                return Optional
+                        .of(Reason.own(kind.name() + " " + ClusterNames.node(process) + " did not become healthy")
+                                .quoting(" (its 'healthy' command " + DescribedStep.told(ran, names) + ")"));
             }
         }
         return Optional.empty();

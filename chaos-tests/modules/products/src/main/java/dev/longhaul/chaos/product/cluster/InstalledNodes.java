@@ -8,6 +8,7 @@ import dev.longhaul.chaos.product.descriptor.SetUpStep;
 import dev.longhaul.chaos.product.descriptor.SystemFailure;
 import dev.longhaul.chaos.product.log.HttpAnswer;
 import dev.longhaul.chaos.product.request.ClusterNames;
+import dev.longhaul.results.record.Reason;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
@@ -23,7 +24,8 @@ final class InstalledNodes extends DescribedNodes {
     InstalledNodes(ClusterNames names, Optional<SSLContext> trust) {
         super(names, trust);
         nodes.stream().flatMap(node -> connector.refusal(node).stream()).findFirst().ifPresent(refusal -> {
-            throw new SystemFailure(shown(refusal));
+            throw new SystemFailure(
+                    new Reason(shown(refusal), "Longhaul could not connect to a node of " + system.name()));
         });
     }
 
@@ -74,7 +76,7 @@ final class InstalledNodes extends DescribedNodes {
     }
 
     @Override
-    public Optional<String> unhealthy() {
+    public Optional<Reason> unhealthy() {
         return voters.flatMap(VoterCount::shortfall);
     }
 

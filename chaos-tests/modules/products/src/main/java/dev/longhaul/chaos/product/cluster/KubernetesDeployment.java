@@ -14,6 +14,7 @@ import dev.longhaul.chaos.product.descriptor.SystemFailure;
 import dev.longhaul.chaos.product.descriptor.Template;
 import dev.longhaul.chaos.product.log.HttpAnswer;
 import dev.longhaul.chaos.product.request.ClusterNames;
+import dev.longhaul.results.record.Reason;
 import dev.longhaul.results.record.RunEvent;
 import java.io.IOException;
 import java.time.Duration;
@@ -55,7 +56,8 @@ final class KubernetesDeployment extends ProjectDeployment implements RunningPla
             // A fault in a cluster that lacks a pod would count against the product.
             platform.awaitReady();
         } catch (EngineException failed) {
-            throw new SystemFailure(system.name() + " did not start: " + shown(failed.getMessage()));
+            throw new SystemFailure(
+                    Reason.own(system.name() + " did not start: ").then(failed.reason().map(this::shown)));
         }
         awaitSecrets(any -> true, SECRET_TIMEOUT.toNanos(), "did not start", this::allRun);
     }
@@ -68,7 +70,7 @@ final class KubernetesDeployment extends ProjectDeployment implements RunningPla
 
     @Override
     boolean allRun() {
-        platform.stuck().ifPresent(why -> failed(shown(why), null));
+        platform.stuck().ifPresent(why -> failed(Reason.quoted(shown(why)), null));
         return super.allRun();
     }
 
@@ -91,8 +93,9 @@ final class KubernetesDeployment extends ProjectDeployment implements RunningPla
             for (; needed.test(Template.SECRET + name) && platform.secret(name).isEmpty(); Thread
                     .sleep(POLL_MILLIS)) {
                 if (!goesOn.getAsBoolean() || System.nanoTime() - begun > timeout || names.givesUp(begun, 0)) {
-                    throw new SystemFailure(system.name() + " " + trouble + ": the cluster has no Secret for ${secret."
-                            + name + "}. Check the Secret's name and key.");
+                    throw new SystemFailure(
+                            Reason.own(system.name() + " " + trouble + ": the cluster has no Secret for ${secret."
+                                    + name + "}. Check the Secret's name and key."));
                 }
             }
         }
@@ -201,14 +204,16 @@ final class KubernetesDeployment extends ProjectDeployment implements RunningPla
     }
 
     @Override
-    public Optional<String> unhealthy() {
-        return super.unhealthy().or(() -> platform.unready().map(what -> shown(what) + ", and did not recover"));
+    public Optional<Reason> unhealthy() {
+        return super.unhealthy().or(
+                () -> platform.unready().map(what -> what.map(this::shown).then(Reason.own(", and did not recover"))));
     }
 
     @Override
     public void requireOwnParts() {
         platform.broken().ifPresent(what -> {
-            throw new ClusterFailure("the platform under the product did not recover: " + shown(what));
+            throw new ClusterFailure(Reason.own("the platform under the product did not recover: ")
+                    .then(what.map(this::shown)));
         });
     }
 
@@ -241,7 +246,7 @@ final class KubernetesDeployment extends ProjectDeployment implements RunningPla
                     runRestartSteps(target -> resolve(target).filter(one -> one.pod().equals(pod)).findFirst(),
                             () -> true);
                 } catch (SystemFailure | ClusterFailure failed) {
-                    note(RunEvent.Note.Kind.CHANGE, failed.getMessage());
+                    note(RunEvent.Note.Kind.CHANGE, Reason.of(failed), List.of());
                 } catch (InterruptedException superseded) {
                     // The pod has started again, or the cluster has ended.
                 }
@@ -250,8 +255,9 @@ final class KubernetesDeployment extends ProjectDeployment implements RunningPla
     }
 
     @Override
-    public void note(RunEvent.Note.Kind kind, String text) {
-        observer.ifPresent(told -> told.note(kind, kind == RunEvent.Note.Kind.ACCESS ? text : shown(text)));
+    public void note(RunEvent.Note.Kind kind, Reason text, List<RunEvent.Resource> resources) {
+        observer.ifPresent(told -> told.note(kind, kind == RunEvent.Note.Kind.ACCESS ? text : text.map(this::shown),
+                resources.stream().map(one -> one.map(this::shown)).toList()));
     }
 
     @Override

@@ -19,6 +19,7 @@ import dev.longhaul.chaos.product.log.HttpAnswer;
 import dev.longhaul.chaos.product.request.ClusterNames;
 import dev.longhaul.chaos.product.request.SetupTrace;
 import dev.longhaul.chaos.product.request.UnverifiedTls;
+import dev.longhaul.results.record.Reason;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -59,7 +60,7 @@ abstract class ProjectDeployment extends DescribedNodes {
     private volatile ClusterLogs logs;
     private volatile boolean usable;
     /** Why a service failed before the first fault. It explains every later failure of the setup. */
-    private volatile Optional<String> firstFailure = Optional.empty();
+    private volatile Optional<Reason> firstFailure = Optional.empty();
 
     ProjectDeployment(ClusterNames names) {
         super(names, Optional.of(names.system().requirements()).filter(Requirements::tls)
@@ -150,16 +151,16 @@ abstract class ProjectDeployment extends DescribedNodes {
             try {
                 watch.follow();
             } catch (ClusterFailure failed) {
-                throw failed(shown(failed.getMessage()) + logs.explain() + hints(), failed.getCause());
+                throw failed(failed.reason().map(this::shown).quoting(logs.explain() + hints()), failed.getCause());
             }
             fatalExit(node).filter(any -> !process.ending()).ifPresent(why -> {
-                throw failed(why + explain(node).orElseThrow(), null);
+                throw failed(Reason.own(why).quoting(explain(node).orElseThrow()), null);
             });
             return System.nanoTime();
         };
     }
 
-    ClusterFailure failed(String message, Throwable cause) {
+    ClusterFailure failed(Reason message, Throwable cause) {
         firstFailure = firstFailure.or(() -> Optional.of(message));
         return new ClusterFailure(message, cause);
     }
@@ -240,7 +241,8 @@ abstract class ProjectDeployment extends DescribedNodes {
         List<Endpoint> targets = file.steps().get(index).stream()
                 .filter(runs.or(any -> step.at() == SetUpStep.At.EACH)).toList();
         if (targets.isEmpty()) {
-            throw new SystemFailure(place("setup failed", index) + ": none of the step's services is running");
+            throw new SystemFailure(
+                    Reason.own(place("setup failed", index) + ": none of the step's services is running"));
         }
         ask(step, targets, place("setup failed", index), () -> targets.stream().allMatch(runs));
     }
@@ -315,8 +317,8 @@ abstract class ProjectDeployment extends DescribedNodes {
         try {
             requests.send();
         } catch (SystemFailure failure) {
-            throw new DescriptorFailure(firstFailure.orElseGet(() -> failure.getMessage()
-                    + (failure instanceof DescriptorFailure ? logs.location() : logs.explain() + hints())));
+            throw new DescriptorFailure(firstFailure.orElseGet(() -> failure.reason()
+                    .quoting(failure instanceof DescriptorFailure ? logs.location() : logs.explain() + hints())));
         } catch (InterruptedException interrupted) {
             Thread.currentThread().interrupt();
             throw new SystemFailure("interrupted while setting up " + system.name(), interrupted);
@@ -334,12 +336,12 @@ abstract class ProjectDeployment extends DescribedNodes {
     }
 
     @Override
-    public Optional<String> unhealthy() {
-        return watches.values().stream().flatMap(watch -> watch.missing().stream()).findFirst();
+    public Optional<Reason> unhealthy() {
+        return watches.values().stream().flatMap(watch -> watch.missing().stream()).findFirst().map(Reason::own);
     }
 
     @Override
-    public Optional<String> restored() {
+    public Optional<Reason> restored() {
         return ClusterFailure.whileDoing("waiting for " + system.name() + " to recover", () -> {
             try {
                 run(SetUpStep::restored, "did not recover after the fault", () -> true);
@@ -349,7 +351,7 @@ abstract class ProjectDeployment extends DescribedNodes {
                 }
                 return unhealthy();
             } catch (SystemFailure missing) {
-                return Optional.of(missing.getMessage());
+                return Optional.of(missing.reason());
             }
         });
     }

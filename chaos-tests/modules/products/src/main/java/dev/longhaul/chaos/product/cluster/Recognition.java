@@ -10,6 +10,7 @@ import dev.longhaul.chaos.product.log.LogForm;
 import dev.longhaul.chaos.product.log.LogRule;
 import dev.longhaul.chaos.product.log.NodeStory.Present;
 import dev.longhaul.chaos.product.log.Shape;
+import dev.longhaul.results.record.Reason;
 import dev.longhaul.results.record.Role;
 import java.io.IOException;
 import java.time.Duration;
@@ -109,11 +110,12 @@ final class Recognition {
     }
 
     private DescriptorFailure never(String key, String what) {
-        return new DescriptorFailure(NEVER + log(key, what).getMessage());
+        return new DescriptorFailure(Reason.own(NEVER).then(log(key, what).reason()));
     }
 
     private DescriptorFailure log(String key, String what) {
-        return new DescriptorFailure(cluster.system().spots().at("roles.log" + key) + ": " + what);
+        return new DescriptorFailure(cluster.system().spots().at("roles.log" + key),
+                what);
     }
 
     /** The first rule that gives the role, as a key under {@code roles.log}. */
@@ -134,7 +136,7 @@ final class Recognition {
     /** The leader's own log has not said so. */
     private DescriptorFailure unseen(int leader) {
         if (cluster.system().roles().log().isEmpty()) {
-            return new DescriptorFailure(NEVER + cluster.system().spots().at("roles") + ": n" + leader
+            return new DescriptorFailure(NEVER + cluster.system().spots().at("roles"), "n" + leader
                     + " is the leader, but only a log can show when a node becomes leader. Polls show only which leader"
                     + " a node follows. Add 'log' under 'roles'.");
         }
@@ -180,8 +182,8 @@ final class Recognition {
         for (int i = 0; i < polls.size(); i++) {
             Optional<String> wrong = misread(other, polls.get(i));
             if (wrong.isPresent()) {
-                return new DescriptorFailure(cluster.system().spots().at("roles.polls[" + (i + 1) + "].leader") + ": "
-                        + who + wrong.get());
+                return new DescriptorFailure(cluster.system().spots().at("roles.polls[" + (i + 1) + "].leader"),
+                        who + wrong.get());
             }
         }
         Page page = cluster.life(leader).flatMap(DescribedWatch::page).orElseThrow();
@@ -197,9 +199,10 @@ final class Recognition {
         return its > term
                 ? log(rule(Role.Leader).orElse(""), who + "The follower is in term " + its
                         + ", but this entry gives the leader term " + term + ".")
-                : new DescriptorFailure(cluster.system().spots().at("roles") + ": " + who
-                        + "No log line with a (?<leader>...) group and no poll identified the follower's leader. If a leader of"
-                        + " this system does not need a quorum, set 'majority: no'.");
+                : new DescriptorFailure(cluster.system().spots().at("roles"),
+                        who
+                                + "No log line with a (?<leader>...) group and no poll identified the follower's leader. If a leader of"
+                                + " this system does not need a quorum, set 'majority: no'.");
     }
 
     /** What is wrong with a node's answer to a poll; empty if it names a node. */

@@ -137,8 +137,8 @@ public final class RequestSession implements AutoCloseable {
     /** After an edit, the start need not keep repeating a request that fails. */
     private boolean awaitStart(SystemDescriptor edited) throws InterruptedException {
         FIXED.stream().filter(key -> differs(edited, "/" + key)).findFirst().ifPresent(key -> {
-            throw new DescriptorFailure(edited.spots().at(key.replace('/', '.'))
-                    + ": this key has changed since the cluster started. Restart 'longhaul up'.");
+            throw new DescriptorFailure(edited.spots().at(key.replace('/', '.')),
+                    "this key has changed since the cluster started. Restart 'longhaul up'.");
         });
         Optional<SetupTrace> outdated = cluster.names.trace().filter(trace -> trace.hasBegun() && differs(edited, ""));
         outdated.ifPresent(SetupTrace::hurry);

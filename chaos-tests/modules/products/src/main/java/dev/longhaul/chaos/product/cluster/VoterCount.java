@@ -3,6 +3,7 @@ package dev.longhaul.chaos.product.cluster;
 import com.fasterxml.jackson.core.JsonPointer;
 import dev.longhaul.chaos.cluster.ClusterFailure;
 import dev.longhaul.chaos.product.descriptor.SetUpStep;
+import dev.longhaul.results.record.Reason;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
@@ -33,9 +34,9 @@ record VoterCount(DescribedNodes cluster, SetUpStep step, JsonPointer list, int 
     }
 
     /** Describes a count that falls short. A product that cannot answer has not said that it lost a voter. */
-    Optional<String> shortfall() {
+    Optional<Reason> shortfall() {
         return count().filter(found -> found < wanted)
-                .map(found -> "the product counted only " + found + " of its " + wanted + " members");
+                .map(found -> Reason.own("the product counted only " + found + " of its " + wanted + " members"));
     }
 
     private Optional<Integer> count() {

@@ -1,5 +1,7 @@
 package dev.longhaul.chaos.product.descriptor;
 
+import dev.longhaul.results.record.Reason;
+
 /**
  * A system serves, and its descriptor makes something else of what it says: nothing that was read by it is to be believed. The message begins with file,
  * line and key.
@@ -10,5 +12,14 @@ public final class DescriptorFailure extends SystemFailure {
     /** @param message with the place that is wrong, and what would be right */
     public DescriptorFailure(String message) {
         super(message);
+    }
+
+    public DescriptorFailure(Reason reason) {
+        super(reason);
+    }
+
+    /** Pages show only the place, because the rest may quote the system. */
+    public DescriptorFailure(String place, String what) {
+        super(Reason.own(place + ": ").quoting(what));
     }
 }

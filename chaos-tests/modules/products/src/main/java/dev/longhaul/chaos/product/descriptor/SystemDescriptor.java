@@ -5,6 +5,7 @@ import dev.longhaul.chaos.product.descriptor.Operation.Kind;
 import dev.longhaul.chaos.product.log.LogForm;
 import dev.longhaul.chaos.product.log.LogRule;
 import dev.longhaul.regions.NodeRole;
+import dev.longhaul.results.record.Reason;
 import dev.longhaul.results.record.Routing;
 import dev.longhaul.results.record.Timeouts;
 import java.nio.file.Path;
@@ -207,10 +208,11 @@ public record SystemDescriptor(String name, String title, String version, String
     }
 
     /** What this machine lacks to run and ask it, and what helps; empty if nothing. */
-    public Optional<String> missing() {
-        return requirements.missing(variable -> Optional.ofNullable(System.getenv(variable)))
-                .or(() -> neededLibraries().missing())
-                .or(() -> protocols().stream().flatMap(protocol -> protocol.missing(this).stream()).findFirst());
+    public Optional<Reason> missing() {
+        return requirements.missing(variable -> Optional.ofNullable(System.getenv(variable))).map(Reason::own)
+                .or(() -> neededLibraries().missing().map(Reason::quoted))
+                .or(() -> protocols().stream().flatMap(protocol -> protocol.missing(this).stream()).findFirst()
+                        .map(Reason::quoted));
     }
 
     /** The Maven coordinates that a run on this machine still has to fetch. */
@@ -219,8 +221,8 @@ public record SystemDescriptor(String name, String title, String version, String
     }
 
     /** Fetches its libraries unless they are there. Returns what this machine still lacks; empty if nothing. */
-    public Optional<String> prepare() {
-        return missing().or(() -> neededLibraries().fetch(LibraryCache.USERS)).or(this::missing);
+    public Optional<Reason> prepare() {
+        return missing().or(() -> neededLibraries().fetch(LibraryCache.USERS).map(Reason::quoted)).or(this::missing);
     }
 
     private Libraries neededLibraries() {

@@ -71,12 +71,12 @@ final class CommandConnector implements Connector {
             try {
                 return new CommandShell(host().starter(region, place.environment()).start());
             } catch (IOException failed) {
-                throw new DescriptorFailure(program.place() + ": cannot start a shell for the commands: "
+                throw new DescriptorFailure(program.place(), "cannot start a shell for the commands: "
                         + failed.getMessage() + ". Use an image that has /bin/sh.");
             }
         });
         if (shell.hasEnded()) {
-            throw new DescriptorFailure(program.place() + ": the shell for the commands exited during the test");
+            throw new DescriptorFailure(program.place(), "the shell for the commands exited during the test");
         }
         return shell;
     }

@@ -23,7 +23,7 @@ record JavaClasses(Path folder, String mainClass) {
     /** @throws DescriptorFailure if the source does not compile, or has no class that is named like the file */
     static synchronized JavaClasses compile(ClientProgram program, Path source, String libraries, Path cache) {
         if (!Files.isReadable(source)) {
-            throw new DescriptorFailure(program.place() + ": cannot read " + source + ". Put the source file into the"
+            throw new DescriptorFailure(program.place(), "cannot read " + source + ". Put the source file into the"
                     + " descriptor's directory.");
         }
         try {
@@ -48,9 +48,12 @@ record JavaClasses(Path folder, String mainClass) {
             if (ToolProvider.findFirst("javac").orElseThrow().run(writer, writer, "--release", RELEASE, "-proc:none",
                     "-nowarn", "-encoding", "UTF-8", "-cp", libraries.isEmpty() ? draft.toString() : libraries, "-d",
                     draft.toString(), source.toString()) != 0) {
-                throw new DescriptorFailure(program.place() + ": " + source + " does not compile for Java " + RELEASE
-                        + ": " + ShortText.beginning(printed.toString().replace(source.getParent() + File.separator, "")
-                                .replaceAll("\\s+", " ")));
+                throw new DescriptorFailure(program.place(),
+                        source + " does not compile for Java " + RELEASE
+                                + ": "
+                                + ShortText
+                                        .beginning(printed.toString().replace(source.getParent() + File.separator, "")
+                                                .replaceAll("\\s+", " ")));
             }
             Files.move(draft, folder, StandardCopyOption.ATOMIC_MOVE);
         } catch (IOException failed) {
@@ -72,8 +75,9 @@ record JavaClasses(Path folder, String mainClass) {
         try (Stream<Path> classes = Files.walk(folder)) {
             return classes.filter(file -> file.endsWith(name + ".class")).findFirst()
                     .map(file -> folder.relativize(file.resolveSibling(name)).toString().replace(File.separator, "."))
-                    .orElseThrow(() -> new DescriptorFailure(program.place() + ": " + source + " has no class " + name
-                            + ". Give the file the name of its main class."));
+                    .orElseThrow(() -> new DescriptorFailure(program.place(),
+                            source + " has no class " + name
+                                    + ". Give the file the name of its main class."));
         }
     }
 }

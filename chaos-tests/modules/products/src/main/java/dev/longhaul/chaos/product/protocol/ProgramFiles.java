@@ -68,12 +68,12 @@ final class ProgramFiles {
                 bytes += Files.size(file);
                 files.put(Path.of(name).resolve(source.relativize(file)).normalize().toString(), file);
                 if (bytes > MAX_BYTES || files.size() > MAX_FILES) {
-                    throw new DescriptorFailure(program.place() + ": the program's files and libraries exceed "
+                    throw new DescriptorFailure(program.place(), "the program's files and libraries exceed "
                             + (MAX_BYTES >> 20) + " MiB or " + MAX_FILES + " files. Put them into its image.");
                 }
             }
         } catch (IOException | UncheckedIOException unreadable) {
-            throw new DescriptorFailure(program.place() + ": cannot read " + source + " (" + unreadable + ")");
+            throw new DescriptorFailure(program.place(), "cannot read " + source + " (" + unreadable + ")");
         }
     }
 

@@ -130,7 +130,7 @@ final class StandingProgram implements AutoCloseable {
     }
 
     private DescriptorFailure failure(String why) {
-        return new DescriptorFailure(what.program().place() + ": '" + String.join(" ", what.program().command()) + "' "
+        return new DescriptorFailure(what.program().place(), "'" + String.join(" ", what.program().command()) + "' "
                 + what.shown().apply(why));
     }
 

@@ -17,6 +17,7 @@ import dev.longhaul.chaos.fault.Target;
 import dev.longhaul.chaos.product.request.ClusterNames;
 import dev.longhaul.regions.World;
 import dev.longhaul.results.record.ManualStep.Purpose;
+import dev.longhaul.results.record.Reason;
 import dev.longhaul.results.record.RunEvent;
 import java.net.InetSocketAddress;
 import java.nio.file.Files;
@@ -123,7 +124,7 @@ class ManualStepsTest {
         Ground ground = new Machines(system.beside(World.load("us-eu-ap")), answers);
         ClusterNames names = new ClusterNames(system.descriptor(), ground, "run", Optional.empty());
         names.keep("token", "the-root-token");
-        return new DescribedDeployment(names, system.images(), Optional.empty()).unhealthy();
+        return new DescribedDeployment(names, system.images(), Optional.empty()).unhealthy().map(Reason::text);
     }
 
     @Test
@@ -143,8 +144,9 @@ class ManualStepsTest {
         List<String> notes = new ArrayList<>();
         cluster.reportTo(new Deployment.Observer() {
             @Override
-            public void note(RunEvent.Note.Kind kind, String text) {
+            public void note(RunEvent.Note.Kind kind, Reason text, List<RunEvent.Resource> resources) {
                 notes.add(kind + " " + text);
+                assertThat(text.ownWords()).doesNotContain("primary");
             }
 
             @Override
@@ -153,7 +155,7 @@ class ManualStepsTest {
             }
         });
         assertEquals(Optional.empty(), cluster.placement().orElseThrow().attempt());
-        cluster.placement().orElseThrow().giveUp("it timed out");
+        cluster.placement().orElseThrow().giveUp(Reason.own("it timed out"));
         assertEquals(Optional.empty(), cluster.placement());
         assertThat(notes.toString()).doesNotContain("the-root-token").contains(
                 "FACT primary in us-east-1, standby in eu-west-1", "WARNING Longhaul could not place patroni");

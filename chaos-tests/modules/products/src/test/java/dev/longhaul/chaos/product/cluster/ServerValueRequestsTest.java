@@ -8,6 +8,7 @@ import dev.longhaul.chaos.cluster.Deployment;
 import dev.longhaul.chaos.product.descriptor.MockedProject;
 import dev.longhaul.chaos.product.log.HttpAnswer;
 import dev.longhaul.chaos.product.request.Heard;
+import dev.longhaul.results.record.Reason;
 import dev.longhaul.results.record.RunEvent;
 import dev.longhaul.text.Warnings;
 import java.io.IOException;
@@ -34,7 +35,7 @@ class ServerValueRequestsTest implements Deployment.Observer {
     private MockedProject safe;
 
     @Override
-    public void note(RunEvent.Note.Kind kind, String text) {
+    public void note(RunEvent.Note.Kind kind, Reason text, List<RunEvent.Resource> resources) {
         // Only failures matter here.
     }
 

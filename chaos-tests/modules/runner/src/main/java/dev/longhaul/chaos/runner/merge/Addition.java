@@ -4,6 +4,7 @@ import dev.longhaul.chaos.input.RunConfig;
 import dev.longhaul.chaos.input.TrialSettings;
 import dev.longhaul.results.page.text.OriginNotes;
 import dev.longhaul.results.record.Origin;
+import dev.longhaul.results.record.Reason;
 import dev.longhaul.results.record.Routing;
 import dev.longhaul.results.record.RunHeader;
 import dev.longhaul.results.record.RunHeader.EarlierRun;
@@ -74,7 +75,7 @@ public record Addition(EarlierTrials earlier, RunHeader later, boolean continues
         // A product that ran no trial at all, as for want of an image, is judged by the later attempt alone.
         boolean neverRan = before.trials().entrySet().stream().allMatch(planned -> planned.getValue() <= before
                 .leftOut().stream().filter(left -> left.kind() == planned.getKey()).mapToInt(LeftOut::trials).sum());
-        PlannedCell kept = neverRan ? before.with("", before.current()) : before;
+        PlannedCell kept = neverRan ? before.with(Reason.NONE, before.current()) : before;
         return continues ? beyond(kept, now.get()) : kept;
     }
 
@@ -90,14 +91,14 @@ public record Addition(EarlierTrials earlier, RunHeader later, boolean continues
                 int still = Math.min(left.trials(), unplanned.getOrDefault(left.kind(), left.trials()));
                 unplanned.computeIfPresent(left.kind(), (kind, count) -> count - still);
                 if (still > 0) {
-                    skipped.add(new LeftOut(left.kind(), still, left.why(), left.cause()));
+                    skipped.add(new LeftOut(left.kind(), still, left.reason(), left.cause()));
                 }
             } else if (now.leftOut().stream()
                     .noneMatch(one -> one.kind() == left.kind() && one.why().equals(left.why()))) {
                 skipped.add(left);
             }
         }
-        return new PlannedCell(before.cell(), trials, skipped, before.givenUp(), before.current());
+        return new PlannedCell(before.cell(), trials, skipped, before.whyGivenUp(), before.current());
     }
 
     /** Returns the warnings that the run stores for its pages. */

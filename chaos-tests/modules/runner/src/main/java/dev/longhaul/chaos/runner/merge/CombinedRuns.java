@@ -122,9 +122,10 @@ public record CombinedRuns(List<RunHeader> runs) {
         Map<List<Object>, LeftOut> leftOut = new LinkedHashMap<>();
         for (LeftOut left : Stream.concat(before.leftOut().stream(), now.leftOut().stream()).toList()) {
             leftOut.merge(List.of(left.kind(), left.why()), left,
-                    (a, b) -> new LeftOut(a.kind(), a.trials() + b.trials(), a.why(), a.cause()));
+                    (a, b) -> new LeftOut(a.kind(), a.trials() + b.trials(), a.reason(), a.cause()));
         }
         return new PlannedCell(before.cell(), trials, List.copyOf(leftOut.values()),
-                before.givenUp().isEmpty() ? now.givenUp() : before.givenUp(), before.current() || now.current());
+                before.givenUp().isEmpty() ? now.whyGivenUp() : before.whyGivenUp(),
+                before.current() || now.current());
     }
 }

@@ -160,7 +160,7 @@ final class Variants {
     RunHeader header() {
         List<WorldRecord> worlds = before.worlds().stream().map(one -> one.named(world(one.name()))).toList();
         List<PlannedCell> cells = before.cells().stream().map(one -> new PlannedCell(cell(one.cell()), one.trials(),
-                one.leftOut(), one.givenUp(), one.current())).toList();
+                one.leftOut(), one.whyGivenUp(), one.current())).toList();
         Map<String, Map<String, String>> inputs = new TreeMap<>(before.inputs());
         changes.forEach((candidate, change) -> RunInputs.rename(inputs, Cell.withoutFill(candidate),
                 EarlierVariant.name(candidate, List.of(EarlierVariant.CHANGE + change))));
@@ -169,7 +169,7 @@ final class Variants {
         Map<String, String> labels = new HashMap<>();
         before.cells().forEach(one -> labels.putIfAbsent(before.label(one.cell()), renamed.label(cell(one.cell()))));
         return renamed.withHarnessFailures(before.harnessFailures().stream()
-                .map(one -> new HarnessFailure(labels.getOrDefault(one.where(), one.where()), one.cause(), true))
+                .map(one -> new HarnessFailure(labels.getOrDefault(one.where(), one.where()), one.reason(), true))
                 .distinct().toList());
     }
 }

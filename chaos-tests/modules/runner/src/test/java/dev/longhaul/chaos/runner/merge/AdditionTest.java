@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.longhaul.chaos.input.RunConfig;
 import dev.longhaul.chaos.input.RunProperties;
 import dev.longhaul.results.record.Cell;
+import dev.longhaul.results.record.Reason;
 import dev.longhaul.results.record.Run;
 import dev.longhaul.results.record.RunHeader;
 import dev.longhaul.results.record.RunHeader.LeftOut;
@@ -36,7 +37,7 @@ class AdditionTest {
     }
 
     private static LeftOut skipped(int kills, SkipCause cause) {
-        return new LeftOut(TrialKind.KILL, kills, cause.name(), cause);
+        return new LeftOut(TrialKind.KILL, kills, Reason.own(cause.name()), cause);
     }
 
     private Addition addition(RunHeader before, RunHeader later, boolean continues) {

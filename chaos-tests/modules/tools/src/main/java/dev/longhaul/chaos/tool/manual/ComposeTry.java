@@ -14,6 +14,7 @@ import dev.longhaul.chaos.input.SystemChoice;
 import dev.longhaul.chaos.product.descriptor.ComposeFile;
 import dev.longhaul.chaos.product.draft.Draft;
 import dev.longhaul.results.record.ManualStep.Purpose;
+import dev.longhaul.results.record.Reason;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -92,7 +93,7 @@ final class ComposeTry {
         Optional<String> undone = cluster.heal(kill).healed() == 0
                 ? Optional.of("it did not become healthy. If it needs a setup step after each start, such as an"
                         + " unseal, add 'restart: yes' to that step")
-                : cluster.attend(kill, Purpose.RETURN);
+                : cluster.attend(kill, Purpose.RETURN).map(Reason::text);
         if (undone.isPresent()) {
             throw new ClusterFailure(step + ", but " + undone.get());
         }

@@ -166,7 +166,7 @@ public final class ManualRun {
                 if (!states.get(node).equals(before.get(node))) {
                     log(nodes.name(node) + " is " + states.get(node));
                 }
-                String crash = cluster.lastWords(node);
+                String crash = cluster.lastWords(node).text();
                 if (!crash.equals(crashes.set(node, crash))) {
                     log(nodes.name(node) + " exited unexpectedly with " + crash);
                 }

@@ -23,6 +23,7 @@ import dev.longhaul.results.figure.statistics.Numbers;
 import dev.longhaul.results.record.Cell;
 import dev.longhaul.results.record.LinkKind;
 import dev.longhaul.results.record.ManualStep.Purpose;
+import dev.longhaul.results.record.Reason;
 import dev.longhaul.results.record.SystemTrait;
 import dev.longhaul.results.record.Timeouts;
 import java.util.Optional;
@@ -138,7 +139,7 @@ public final class SystemTry {
 
     private Optional<String> heal(Cluster cluster, Effect kill) {
         Effect healed = cluster.heal(kill);
-        Optional<String> undone = cluster.attend(kill, Purpose.RETURN);
+        Optional<String> undone = cluster.attend(kill, Purpose.RETURN).map(Reason::text);
         if (healed.healed() == 0 || undone.isPresent()) {
             return Optional.of("n" + kill.nodes().get(0) + " did not restart: "
                     + undone.orElseGet(healed::proof));

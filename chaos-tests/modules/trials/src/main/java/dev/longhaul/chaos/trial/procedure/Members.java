@@ -8,6 +8,7 @@ import dev.longhaul.chaos.fault.Target;
 import dev.longhaul.chaos.input.schedule.Action;
 import dev.longhaul.regions.NodeRole;
 import dev.longhaul.results.record.FaultNature;
+import dev.longhaul.results.record.Reason;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.HashSet;
@@ -81,7 +82,8 @@ final class Members {
     /** Returns the running nodes other than the leader, the voters first. */
     List<Integer> followers() {
         int leader = leader().orElseThrow(
-                () -> StepFailure.mistake("no node is known to be the leader. Wait for one first, or name the node"));
+                () -> StepFailure.mistake(
+                        Reason.own("no node is known to be the leader. Wait for one first, or name the node")));
         return all().filter(node -> node != leader && control.hasProcess(node) && !isTakenOut(node))
                 .sorted(Comparator.comparing(node -> cluster.world().roles().get(node) != NodeRole.VOTER)).toList();
     }
@@ -98,7 +100,7 @@ final class Members {
             default -> resolve(Target.parse(word).orElseThrow());
         }).toList();
         if (nodes.isEmpty()) {
-            throw StepFailure.mistake("no node matches the target '" + word + "'");
+            throw StepFailure.mistake(Reason.own("no node matches the target '" + word + "'"));
         }
         return nodes;
     }
@@ -143,15 +145,16 @@ final class Members {
     }
 
     /** Returns what keeps these nodes, or the cluster's leader, from being healthy. */
-    Optional<String> problem(List<Integer> nodes) {
+    Optional<Reason> problem(List<Integer> nodes) {
         ClusterView view = cluster.view();
-        Optional<String> problem = nodes.stream().flatMap(node -> control.crash(node).map(how -> EXITED + how)
-                .or(() -> Optional.of(" was not ready")
+        Optional<Reason> problem = nodes.stream().flatMap(node -> control.crash(node).map(Reason.own(EXITED)::then)
+                .or(() -> Optional.of(Reason.own(" was not ready"))
                         .filter(any -> !view.node(node).up() || view.node(node).paused()))
-                .map(what -> names(List.of(node)) + what).stream()).findFirst()
-                .or(() -> Optional.of("the cluster had no leader").filter(any -> hasLeader && leader().isEmpty()))
+                .map(Reason.own(names(List.of(node)))::then).stream()).findFirst()
+                .or(() -> Optional.of(Reason.own("the cluster had no leader"))
+                        .filter(any -> hasLeader && leader().isEmpty()))
                 .or(() -> nodes.stream().filter(node -> followersReport && view.node(node).leader() != view.leader())
-                        .findFirst().map(node -> names(List.of(node)) + " did not follow the leader"))
+                        .findFirst().map(node -> Reason.own(names(List.of(node)) + " did not follow the leader")))
                 .or(() -> nodes.isEmpty() || !faults.get().isEmpty() ? Optional.empty() : cluster.awaitHealthy(0));
         if (problem.isEmpty()) {
             nodes.forEach(reconfigured::remove);
@@ -160,20 +163,22 @@ final class Members {
     }
 
     /** A wait that fails is a finding unless the procedure itself explains it. */
-    StepFailure blame(List<Integer> nodes, String problem) {
+    StepFailure blame(List<Integer> nodes, Reason problem) {
         List<Integer> out = everyNode().filter(node -> isTakenOut(node) || isHit(node)).toList();
         long voters = all().filter(cluster.world().votingNodes()::contains).count();
         long left = all().filter(cluster.world().votingNodes()::contains).filter(node -> !out.contains(node)).count();
         long needed = cluster.view().isLeaderless() ? voters / 2 + 1 : cluster.view().enough();
         if (nodes.stream().anyMatch(out::contains) || left < needed && !anyCrashed(nodes)) {
             return StepFailure
-                    .mistake(problem + ". Earlier steps still keep these nodes out of service: " + names(out));
+                    .mistake(problem
+                            .then(Reason.own(". Earlier steps still keep these nodes out of service: " + names(out))));
         }
         if (!reconfigured.isEmpty()) {
             return StepFailure
-                    .mistake(problem + ". Check the new configuration of " + names(List.copyOf(reconfigured)));
+                    .mistake(problem
+                            .then(Reason.own(". Check the new configuration of " + names(List.copyOf(reconfigured)))));
         }
         // A shell exits with one of these if an image lacks the program.
-        return new StepFailure(!problem.matches("(?s)\\S+ exited with status 12[67]\\b.*"), problem);
+        return new StepFailure(!problem.text().matches("(?s)\\S+ exited with status 12[67]\\b.*"), problem);
     }
 }

@@ -15,6 +15,7 @@ import dev.longhaul.chaos.input.schedule.Schedule;
 import dev.longhaul.results.record.FaultNature;
 import dev.longhaul.results.record.ManualStep;
 import dev.longhaul.results.record.ManualStep.Purpose;
+import dev.longhaul.results.record.Reason;
 import dev.longhaul.text.yaml.ProfileException;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -214,8 +215,10 @@ public final class ProcedurePlayer {
                     ? service.name()
                     : members.names(effect.nodes()));
             log.add(start, Purpose.FAULT, text, effect.tookEffect(), "");
-            require(Optional.of("the fault '" + text + "' did not take effect: " + effect.proof())
-                    .filter(any -> !effect.tookEffect()));
+            if (!effect.tookEffect()) {
+                throw StepFailure
+                        .mistake(Reason.own("the fault '" + text + "' did not take effect: ").then(effect.reason()));
+            }
             active.add(effect);
             if (due.lasts() != Schedule.TO_THE_END) {
                 timers.after(due.lasts(), () -> heal(effect));
@@ -305,7 +308,7 @@ public final class ProcedurePlayer {
                     if (!timers.await(action.limit(),
                             () -> members.leader().filter(other -> other != node).isPresent())) {
                         require(members.leader().map(same -> "the node is still the leader"));
-                        throw members.blame(List.of(), "the cluster had no leader");
+                        throw members.blame(List.of(), Reason.own("the cluster had no leader"));
                     }
                     return members.names(members.leader().stream().toList()) + " is the leader";
                 });
@@ -354,9 +357,10 @@ public final class ProcedurePlayer {
                 .isPresent(); failure = attempt(action, node, timeout)) {
             if (cluster.now() >= deadline || members.anyCrashed(List.of(node))) {
                 String last = failure.get();
-                throw members.problem(List.of(node)).map(problem -> members.blame(List.of(node), problem + "; " + last))
+                throw members.problem(List.of(node))
+                        .map(problem -> members.blame(List.of(node), problem.quoting("; " + last)))
                         .orElseGet(() -> action.isSet("health") && !last.matches("(?s).* status 40\\d\\b.*")
-                                ? members.blame(List.of(node), last)
+                                ? members.blame(List.of(node), Reason.quoted(last))
                                 : StepFailure.mistake(last));
             }
             timers.sleep(RETRY);
@@ -365,7 +369,7 @@ public final class ProcedurePlayer {
 
     private String awaitHealth(List<Integer> nodes, long limit) {
         long deadline = cluster.now() + limit;
-        for (Optional<String> problem = members.problem(nodes); problem.isPresent(); problem = members.problem(nodes)) {
+        for (Optional<Reason> problem = members.problem(nodes); problem.isPresent(); problem = members.problem(nodes)) {
             if (cluster.now() >= deadline || members.anyCrashed(nodes)) {
                 throw members.blame(nodes, problem.get());
             }

@@ -4,6 +4,7 @@ import dev.longhaul.chaos.cluster.Cluster;
 import dev.longhaul.chaos.cluster.NodeControl;
 import dev.longhaul.results.figure.statistics.Numbers;
 import dev.longhaul.results.record.ManualStep;
+import dev.longhaul.results.record.Reason;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Supplier;
@@ -30,8 +31,8 @@ final class StepLog {
             add(begun, purpose, text, true, body.get());
         } catch (StepFailure failure) {
             add(begun, purpose, text, false, failure.getMessage());
-            throw new StepFailure(failure.isFinding(), "the step '" + text + "' failed after "
-                    + Numbers.duration(cluster.now() - begun) + ": " + failure.getMessage());
+            throw new StepFailure(failure.isFinding(), Reason.own("the step '" + text + "' failed after "
+                    + Numbers.duration(cluster.now() - begun) + ": ").then(failure.reason()));
         }
     }
 

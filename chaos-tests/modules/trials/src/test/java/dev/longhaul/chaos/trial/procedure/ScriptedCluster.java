@@ -13,6 +13,7 @@ import dev.longhaul.chaos.input.schedule.Schedule;
 import dev.longhaul.chaos.random.Streams;
 import dev.longhaul.regions.World;
 import dev.longhaul.results.record.ManualStep;
+import dev.longhaul.results.record.Reason;
 import dev.longhaul.results.record.Role;
 import dev.longhaul.results.record.RunEvent;
 import dev.longhaul.text.yaml.Fields;
@@ -160,8 +161,8 @@ final class ScriptedCluster implements NodeControl, OperatorRequests {
     }
 
     @Override
-    public Optional<String> crash(int node) {
-        return change(node).image().filter("broken"::equals).map(any -> "status 1: bad data");
+    public Optional<Reason> crash(int node) {
+        return change(node).image().filter("broken"::equals).map(any -> Reason.own("status 1").quoting(": bad data"));
     }
 
     @Override

@@ -5,24 +5,16 @@ import dev.longhaul.results.figure.run.Targets;
 import dev.longhaul.results.record.Cell;
 import dev.longhaul.results.record.FaultRecord;
 import dev.longhaul.results.record.RunEvent;
+import dev.longhaul.results.record.RunEvent.Resource;
 import dev.longhaul.results.record.TrialKind;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.regex.MatchResult;
-import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
-/**
- * The cause of a lasting partial outage on Kubernetes: the clients' Service kept a pod of the failed worker. Runs store
- * the cluster's state only as notes, so the texts matched here are part of their format.
- */
+/** The cause of a lasting partial outage on Kubernetes: the clients' Service kept a pod of the failed worker. */
 public record DeadPod(String cause, String remedy) {
-    private static final Pattern SERVICE = Pattern.compile("^Clients connect to the Service ([\\w-]+)");
-    private static final Pattern PLACED = Pattern.compile("(\\S+) on (\\S+) \\(");
-    private static final Pattern POD = Pattern.compile("^Pod (\\S+) is (ready|not ready|terminating) on (\\S+)");
-
     /** Explains the worst trial of a configuration that has this cause. */
     public static Optional<DeadPod> of(Facts facts, Cell cell) {
         return facts.figures(cell).result().targets().faults().stream().sorted(Targets.SEVERITY.reversed())
@@ -37,41 +29,39 @@ public record DeadPod(String cause, String remedy) {
         }
         return facts.analysis.run().faults().stream().filter(fault -> fault.trial().equals(trial.trial())).findFirst()
                 .flatMap(fault -> {
-                    List<String> notes = notesUntilHeal(facts, fault);
-                    return matches(notes.stream(), SERVICE).findFirst().flatMap(service -> explain(trial, notes,
-                            service.group(1), pods(notes, fault.nodes().stream().map(workers::get).toList())));
+                    List<Resource> states = statesUntilHeal(facts, fault);
+                    Map<String, Boolean> failed = pods(states, fault.nodes().stream().map(workers::get).toList());
+                    return only(Resource.Service.class, states).findFirst()
+                            .flatMap(service -> explain(trial, states, service.name(), failed));
                 });
     }
 
-    private static List<String> notesUntilHeal(Facts facts, FaultRecord fault) {
+    private static List<Resource> statesUntilHeal(Facts facts, FaultRecord fault) {
         return Stream.of(RunEvent.Note.Kind.FACT, RunEvent.Note.Kind.CHANGE)
                 .flatMap(kind -> SystemNotes.notes(facts, kind))
                 .filter(note -> note.cluster().equals(fault.cluster()) && note.t() < fault.healBegun())
-                .map(RunEvent.Note::text).toList();
+                .flatMap(note -> note.resources().stream()).toList();
     }
 
-    private static Stream<MatchResult> matches(Stream<String> notes, Pattern pattern) {
-        return notes.flatMap(note -> pattern.matcher(note).results());
+    private static <T> Stream<T> only(Class<T> type, List<Resource> states) {
+        return states.stream().filter(type::isInstance).map(type::cast);
     }
 
     /** Returns the pods on some workers, and whether Kubernetes last reported each as ready. */
-    private static Map<String, Boolean> pods(List<String> notes, List<String> workers) {
+    private static Map<String, Boolean> pods(List<Resource> states, List<String> workers) {
         Map<String, Boolean> ready = new HashMap<>();
-        matches(notes.stream().filter(note -> note.startsWith("Pods before the first fault")), PLACED)
-                .filter(pod -> workers.contains(pod.group(2))).forEach(pod -> ready.put(pod.group(1), true));
-        matches(notes.stream(), POD).forEach(pod -> ready.compute(pod.group(1),
-                (name, before) -> workers.contains(pod.group(3)) ? pod.group(2).equals("ready") : null));
+        only(Resource.Pod.class, states).forEach(pod -> ready.compute(pod.name(),
+                (name, before) -> workers.contains(pod.worker()) ? pod.ready() : null));
         return ready;
     }
 
-    private static Optional<DeadPod> explain(FaultRow trial, List<String> notes, String service,
+    private static Optional<DeadPod> explain(FaultRow trial, List<Resource> states, String service,
             Map<String, Boolean> failed) {
-        boolean publishes = notes.stream()
-                .anyMatch(note -> note.matches("The Service " + service + "(:\\S+)? sets publishNotReadyAddresses.*"));
+        boolean publishes = states.contains(new Resource.Service(service, true));
         String after = "After the " + ServiceText.fault(trial) + ", ";
-        Optional<List<String>> endpoints = matches(notes.stream(),
-                Pattern.compile("^Service " + service + " (?:leads to |has no endpoint)(.*)"))
-                .reduce((earlier, later) -> later).map(last -> List.of(last.group(1).split(", ")));
+        Optional<List<String>> endpoints = only(Resource.Endpoints.class, states)
+                .filter(one -> one.service().equals(service)).reduce((earlier, later) -> later)
+                .map(Resource.Endpoints::pods);
         if (endpoints.isEmpty()) {
             // Only changes are recorded, so the Service's pods are unknown.
             return Optional.of(new DeadPod(after + "the clients' Service " + service

@@ -26,7 +26,7 @@ public final class HarnessNotes {
     }
 
     private static HarnessFailure repeated(HarnessFailure first) {
-        return new HarnessFailure(first.where(), first.cause(), false);
+        return new HarnessFailure(first.where(), first.reason(), false);
     }
 
     private static boolean isStated(HarnessFailure failure, String title) {

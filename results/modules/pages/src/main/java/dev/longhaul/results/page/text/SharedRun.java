@@ -5,6 +5,7 @@ import dev.longhaul.results.record.DistanceRun;
 import dev.longhaul.results.record.HarnessFailure;
 import dev.longhaul.results.record.Probe;
 import dev.longhaul.results.record.ProductLogs;
+import dev.longhaul.results.record.Reason;
 import dev.longhaul.results.record.Run;
 import dev.longhaul.results.record.RunEvent;
 import dev.longhaul.results.record.RunHeader;
@@ -18,17 +19,21 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.regex.Pattern;
 
 /**
  * A run for the pages, which users publish and share. A product's text may hold secrets that Longhaul does not know,
- * so each reason and note keeps only {@link OwnWords}, and names the place that has the rest.
+ * so each reason and note keeps only {@link Reason#ownWords()}, and names the place that has the rest.
  */
 public final class SharedRun {
     private static final String HEADER = "run.json";
     private static final String EVENTS = "events.ndjson";
+    /** A status, or Longhaul's name for an error. A client program may give any other text. */
+    private static final Pattern PROBE_REASON = Pattern.compile("((\\d{1,3}|SQLSTATE \\w{0,5}|timeout|no endpoint"
+            + "|not leader|rejected|refused|reset|not found|wrong value|diverged|error|error message as value)"
+            + "( from (read|write|delete|setup)\\[\\d+])?( after )?){0,3}");
 
     private final ProductLogs logs;
-    private final Map<String, String> starts = new HashMap<>();
     private final Map<String, Optional<String>> quotedLines = new HashMap<>();
     private final Map<String, Boolean> probeReasons = new HashMap<>();
     private final Set<List<Object>> exited = new HashSet<>();
@@ -62,43 +67,40 @@ public final class SharedRun {
     }
 
     /** @param place has the whole text */
-    private String text(String text, String place) {
-        String own = starts.computeIfAbsent(text, OwnWords::start);
-        return own.equals(text)
-                ? text
-                : (own.isEmpty() ? "" : own + "; ") + "see "
-                        + quotedLines.computeIfAbsent(text, logs::quotedBy).orElse(place);
+    private Reason shared(Reason reason, String place) {
+        if (!reason.quotes()) {
+            return reason;
+        }
+        String start = reason.ownWords().isEmpty() ? "" : reason.ownWords() + "; ";
+        return Reason.own(start + "see " + quotedLines.computeIfAbsent(reason.text(), logs::quotedBy).orElse(place));
     }
 
     private RunHeader header(RunHeader run) {
         return run.withCells(run.cells().stream().map(this::cell).toList())
                 .withHarnessFailures(run.harnessFailures().stream()
-                        .map(one -> new HarnessFailure(one.where(), text(one.cause(), HEADER), one.retried()))
+                        .map(one -> new HarnessFailure(one.where(), shared(one.reason(), HEADER), one.retried()))
                         .toList());
     }
 
-    /** A kind of trial that was never planned was ruled out before any product ran. */
     private PlannedCell cell(PlannedCell planned) {
-        return new PlannedCell(planned.cell(), planned.trials(), planned.leftOut().stream()
-                .map(left -> left.trials() > 0 && !planned.trials().containsKey(left.kind())
-                        ? left
-                        : new LeftOut(left.kind(), left.trials(), text(left.why(), HEADER), left.cause()))
-                .toList(), text(planned.givenUp(), HEADER), planned.current());
+        List<LeftOut> leftOut = planned.leftOut().stream()
+                .map(left -> new LeftOut(left.kind(), left.trials(), shared(left.reason(), HEADER), left.cause()))
+                .toList();
+        return new PlannedCell(planned.cell(), planned.trials(), leftOut, shared(planned.whyGivenUp(), HEADER),
+                planned.current());
     }
 
     private TrialRecord trial(TrialRecord trial) {
-        return trial.withReason(text(trial.reason(),
+        return trial.withReason(shared(trial.why(),
                 trial.cause().finished() ? "trial " + trial.trial() + " in trials.ndjson" : HEADER));
     }
 
-    /** Warnings about inputs precede the first cluster. */
     private RunEvent event(RunEvent event) {
-        if (event instanceof RunEvent.Note note && note.kind() != RunEvent.Note.Kind.INPUT) {
-            String text = text(note.text(), EVENTS);
-            return text.equals(note.text())
-                    ? note
-                    : new RunEvent.Note(note.t(), note.cluster(), note.trial(), note.node(), note.kind(),
-                            text.replaceFirst("^see ", "Longhaul recorded a note about the cluster; see ") + ".");
+        if (event instanceof RunEvent.Note note && note.reason().quotes()) {
+            String text = shared(note.reason(), EVENTS).text().replaceFirst("^see ",
+                    "Longhaul recorded a note about the cluster; see ") + ".";
+            return new RunEvent.Note(note.t(), note.cluster(), note.trial(), note.node(), note.kind(), text, text,
+                    note.resources());
         }
         if (event instanceof RunEvent.Exited exit && !exit.error().isEmpty()) {
             // Pages show a node's first exit, and a crash loop has too many to search the log for each.
@@ -110,7 +112,7 @@ public final class SharedRun {
     }
 
     private Probe probe(Probe probe) {
-        return probeReasons.computeIfAbsent(probe.reason(), OwnWords::isProbeReason)
+        return probeReasons.computeIfAbsent(probe.reason(), PROBE_REASON.asMatchPredicate()::test)
                 ? probe
                 : probe.ended(probe.result(), probe.end(), probe.node(), "error");
     }

@@ -2,7 +2,6 @@ package dev.longhaul.results.record.store;
 
 import dev.longhaul.results.record.RunFormat;
 import dev.longhaul.results.record.RunFormatException;
-import dev.longhaul.results.record.RunLock;
 import java.io.IOException;
 import java.nio.file.FileAlreadyExistsException;
 import java.nio.file.Files;

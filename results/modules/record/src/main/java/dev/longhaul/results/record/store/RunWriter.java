@@ -11,7 +11,6 @@ import dev.longhaul.results.record.RunFormat.Lines;
 import dev.longhaul.results.record.RunFormatException;
 import dev.longhaul.results.record.RunHeader;
 import dev.longhaul.results.record.RunLine;
-import dev.longhaul.results.record.RunLock;
 import dev.longhaul.results.record.TrialRecord;
 import java.io.BufferedOutputStream;
 import java.io.IOException;

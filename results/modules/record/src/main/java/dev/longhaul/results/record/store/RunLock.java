@@ -1,4 +1,4 @@
-package dev.longhaul.results.record;
+package dev.longhaul.results.record.store;
 
 import java.io.IOException;
 import java.nio.channels.FileChannel;
@@ -14,8 +14,9 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 
 /**
- * Says that a run directory is still being written: a lock of the kernel on a file in it, which ends with its process, however that ends, and
- * which processes of other users and in containers meet, too. The file is gone after a run that ended by itself.
+ * Says that a run directory is still being written: a lock of the kernel on a file in it, which ends with its process,
+ * however that ends, and which processes of other users and in containers meet, too. The file is gone after a run that
+ * ended by itself.
  */
 public final class RunLock implements AutoCloseable {
     public static final String FILE = "run.lock";
