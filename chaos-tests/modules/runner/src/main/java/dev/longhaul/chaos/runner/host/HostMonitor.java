@@ -25,13 +25,10 @@ public final class HostMonitor implements AutoCloseable {
 
     private final Console console;
     private final Runnable resumeOptimizer;
-    private final long created = System.nanoTime();
     private final CpuStarvation starvation = new CpuStarvation(Path.of("/proc"));
     /** Null unless a remote engine is being watched. */
     private EngineLoad engineLoad;
     private boolean active;
-    /** Null before {@link #carries} and while the monitor is not active. */
-    private LagWatch watch;
     private Optional<String> loadAtStart = Optional.empty();
 
     /**
@@ -62,8 +59,7 @@ public final class HostMonitor implements AutoCloseable {
         if (!active) {
             return wanted;
         }
-        watch = new LagWatch();
-        try {
+        try (LagWatch watch = new LagWatch()) {
             watch.awaitFirst();
             int resamples = (int) Math.min(MAX_RESAMPLES, MAX_WAIT * runLength / SAMPLE);
             MachineCheck check = new MachineCheck(() -> BackgroundLoad.during(SAMPLE, watch), resamples, console::line);
@@ -102,10 +98,21 @@ public final class HostMonitor implements AutoCloseable {
         return cluster -> ago -> load.totals(System.nanoTime() - ago);
     }
 
-    /** Returns whether recent link delays can explain a failed link calibration. */
+    /**
+     * Samples link delays for a few seconds, and returns whether they can explain a failed link calibration. Watching
+     * them throughout the run would take 0.03 cores.
+     */
     public boolean isBusy() {
-        LagWatch current = watch;
-        return current != null && current.since(created).often() > MAX_IDLE_LAG;
+        if (!active) {
+            return false;
+        }
+        try (LagWatch watch = new LagWatch()) {
+            watch.awaitFirst();
+            return BackgroundLoad.during(SAMPLE, watch).lag().often() > MAX_IDLE_LAG;
+        } catch (InterruptedException stop) {
+            Thread.currentThread().interrupt();
+            return false;
+        }
     }
 
     /** Stops watching, and lets the optimizing compiler resume. */
@@ -114,10 +121,6 @@ public final class HostMonitor implements AutoCloseable {
         if (engineLoad != null) {
             engineLoad.close();
             engineLoad = null;
-        }
-        if (watch != null) {
-            watch.close();
-            watch = null;
         }
         if (active) {
             resumeOptimizer.run();
