@@ -41,7 +41,8 @@ import java.util.stream.Collectors;
 final class EmulatedLinks implements AutoCloseable {
     private static final int WARM_UP_ROUNDS = 4;
     private static final long MILLI = 1_000_000;
-    private static final long CHECK_MILLIS = 200;
+    /** A check passes through the container engine. Each trial ends with one of its own, so none misses an error. */
+    private static final long CHECK_MILLIS = 1000;
 
     private final Layout layout;
     private volatile World topology;

@@ -116,10 +116,12 @@ final class ClusterLogs {
     synchronized void append() {
         List<String> learned = learnSecrets();
         try {
-            Files.createDirectories(folder.orElseThrow());
             for (Map.Entry<Integer, NodeLog> log : logs.entrySet()) {
-                Path file = folder.get().resolve(file(log.getKey()));
                 Optional<List<String>> lines = log.getValue().takeSettled();
+                if (learned.isEmpty() && lines.filter(List::isEmpty).isPresent()) {
+                    continue;
+                }
+                Path file = Files.createDirectories(folder.orElseThrow()).resolve(file(log.getKey()));
                 if (lines.isEmpty() || Files.exists(file)
                         && (Files.size(file) > 2L * (NodeLog.HEAD + NodeLog.TAIL) || contains(file, learned))) {
                     replace(file, log.getValue());

@@ -2,6 +2,7 @@ package dev.longhaul.chaos.product.cluster;
 
 import dev.longhaul.chaos.cluster.ClusterFailure;
 import dev.longhaul.chaos.cluster.Watch;
+import dev.longhaul.chaos.cluster.Watch.Told;
 import dev.longhaul.chaos.container.ClockOffset;
 import dev.longhaul.chaos.product.descriptor.Poll;
 import dev.longhaul.chaos.product.descriptor.SystemFailure;
@@ -182,13 +183,14 @@ final class DescribedWatch implements Watch {
             boolean responded = false;
             while (!cluster.system().roles().polls().isEmpty() && (responded && !process.ending() || process.alive())) {
                 for (Poll poll : cluster.system().roles().polls()) {
-                    long begun = System.nanoTime();
-                    if (!responded || story.needsPoll()) {
-                        Optional<HttpAnswer> response = cluster.ask(node, poll, POLL_WITHIN);
-                        responded = response.isPresent();
-                        response.flatMap(answer -> poll.leader().map(answer::text))
-                                .ifPresent(leader -> polled(story, cluster.named(leader)));
+                    if (responded) {
+                        story.awaitNeedForPoll();
                     }
+                    long begun = System.nanoTime();
+                    Optional<HttpAnswer> response = cluster.ask(node, poll, POLL_WITHIN);
+                    responded = response.isPresent();
+                    response.flatMap(answer -> poll.leader().map(answer::text))
+                            .ifPresent(leader -> polled(story, cluster.named(leader)));
                     Thread.sleep(Math.max(1, (interval(poll) - (System.nanoTime() - begun)) / 1_000_000));
                 }
             }

@@ -14,6 +14,7 @@ public final class Leaderships {
     private final Map<Integer, Long> terms = new ConcurrentHashMap<>();
     private final Map<Integer, Long> own = new ConcurrentHashMap<>();
     private volatile boolean counted;
+    private long changes;
 
     /** Nodes by the ids that logs have for them. */
     public Map<String, Integer> ids() {
@@ -59,6 +60,23 @@ public final class Leaderships {
     /** The latest term that a node has led, as far as its log has been read. */
     public OptionalLong term(int node) {
         return terms.containsKey(node) ? OptionalLong.of(terms.get(node)) : OptionalLong.empty();
+    }
+
+    /** Wakes the threads in {@link #awaitChangeAfter}. */
+    synchronized void changed() {
+        changes++;
+        notifyAll();
+    }
+
+    synchronized long changes() {
+        return changes;
+    }
+
+    /** Waits until {@link #changes} exceeds a count. */
+    synchronized void awaitChangeAfter(long seen) throws InterruptedException {
+        while (changes == seen) {
+            wait();
+        }
     }
 
     /** The cluster was founded again, so its ids and terms start anew. */

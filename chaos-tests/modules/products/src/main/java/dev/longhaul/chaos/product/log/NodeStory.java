@@ -70,6 +70,7 @@ public final class NodeStory {
         if (sign.committed()) {
             told.event(at, (t, cluster, trial, id) -> new FirstCommit(t, cluster, trial, id, newTerm, 0));
         }
+        leaderships.changed();
     }
 
     public synchronized Present present() {
@@ -111,6 +112,13 @@ public final class NodeStory {
     /** Returns whether any answer to a poll could change what is known of this node. */
     public synchronized boolean needsPoll() {
         return leaderships.winners().stream().anyMatch(this::isNews);
+    }
+
+    /** Waits until {@link #needsPoll}, which only a line in the log of some node can bring about. */
+    public void awaitNeedForPoll() throws InterruptedException {
+        for (long seen = leaderships.changes(); !needsPoll(); seen = leaderships.changes()) {
+            leaderships.awaitChangeAfter(seen);
+        }
     }
 
     private boolean isNews(int named) {

@@ -1,5 +1,6 @@
 package dev.longhaul.chaos.product.log;
 
+import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import dev.longhaul.chaos.cluster.Watch.Event;
@@ -13,6 +14,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.concurrent.FutureTask;
 import org.junit.jupiter.api.Test;
 
 class NodeStoryTest {
@@ -185,5 +187,22 @@ class NodeStoryTest {
 
         leader.logged(role(Role.Leader, 5, 1), 30);
         assertEquals(true, follower.needsPoll());
+    }
+
+    @Test
+    void aPollWaitsUntilAnotherNodeLogsItsElection() throws Exception {
+        NodeStory follower = story(0);
+        FutureTask<Boolean> poll = new FutureTask<>(() -> {
+            follower.awaitNeedForPoll();
+            return follower.needsPoll();
+        });
+        Thread polling = Thread.ofPlatform().daemon().start(poll);
+        await().until(() -> polling.getState() == Thread.State.WAITING);
+
+        story(1).logged(role(Role.Candidate, 4, 1), 10);
+        story(1).logged(role(Role.Leader, 4, 1), 20);
+
+        await().until(poll::isDone);
+        assertEquals(true, poll.get());
     }
 }
