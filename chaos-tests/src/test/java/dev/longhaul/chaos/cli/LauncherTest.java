@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.longhaul.chaos.Scripts;
+import dev.longhaul.chaos.input.Study;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -84,6 +85,16 @@ class LauncherTest {
         assertTrue(told(0, command, history.toString()).startsWith("<-XX:TieredStopAtLevel=1>" + NATIVE));
         Files.write(history, new byte[(32 << 10) + 1]);
         assertTrue(told(0, command, history.toString()).startsWith(NATIVE));
+    }
+
+    @Test
+    void aStudyGetsTheOptimizingCompilerOnlyIfItSimulates() throws Exception {
+        Files.createFile(release.resolve("longhaul.jar"));
+        String study = Files.writeString(temporary.resolve("a study.yaml"), Study.example()).toString();
+        String launcher = command.toString();
+        assertTrue(output(0, launcher, "run", study).startsWith("<-XX:TieredStopAtLevel=1>" + NATIVE));
+        assertTrue(output(0, launcher, "run", study, "--simulation", "on").startsWith(NATIVE));
+        assertTrue(output(0, launcher, "run").startsWith(NATIVE));
     }
 
     private static String call(Path folder) {
