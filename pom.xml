@@ -67,7 +67,6 @@
     <xmlgraphics.version>2.12</xmlgraphics.version>
     <commons-statistics.version>1.3</commons-statistics.version>
     <commons-io.version>2.22.0</commons-io.version>
-    <jna.version>5.19.1</jna.version>
     <junit.version>5.14.5</junit.version>
     <assertj.version>3.27.7</assertj.version>
     <!-- Later versions add a clause that restricts who may use them, and print it in every test run. -->

@@ -42,13 +42,6 @@
       <artifactId>picocli</artifactId>
     </dependency>
     <dependency>
-      <!-- system calls of the packet router; its image gets the JNA that Testcontainers brings -->
-      <groupId>net.java.dev.jna</groupId>
-      <artifactId>jna</artifactId>
-      <version>${jna.version}</version>
-      <scope>provided</scope>
-    </dependency>
-    <dependency>
       <!-- property tests -->
       <groupId>net.jqwik</groupId>
       <artifactId>jqwik</artifactId>

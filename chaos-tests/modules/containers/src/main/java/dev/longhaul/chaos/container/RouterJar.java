@@ -12,7 +12,7 @@ import java.util.zip.ZipEntry;
 import java.util.zip.ZipOutputStream;
 
 /**
- * Packs the packet router and JNA from the class path. The router's image can therefore be built in any project that
+ * Packs the packet router from the class path. The router's image can therefore be built in any project that
  * depends on Longhaul, and stays valid until the router itself changes.
  */
 final class RouterJar {
@@ -26,7 +26,6 @@ final class RouterJar {
         ByteArrayOutputStream bytes = new ByteArrayOutputStream();
         try (ZipOutputStream jar = new ZipOutputStream(bytes)) {
             addPackageOf(RouterClient.class.getName(), jar);
-            addPackageOf("com.sun.jna.Native", jar);
         }
         return bytes.toByteArray();
     }
@@ -37,7 +36,7 @@ final class RouterJar {
             Path root = archive == null ? code : archive.getPath("/");
             Path folder = root.resolve(className.replace('.', '/')).getParent();
             try (Stream<Path> files = Files.walk(folder)) {
-                for (Path file : files.filter(RouterJar::isNeeded).sorted().toList()) {
+                for (Path file : files.filter(path -> path.toString().endsWith(".class")).sorted().toList()) {
                     ZipEntry entry = new ZipEntry(root.relativize(file).toString());
                     entry.setTime(0);
                     jar.putNextEntry(entry);
@@ -45,9 +44,5 @@ final class RouterJar {
                 }
             }
         }
-    }
-
-    private static boolean isNeeded(Path file) {
-        return file.toString().matches(".*(\\.class|/linux-(x86-64|aarch64)/[^/]+\\.so)");
     }
 }

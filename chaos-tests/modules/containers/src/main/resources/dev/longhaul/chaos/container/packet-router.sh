@@ -15,5 +15,5 @@ for device in /sys/class/net/eth*; do ip rule add iif "${device##*/}" lookup 100
 
 # Most of the work is the kernel's. The C2 compiler would gain little, and would compete with the nodes during trials.
 exec ${ROUTER_USER:+setpriv --reuid "${ROUTER_USER%:*}" --regid "${ROUTER_USER#*:}" --clear-groups} \
-    java -Xmx256m -Xmn16m -XX:+UseSerialGC -XX:TieredStopAtLevel=1 -XX:-UsePerfData -Djna.tmpdir=/tmp \
+    java -Xmx256m -Xmn16m -XX:+UseSerialGC -XX:TieredStopAtLevel=1 -XX:-UsePerfData --enable-native-access=ALL-UNNAMED \
     -Xlog:disable -Xlog:all=warning:stderr -cp /longhaul-router.jar dev.longhaul.links.packet.Main tun0
